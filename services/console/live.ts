@@ -213,6 +213,9 @@ export function serveLive({ access, room, pingMs, hello, wallUs, can, guests: mo
   const isDue = ({ admitted, hz }: Viewer): boolean =>
     admitted && Math.floor((turn * hz) / turnsPerSecond) > Math.floor(((turn - 1) * hz) / turnsPerSecond);
 
+  /** A page that is told something in every turn gets two turns in one message: its playhead is further behind than that. */
+  const waitsForNext = ({ packs, hz }: Viewer): boolean => packs && hz === turnsPerSecond && turn % 2 === 1;
+
   /** Of those who are due for a tick, the slow ones do without it. */
   function sendPicture(): void {
     const { atUs, state } = room.picture;
@@ -288,7 +291,7 @@ export function serveLive({ access, room, pingMs, hello, wallUs, can, guests: mo
       sendPicture();
       sendEvents();
       sendMessages();
-      for (const viewer of viewers) send(viewer);
+      for (const viewer of viewers) if (!waitsForNext(viewer)) send(viewer);
     },
     viewers: () => viewers.size,
     dropped: () => dropped,

@@ -154,7 +154,7 @@ describe('a page', () => {
     expect(page.frames.filter((frame) => frame.type === 'tick' && frame.atUs > 200_000)).toHaveLength(8);
   });
 
-  it('hears all that it is told in one turn as one message, where it reads what is compressed', async () => {
+  it('hears all that it is told in two turns as one message, where it reads what is compressed', async () => {
     const page = open(served.port, {}, '/live?packed');
     let messages = 0;
     page.socket.on('message', () => {
@@ -165,8 +165,9 @@ describe('a page', () => {
     expect(messages).toBe(1);
     cast.kmc?.event('berkeley.adjusted', {});
     goOn(200_000);
-    await page.hears(({ type }) => type === 'events');
-    expect(page.frames.map(({ type }) => type)).toEqual(['hello', 'past', 'state', 'state', 'events']);
+    goOn(300_000);
+    await page.hears(({ type }) => type === 'tick');
+    expect(page.frames.map(({ type }) => type)).toEqual(['hello', 'past', 'state', 'state', 'events', 'tick']);
     expect(messages).toBe(2);
   });
 
