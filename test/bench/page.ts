@@ -2,7 +2,7 @@
  * What the page costs, and how soon it shows what happens: `npm run bench:page`. Nothing here can fail; the numbers are of this machine, and of
  * what else it does.
  *
- *     npm run bench:page -- [TRIALS]
+ *     npm run bench:page -- [TRIALS] [tab] [calm] [crowd] [crown]
  */
 import { availableParallelism, loadavg } from 'node:os';
 import type { Browser, CDPSession, Page } from 'playwright-core';
@@ -12,7 +12,9 @@ import { startSimulated } from '../browser/simulated.ts';
 import { serveSite } from '../browser/site.ts';
 
 const trials = Number(process.argv[2] ?? 20);
-const watchedMs = 20_000;
+const asked = process.argv.slice(3);
+/** The engine collects and compiles in bursts, of which a minute holds several. */
+const watchedMs = 60_000;
 const viewport = { width: 1280, height: 720 };
 
 const rest = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
@@ -135,7 +137,7 @@ async function crowd(browser: Browser): Promise<void> {
       await session.send('HeapProfiler.collectGarbage');
       return (await session.send('Runtime.getHeapUsage')).usedSize / 1e6;
     };
-    const strip = (await page.locator('.diagram canvas').boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
+    const strip = (await page.locator('.diagram .picture').boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
     const middle = [strip.x + strip.width / 2, strip.y + strip.height / 2] as const;
     await page.keyboard.press(' ');
     for (let i = 0; i < 2; i += 1) await page.keyboard.press('-');
@@ -151,7 +153,7 @@ async function crowd(browser: Browser): Promise<void> {
     say('... panned, each frame', ms((await frames(page)).filter((one) => one > 0.2)));
     const hits = await page.evaluate<readonly number[]>(`
       Array.from({ length: 100 }, (_, i) => {
-        const canvas = document.querySelector('.diagram canvas');
+        const canvas = document.querySelector('.diagram .picture');
         const began = performance.now();
         canvas.dispatchEvent(new PointerEvent('pointermove', { clientX: ${strip.x} + 5 * i, clientY: ${strip.y} + i, bubbles: true }));
         return performance.now() - began;
@@ -230,7 +232,7 @@ console.log(
 );
 const browser = await startChromium();
 try {
-  for (const measure of [tab, calm, crowd, crown]) await measure(browser);
+  for (const measure of [tab, calm, crowd, crown]) if (asked.length === 0 || asked.includes(measure.name)) await measure(browser);
 } finally {
   await browser.close();
 }

@@ -129,11 +129,11 @@ describe('everyone can read it: axe finds nothing serious', () => {
 it('turns the diagram on a phone: time runs downwards, and a touch goes to its instant', async () => {
   await page.setViewportSize({ width: 390, height: 844 });
   await show('Room');
-  const { width, height } = (await page.locator('.diagram canvas').boundingBox()) ?? { width: 0, height: 0 };
+  const { width, height } = (await page.locator('.diagram .picture').boundingBox()) ?? { width: 0, height: 0 };
   const shown: string[] = [];
   for (const part of [0.25, 0.5, 0.75]) {
     // Beside the last lane there are no messages, which would be chosen instead.
-    await page.locator('.diagram canvas').click({ position: { x: width - 4, y: height * part } });
+    await page.locator('.diagram .picture').click({ position: { x: width - 4, y: height * part } });
     await page.locator('.line.paused').waitFor();
     await expect.poll(() => page.locator('.instant time').textContent()).not.toBe(shown.at(-1));
     shown.push((await page.locator('.instant time').textContent()) ?? '');

@@ -256,7 +256,7 @@ describe('the site', () => {
   it('drops a message that is clicked in the diagram, and takes that back', async () => {
     const page = await open('#view=lab&at=12000000');
     await page.getByRole('button', { name: /Copy the address/ }).waitFor();
-    const { x, y, width } = (await page.locator('.diagram canvas').boundingBox()) ?? { x: 0, y: 0, width: 0 };
+    const { x, y, width } = (await page.locator('.diagram .picture').boundingBox()) ?? { x: 0, y: 0, width: 0 };
     /** What the page says of what is at a place of the diagram. */
     const said = async (px: number): Promise<string> => {
       await page.mouse.move(x, y - 100);

@@ -15,7 +15,12 @@ const liveMs = 40;
  * runs whose clocks are shown. Frames take at most this part of the page's time, but there are so many a second at least.
  */
 const share = 1 / 20;
-const fewest = 10;
+const fewest = 8;
+/** Text costs more than all that moves, and is renewed in one of so many frames at most. */
+const framesPerText = 4;
+/** To measure a frame costs a task, so one of so many is measured; it has no factor in common with the number before. */
+const framesPerMeasure = 3;
+let frames = 0;
 /** What a frame has taken of late, with all that the browser does for it. */
 let costMs = 0;
 let beganMs = 0;
@@ -38,9 +43,12 @@ const mayRun = (nowMs: number): boolean =>
 function frame(nowMs: number): void {
   running = mayRun(nowMs);
   if (!running) return;
-  beganMs = performance.now();
-  after.port2.postMessage(undefined);
-  store.look(nowMs);
+  frames += 1;
+  if (frames % framesPerMeasure === 0) {
+    beganMs = performance.now();
+    after.port2.postMessage(undefined);
+  }
+  store.look(nowMs, framesPerText * liveRestMs());
   for (const paint of painters) paint(nowMs);
   const { motion, speed } = store.playback;
   if (motion.peek() === 'live' && speed.peek() === 1) resting = window.setTimeout(next, liveRestMs());
@@ -48,6 +56,9 @@ function frame(nowMs: number): void {
 }
 
 const liveRestMs = (): number => Math.min(Math.max(liveMs, costMs / share), 1_000 / fewest) - displayMs;
+
+/** Whether frames are so dear that there are fewer than half as many as usual. */
+export const isSparing = (): boolean => store.playback.motion.peek() === 'live' && store.playback.speed.peek() === 1 && costMs / share > 2 * liveMs;
 
 function next(): void {
   clearTimeout(resting);

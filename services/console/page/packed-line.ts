@@ -30,11 +30,13 @@ export function packedLine(address: URL): Socket {
   return line;
 }
 
-/** Written to the stream by hand: a `Blob` as its source would go by way of the browser's own process. */
-function unpacked(data: ArrayBuffer): Promise<string> {
+/** Written to the stream and read from it by hand: a `Blob` would go by way of the browser's own process, and a `Response` through its loader. */
+async function unpacked(data: ArrayBuffer): Promise<string> {
   const { readable, writable } = new DecompressionStream('deflate-raw');
-  const writer = writable.getWriter();
+  const [writer, reader, decoder] = [writable.getWriter(), readable.getReader(), new TextDecoder()];
   void writer.write(data);
   void writer.close();
-  return new Response(readable).text();
+  let text = '';
+  for (let read = await reader.read(); !read.done; read = await reader.read()) text += decoder.decode(read.value, { stream: true });
+  return text;
 }

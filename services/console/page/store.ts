@@ -2,7 +2,7 @@
  * All that the page knows, and how each frame changes it. No view code, and no clock of its own.
  *
  * Frames arrive ten times a second, faster than anyone reads. Curves take every one of them; the numbers on the page are those of the
- * playhead's instant, and are renewed four times a second while it is live.
+ * playhead's instant, and are renewed up to four times a second while it is live.
  */
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { type CurvePoints, pointsOf } from '../curves.ts';
@@ -70,8 +70,8 @@ export interface Store {
   /** The newest event seen, from which to resume. */
   readonly seen: () => number;
   apply(frame: ServerFrame, nowMs: number): void;
-  /** Shows what belongs to the playhead's instant; to be called as time passes. */
-  look(nowMs: number): void;
+  /** Shows what belongs to the playhead's instant; to be called as time passes. Live, numbers that run stay for `leastMs` at least. */
+  look(nowMs: number, leastMs?: number): void;
 }
 
 /** The playhead is another one where the page has a cluster of its own. */
@@ -197,14 +197,15 @@ export function createStore(playbackOver: (time: TrueTime) => Playback = createP
   }
 
   /** What is rare shows at once, as does another instant, and numbers that run when there was time to read the last ones. */
-  function look(nowMs: number): void {
+  function look(nowMs: number, leastMs = 0): void {
     playback.settle(nowMs);
     const atUs = playback.at(nowMs);
     const moment = moments.at(atUs);
     if (moment === undefined) return;
     const turned = changes(visible?.state ?? moment.state, moment.state);
     const isRare = moved !== playback.moved.peek() || turned.length > 0;
-    if (visible !== undefined && !isRare && nowMs - renewedMs < renewMs[playback.motion.peek()]) return;
+    const motion = playback.motion.peek();
+    if (visible !== undefined && !isRare && nowMs - renewedMs < Math.max(renewMs[motion], motion === 'live' ? leastMs : 0)) return;
     renewedMs = nowMs;
     moved = playback.moved.peek();
     visible = moment;

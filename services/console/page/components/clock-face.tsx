@@ -13,14 +13,15 @@ import { everyFrame } from '../motion.ts';
 import { angle, arc, onCircle } from '../scale.ts';
 
 const gauge = 90;
+const at = (degrees: number, radius: number): string =>
+  onCircle(degrees, radius)
+    .map((n) => n.toFixed(2))
+    .join(' ');
 /** Lines towards the middle of the face, as one path: a stage has many faces. */
-const ticks = (lines: readonly (readonly [degrees: number, from: number, to: number])[]): string => {
-  const at = (degrees: number, radius: number): string =>
-    onCircle(degrees, radius)
-      .map((n) => n.toFixed(2))
-      .join(' ');
-  return lines.map(([degrees, from, to]) => `M${at(degrees, from)}L${at(degrees, to)}`).join('');
-};
+const ticks = (lines: readonly (readonly [degrees: number, from: number, to: number])[]): string =>
+  lines.map(([degrees, from, to]) => `M${at(degrees, from)}L${at(degrees, to)}`).join('');
+/** Outside the gauge, and pointing at it. */
+const triangle = (degrees: number): string => `M${at(degrees, gauge + 11)}L${at(degrees - 3, gauge + 21)}L${at(degrees + 3, gauge + 21)}Z`;
 const aroundGauge = (errorsUs: readonly number[]): string => ticks(errorsUs.map((us) => [angle(us), gauge - 4, gauge + 4]));
 const marks = aroundGauge([-100_000, -10_000, -1_000, 1_000, 10_000, 100_000]);
 const zero = aroundGauge([0]);
@@ -40,14 +41,14 @@ export function ClockFace({ name }: { readonly name: string }) {
       <circle class="dial" r="76" />
       <path class="hour-mark" d={hours} />
       <g class="hands">
-        <path class="hour" d="M0 8V-38" />
-        <path class="minute" d="M0 10V-58" />
+        <path class="hour" />
+        <path class="minute" />
         <path class="second" d="M0 16V-64" />
         <circle class="hub" r="4" />
       </g>
       <path class="crossed" d="M-28 -28L28 28M28 -28L-28 28" />
-      <path class="leader-mark" d="M0 -11L-6 -21H6Z" />
-      <path class="needle" d="M0 -11V11" />
+      <path class="leader-mark" />
+      <path class="needle" />
     </svg>
   );
 }
@@ -86,8 +87,8 @@ function puppet(svg: SVGSVGElement) {
 function animate(svg: SVGSVGElement, name: string): () => void {
   const set = puppet(svg);
   const show = (part: Part, visible: boolean): void => set(part, 'visibility', visible ? 'visible' : 'hidden');
-  const turn = (part: Part, degrees: number): void => set(part, 'transform', `rotate(${seen(degrees)})`);
-  const moveTo = (part: Part, degrees: number): void => set(part, 'transform', `rotate(${seen(degrees)}) translate(0 ${-gauge})`);
+  // What rarely moves is drawn where it is: each element that has a transform costs the browser something in every frame.
+  const point = (part: Part, degrees: number, from: number, to: number): void => set(part, 'd', ticks([[seen(degrees), from, to]]));
   const sweep = (part: Part, from: number, to: number, least?: number): void => set(part, 'd', arc(seen(from, least), seen(to, least), gauge));
   let shown: number | undefined;
   let beforeMs = 0;
@@ -98,7 +99,8 @@ function animate(svg: SVGSVGElement, name: string): () => void {
     beforeMs = nowMs;
     const wallUs = store.hello.peek()?.wallUs;
     const atUs = store.playback.at(nowMs);
-    const view = store.nodeAt(name, atUs);
+    // Live, the gauge is renewed with the numbers beside it.
+    const view = store.nodeAt(name, store.playback.motion.peek() === 'live' ? store.shownUs() : atUs);
     const { errorUs = null, offsetUs = null, trueOffsetUs = null, boundUs = null } = view?.up ? view.clock : {};
     const known = errorUs !== null && wallUs !== undefined;
     show('needle', known);
@@ -114,18 +116,18 @@ function animate(svg: SVGSVGElement, name: string): () => void {
     const isBetweenTicks = seconds - second >= moving;
     // Nothing moves then, unless there is another picture or the needle is on its way.
     if (isBetweenTicks && rested?.view === view && rested?.second === second) return;
-    turn('second', (ticked(seconds, passedMs) % 60) * 6);
-    turn('minute', ((seconds / 60) % 60) * 6);
-    turn('hour', ((seconds / 3600) % 12) * 30);
+    set('second', 'transform', `rotate(${seen((ticked(seconds, passedMs) % 60) * 6)})`);
+    point('minute', ((second / 60) % 60) * 6, -10, 58);
+    point('hour', ((second / 3600) % 12) * 30, -8, 38);
 
     const target = angle(errorUs);
     shown = shown === undefined || prefersStillness() ? target : target + (shown - target) * Math.exp(-passedMs / glideMs);
-    moveTo('needle', shown);
+    point('needle', shown, gauge - 11, gauge + 11);
     sweep('error', Math.min(0, shown), Math.max(0, shown));
     if (offsetUs !== null && boundUs !== null) {
       sweep('band', angle(errorUs + offsetUs - boundUs), angle(errorUs + offsetUs + boundUs), leastSeenOfBand);
     }
-    if (trueOffsetUs !== null) moveTo('leader-mark', angle(errorUs + trueOffsetUs));
+    if (trueOffsetUs !== null) set('leader-mark', 'd', triangle(seen(angle(errorUs + trueOffsetUs))));
     rested = isBetweenTicks && Math.abs(target - shown) < leastSeen / 4 ? { view, second } : undefined;
   });
 }

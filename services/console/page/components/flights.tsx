@@ -6,7 +6,7 @@ import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { count, span } from '../format.ts';
 import { prefersStillness, store } from '../model.ts';
-import { everyFrame } from '../motion.ts';
+import { everyFrame, isSparing } from '../motion.ts';
 import { flightAt } from '../stage/flight.ts';
 import type { Layout } from '../stage/layout.ts';
 import { type Drawn, most, paintFlights, wayOf } from '../stage/paint.ts';
@@ -38,6 +38,7 @@ export function Flights({ layout, width, height }: { readonly layout: Layout; re
     canvas.current.height = height * ratio;
     let listedMs = Number.NEGATIVE_INFINITY;
     let wasEmpty = false;
+    let numbersUs = 0;
     return everyFrame((nowMs) => {
       const { playback, messages } = store;
       const atUs = playback.at(nowMs);
@@ -55,7 +56,9 @@ export function Flights({ layout, width, height }: { readonly layout: Layout; re
       ctx.clearRect(0, 0, width, height);
       const shown = drawn.slice(-most);
       paintFlights(ctx, layout, prefersStillness() ? shown.map(unfading) : shown, speed <= readable);
-      if (nowMs - listedMs < listMs[motion]) return;
+      const isWithNumbers = numbersUs !== store.shownUs();
+      numbersUs = store.shownUs();
+      if (nowMs - listedMs < listMs[motion] || (isSparing() && !isWithNumbers)) return;
       listedMs = nowMs;
       const omitted = messages.omittedBefore(atUs);
       const known = messages.between(atUs - 1e6, atUs).filter(({ sentUs }) => sentUs > atUs - 1e6).length;

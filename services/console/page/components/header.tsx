@@ -16,9 +16,6 @@ const moods = {
 } as const;
 
 export function Header({ openHelp }: { readonly openHelp: () => void }) {
-  const state = store.shown.value;
-  const mood = state === undefined ? 'unknown' : moodOf(state);
-  const Mood = moods[mood].shape;
   return (
     <header class="top">
       <h1>
@@ -26,6 +23,25 @@ export function Header({ openHelp }: { readonly openHelp: () => void }) {
         Lockstep
       </h1>
       <Views />
+      <Facts />
+      <div class="controls">
+        <Line />
+        <OperateSwitch />
+        <button type="button" onClick={openHelp} title="?">
+          Help
+        </button>
+      </div>
+    </header>
+  );
+}
+
+/** The only part that is rendered again with the numbers. */
+function Facts() {
+  const state = store.shown.value;
+  const mood = state === undefined ? 'unknown' : moodOf(state);
+  const Mood = moods[mood].shape;
+  return (
+    <>
       <p class="fact leader" title={state?.term === null || state === undefined ? '' : `term ${state.term}`}>
         <span class="label">leader</span>
         {state?.leader ? (
@@ -49,14 +65,7 @@ export function Header({ openHelp }: { readonly openHelp: () => void }) {
           <span class="word">{moods[mood].text}</span>
         </span>
       </p>
-      <div class="controls">
-        <Line />
-        <OperateSwitch />
-        <button type="button" onClick={openHelp} title="?">
-          Help
-        </button>
-      </div>
-    </header>
+    </>
   );
 }
 

@@ -1,8 +1,9 @@
 /** The selected node, in numbers: its clock, whom it follows, and where it stands with the critical section. */
 import type { NodeView } from '../../live-frames.ts';
-import { count, term, token } from '../format.ts';
+import { count, term } from '../format.ts';
 import { clocks, store } from '../model.ts';
 import { quorumOf } from '../stage/structure.ts';
+import { sectionsAt, usePlayhead } from '../use-playhead.ts';
 import { ClockFacts, Fact } from './clock-facts.tsx';
 import { Deeds, nameOf } from './deeds.tsx';
 
@@ -38,11 +39,7 @@ function Standing({ view: { id, leader, term: led, mutex } }: { readonly view: N
       {mutex !== null && (
         <>
           <Fact term="lock" explained="Where this node stands with the critical section.">
-            {mutex.state === 'held'
-              ? `inside${mutex.token === null ? '' : `, ${token(mutex.token)}`}`
-              : mutex.state === 'wanted'
-                ? 'wants to enter'
-                : 'outside'}
+            <Section id={id} />
           </Fact>
           <Fact term="waits for" explained="Without whose word it cannot enter.">
             {mutex.waitingFor.join(', ') || '–'}
@@ -59,4 +56,14 @@ function Standing({ view: { id, leader, term: led, mutex } }: { readonly view: N
       )}
     </>
   );
+}
+
+/** From the same bars as the stage, so that the two never show different nodes inside. */
+function Section({ id }: { readonly id: number }) {
+  const wordsAt = (atUs: number): string => {
+    const held = store.lanes.at(id, 'held', atUs);
+    if (held !== undefined) return held.label === '' ? 'inside' : `inside, ${held.label}`;
+    return store.lanes.at(id, 'wanted', atUs) === undefined ? 'outside' : 'wants to enter';
+  };
+  return <>{usePlayhead((atUs) => wordsAt(sectionsAt(atUs)), [id])}</>;
 }

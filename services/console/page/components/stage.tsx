@@ -4,15 +4,15 @@
  * Nodes are buttons, since they have focus; links are drawn beneath them. What operators do to nodes and links hangs on the same
  * places (`stage/layout.ts`).
  */
-import { signal, useSignal } from '@preact/signals';
+import { computed, useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { HelloFrame, NodeView, StateView } from '../../live-frames.ts';
 import { isPaused } from '../faults.ts';
 import { everybody, store } from '../model.ts';
-import { everyFrame } from '../motion.ts';
 import { families } from '../stage/kinds.ts';
 import { arrange, type Layout } from '../stage/layout.ts';
 import { type Standing, standingOf } from '../stage/standing.ts';
+import { sectionsAt, usePlayhead } from '../use-playhead.ts';
 import { ClockFace } from './clock-face.tsx';
 import { Flights } from './flights.tsx';
 import { Crown, Padlock } from './icons.tsx';
@@ -24,7 +24,6 @@ export function Stage() {
   const size = useSignal({ width: 0, height: 0, text: 14 });
   const cluster = store.hello.value?.cluster ?? [];
   const { width, height, text } = size.value;
-  const standings = useStandings(cluster.map(({ id }) => id));
   const layout = useMemo(() => arrange(cluster, width, height, text), [cluster, width, height, text]);
 
   useLayoutEffect(() => {
@@ -48,7 +47,7 @@ export function Stage() {
           <Families />
           <ul class="nodes">
             {cluster.map((node) => (
-              <StageNode key={node.name} node={node} standing={standings.get(node.id) ?? unknown} layout={layout} />
+              <StageNode key={node.name} node={node} layout={layout} />
             ))}
           </ul>
         </>
@@ -68,35 +67,14 @@ const Families = () => (
   </ul>
 );
 
-/** What every node is at, at the very instant of the playhead: a picture may be a quarter of a second older. */
-function useStandings(ids: readonly number[]): ReadonlyMap<number, Standing> {
-  const at = (nowMs: number) => {
-    const atUs = store.playback.at(nowMs);
-    const of = new Map(ids.map((id) => [id, standingOf(store.lanes, id, atUs)]));
-    return { said: [...of.values()].map(({ is, leads }) => `${is} ${leads}`).join(), of };
-  };
-  const named = ids.join();
-  const standings = useMemo(() => signal(at(performance.now())), [named]);
-  useLayoutEffect(() => {
-    if (ids.length === 0) return;
-    return everyFrame((nowMs) => {
-      const now = at(nowMs);
-      if (now.said !== standings.peek().said) standings.value = now;
-    });
-  }, [standings]);
-  return standings.value.of;
-}
-
-/** Before anything was heard. */
-const unknown: Standing = { is: 'idle', leads: false };
-
 interface StageNodeProps {
   readonly node: HelloFrame['cluster'][number];
-  readonly standing: Standing;
   readonly layout: Layout;
 }
 
-function StageNode({ node: { id, name, role }, standing: { is, leads }, layout: { places, radius } }: StageNodeProps) {
+function StageNode({ node: { id, name, role }, layout: { places, radius } }: StageNodeProps) {
+  const is = usePlayhead((atUs) => standingOf(store.lanes, id, atUs, sectionsAt(atUs)).is, [id]);
+  const leads = usePlayhead((atUs) => standingOf(store.lanes, id, atUs).leads, [id]);
   // What stands for the same face need not be compared with it.
   const face = useMemo(() => (role === 'ledger' ? <Book /> : <ClockFace name={name} />), [role, name]);
   const place = places.get(id);
@@ -117,10 +95,13 @@ function StageNode({ node: { id, name, role }, standing: { is, leads }, layout: 
   );
 }
 
+/** The numbers are renewed several times a second, and the word rarely changes with them. */
 function State({ id, is }: { readonly id: number; readonly is: Standing['is'] }) {
-  const state = store.shown.value;
-  const view = state?.nodes.find((node) => node.id === id);
-  return <span class="state">{view === undefined ? '' : wordFor(is, view, state)}</span>;
+  const word = (state: StateView | undefined): string => {
+    const view = state?.nodes.find((node) => node.id === id);
+    return view === undefined ? '' : wordFor(is, view, state);
+  };
+  return <span class="state">{useMemo(() => computed(() => word(store.shown.value)), [id, is]).value}</span>;
 }
 
 /** What it is at, in a word or two. */

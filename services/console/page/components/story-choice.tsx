@@ -12,13 +12,12 @@ export function StoryChoice() {
     if (isOpen) dialog.current?.showModal();
     else dialog.current?.close();
   }, [isOpen]);
-  const state = store.shown.value;
+  const state = isOpen ? store.shown.value : undefined;
   return (
     <dialog ref={dialog} class="help stories" aria-labelledby="stories-title" onClose={() => (isChoosing.value = false)}>
       <h2 id="stories-title">What shall be told?</h2>
       <ul>
-        {isOpen &&
-          state !== undefined &&
+        {state !== undefined &&
           stories.map((story) => {
             const unfit = state.leader === null ? 'nobody leads now' : story.unfit?.(state);
             return (

@@ -4,14 +4,14 @@
  * It scrolls with the playhead, and a drag moves the playhead. A message that is clicked shows what could have caused it and what it could
  * have caused. The wheel looks elsewhere, and with Ctrl it looks closer. What it shows is a table in the view History.
  */
-import { type ReadonlySignal, type Signal, useSignal } from '@preact/signals';
+import { effect, type ReadonlySignal, type Signal, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { choose, chosenCone } from '../choice.ts';
 import { useFocus } from '../focus.ts';
 import { count, span } from '../format.ts';
 import { east, everybody, prefersStillness, store, strip, view } from '../model.ts';
-import { everyFrame, wake } from '../motion.ts';
-import { StripCanvas } from '../spacetime/canvas.ts';
+import { every, everyFrame, wake } from '../motion.ts';
+import { type Layers, StripCanvas } from '../spacetime/canvas.ts';
 import { followed, instantAt, usualPace, xOf, zoomed } from '../spacetime/view.ts';
 import type { Message } from '../time/messages.ts';
 import { isSimulated } from '../world/simulated.ts';
@@ -29,7 +29,7 @@ interface Pointed {
 }
 
 export function Strip() {
-  const canvas = useRef<HTMLCanvasElement>(null);
+  const picture = useRef<HTMLDivElement>(null);
   const pointed = useSignal<Pointed | undefined>(undefined);
   /** Whether places say Lamport time. */
   const isLogical = useSignal(false);
@@ -40,7 +40,7 @@ export function Strip() {
 
   useEffect(() => {
     store.wantsMessages.value = true;
-    return canvas.current === null ? undefined : run(canvas.current, pointed, isLogical);
+    return picture.current === null ? undefined : run(picture.current, pointed, isLogical);
   }, [names]);
 
   return (
@@ -65,7 +65,13 @@ export function Strip() {
         ))}
       </ol>
       <div class="diagram">
-        <canvas ref={canvas} role="img" aria-label="Messages between the nodes over time, as the view History lists them." />
+        <div ref={picture} class="picture" role="img" aria-label="Messages between the nodes over time, as the view History lists them.">
+          <div class="layers">
+            <div class="sheet" />
+            <canvas />
+            <div class="playhead" />
+          </div>
+        </div>
         {isSimulated && <Ahead />}
         {pointed.value !== undefined && <Tip {...pointed.value} />}
         <Caused />
@@ -103,24 +109,32 @@ function Caused() {
   );
 }
 
+function layersOf(picture: HTMLElement): Layers {
+  const find = <E extends HTMLElement>(selector: string): E => picture.querySelector(selector) as E;
+  return { frame: find('.layers'), sheet: find('.sheet'), canvas: find('.layers > canvas'), playhead: find('.playhead') };
+}
+
+/** While the playhead stands still there are no frames, and what is told later is looked for so often, in milliseconds. */
+const laterMs = 250;
+
 /** Draws on every frame, and hears the pointer, until the function it returns is called. */
-function run(canvas: HTMLCanvasElement, pointed: Signal<Pointed | undefined>, isLogical: ReadonlySignal<boolean>): () => void {
+function run(picture: HTMLElement, pointed: Signal<Pointed | undefined>, isLogical: ReadonlySignal<boolean>): () => void {
   const { playback, messages, lanes, moments } = store;
-  const drawing = new StripCanvas(canvas, () => ({ messages, lanes, moments, wallUs: store.hello.peek()?.wallUs ?? 0 }));
+  const drawing = new StripCanvas(layersOf(picture), () => ({ messages, lanes, moments, wallUs: store.hello.peek()?.wallUs ?? 0 }));
   let pace = 1;
   let shownUs = 0;
   let isScrubbing = false;
 
   const resized = new ResizeObserver(() => {
-    const width = drawing.resize(everybody.peek(), phone.matches);
+    const width = drawing.resize(picture, everybody.peek(), phone.matches);
     strip.view = { ...strip.view, width, usPerPx: strip.view.usPerPx || usualPace(width) };
     // Where there is less room, the playhead is still in it.
     shownUs = 0;
     wake();
   });
-  resized.observe(canvas);
+  resized.observe(picture);
 
-  const stop = everyFrame((nowMs) => {
+  const draw = (nowMs: number): void => {
     const atUs = playback.at(nowMs);
     if (strip.view.width === 0 || atUs < 0) return;
     const isLive = playback.motion.peek() === 'live';
@@ -134,7 +148,9 @@ function run(canvas: HTMLCanvasElement, pointed: Signal<Pointed | undefined>, is
     drawing.isLogical = isLogical.peek();
     drawing.isLive = isLive;
     drawing.draw(strip.view, atUs, east(), chosenCone.peek());
-  });
+  };
+  const stop = everyFrame(draw);
+  const stopLooking = effect(() => (playback.motion.value === 'still' ? every(laterMs, () => draw(performance.now())) : undefined));
 
   const place = ({ offsetX, offsetY }: MouseEvent): readonly [number, number] => drawing.placeOf(offsetX, offsetY);
   const under = (event: MouseEvent): Message | undefined => drawing.messageAt(strip.view, playback.at(performance.now()), ...place(event));
@@ -142,7 +158,7 @@ function run(canvas: HTMLCanvasElement, pointed: Signal<Pointed | undefined>, is
 
   const heard = new AbortController();
   const hear = <K extends keyof HTMLElementEventMap>(kind: K, listener: (event: HTMLElementEventMap[K]) => void): void =>
-    canvas.addEventListener(kind, listener, { passive: false, signal: heard.signal });
+    picture.addEventListener(kind, listener, { passive: false, signal: heard.signal });
   hear('pointerdown', (event) => {
     const message = under(event);
     // By Lamport time no place is an instant.
@@ -151,7 +167,7 @@ function run(canvas: HTMLCanvasElement, pointed: Signal<Pointed | undefined>, is
       playback.seek(message.sentUs + message.delayUs);
       void choose(message);
     } else if (isScrubbing) {
-      canvas.setPointerCapture(event.pointerId);
+      picture.setPointerCapture(event.pointerId);
       scrub(event);
     }
   });
@@ -179,6 +195,7 @@ function run(canvas: HTMLCanvasElement, pointed: Signal<Pointed | undefined>, is
 
   return () => {
     stop();
+    stopLooking();
     resized.disconnect();
     heard.abort();
   };

@@ -1,12 +1,13 @@
 /** Draws a scene on a canvas. What is drawn, and where, is decided elsewhere (`scene.ts`). */
 import { colour } from '../colours.ts';
 import { families, familyOf } from '../stage/kinds.ts';
+import type { Mark } from './axis.ts';
 import { columnWidth, densityOf, type Heap } from './density.ts';
 import type { LogicalScene } from './logical.ts';
-import type { Arrow, Row, Scene, Second, Span, Spell } from './scene.ts';
+import { type Arrow, type Row, type Scene, type Second, type Span, type Spell, widestLabel } from './scene.ts';
 
 /** More arrows than this have no heads, which nobody could tell apart. */
-const mostHeads = 400;
+const mostHeads = 320;
 /** And of more than this only their density is drawn. */
 const mostArrows = 2_500;
 /** A name stands at an arrow that is so long, where few are drawn. */
@@ -16,22 +17,45 @@ const head = 6;
 /** No end of an arrow reaches further beyond it. */
 const endPx = 12;
 /** A strip that is higher than this stands on a large screen, and is read from far away. */
-export const tallPx = 250;
+const tallPx = 250;
 const barHeight = 6;
+/** How far bars reach above their lane. */
+export const barsPx = barHeight + 6;
+/** From the name of one fault to that beneath it. */
+const labelPx = 15;
+
+/** The ground of a tile that is `height` pixels high, and the names of the marks along its lower edge. */
+export function paintAxis(ctx: CanvasRenderingContext2D, marks: readonly Mark[], height: number): void {
+  paintGround(ctx);
+  ctx.font = `${height > tallPx ? 13 : 11}px system-ui, sans-serif`;
+  ctx.textAlign = 'center';
+  ctx.fillStyle = colour('soft');
+  for (const { x, text } of marks) ctx.fillText(text, x, height - 5);
+}
+
+function paintGround(ctx: CanvasRenderingContext2D): void {
+  const { a: ratio } = ctx.getTransform();
+  ctx.fillStyle = colour('ground');
+  ctx.fillRect(0, 0, ctx.canvas.width / ratio, ctx.canvas.height / ratio);
+}
 
 /** What ends left of `sinceX` is there already. */
-export function paintScene(ctx: CanvasRenderingContext2D, { spells, spans, arrows, seconds }: Scene, sinceX: number): void {
+export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, marks: readonly Mark[], sinceX: number): void {
+  const { spells, spans, arrows, crowd, seconds } = scene;
+  paintGround(ctx);
+  ctx.fillStyle = colour('grid');
+  for (const { x } of marks) ctx.fillRect(Math.round(x), 0, 1, ctx.canvas.height / ctx.getTransform().d);
   for (const spell of spells) paintSpell(ctx, spell);
-  for (const span of spans) paintSpan(ctx, span);
+  for (const span of spans) if (span.to > sinceX - endPx) paintSpan(ctx, span);
   paintSeconds(ctx, seconds);
-  if (arrows.length > mostArrows) paintDensity(ctx, densityOf(arrows));
-  else for (const arrow of arrows) if (arrow.to[0] > sinceX - endPx) paintArrow(ctx, arrow, arrows.length <= mostHeads);
+  if (crowd > mostArrows) paintDensity(ctx, densityOf(arrows));
+  else for (const arrow of arrows) if (arrow.to[0] > sinceX - endPx) paintArrow(ctx, arrow, crowd <= mostHeads);
   /** Where names stand: one that would cover another is left out. */
   const taken: (readonly [number, number])[] = [];
   if (arrows.length <= mostNames) for (const arrow of arrows) nameArrow(ctx, arrow, taken);
   // Nothing covers what is written.
   for (const { bar, row, from, to } of spans) if (bar.kind === 'leads') write(ctx, bar.label, from, to, row.y - 6, 'soft');
-  for (const { from, to, label, isCut } of spells) write(ctx, label, from - 4, to, 11, isCut ? 'bad' : 'warn');
+  for (const { from, to, label, isCut, level } of spells) write(ctx, label, from - 4, to, 11 + level * labelPx, isCut ? 'bad' : 'warn');
 }
 
 /** Above each lane a ribbon for each family. */
@@ -221,7 +245,7 @@ function cross(ctx: CanvasRenderingContext2D, x: number, y: number, size: number
 
 function write(ctx: CanvasRenderingContext2D, text: string, from: number, to: number, y: number, name: string): void {
   // A name may reach into the next tile.
-  if (to - from < 60 || from < -200) return;
+  if (to - from < 60 || from < -widestLabel) return;
   const size = ctx.canvas.height / ctx.getTransform().d > tallPx ? 12.5 : 10;
   ctx.font = `${size}px system-ui, sans-serif`;
   ctx.textAlign = 'left';

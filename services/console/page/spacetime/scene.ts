@@ -47,11 +47,15 @@ export interface Spell {
   readonly to: number;
   readonly label: string;
   readonly isCut: boolean;
+  /** On which line its name stands, from the top: those that begin close to each other have a line each. */
+  readonly level: number;
 }
 export interface Scene {
   readonly spells: readonly Spell[];
   readonly spans: readonly Span[];
   readonly arrows: readonly Arrow[];
+  /** How many arrows there will be once all of its time is told, judged by as long a time before: it decides how much detail is drawn. */
+  readonly crowd: number;
   readonly seconds: readonly Second[];
 }
 
@@ -62,19 +66,30 @@ const apart = 20;
 const second = 1_000_000;
 /** In which a clock moves on by so much more or less than true time was set, and shows no seconds in between. */
 const jumpUs = 20_000;
+/** The room for the name of a fault, in pixels. */
+export const widestLabel = 300;
 
 export function sceneOf(view: View, rows: readonly Row[], source: Source): Scene {
   const toUs = view.fromUs + view.width * view.usPerPx;
   const spans = rows.flatMap((row) => drawn.flatMap((kind) => spansOf(view, row, source.lanes.between(row.id, kind, view.fromUs, toUs))));
-  const spells = [...source.lanes.faults.values()]
-    .filter((fault) => fault.toUs > view.fromUs && fault.fromUs < toUs)
-    .map(({ verb, label, ...fault }) => ({
-      from: xOf(view, fault.fromUs),
-      to: Math.min(xOf(view, fault.toUs), view.width + 100),
-      label,
-      isCut: verb === 'partition',
-    }));
-  return { spells, spans: overlapping(spans), arrows: arrowsOf(view, rows, source.messages), seconds: secondsOf(view, toUs, rows, source) };
+  const arrows = arrowsOf(view, rows, source.messages);
+  const toldUs = Math.min(toUs, source.messages.uptoUs);
+  const crowd = Math.max(arrows.length, source.messages.countBetween(toldUs - (toUs - view.fromUs), toldUs));
+  return { spells: spellsOf(view, source.lanes), spans: overlapping(spans), arrows, crowd, seconds: secondsOf(view, toUs, rows, source) };
+}
+
+/** Levels are given among all faults that are known, so that a name has the same one in each tile that it reaches into. */
+function spellsOf(view: View, { faults }: Lanes): readonly Spell[] {
+  /** On each level, where the last name ends. */
+  const taken: number[] = [];
+  const spells = [...faults.values()].map(({ verb, label, fromUs, toUs }) => {
+    const from = xOf(view, fromUs);
+    const free = taken.findIndex((end) => end <= from);
+    const level = free === -1 ? taken.length : free;
+    taken[level] = from + widestLabel;
+    return { from, to: Math.min(xOf(view, toUs), view.width + 100), label, isCut: verb === 'partition', level };
+  });
+  return spells.filter(({ from, to }) => Math.max(to, from + widestLabel) > 0 && from < view.width);
 }
 
 export function arrowsOf(view: View, rows: readonly Row[], messages: Messages): readonly Arrow[] {

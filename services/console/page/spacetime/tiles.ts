@@ -1,5 +1,5 @@
 /**
- * The strip is painted in tiles of true time, each once, and put together for every frame: to scroll costs next to nothing. What may
+ * The strip is painted in tiles of true time, each once, and laid side by side (`sheet.ts`). What may
  * still change, since not everything of it has been told, is painted again.
  */
 import type { View } from './view.ts';

@@ -13,10 +13,11 @@ export const isLeading = (node: NodeView | undefined): boolean => node?.up === t
 /** Whoever calls for an election and is told by nobody how it ended, since the leader stays, does not go on calling. */
 const longestElectionUs = 3_000_000;
 
-export function standingOf(lanes: Lanes, node: number, atUs: number): Standing {
-  const at = (kind: BarKind): boolean => lanes.at(node, kind, atUs) !== undefined;
+/** `sectionsUs` is the instant at which it is asked whether the node wants to enter or is inside. */
+export function standingOf(lanes: Lanes, node: number, atUs: number, sectionsUs = atUs): Standing {
+  const at = (kind: BarKind, us = atUs): boolean => lanes.at(node, kind, us) !== undefined;
   if (!at('up')) return { is: 'down', leads: false };
   const leads = at('leads');
   const calls = atUs - (lanes.at(node, 'election', atUs)?.fromUs ?? Number.NEGATIVE_INFINITY) < longestElectionUs;
-  return { is: calls ? 'electing' : at('held') ? 'inside' : at('wanted') ? 'wanting' : leads ? 'leading' : 'idle', leads };
+  return { is: calls ? 'electing' : at('held', sectionsUs) ? 'inside' : at('wanted', sectionsUs) ? 'wanting' : leads ? 'leading' : 'idle', leads };
 }

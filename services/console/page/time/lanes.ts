@@ -37,7 +37,7 @@ export interface Fault {
 const beginning = (bar: Bar): number => bar.fromUs;
 
 export class Lanes {
-  readonly #bars = new Map<string, Bar[]>();
+  readonly #bars = new Map<number, Map<BarKind, Bar[]>>();
   /** Which start of each node the newest bar of being up belongs to. */
   readonly #incarnations = new Map<number, number | null>();
   version = 0;
@@ -56,7 +56,7 @@ export class Lanes {
   }
 
   bars(node: number, kind: BarKind): readonly Bar[] {
-    return this.#bars.get(`${node} ${kind}`) ?? [];
+    return this.#bars.get(node)?.get(kind) ?? [];
   }
 
   /** Those that reach into a span of true time. A node is at one thing of a kind at a time, so that they follow each other. */
@@ -228,9 +228,9 @@ export class Lanes {
   }
 
   #push(bar: Bar): void {
-    const key = `${bar.node} ${bar.kind}`;
-    const bars = this.#bars.get(key) ?? [];
-    if (!this.#bars.has(key)) this.#bars.set(key, bars);
+    const lane = this.#bars.get(bar.node) ?? new Map<BarKind, Bar[]>();
+    const bars = lane.get(bar.kind) ?? [];
+    this.#bars.set(bar.node, lane.set(bar.kind, bars));
     bars.splice(lastUpTo(bars, bar.fromUs, beginning) + 1, 0, bar);
     const old = bars.findIndex(({ toUs }) => toUs > bar.fromUs - rememberedUs);
     if (old > 50) bars.splice(0, old);

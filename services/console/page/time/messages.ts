@@ -84,6 +84,11 @@ export class Messages {
     this.#kept.splice(place, 0, message);
   }
 
+  /** How many were sent between two instants. */
+  countBetween(fromUs: number, toUs: number): number {
+    return lastUpTo(this.#kept, toUs, sentUs) - lastUpTo(this.#kept, fromUs, sentUs);
+  }
+
   /** Those of which some part may lie between two instants, in the order in which they were sent. */
   between(fromUs: number, toUs: number): readonly Message[] {
     return this.#kept.slice(lastUpTo(this.#kept, fromUs - longestUs, sentUs) + 1, lastUpTo(this.#kept, toUs, sentUs) + 1);
