@@ -57,6 +57,58 @@ export type HistoryEvent = [Hidden] extends [never] ? Header & Happening : never
 /** Events of one kind, or of several. */
 export type EventOf<K extends HistoryEvent['kind']> = Extract<HistoryEvent, { kind: K }>;
 
+type KindOf<Topic extends string> = Extract<HistoryEvent['kind'], `${Topic}.${string}`>;
+
+/** Whether a kind of event is one of a topic. The compiler refuses a list in which one is missing. */
+function among<Topic extends string>(kinds: Readonly<Record<KindOf<Topic>, true>>): (kind: string) => kind is KindOf<Topic> {
+  const all = new Set(Object.keys(kinds));
+  return (kind): kind is KindOf<Topic> => all.has(kind);
+}
+
+/** What became of a single message. */
+export const isMessageEvent = among<'message'>({
+  'message.sent': true,
+  'message.received': true,
+  'message.dropped': true,
+  'message.unanswered': true,
+});
+/** What is true or claimed of a clock, whichever rule keeps it. */
+export const isClockEvent = among<'clock'>({
+  'clock.line': true,
+  'clock.fault': true,
+  'clock.status': true,
+  'clock.fitted': true,
+});
+/** What happens to leadership, whichever algorithm elects. */
+export const isElectionEvent = among<'election'>({
+  'election.elected': true,
+  'election.forgotten': true,
+  'election.started': true,
+  'election.stepped-down': true,
+  'election.stale': true,
+  'election.skipped': true,
+  'election.orphan': true,
+  'election.granted': true,
+  'election.refused': true,
+  'election.lease': true,
+});
+/** What happens around a critical section, whichever lock guards it. */
+export const isMutexEvent = among<'mutex'>({
+  'mutex.requested': true,
+  'mutex.entered': true,
+  'mutex.exited': true,
+  'mutex.blocked': true,
+  'mutex.skipped': true,
+  'mutex.lapsed': true,
+  'mutex.reclaimed': true,
+  'mutex.regenerated': true,
+  'mutex.refused': true,
+  'mutex.recovered': true,
+  'mutex.written': true,
+  'mutex.fenced': true,
+  'mutex.unwritten': true,
+});
+
 /** What became of the messages of one kind, counted where they are handed to the link. */
 export interface MessageCount {
   readonly attempted: number;

@@ -8,6 +8,7 @@ import { isPassedOn } from './elections/index.ts';
 import { device } from './node/device.ts';
 import { member } from './node/member.ts';
 import { register } from './node/register.ts';
+import { isHousekeeping } from './node/routing.ts';
 import type { Node, NodeConfig, State } from './node/words.ts';
 import type { Protocol } from './protocol.ts';
 
@@ -42,23 +43,8 @@ function inRole<R extends State['role']>(role: R, { start, step }: RoleProtocol<
 /** What this node may say of its clock; a ledger says nothing. */
 export const syncStateOf = (state: State): SyncState => (state.role === 'ledger' ? unheard : state.clock.state.sync);
 
-/** Asked for each frame, so that each kind is looked at once. */
-function kinds(are: RegExp): (kind: string) => boolean {
-  const known = new Map<string, boolean>();
-  return (kind) => {
-    const before = known.get(kind);
-    if (before !== undefined) return before;
-    const is = are.test(kind);
-    known.set(kind, is);
-    return is;
-  };
-}
-
 /** Messages that go from one to the next, and come back to the sender where they cannot be delivered. */
 export const isForwarded = ({ kind }: Node['message']): boolean => isPassedOn(kind);
-
-/** Messages that keep a cluster together, or look after a token. */
-const isHousekeeping = kinds(/^(?:heartbeat|node|mutex|session)\./);
 
 /** What a frame carries, for rules that concern a kind of message: one that is sent again is still the same message. */
 export const carriedKind = (message: Node['message']): string => (message.kind === 'session.resent' ? message.message.kind : message.kind);

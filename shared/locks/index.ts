@@ -28,6 +28,9 @@ export const locks = Object.fromEntries(all.map((about) => [about.name, about]))
 /** What a lock is counted by. */
 export const kindsOf = (name: MutexAlgorithm): readonly string[] => Object.keys(locks[name].messages);
 
+/** What is said beside the papers, to look after a token or a session. */
+export const upkeepKinds: readonly string[] = [...all.flatMap((about) => ('upkeep' in about ? Object.keys(about.upkeep) : [])), ...sessionKinds];
+
 const spoken = new Map(
   all.map(({ name, ...about }) => [name, new Set([...Object.keys(about.messages), ...('upkeep' in about ? Object.keys(about.upkeep) : [])])]),
 );

@@ -2,10 +2,12 @@
  * To which part of a member a message or a timer belongs, as the descriptors of its algorithms say. What belongs to none of them is the
  * lock's, which has descriptors of its own.
  */
+
 import { clockRules } from '../clocks/index.ts';
 import { beats } from '../detector/messages.ts';
 import type { Algorithm } from '../elections/config.ts';
 import { aboutElection, electionOfName } from '../elections/index.ts';
+import { upkeepKinds } from '../locks/index.ts';
 import type { Choice, Since } from './setup.ts';
 import type { Node } from './words.ts';
 
@@ -16,11 +18,13 @@ export type Part = 'detector' | 'election' | 'clock' | 'mutex' | 'ledger' | 'nod
 const abouts = Object.values(clockRules);
 const named = (part: Part, names: readonly string[]): readonly (readonly [string, Part])[] => names.map((name) => [name, part]);
 
+const ofNode: readonly Message[] = ['node.leader', 'node.switch', 'node.switched', 'node.outrun'];
+
 const parts: ReadonlyMap<string, Part> = new Map([
   ...abouts.flatMap(({ messages, timers }) => named('clock', [...Object.keys(messages), ...timers])),
   ...named('detector', [...Object.keys(beats), 'heartbeat.check'] satisfies readonly (Message | Timer | string)[]),
   ...named('election', ['election.call', 'election.listen', 'election.retry'] satisfies readonly (Node['command']['kind'] | Timer)[]),
-  ...named('node', ['node.leader', 'node.switch', 'node.switched', 'node.outrun', 'node.discover'] satisfies readonly (Message | Timer)[]),
+  ...named('node', [...ofNode, 'node.discover'] satisfies readonly (Message | Timer)[]),
   ...named('ledger', ['ledger.write', 'ledger.accepted', 'ledger.refused'] satisfies readonly Message[]),
 ]);
 
@@ -48,3 +52,7 @@ export const timersOf = (name: keyof typeof clockRules | Algorithm): readonly st
 /** Messages in which a leader orders something in its term: one of an older term is not obeyed. */
 const commands: ReadonlySet<string> = new Set(abouts.flatMap(({ commands: orders }) => orders));
 export const isCommand = (kind: string): boolean => commands.has(kind);
+
+/** Messages that keep a cluster together, or look after a token or a session. */
+const housekeeping: ReadonlySet<string> = new Set([...Object.keys(beats), ...ofNode, ...upkeepKinds]);
+export const isHousekeeping = (kind: string): boolean => housekeeping.has(kind);

@@ -10,7 +10,7 @@
  * of. Of whoever tells even later than that, or of whom events were lost, the history is not complete.
  */
 
-import type { HistoryEvent } from '../../../shared/history.ts';
+import { type HistoryEvent, isClockEvent, isElectionEvent, isMessageEvent } from '../../../shared/history.ts';
 import type { ClockLine } from '../../../shared/oracle.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
@@ -137,7 +137,7 @@ export class InOrder {
 
   /** The line of a clock is known whenever it is told. */
   #isLate({ trueUs, kind }: HistoryEvent): boolean {
-    return trueUs < this.#at && !kind.startsWith('clock.');
+    return trueUs < this.#at && !isClockEvent(kind);
   }
 
   /** A member that tells so late counts as started anew, with what all that has led to; what others tell goes before the rest. */
@@ -161,7 +161,7 @@ export class InOrder {
         if (last.kind !== 'node.stopped') this.#observe(notice(node, last.incarnation, this.#at, { kind: 'node.stopped', how: 'crashed' }));
         if (!left.some(({ kind }) => kind === 'node.started' || kind === 'node.stopped'))
           this.#observe(notice(node, last.incarnation, this.#at, { kind: 'node.started', name: node.name, role: node.role }));
-        const led = left.some(({ kind }) => kind.startsWith('election.'))
+        const led = left.some(({ kind }) => isElectionEvent(kind))
           ? undefined
           : this.#leads(node, last.incarnation, this.#at, firstLine(node, this.#at), []);
         for (const event of [...left, ...(led ?? [])]) this.#observe(event);
@@ -236,7 +236,7 @@ export class InOrder {
 const firstLine = (node: Watched, at: TrueTime): ClockLine | undefined => lineAt(node, at) ?? node.lines[0];
 
 /** Nobody waits for a device that starts. Only its clock is judged, of which its lines tell: when it began, or what it sent, proves nothing. */
-const isCourse = (kind: HistoryEvent['kind']): boolean => kind === 'node.started' || kind.startsWith('message.');
+const isCourse = (kind: HistoryEvent['kind']): boolean => kind === 'node.started' || isMessageEvent(kind);
 
 const ordered = (events: readonly HistoryEvent[]): readonly HistoryEvent[] => events.toSorted((a, b) => a.trueUs - b.trueUs);
 

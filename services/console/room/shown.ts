@@ -1,4 +1,5 @@
 /** What pages are told of all that the control room knows. */
+import { isMessageEvent } from '../../../shared/history.ts';
 import type { HistoryEvent, MomentView, StateView, TotalsView } from '../live-frames.ts';
 
 /** What is sent with every tick, and what only where it has changed. */
@@ -12,7 +13,7 @@ export function parted(state: StateView): { readonly moment: MomentView; readonl
  * ledger took in good order.
  */
 const isShown = ({ kind, stale }: HistoryEvent): boolean =>
-  kind !== 'clock.line' && !kind.startsWith('message.') && (kind !== 'ledger.accepted' || stale === true);
+  kind !== 'clock.line' && !isMessageEvent(kind) && (kind !== 'ledger.accepted' || stale === true);
 
 /** Without the two clocks that name every process or instant again: a page keeps thousands of events. */
 export const shownOf = (events: readonly HistoryEvent[]): readonly HistoryEvent[] =>

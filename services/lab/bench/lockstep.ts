@@ -2,7 +2,7 @@
  * Our own cluster under measurement: five members on loopback, links unshaped, judged by the history that its console
  * collects. Nodes stamp their events with the host's own counter, so collecting them takes none of the time measured.
  */
-import type { HistoryEvent } from '../../../shared/history.ts';
+import { type HistoryEvent, isElectionEvent } from '../../../shared/history.ts';
 import type { NodeId, Term } from '../../../shared/protocol.ts';
 import { Failure } from '../failure.ts';
 import { clusterOf } from '../launcher/cluster.ts';
@@ -81,7 +81,7 @@ function electionsOf({ consoleUrl, place }: Launcher): () => Promise<readonly Hi
   return async () => {
     const events = await fetchHistory({ consoleUrl, token: place.token }, newest);
     newest = events.at(-1)?.seq ?? newest;
-    kept = [...kept, ...events.filter(({ kind }) => kind.startsWith('election.'))];
+    kept = [...kept, ...events.filter(({ kind }) => isElectionEvent(kind))];
     return kept;
   };
 }

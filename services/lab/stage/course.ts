@@ -36,7 +36,8 @@ export function openedAnew(course: readonly HistoryEvent[], nodes: readonly Pick
   const left = leftBy(before, since);
   const noticed = nodes.flatMap(({ id, name, role }) => {
     const own = first.get(id);
-    if (own === undefined || own.seq === 1 || left.some(({ node, kind }) => node === id && kind.startsWith('node.st'))) return [];
+    if (own === undefined || own.seq === 1 || left.some(({ node, kind }) => node === id && (kind === 'node.started' || kind === 'node.stopped')))
+      return [];
     const { node, incarnation, clockUs, lamport, vector, hybrid } = own;
     const at = { seq: 0, node, incarnation, trueUs: since, clockUs, lamport, vector, hybrid };
     const line = course.find((event) => event.node === id && event.kind === 'clock.line') as ClockLine | undefined;

@@ -5,8 +5,10 @@
  * A simulated cluster is there at once; a real one takes seconds to start, and not always as many. So the beginning of the
  * scenario is an instant at which everybody is there: deeds are due by the host's monotonic clock from then on.
  */
+
 import { longestOf } from '../../../shared/faults/delay.ts';
-import type { HistoryEvent } from '../../../shared/history.ts';
+import { type HistoryEvent, isMessageEvent } from '../../../shared/history.ts';
+import { kindsOf } from '../../../shared/locks/index.ts';
 import type { Deed, Run, Scenario } from '../../../shared/scenario.ts';
 import { commandOf } from '../../../shared/scenario-text.ts';
 import { type Duration, later, longest, milliseconds, seconds, sum, type TrueTime } from '../../../shared/time.ts';
@@ -120,6 +122,6 @@ async function allAcquainted({ nodes }: Scenario, place: Place): Promise<TrueTim
  */
 function isRehearsal({ mutex }: Scenario, event: HistoryEvent): boolean {
   if (event.kind === 'heartbeat.suspected' || event.kind === 'heartbeat.stalled') return true;
-  const ofTheLock = 'message' in event && typeof event.message === 'object' && event.message.kind.startsWith(`${mutexOf(mutex ?? {}).algorithm}.`);
-  return event.kind.startsWith('message.') && !ofTheLock;
+  const ofTheLock = 'message' in event && typeof event.message === 'object' && kindsOf(mutexOf(mutex ?? {}).algorithm).includes(event.message.kind);
+  return isMessageEvent(event.kind) && !ofTheLock;
 }

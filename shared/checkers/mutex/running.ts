@@ -2,7 +2,7 @@
  * Which lock each process runs, and which one is judged. Whoever slept through a switch, or has started since, runs an older lock until
  * it is told. What it asks and says meanwhile is no part of how the new one is judged.
  */
-import type { EventOf, HistoryEvent } from '../../history.ts';
+import { type EventOf, type HistoryEvent, isMessageEvent, isMutexEvent } from '../../history.ts';
 import type { MutexAlgorithm } from '../../locks/config.ts';
 import { isSpokenBy } from '../../locks/index.ts';
 import type { NodeId } from '../../protocol.ts';
@@ -52,9 +52,10 @@ export function running(first: Lock) {
 
     /** Whether the next lock opens with this event, and is judged from now on. */
     opens(event: HistoryEvent): boolean {
-      if (event.kind === 'node.started') start(event);
-      if (event.kind === 'node.switched') change(event);
-      if (event.kind !== 'node.opened' || newest === judged || !isRunBy(event.node, newest)) return false;
+      const { kind } = event;
+      if (kind === 'node.started') start(event);
+      if (kind === 'node.switched') change(event);
+      if (kind !== 'node.opened' || newest === judged || !isRunBy(event.node, newest)) return false;
       judged = newest;
       return true;
     },
@@ -71,13 +72,14 @@ export function running(first: Lock) {
       const { kind, node } = event;
       if (kind === 'node.started' || kind === 'node.stopped') known.delete(node);
       if (kind === 'node.started' && event.seq > 0) known.add(node);
-      if (isOfMessage(event)) {
+      if (isMessageEvent(kind)) {
+        const { message } = event as OfMessage;
         const { mutex, generation } = judged;
-        if (mutex === null || !isSpokenBy(mutex, event.message.kind)) return true;
+        if (mutex === null || !isSpokenBy(mutex, message.kind)) return true;
         // Whoever runs another lock makes nothing of it.
-        return (event.message.setup ?? 0) === generation && (kind !== 'message.received' || isRunBy(node, judged));
+        return (message.setup ?? 0) === generation && (kind !== 'message.received' || isRunBy(node, judged));
       }
-      if (!kind.startsWith('mutex.')) return true;
+      if (!isMutexEvent(kind)) return true;
       if (!isRunBy(node, judged)) return false;
       if (kind === 'mutex.requested') known.add(node);
       return !('request' in event) || known.has(node);
@@ -86,6 +88,5 @@ export function running(first: Lock) {
 }
 
 type OfMessage = EventOf<'message.sent' | 'message.received' | 'message.dropped' | 'message.unanswered'>;
-const isOfMessage = (event: HistoryEvent): event is OfMessage => event.kind.startsWith('message.');
 
 const isSame = (a: Lock, b: Lock): boolean => a.generation === b.generation && a.mutex === b.mutex;

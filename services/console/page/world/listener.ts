@@ -23,8 +23,19 @@ export const tickAfter = (now: TrueTime): TrueTime => later(now, (tickUs - (now 
  * Who is up, leads or is inside, and what is in force, has a picture of its own as soon as it changes, for whoever goes from event to event or
  * slowly.
  */
-const turns = /^(?:node\.st|election\.(?:elected|stepped)|mutex\.(?:entered|exited)|link\.|clock\.(?:status|fault)|heartbeat\.stalled)/;
-export const isTurn = (event: HistoryEvent): boolean => turns.test(event.kind) && (event.kind !== 'election.elected' || event.leader === event.node);
+const turns = new Set<HistoryEvent['kind']>([
+  'node.started',
+  'node.stopped',
+  'election.elected',
+  'election.stepped-down',
+  'mutex.entered',
+  'mutex.exited',
+  'link.shaped',
+  'clock.status',
+  'clock.fault',
+  'heartbeat.stalled',
+]);
+export const isTurn = (event: HistoryEvent): boolean => turns.has(event.kind) && (event.kind !== 'election.elected' || event.leader === event.node);
 
 /** In every tenth frame stands what changes slowly. */
 const whole = 10;
