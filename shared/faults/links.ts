@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../protocol.ts';
 import { type Random, stream } from '../random.ts';
-import { later, type TrueTime } from '../time.ts';
+import { type Duration, later, type TrueTime } from '../time.ts';
 import { directions, type LinkDeed, rulesOfDeed } from './deeds.ts';
 import { type Lie, told } from './lies.ts';
 import { blank, judge, type Loss, type Memory, type Packet, type Rule } from './rules.ts';
@@ -85,7 +85,8 @@ export class Links {
     const verdict = judge(this.#rules, packet, random, memoryOf);
     if (verdict.kind === 'drop') return verdict.why;
     const { after, notBefore = now } = verdict;
-    return after.map((delay) => Math.max(later(now, delay), notBefore) as TrueTime);
+    const arrival = (delay: Duration): TrueTime => Math.max(later(now, delay), notBefore) as TrueTime;
+    return after.length === 1 ? [arrival(after[0] as Duration)] : after.map(arrival);
   }
 
   /** Whether the connection has broken since a frame was sent over it, which is lost with it. */

@@ -76,11 +76,7 @@ export class Host implements World<Node>, Sender {
       this.#observed({ kind: 'message.dropped', to, message: told, why: fate });
       return;
     }
-    let copy = envelope;
-    for (const at of fate) {
-      this.#ports.transmit(copy, at, this);
-      copy = { ...envelope, repeated: true };
-    }
+    for (let i = 0; i < fate.length; i += 1) this.#ports.transmit(i === 0 ? envelope : { ...envelope, repeated: true }, fate[i] as TrueTime, this);
   }
 
   setTimer(timer: Node['timer'], after: Duration): void {

@@ -25,6 +25,9 @@ export class Instruments {
   /** Hears of each bend, in order. */
   readonly #bent: (at: TrueTime) => void;
   #now: TrueTime;
+  /** What the disciplined clock shows at `#shownAt`: every event of an instant asks for it. */
+  #shown = 0 as ClockTime;
+  #shownAt = Number.NaN;
   #bendsAt: TrueTime | undefined;
   /** Which of the wakings that were asked for is the one for the next bend. */
   #waking = 0;
@@ -49,7 +52,9 @@ export class Instruments {
 
   /** What the disciplined clock shows. */
   shown(at: TrueTime = this.#now): ClockTime {
-    return this.#clocks.clock.shown(at);
+    if (at !== this.#shownAt) this.#shown = this.#clocks.clock.shown(at);
+    this.#shownAt = at;
+    return this.#shown;
   }
 
   moveTo(at: TrueTime = this.#ports.now()): void {
@@ -59,10 +64,12 @@ export class Instruments {
 
   adjust(adjustment: Adjustment): void {
     this.#clocks.clock.adjust(this.#now, adjustment);
+    this.#shownAt = Number.NaN;
   }
 
   disturb(fault: ClockFault): void {
     this.#clocks.clock.disturb(this.#now, fault);
+    this.#shownAt = Number.NaN;
   }
 
   /** The next bend is another one than before. */
@@ -85,6 +92,7 @@ export class Instruments {
     const { clock } = this.#clocks;
     for (let at = this.#bendsAt; at !== undefined && at <= until; at = clock.nextBend()) {
       clock.pass(at);
+      this.#shownAt = Number.NaN;
       if (at > this.#now) this.#now = at;
       this.#bent(at);
     }

@@ -34,6 +34,7 @@ export function clocks(monitor: Monitor): Fold {
     'clock.line': (line) => {
       if (rho === undefined) return;
       const { node, driftPpm: rate, trueUs: at } = line;
+      if (rate === rates.get(node) && Math.abs(rate) <= rho) return;
       const clock = `the raw clock of ${cluster.name(node)}`;
       const by = moved(node, rate, at);
       monitor.stands(line, 'bounded-drift', [node], Math.abs(rate) > rho, `${clock} drifts by ${rate} ppm, more than the ${rho} ppm assumed`);
