@@ -41,7 +41,7 @@ export interface ClockAt {
   readonly offsetUs: Duration | null;
   readonly trueOffsetUs: Duration | null;
   readonly boundUs: Duration | null;
-  readonly steadyUs?: Duration | undefined;
+  readonly steadyUs?: Duration;
 }
 
 /** What of the correction is not yet slewed in: it shrinks as fast as the disciplined clock departs from where its frequency takes it. */

@@ -376,6 +376,7 @@ const bans: readonly Ban[] = [
     what: 'computes what engines compute differently: use maths.ts',
     sign: /\bMath\s*\.\s*(?:log\w*|exp\w*|pow|cbrt|hypot|a?(?:sin|cos|tan)h?|atan2)\b|(?<!\b2 )\*\*/,
   },
+  { where: isShared, what: 'tells kinds apart by a prefix: use a closed list', sign: /\bkind\s*\.\s*startsWith\b/ },
   { where: isShared, what: 'sets a timer of the host', sign: bare('(?:set|clear)(?:Timeout|Interval|Immediate)') },
   { where: isShared, what: 'queues work on the host', sign: bare('queueMicrotask') },
   { where: isShared, what: 'reads the process', sign: ofTheHost },
@@ -417,6 +418,11 @@ describe('the house', () => {
   it('says of every folder what it is for', () => expect(unnamedFolders(house, everything)).toEqual([]));
   it('opens every file of library and programs with a docstring', () => expect(withoutDocstring(programs)).toEqual([]));
   it('has no file of more than 250 lines in the library', () => expect(tooLong(shared, 250)).toEqual([]));
+  it('keeps each paper, the file that is named as its folder, on a page of 80 lines', () => {
+    const papers = everything.filter((path) => /^shared\/(?:clocks|elections|locks)\/(?:.*\/)?([^/]+)\/\1\.ts$/.test(path));
+    expect(papers.length).toBeGreaterThanOrEqual(21);
+    expect(tooLong(load(root, papers), 80)).toEqual([]);
+  });
   it('keeps the median file of the library below 90 lines', () => expect(medianLines(shared)).toBeLessThanOrEqual(90));
 });
 

@@ -29,13 +29,8 @@ export function bully({ answerWithin, coordinatorWithin, detects }: TimeOuts): A
     if (above.length === 0) return [{ number, phase: 'idle' }, started, { wins: number }];
     const message = { kind: 'bully.election', number } as const;
     const asked = above.map((to): Act<Bully> => ({ to, message }));
-    return [
-      { number, phase: 'asking' },
-      started,
-      ...asked,
-      { set: 'bully.answer', after: answerWithin },
-      { set: 'bully.coordinator', after: coordinatorWithin },
-    ];
+    const waits: Act<Bully> = { set: 'bully.answer', after: answerWithin };
+    return [{ number, phase: 'asking' }, started, ...asked, waits, { set: 'bully.coordinator', after: coordinatorWithin }];
   }
 
   return {

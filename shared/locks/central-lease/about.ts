@@ -3,8 +3,9 @@ import { type About, calm, coordinated } from '../descriptor.ts';
 import { afterGrace } from '../grace.ts';
 import { ledBy } from '../led.ts';
 import { asItIs } from '../options.ts';
-import { longest, centralLease as paper } from './central-lease.ts';
+import { centralLease as paper } from './central-lease.ts';
 import { messages } from './messages.ts';
+import { longest } from './words.ts';
 
 export const centralLease = {
   name: 'central-lease',

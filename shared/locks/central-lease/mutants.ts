@@ -1,7 +1,7 @@
 /** Bugs planted into the central lock with leases. */
 import type { Mutant } from '../lock.ts';
-import type { State, Timer } from './central-lease.ts';
 import type { Message } from './messages.ts';
+import type { State, Timer } from './words.ts';
 
 export const mutants: readonly Mutant<State, Message, Timer>[] = [
   {

@@ -1,25 +1,11 @@
-/**
- * The widest strip between what exchanges say (Moon, Skelly and Towsley 1999, "Estimation and removal of clock skew from network delay
- * measurements", INFOCOM; Jeske 2005, IEEE Trans. Reliability 54(3); Geng and others 2018, "Huygens", NSDI).
- *
- * A delay only ever adds: requests put the other clock too far ahead, replies too far behind, each by what it was under way. Drawn over time,
- * requests lie above the truth and replies below it, and the line in the middle of the widest strip that is free of both is the likeliest
- * where delays beyond the least one are exponential. It errs by 1/n of their mean, where an average of n errs by 1/sqrt(n).
- *
- * Strips of other slopes are nearly as wide, and tell of other lines. The mean of them all, each as likely as it is wide, errs less than the widest
- * alone (Pitman 1939, Biometrika 30:391-421).
- */
-import { exp, square } from '../../../maths.ts';
-import { elapsed, type Ppm, ppm } from '../../../time.ts';
+import { elapsed, type Ppm } from '../../../time.ts';
 import type { Exchange } from '../../exchange.ts';
 import type { Line } from '../descriptor.ts';
 import { edge, hull, type Point, peak } from '../edges.ts';
+import { between, largest, likelihood, mean, type Strip } from './likelihood.ts';
 
 /** A crystal's rate wanders: by so many parts per million in a second, and by the root of the time in longer. */
 const wander = 0.5;
-/** How far two crystals usually are from the rate that is expected, and at most, in parts per million. */
-const usual = 100;
-const largest = 1_000;
 /** A line has bent where its newest exchanges alone are so much likelier, as a logarithm; fewer than these cannot tell. */
 const bent = 24;
 const fewest = 8;
@@ -43,14 +29,6 @@ function isBent(line: Strip, recent: Strip, exchanges: readonly Exchange[]): boo
   return Math.min(...room) < line.margin + line.slack;
 }
 
-interface Strip extends Line {
-  /** How much delays add to the least one in the mean. */
-  readonly slack: number;
-  /** What requests and replies leave free above and below, by age: their hulls. */
-  readonly requests: readonly Point[];
-  readonly replies: readonly Point[];
-}
-
 function widest(exchanges: readonly Exchange[], expected: Ppm): Strip {
   const at = (exchanges.at(-1) as Exchange).at;
   const points = (value: (e: Exchange) => number): readonly Point[] =>
@@ -68,40 +46,3 @@ function widest(exchanges: readonly Exchange[], expected: Ppm): Strip {
   const rate = peak(likelihood(strip, expected), largest);
   return { ...strip, ...between(strip, rate), slack: slackAt(rate) };
 }
-
-type Cloud = Pick<Strip, 'at' | 'exchanges' | 'slack' | 'requests' | 'replies'>;
-
-/** How likely a rate is, as a logarithm: the wider its strip is the more, and the less the further it is from what is expected. */
-const likelihood =
-  ({ exchanges, slack, requests, replies }: Cloud, expected: Ppm) =>
-  (rate: number): number =>
-    (exchanges * (edge(requests, rate) + edge(replies, -rate))) / slack - square((rate - expected) / usual) / 2;
-
-/** The line in the middle of the strip of this slope. */
-function between({ at, exchanges, requests, replies }: Cloud, rate: number): Line {
-  const [high, low] = [edge(requests, rate), -edge(replies, -rate)];
-  return { at, ahead: (high + low) / 2, rate: ppm(rate), margin: (high - low) / 2, exchanges };
-}
-
-/** The mean of the lines of all rates, each as likely as it is. */
-function mean(strip: Strip, expected: Ppm): Line {
-  const of = likelihood(strip, expected);
-  const best = of(strip.rate);
-  const reach = (side: -1 | 1): number => {
-    let far = closest;
-    while (far < largest && of(strip.rate + side * far) > best - least) far *= 2;
-    return side * far;
-  };
-  const [from, to] = [reach(-1), reach(1)];
-  let [total, ahead, rate] = [0, 0, 0];
-  for (let i = 0; i <= steps; i += 1) {
-    const line = between(strip, strip.rate + from + ((to - from) * i) / steps);
-    const weight = exp(of(line.rate) - best);
-    total += weight;
-    ahead += weight * line.ahead;
-    rate += weight * line.rate;
-  }
-  return { ...between(strip, rate / total), ahead: ahead / total };
-}
-/** Rates that are less likely than this, as a logarithm, have no say. They are sought from so near on, in parts per million, and asked at so many places. */
-const [least, closest, steps] = [6, 0.05, 32];

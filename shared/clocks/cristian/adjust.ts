@@ -1,0 +1,73 @@
+/** The end of a reading: the clock is corrected by what its samples come to, or it is told why not. */
+import type { NodeId, Reading, Step } from '../../protocol.ts';
+import { type Duration, minus } from '../../time.ts';
+import { correction, steered } from '../correction.ts';
+import { fitted } from '../disciplines/index.ts';
+import { correctedBy, disrupted, sampled, statusChange, targetOf } from '../sync-state.ts';
+import * as alongLine from './along-line.ts';
+import { type Contradiction, compared, conclude, type Samples, smallestRoundTrip } from './reading.ts';
+import type { Config, Cristian, Event, Exchanges, State } from './vocabulary.ts';
+
+export function finish(
+  config: Config,
+  { exchanges: _, ...before }: State,
+  { samples: [first, ...rest], newest, attempts }: Exchanges,
+  now: Reading,
+): Step<Cristian> {
+  const state = { ...before, exchanges: undefined };
+  const { sync, track } = state;
+  const of = sync.leader;
+  if (of === undefined) return { state, effects: [] };
+  if (first === undefined || newest === undefined) return failed(state, 'timeout', of);
+  const samples: Samples = [first, ...rest];
+  const assumptions = { rho: config.rho, leastDelay: state.leastDelay };
+  const conclusion =
+    config.discipline === 'offset'
+      ? conclude(config.estimator, samples, newest, sync, now, assumptions)
+      : alongLine.conclude(config, state, samples.at(-1) ?? first, newest, now);
+  if (conclusion.kind === 'contradiction') return contradicted(state, of, conclusion);
+
+  const target = (targetOf(now) - now.raw) as Duration;
+  const by = minus(conclusion.sample.correction, target);
+  const adjustment = correction(sync, by, config.policy);
+  if (adjustment === undefined) return failed(state, 'panic', of);
+  const { errorBound, sample, line, frequency, steady } = conclusion;
+  const isDoubted = track !== undefined && track.doubts > 0;
+  const corrected = isDoubted ? correctedBy(sync, errorBound) : sampled(sync, errorBound, sample);
+  const read = {
+    kind: 'cristian.read',
+    of,
+    by,
+    how: adjustment.how,
+    error: errorBound.error,
+    roundTrip: smallestRoundTrip(samples),
+    samples: samples.length,
+    attempts,
+  } as const;
+  return {
+    state: { ...state, sync: corrected, track: track && { ...track, line, steady } },
+    effects: [
+      { kind: 'clear-timer', timer: 'cristian.attempt' },
+      { kind: 'emit', event: read },
+      { kind: 'emit', event: { kind: 'cristian.compared', ...compared(samples, target, assumptions) } },
+      ...(line === undefined ? [] : [{ kind: 'emit', event: fitted(of, line, track?.exchanges.slice(-samples.length) ?? []) } as const]),
+      { kind: 'adjust-clock', adjustment: steered(adjustment, frequency, now) },
+      ...statusChange(sync, corrected),
+      { kind: 'set-timer', timer: 'cristian.silence', after: (3 * config.period) as Duration },
+    ],
+  };
+}
+
+function contradicted(state: State, of: NodeId, { why, sample }: Contradiction): Step<Cristian> {
+  const sync = disrupted(state.sync, why, sample);
+  const { effects } = failed(state, 'contradiction', of);
+  return { state: { ...state, sync }, effects: [...effects, ...statusChange(state.sync, sync)] };
+}
+
+export const failed = (state: State, reason: Extract<Event, { kind: 'cristian.failed' }>['reason'], of: NodeId): Step<Cristian> => ({
+  state,
+  effects: [
+    { kind: 'clear-timer', timer: 'cristian.attempt' },
+    { kind: 'emit', event: { kind: 'cristian.failed', reason, of } },
+  ],
+});
