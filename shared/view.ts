@@ -1,4 +1,4 @@
-/** What can be read off a node's state, beside what it says of its clock: for whoever shows or measures it. */
+/** What can be read off a node's state, beside what it says of its clock: for the code that shows or measures it. */
 import { type Drift, estimateDrift } from './clocks/drift.ts';
 import { type Interval, interval } from './clocks/interval.ts';
 import type { MutexAlgorithm, MutexConfig } from './locks/config.ts';

@@ -71,7 +71,7 @@ export function decode(text: string, isNewer = false): Decoded {
   return { ok: false, reason: 'malformed', detail: detail.slice(0, longestDetail) };
 }
 
-/** Every kind of message, for whoever counts them. */
+/** Every kind of message, for the code that counts them. */
 export const messageKinds = Object.keys(messages) as readonly Node['message']['kind'][];
 
 export { choices, isVariant, whichIsSafe } from './node/switching.ts';

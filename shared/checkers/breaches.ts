@@ -26,7 +26,7 @@ export interface Cause {
   readonly since: TrueTime;
   /** Whom it concerns; everyone where that is left out. */
   readonly of?: readonly NodeId[];
-  /** Whoever of them it must have befallen; anybody where that is left out. */
+  /** Which of them it must have befallen; anybody where that is left out. */
   readonly about?: readonly NodeId[];
   /** What it may be blamed on, where that is less than what the rule rests on. */
   readonly rests?: readonly Assumption[];
@@ -82,7 +82,7 @@ export class Breaches {
     for (const assumption of assumptions)
       for (const found of this.#found.get(assumption)?.values() ?? []) {
         const breach = found.findLast((b) => b.from <= at && later(b.until, this.#aftermath) >= since && concerns(b));
-        // Whoever is suspected wrongly is so for one of the other reasons, which may be over by then.
+        // A process that is suspected wrongly is so for one of the other reasons, which may be over by then.
         if (breach !== undefined && breach.until >= at && (over === undefined || assumption !== 'accurate-detector')) return breach;
         over ??= breach;
       }

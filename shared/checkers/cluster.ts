@@ -55,7 +55,7 @@ export class Cluster {
     },
     'election.stepped-down': ({ node }) => this.follows.delete(node),
     'heartbeat.suspected': (event) => {
-      // Whoever has never started belongs to the cluster all the same.
+      // A process that has never started belongs to the cluster all the same.
       this.members.add(event.peer);
       this.#think(event, 'suspected');
     },
@@ -87,11 +87,11 @@ export class Cluster {
     const { election: algorithm = configured.algorithm, mode = configured.mode } = this.change ?? {};
     return { ...configured, algorithm, mode };
   }
-  /** Whoever believes that it leads. */
+  /** The processes that believe that they lead. */
   get leaders(): readonly NodeId[] {
     return [...this.follows.values()].flatMap(({ node, leader }) => (leader === node ? [node] : []));
   }
-  /** Whoever lives has heard of whoever else lives, and suspects nobody of them. */
+  /** Every live member has heard of every other, and suspects nobody of them. */
   get acquainted(): boolean {
     const { live } = this;
     this.#acquainted ??= live.every((id) => live.every((peer) => peer === id || this.opinionsOf(id).get(peer) === 'trusted'));

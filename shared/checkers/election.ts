@@ -54,7 +54,7 @@ export class ElectionJudge {
 
   observe(event: HistoryEvent): void {
     this.#now = event.trueUs;
-    // Whoever starts, or is told of a change, follows nobody yet by what runs from now on: that is no fault of what ran until now.
+    // A process that starts, or is told of a change, follows nobody yet by what runs from now on: that is no fault of what ran until now.
     const found = event.kind === 'node.switched' || event.kind === 'node.started' ? this.#rules.verdicts(event.trueUs) : undefined;
     this.#tell(event);
     if (found !== undefined) this.#exchange(this.observer.cluster.electing(this.#configured), found);
@@ -86,7 +86,7 @@ export class ElectionJudge {
     return [rules, telling([...observer.folds, this.#terms.on, ...held, ...rules.folds, observer.cluster.on])];
   }
 
-  /** Whoever hears of a later change runs what that says; all do before long. */
+  /** A process that hears of a later change runs what that says; all do before long. */
   #exchange(config: ElectionConfig, found: readonly Verdict[]): void {
     const { algorithm: before, mode: earlier } = this.#config;
     if (config.algorithm === before && config.mode === earlier) return;

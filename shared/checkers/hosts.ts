@@ -8,7 +8,7 @@ import { type Duration, none, sum, type TrueTime } from '../time.ts';
 import type { Breach } from './breaches.ts';
 
 interface Place {
-  /** Whoever shares it shares its true time. */
+  /** Processes that share it share its true time. */
   readonly host: string;
   /** How far that may be from the true time of other hosts; infinite where nobody knows. */
   readonly within: Duration;

@@ -25,7 +25,7 @@ export const together = (rules: readonly Rule[]): Rules => ({
   verdicts: (at) => rules.flatMap((rule) => rule.verdicts(at)),
 });
 
-/** Whoever is told of each event. */
+/** A listener that is told of each event. */
 export type Hears = (event: HistoryEvent) => void;
 
 /** Tells several folds of an event, in their order. Which of them hear of its kind is looked up once: most do not. */

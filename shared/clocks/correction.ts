@@ -1,7 +1,7 @@
 /**
  * How a decided correction reaches the clock: slowly, or at once, or not at all.
  *
- * Time should never jump under whoever reads it. So a correction is slewed in, except early after the start, when the clock
+ * Time should never jump under a program that reads it. So a correction is slewed in, except early after the start, when the clock
  * may be hopelessly wrong and nobody has relied on it yet. A leader that others may follow is never stepped: whatever they
  * claim of its clock would be false at once.
  */

@@ -2,7 +2,7 @@
  * The leader's time as an interval that contains it, and what can be built on that: a `now` with bounds (the TrueTime of
  * Corbett et al. 2012, "Spanner", section 3).
  *
- * Whoever takes the latest possible time as a timestamp and then waits until it is surely past, has given a timestamp that
+ * A transaction that takes the latest possible time as a timestamp and then waits until it is surely past, has given a timestamp that
  * lies after everything that ended before it began, on whatever node. That costs a wait of twice the bound.
  */
 import type { Reading } from '../protocol.ts';

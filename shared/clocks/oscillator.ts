@@ -59,7 +59,7 @@ export const read = (o: Oscillator, at: TrueTime): RawTime =>
 /** The rate of the reading against true time, minus one. */
 export const rateOf = (o: Oscillator): Ppm => (o.frozen ? ppm(-1_000_000) : o.rate);
 
-/** Passes every bend up to `at`. Bends must be passed in order, one at a time, by whoever publishes lines. */
+/** Passes every bend up to `at`. Bends must be passed in order, one at a time, by the host that publishes lines. */
 export function advance(o: Oscillator, at: TrueTime): Oscillator {
   let now = o;
   while (now.bendsAt !== undefined && now.bendsAt <= at) now = bend(now, now.bendsAt);

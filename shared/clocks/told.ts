@@ -17,7 +17,7 @@ export interface Told {
   readonly asOf: RawTime;
 }
 
-/** What a node says of its clocks when it is asked: `origin` is when the request departed, on the raw clock of whoever asked. */
+/** What a node says of its clocks when it is asked: `origin` is when the request departed, on the raw clock of the node that asked. */
 export interface Answer {
   readonly origin: RawTime;
   readonly arrived: RawTime;

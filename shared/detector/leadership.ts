@@ -40,7 +40,7 @@ export const leads = ({ leader, member }: Leadership): boolean => leader === mem
 export const raised = (leadership: Leadership, highest: number): Leadership =>
   highest <= leadership.highest ? leadership : { ...leadership, highest };
 
-/** A term was heard of, whoever said so. */
+/** A term was heard of, from any process. */
 export function heardOf(leadership: Leadership, term: Term): Leadership {
   const seen = leadership.seen === undefined || compareTerms(term, leadership.seen) > 0 ? term : leadership.seen;
   return raised({ ...leadership, seen }, term.number);

@@ -20,7 +20,7 @@ export interface About {
   readonly forwards?: true;
   /** The kind of message that draws its receiver into the election; none where it only passes it on. */
   readonly drawsIn?: string;
-  /** Whoever was elected leads on; otherwise the highest who lives does in the end. */
+  /** The process that was elected leads on; otherwise the highest who lives does in the end. */
   readonly anyLeads?: true;
   /** That two do not lead for longer than an election takes; and that the highest who lives leads in the end. */
   readonly safety: readonly Assumption[];

@@ -1,9 +1,9 @@
 /**
  * A ring of processes, as elections travel it. A paper says only what goes on and which way; here it is passed to the next live process.
  *
- * Whoever is suspected is left out. One that cannot be reached, which shows only when a message to it comes back, is passed over with the
+ * A process that is suspected is left out. One that cannot be reached, which shows only when a message to it comes back, is passed over with the
  * message as it is, so that whatever that has gathered goes on. On a ring of one everything comes home at once. What has gone round twice
- * is dropped: whoever should have taken it off the ring has crashed.
+ * is dropped: the process that should have taken it off the ring has crashed.
  */
 import type { NodeId } from '../protocol.ts';
 import type { Act, Algorithm, Move, View, Words } from './algorithm.ts';
@@ -21,7 +21,7 @@ export type RingAlgorithm<W extends RingWords> = Algorithm<W, RingAct<W>>;
 
 /** `order`: ids in the order of travel; ascending where none is given. */
 export function onRing<W extends RingWords>(order: readonly NodeId[] | undefined, paper: RingAlgorithm<W>): Algorithm<W> {
-  /** Whoever comes after `past`; `undefined` where only this process is left. */
+  /** The process that comes after `past`; `undefined` where only this process is left. */
   function nextOf({ member, suspects }: View, past: NodeId, way: Way): NodeId | undefined {
     const ring = order ?? member.members;
     const from = ring.indexOf(past);

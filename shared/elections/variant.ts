@@ -1,5 +1,5 @@
 /**
- * What comes of an election, apart from the way it is held: the classic variant, in which whoever wins leads. The safe one is in
+ * What comes of an election, apart from the way it is held: the classic variant, in which the winner leads. The safe one is in
  * `safe-bully/`.
  *
  * Here the acts of an algorithm are carried out. What it says of leaders goes through the one gate for that (`detector/leadership.ts`).
@@ -106,7 +106,7 @@ export function carryOut<W extends Words>(
 export const informed = (leadership: Leadership, message: Words['message']): Leadership =>
   'highest' in message && typeof message.highest === 'number' ? raised(leadership, message.highest) : leadership;
 
-/** Whoever wins leads, and tells the others. */
+/** The winner leads, and tells the others. */
 export function classic<W extends Words>(algorithm: Algorithm<W>): Variant<W> {
   const run = (leadership: Leadership, move: Move<W>): Turn<W> => carryOut(algorithm, leadership, move, wins);
   const decided = ({ leadership, progress }: Context<W>): Turn<W> => run(leadership, algorithm.decided(progress));

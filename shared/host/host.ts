@@ -139,7 +139,7 @@ export class Host implements World<Node>, Sender {
     }, at);
   }
 
-  /** Whether somebody took what was transmitted. Its sender cannot know, but whoever reads the history should; only what was to be passed on comes back. */
+  /** Whether somebody took what was transmitted. Its sender cannot know, but a reader of the history should; only what was to be passed on comes back. */
   handed({ to, message, told, repeated }: Envelope, taken: boolean): void {
     if (repeated) return;
     if (told !== null) this.#setup.counts.ended(told.kind, taken ? 'delivered' : 'unanswered');

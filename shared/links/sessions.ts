@@ -34,7 +34,7 @@ import { initialTimeout, measured, timeoutOf } from './round-trip.ts';
 const acknowledgeAfter = milliseconds(40);
 /** So many messages are kept for a peer that is suspected. One more, and it is taken for crashed: its session ends. */
 export const mostPending = 64;
-/** So far ahead of its turn may a message come, and so many are kept for whoever lives and acknowledges nothing: no process that keeps to this protocol. */
+/** So far ahead of its turn may a message come, and so many are kept for a peer that lives and acknowledges nothing: no process that keeps to this protocol. */
 export const mostAhead = 1_024;
 
 /** Sessions of the protocol `of`. */

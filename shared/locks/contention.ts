@@ -1,7 +1,7 @@
 /**
  * What mutual exclusion has in common, whichever the lock: when a process wants the critical section, what it does inside, and for whom it
  * waits. The lock itself is one of several algorithms. It is told when the process wants to enter and when it has left, and says when it may
- * go in. Whoever leads serves as coordinator of the central locks, and looks after the tokens.
+ * go in. The leader serves as coordinator of the central locks, and looks after the tokens.
  */
 import type { Frame, SessionTimer } from '../links/links.ts';
 import { type FencingToken, inTurn, type NodeId, type Protocol, type Reading, type Step, type Term } from '../protocol.ts';

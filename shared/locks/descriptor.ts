@@ -19,7 +19,7 @@ export interface About {
   /** What else is said, so that a token is not lost: counted apart. */
   readonly upkeep?: Shapes;
   readonly timers: readonly string[];
-  /** That no two are inside at once, over the links that it asks for; and that whoever wants to enter does in the end. */
+  /** That no two are inside at once, over the links that it asks for; and that a process that wants to enter does in the end. */
   readonly safety: readonly Assumption[];
   readonly liveness: readonly Assumption[];
   /** What an entry costs among `n` processes. */

@@ -22,7 +22,7 @@ export type MutexEvent =
   | { readonly kind: 'mutex.lapsed'; readonly request: number; readonly token: FencingToken }
   /** The coordinator takes back what a process holds that has crashed, or whose lease is over. */
   | { readonly kind: 'mutex.reclaimed'; readonly from: NodeId; readonly why: 'crashed' | 'lapsed' }
-  /** The token was lost with whoever held it; the leader has made a new one, whose term is higher. */
+  /** The token was lost with its holder; the leader has made a new one, whose term is higher. */
   | { readonly kind: 'mutex.regenerated'; readonly term: Term; readonly instead: Term | null }
   /** A message was not used: of an older term, a second copy, or of a request that is over. */
   | { readonly kind: 'mutex.refused'; readonly message: string; readonly from: NodeId; readonly why: 'stale-term' | 'duplicate' | 'outdated' }

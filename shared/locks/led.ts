@@ -1,5 +1,5 @@
 /**
- * The epochs of a lock whose coordinator is the leader: one that leads no more grants nothing, and whoever knows no leader asks nobody.
+ * The epochs of a lock whose coordinator is the leader: one that leads no more grants nothing, and a process that knows no leader asks nobody.
  * A leader that stood still may go on in its own term. Then nobody else has granted anything, and what happened meanwhile is made up for;
  * with a later leader the lock begins anew.
  */

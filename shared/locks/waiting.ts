@@ -1,5 +1,5 @@
 /**
- * What a process cannot take yet and puts aside, the oldest first. Whoever keeps to its protocol says a few things and waits for an answer;
+ * What a process cannot take yet and puts aside, the oldest first. A peer that keeps to its protocol says a few things and waits for an answer;
  * of one that does not, only the newest are remembered.
  */
 import type { NodeId } from '../protocol.ts';

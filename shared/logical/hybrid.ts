@@ -13,7 +13,7 @@ export interface HybridTime {
 }
 
 /**
- * A time further ahead than this is none that a clock of this lab shows: they start at most two hours apart. Whoever took
+ * A time further ahead than this is none that a clock of this lab shows: they start at most two hours apart. A process that took
  * it over would stay there until its own clock arrived, and so would everyone it talks to; so nobody does. The
  * receipt then counts as an event of the receiver alone.
  */

@@ -28,7 +28,7 @@ export function labelsOf(exporter: Exporter, { clock, election, mutex }: Running
   const elections = !votes || election === undefined ? [] : electionKinds(election.algorithm, election.mode);
   const locks = !votes || mutex === undefined ? [] : kindsOf(mutex);
   const kinds: Readonly<Record<Exporter, readonly string[]>> = {
-    // Whoever leads answers devices, whatever the members' own rule.
+    // The leader answers devices, whatever the members' own rule.
     member: [...clockKinds[clock], 'cristian.reply', ...elections, ...locks, ...(mutex === undefined ? [] : ['ledger.write'])],
     device: clockKinds[clock],
     ledger: ['ledger.accepted', 'ledger.refused'],

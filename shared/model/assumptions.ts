@@ -3,7 +3,7 @@
  *
  * Each algorithm says which of these its safety rests on, and which its liveness. An observer of the history finds out where
  * one was broken, for whom and for how long (`checkers/`), and only that excuses what fails. The last ones are no
- * algorithm's: they are what whoever judges a history assumes of it.
+ * algorithm's: they are what the judge of a history assumes of it.
  */
 export const assumptions = {
   'no-loss': 'links lose no message',

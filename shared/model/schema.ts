@@ -29,7 +29,7 @@ export const rawTime = whole as unknown as z.ZodType<RawTime>;
 export const ratePpm = rate as unknown as z.ZodType<Ppm>;
 /** How fast a clock may be slewed at most. */
 export const slewLimit = z.number().min(0).max(1_000_000) as unknown as z.ZodType<Ppm>;
-/** On the counter of whoever says it. */
+/** On the counter of its sender. */
 export const mono = whole as unknown as z.ZodType<MonoTime>;
 export const term = z.strictObject({ number: count, node: id, incarnation: count }) as unknown as z.ZodType<Term>;
 /** A term in which the sender leads: what only its leader may order or grant. */

@@ -101,7 +101,7 @@ function exchangeable(config: NodeConfig): Exchangeable {
     return leader === undefined || term === undefined ? turned : andThen(turned, (next) => inClock(next, { kind: 'leader', leader, term }, now));
   }
 
-  /** Whoever stood still looks at that first, and whoever's lease is over leads no more. */
+  /** A process that stood still looks at that first, and one whose lease is over leads no more. */
   function awake(state: MemberState, now: Reading): MemberTurn {
     const gap = gapOf(held.detector, state.detector, now);
     const woken = gap === undefined ? unchanged(state) : stalled(state, gap, now);

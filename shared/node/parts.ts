@@ -1,7 +1,7 @@
 /**
  * The parts of a member: a failure detector, an election, a clock rule and mutual exclusion, and how what one of them says reaches the others.
  *
- * Whoever the election names leads the others, and clock and lock hear of it in the same step, so that no input comes in
+ * The process that the election names leads the others, and clock and lock hear of it in the same step, so that no input comes in
  * between: a leader serves from the moment that it wins, and serves no longer from the moment that it steps down. The
  * detector tells whom it suspects, and its beats say whom the election named. Nothing else passes between the parts.
  */

@@ -4,7 +4,7 @@
  * Each change has a number, which frames of the parts that it changes carry from then on. A frame of another number was
  * meant for another part than runs now, and is not used.
  *
- * Two leaders of a partition may each order a change of one number. So all changes are ordered by the term of whoever
+ * Two leaders of a partition may each order a change of one number. So all changes are ordered by the term of the leader that
  * ordered them as well, and since no leader gives a number twice, any two are the same or one is the later. A later one
  * replaces all of an earlier one, also where the earlier changed a part that the later did not: what a cluster runs is
  * one leader's order, never a mixture.
@@ -53,7 +53,7 @@ export interface Marks {
   readonly ordered?: Term;
 }
 
-/** From the leader, or from whoever notices that another has missed it. */
+/** From the leader, or from a member that notices that another has missed it. */
 export interface Switch extends Setup {
   readonly kind: 'node.switch';
   /** Everybody has left the old lock, and the new one may be used. */
@@ -94,7 +94,7 @@ export interface Turnover {
   readonly due: Setup | undefined;
   /** The lock may be used. */
   readonly open: boolean;
-  /** Whoever leads hears of these that they have switched. */
+  /** The leader hears of these that they have switched. */
   readonly ready: ReadonlySet<NodeId>;
 }
 

@@ -6,7 +6,7 @@
  * be inside: each member leaves the critical section and says so, and only when all have, apart from those who are
  * suspected, is the new lock used.
  *
- * Every heartbeat says which change its sender has last heard of, and whoever hears that this is an earlier one than its
+ * Every heartbeat says which change its sender has last heard of, and a member that hears that this is an earlier one than its
  * own tells it, whether it leads or not: the frames of elections may be among those that the two do not understand of
  * each other. Any two changes are ordered, and no member goes back to an earlier one, so that all come to run the latest
  * that any of them knows, as long as heartbeats and what answers them arrive now and then. Only the earlier one is told,
@@ -95,7 +95,7 @@ export function switchable(inner: Exchangeable): MemberNode {
     return sent(inner.step(state, input, now));
   }
 
-  /** Whoever has not heard of the last change is told, and told again until its heartbeat shows that it has. */
+  /** A member that has not heard of the last change is told, and told again until its heartbeat shows that it has. */
   function heard(state: MemberState, from: NodeId, { setup: number = 0, ordered }: Marks): MemberTurn {
     const { due, open: isOpen } = state.turnover;
     const behind = compareOrders({ number, term: ordered ?? null }, newest(state)) < 0;
@@ -223,7 +223,7 @@ export function switchable(inner: Exchangeable): MemberNode {
 }
 
 const isInside = ({ mutex }: MemberState): boolean => mutex?.contender.phase === 'held';
-/** The new lock may not be used yet, as far as this member knows. Whoever uses it has been told otherwise. */
+/** The new lock may not be used yet, as far as this member knows. A member that uses it has been told otherwise. */
 const isClosed = ({ turnover: { open, due } }: MemberState): boolean => !open && due === undefined;
 const isLeading = ({ election: { leadership } }: MemberState): boolean => leadership.leader === leadership.member.self;
 const report = ({ setup: { number, term }, turnover: { open } }: MemberState): Switched => ({ kind: 'node.switched', number, term, open });

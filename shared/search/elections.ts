@@ -1,5 +1,5 @@
 /**
- * Every course of an election among a few processes, of which the highest has crashed. Whoever lives may notice that once, and messages
+ * Every course of an election among a few processes, of which the highest has crashed. Each process that lives may notice that once, and messages
  * arrive in any order between links. A time-out runs out when nothing is on its way, since it is to be longer than that takes; where it may
  * run out earlier, so often, it outruns messages, and plain Bully elects two.
  */

@@ -1,6 +1,6 @@
 /**
  * Every interleaving of writes to the fenced register. Processes are granted the critical section one after the other, each with a higher
- * token, and may all believe that they are inside: whoever is paused past its lease cannot know. The register may crash and start again from
+ * token, and may all believe that they are inside: a process that is paused past its lease cannot know. The register may crash and start again from
  * its disk. No update that its writer was told of may be lost, which only the register can see to.
  */
 import { incarnation, type NodeId, nodeId, type PersistentState, type Reading } from '../protocol.ts';

@@ -24,7 +24,7 @@ const begins = seconds(4);
 const step = milliseconds(2);
 const never = seconds(3);
 
-/** Lines of a timeline, in which whoever acts does `verb`; `undefined` where a way has a step that no scenario can repeat. */
+/** Lines of a timeline, in which the process that acts does `verb`; `undefined` where a way has a step that no scenario can repeat. */
 export function timelineOf<W>(way: readonly Reached<W>[], verb: 'elect' | 'enter', { kinds, timers }: Watched<W>): readonly string[] | undefined {
   const onTheWay = new Map<string, Sent[]>();
   const counts = new Map<string, number>();

@@ -32,7 +32,7 @@ export function figuresOf({ history, from }: Pick<Run, 'history' | 'from'>, { ve
     messages,
     delivered: received.length,
     lost: history.filter(({ kind }) => kind === 'message.dropped').length,
-    // Told by those who lead: whoever is appointed in a configuration is followed before it is known which start of it leads.
+    // Told by those who lead: a process that is appointed in a configuration is followed before it is known which start of it leads.
     elections: new Set(history.flatMap((event) => (event.kind === 'election.elected' && event.leader === event.node ? [formatTerm(event.term)] : [])))
       .size,
     leaderless: leaderless(history, from),

@@ -130,7 +130,7 @@ export class Simulator implements Surroundings {
   }
 
   transmit(envelope: Envelope, at: TrueTime, sender: Sender): void {
-    // Whoever gets what nobody can read refuses it.
+    // Its receiver would refuse a frame that cannot be read.
     if (envelope.corrupted === true) return;
     const flight = new Flight(envelope, sender, this.#processes);
     if (this.#delayedBySender) this.#agenda.at(at, () => sender.awake(() => flight.happen()));

@@ -2,7 +2,7 @@
  * What a schema cannot tell of a value that it lets pass: whether its sender may say it, whether the nodes that it names are of this
  * cluster, and whether anybody could have counted to its numbers.
  *
- * Terms, fencing tokens, hops, configurations and logical times are counted on from by whoever hears them, so a number without room
+ * Terms, fencing tokens, hops, configurations and logical times are counted on from by each node that hears them, so a number without room
  * above it would end the counting for ever. The largest one taken rises with the wall clock by a million a second, and nothing
  * here is counted as fast: whatever was taken, its successors are taken too, by everybody, also by a process that has just started.
  */

@@ -2,7 +2,7 @@
  * Wire versions: what programs of different builds agree on before they talk, so that a cluster can be updated node by node.
  *
  * A version is raised with each change of a schema, and `test/golden/wire/` holds what each of them was. A newer version may say more, in
- * fields that may be absent; whoever does not know them leaves them out (`known.ts`). What may no longer be said ends `least`.
+ * fields that may be absent; a build that does not know them leaves them out (`known.ts`). What may no longer be said ends `least`.
  */
 export interface Versions {
   /** The oldest that is still understood. */

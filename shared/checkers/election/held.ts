@@ -26,7 +26,7 @@ export interface Held {
   readonly crashed: readonly NodeId[];
   /** Who called of its own accord, or was told to; others were drawn in. */
   readonly initiators: readonly NodeId[];
-  /** The newest leadership that any of those who took part had accepted when it was over; `null` where whoever was named does not lead. */
+  /** The newest leadership that any of those who took part had accepted when it was over; `null` where the process that was named does not lead. */
   readonly term: Term | null;
   readonly began: TrueTime;
   /** Until the last process followed somebody anew; until the last message where nobody did. */
@@ -38,7 +38,7 @@ export interface Held {
 
 export interface Setting {
   readonly equalDelays: boolean;
-  /** Who is configured; where that is not said, whoever ever started. */
+  /** Who is configured; where that is not said, every member that ever started. */
   readonly members?: readonly NodeId[];
   /** The silence after which an election is over. */
   readonly quiet?: Duration;
@@ -69,7 +69,7 @@ interface Course {
 
 /** Where elections are held in another way from some moment on, `configOf` says so. */
 export function elections({ cluster, breaches, limits }: Observer, { equalDelays, quiet }: Setting, configOf: () => ElectionConfig) {
-  /** When each was last asked to take part in an election: whoever calls in that very step was drawn in. */
+  /** When each was last asked to take part in an election: a process that calls in that very step was drawn in. */
   const asked = new Map<NodeId, TrueTime>();
   let newest: Term | null = null;
   let course: Course | undefined;

@@ -14,7 +14,7 @@ import type { Rule } from '../rule.ts';
 export function oneLeader(observer: Observer, settle: () => Duration): Rule {
   const { cluster } = observer;
   const findings = observer.findings('election.one-leader', elections.liveness);
-  // Whoever leads when another way to elect is switched on leads on.
+  // A process that leads when another way to elect is switched on leads on.
   const reigns = new Map([...cluster.follows].filter(([node, { leader }]) => node === leader));
   /** How long two of them led at once, at most. */
   let together = none;
@@ -46,7 +46,7 @@ export function oneLeader(observer: Observer, settle: () => Duration): Rule {
       'election.elected': (event) => {
         const { node, leader, term } = event;
         const reign = reigns.get(node);
-        // Whoever announces itself again in its own term leads on.
+        // A process that announces itself again in its own term leads on.
         if (leader === node && reign !== undefined && compareTerms(reign.term, term) === 0) return;
         end(event);
         if (leader !== node || !cluster.members.has(node)) return;

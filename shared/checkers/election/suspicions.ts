@@ -1,5 +1,5 @@
 /**
- * What a failure detector promises once all has been quiet for a while (Chandra and Toueg 1996, section 2.2): whoever has crashed is
+ * What a failure detector promises once all has been quiet for a while (Chandra and Toueg 1996, section 2.2): a process that has crashed is
  * suspected by everybody who lives (strong completeness), and nobody who lives is (eventual strong accuracy).
  */
 import { type DetectorConfig, longestPatience } from '../../detector/heartbeat.ts';
@@ -30,7 +30,7 @@ export function suspicions(observer: Observer, detector: DetectorConfig): Rule {
       const says = wrong().join('; ');
       if (says === '') return [findings.verdict(at, 'whoever is down is suspected, and nobody else')];
       const since = (at - limit) as TrueTime;
-      // Whoever has crashed or stood still a moment ago is still to be noticed, or to be heard again. And where a link loses anything, it may lose
+      // A process that has crashed or stood still a moment ago is still to be noticed, or to be heard again. And where a link loses anything, it may lose
       // heartbeats, of which histories do not tell.
       const isSettled = breaches.before(detectors, { at, since }) === undefined && observer.disturbed < since;
       return [isSettled ? findings.verdict(at, '', { at, since, says, proof: [] }) : findings.verdict(at, 'not quiet for long enough to tell')];

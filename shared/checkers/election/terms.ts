@@ -83,7 +83,7 @@ export function terms(observer: Observer): Rule {
 }
 
 const commands: readonly string[] = ['berkeley.poll', 'berkeley.adjust', 'bully.coordinator', 'cristian.reply'];
-/** The term in whose name a leader acts on others. Whoever says that its clock may not be followed acts on nobody. */
+/** The term in whose name a leader acts on others. A process that says that its clock may not be followed acts on nobody. */
 export function commandOf(message: EventOf<'message.sent'>['message']): Term | undefined {
   const isCommand = commands.includes(message.kind) && !('synchronized' in message && !message.synchronized);
   return isCommand && 'term' in message ? (message.term ?? undefined) : undefined;

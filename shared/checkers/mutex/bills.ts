@@ -1,6 +1,6 @@
 /**
- * What each entry costs. A message belongs to the request that it serves: a grant, a reply or a token to whoever gets it, everything
- * else to whoever sends it. An entry is judged once each of its messages has been seen to leave and to arrive, and only if
+ * What each entry costs. A message belongs to the request that it serves: a grant, a reply or a token to its receiver, everything
+ * else to its sender. An entry is judged once each of its messages has been seen to leave and to arrive, and only if
  * nothing happened to the cluster from its request on.
  */
 import type { EventOf } from '../../history.ts';
@@ -26,7 +26,7 @@ interface Bill {
 const answers: readonly string[] = ['grant', 'reply', 'ack', 'inquire', 'failed', 'token'];
 /** Of more entries than this, what has not arrived of the first will not be told any more. */
 const mostOpen = 500;
-/** By then, whoever was asked again has answered, though the question was passed on, and everyone has heard of a new token. */
+/** By then, a process that was asked again has answered, though the question was passed on, and everyone has heard of a new token. */
 const answeredWithin: Duration = seconds(1);
 
 export function bills(scene: Scene, findings: Findings, tokens: Census | undefined) {
@@ -41,7 +41,7 @@ export function bills(scene: Scene, findings: Findings, tokens: Census | undefin
   const onTheWay = new Map<string, Bill>();
   const sum = { entries: 0, messages: 0, least: 0, most: 0, spared: 0 };
 
-  /** One of an epoch that is over serves nobody: whoever slept while the token was replaced hands it over, and it is refused. */
+  /** One of an epoch that is over serves nobody: a process that slept while the token was replaced hands it over, and it is refused. */
   const isPast = (epoch: Term): boolean => compareTerms(epoch, tokens?.newest()?.epoch ?? epoch) < 0;
 
   /** Judges what is over, of this process or of all, and of which no message is on its way any more; what was disturbed is not judged. */

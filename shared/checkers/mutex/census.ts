@@ -49,7 +49,7 @@ export interface Census extends Rule {
 const mostTold = 3;
 
 /**
- * What may have hidden from the maker of a token that `holder` had one since `since`: what befell the two. Right after it had come there, whoever
+ * What may have hidden from the maker of a token that `holder` had one since `since`: what befell the two. Right after it had come there, the process that
  * had it before may have been the one that was hidden.
  */
 export function hiding({ event: { node, trueUs: at }, heard }: Made, holder: NodeId, since: TrueTime): Cause {
@@ -99,7 +99,7 @@ export function census({ lock, observer, cluster }: Scene): Census {
     else put({ ...token, holder: node, sender, start: place?.hop === hop ? place.start : cluster.up.get(sender), since, made: place?.made });
   }
 
-  /** Sent for the first time by whoever has it, and then again until it is acknowledged. */
+  /** Sent for the first time by its holder, and then again until it is acknowledged. */
   function send(event: EventOf<'message.sent'>): void {
     const token = tokenIn(event);
     if (token === undefined) return;
@@ -128,7 +128,7 @@ export function census({ lock, observer, cluster }: Scene): Census {
     put({ epoch, hop: 0, holder: node, sender: node, start: undefined, since, made });
   }
 
-  /** Nothing shows that its holder has taken it, and whoever handed it over has crashed since. */
+  /** Nothing shows that its holder has taken it, and the process that handed it over has crashed since. */
   const isUnsure = ({ start, sender }: Place): boolean => start !== undefined && cluster.up.get(sender) !== start;
 
   /** How a token was made, and each of those in whose place it is, the last first. */

@@ -1,4 +1,4 @@
-/** Whoever enters has asked to, whoever leaves was inside, and nobody speaks for an earlier start of a process. */
+/** A process that enters has asked to, one that leaves was inside, and nobody speaks for an earlier start of a process. */
 import type { HistoryEvent } from '../../history.ts';
 import type { Rule } from '../rule.ts';
 import type { Scene } from './scene.ts';

@@ -76,7 +76,7 @@ export function exclusion(config: MutexConfig, observer: Observer, runs: (node: 
     return last?.made === undefined ? {} : hiding(last.made, last.other.node, last.other.trueUs);
   }
 
-  /** Whoever is to grant from `since` on lets nobody in for a while, in which it hears who is inside. That rests on nothing. */
+  /** A coordinator that is to grant from `since` on lets nobody in for a while, in which it hears who is inside. That rests on nothing. */
   const hasWaited = (since: TrueTime, at: TrueTime): boolean => elapsed(since, at) >= minus(config.grace, milliseconds(1));
 
   /**

@@ -3,7 +3,7 @@
  * sections. It is the one promise that survives a holder that is paused past its lease, and it rests on nothing but the ledger:
  * that it compares, and that it remembers what it has seen.
  *
- * Nor does it refuse whoever has the newest grant there is: that would be for ever. Where a later token was made by one that led beside another,
+ * Nor does it refuse the process that has the newest grant there is: that would be for ever. Where a later token was made by one that led beside another,
  * or that has crashed since, the first to enter after that finds out, however much later, and the lock begins above that token.
  */
 import type { EventOf } from '../../history.ts';

@@ -32,7 +32,7 @@ export function lockRules(lock: MutexConfig, observer: Observer, heartbeat: Dura
     tokens,
     bypass: passing.figures,
     cost: paid.sum,
-    /** Whoever waits from now on waits for another lock. */
+    /** A process that waits from now on waits for another lock. */
     close(at: TrueTime): void {
       verdicts(at);
       scene.wanting.clear();

@@ -1,5 +1,5 @@
 /**
- * Whoever wants to enter enters within a limit, from the last disturbance on: what was lost is asked for again by then. That takes everyone who is
+ * A process that wants to enter enters within a limit, from the last disturbance on: what was lost is asked for again by then. That takes everyone who is
  * needed, for whom a lock waits by design as long as they are down. What sections last longer than they should, since the ledger does not answer,
  * is no fault of a lock, and is not counted.
  */
@@ -15,7 +15,7 @@ import type { Requested, Scene } from './scene.ts';
 
 /** What the messages of a queue take at most in this lab, besides the sections of those ahead. */
 const leastSlack: Duration = seconds(10);
-/** By then whoever is gone is missed, and somebody does without it. */
+/** By then a process that is gone is missed, and somebody does without it. */
 const missedAfter = 40;
 
 /** `heartbeat`: from one to the next. */
@@ -27,15 +27,15 @@ export function progress(scene: Scene, tokens: Census | undefined, heartbeat: Du
   let overtime = 0;
   const before = new Map<NodeId, number>();
   const blocked = new Map<NodeId, readonly NodeId[]>();
-  /** Whoever has asked a coordinator, which has not heard its release. */
+  /** Each process that has asked a coordinator, which has not heard its release. */
   const owing = new Set<NodeId>();
   /** Waits that nothing excuses. */
   const judged = new Set<Requested>();
   let [longest, entered, disturbances] = [0, 0, 0];
 
   /**
-   * Without whom a process cannot enter. Where everyone is asked, that is everyone. The textbook's central lock waits for whoever crashed with
-   * its grant, Raymond's tree for whoever stands between a process and the token; and who has lost coordinator or token waits for somebody who
+   * Without whom a process cannot enter. Where everyone is asked, that is everyone. The textbook's central lock waits for a process that crashed with
+   * its grant, Raymond's tree for a process that stands between a process and the token; and who has lost coordinator or token waits for somebody who
    * leads, of whom there is none where too few are left to elect one.
    */
   function neededBy(node: NodeId): readonly NodeId[] {

@@ -1,5 +1,5 @@
 /**
- * Which lock each process runs, and which one is judged. Whoever slept through a switch, or has started since, runs an older lock until
+ * Which lock each process runs, and which one is judged. A process that slept through a switch, or has started since, runs an older lock until
  * it is told. What it asks and says meanwhile is no part of how the new one is judged.
  */
 import { type EventOf, type HistoryEvent, isMessageEvent, isMutexEvent } from '../../history.ts';
@@ -76,7 +76,7 @@ export function running(first: Lock) {
         const { message } = event as OfMessage;
         const { mutex, generation } = judged;
         if (mutex === null || !isSpokenBy(mutex, message.kind)) return true;
-        // Whoever runs another lock makes nothing of it.
+        // A process that runs another lock makes nothing of it.
         return (message.setup ?? 0) === generation && (kind !== 'message.received' || isRunBy(node, judged));
       }
       if (!isMutexEvent(kind)) return true;

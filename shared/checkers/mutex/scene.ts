@@ -19,7 +19,7 @@ export const sectionOf = (event: Entered | EventOf<'mutex.written' | 'ledger.acc
 
 /** A wait may take so many sections of each member. */
 const laps = 2;
-/** Whoever waits in vain asks again after this long. */
+/** A process that waits in vain asks again after this long. */
 export const patience: Duration = seconds(2);
 
 export type Scene = ReturnType<typeof sceneOf>;
@@ -32,7 +32,7 @@ export function sceneOf(lock: MutexConfig, observer: Observer, isRunBy: (node: N
   const on: Fold = {
     'node.started': ({ node }) => wanting.delete(node),
     'node.stopped': ({ node }) => wanting.delete(node),
-    // Whoever waits while the lock is exchanged for another waits for that one, and asks anew.
+    // A process that waits while the lock is exchanged for another waits for that one, and asks anew.
     'node.switched': ({ node, generation }) => generation !== lock.generation && wanting.delete(node),
     'mutex.requested': (event) => wanting.set(event.node, event),
     'mutex.entered': ({ node }) => wanting.delete(node),
@@ -43,7 +43,7 @@ export function sceneOf(lock: MutexConfig, observer: Observer, isRunBy: (node: N
     cluster,
     wanting,
     on,
-    /** Everyone lives, has heard of everyone, and runs this lock: whoever asks everyone finds everyone. */
+    /** Everyone lives, has heard of everyone, and runs this lock: a process that asks everyone finds everyone. */
     isWhole: (): boolean => cluster.down.length === 0 && cluster.acquainted && cluster.live.every(isRunBy),
     /** So long may the sections take that others ahead spend inside. */
     queue: (): number => laps * cluster.members.size * lock.workload.longest,

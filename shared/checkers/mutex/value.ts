@@ -1,5 +1,5 @@
 /**
- * The register counts the sections: each one stores what it read plus one. Whoever writes what somebody else has written
+ * The register counts the sections: each one stores what it read plus one. A section that writes what somebody else has written
  * since loses that update, and the register falls behind. Tokens prevent it, where the ledger looks at them; the locks that
  * issue none rest on exclusion alone. And what was written once stays, as long as the disk of the ledger does.
  */
@@ -22,7 +22,7 @@ export function ledgerValue(observer: Observer, causeOf: Exclusion['causeOf']): 
   const untold = new Set<string>();
   /** Sections that were told of a write of which the ledger has not told. It may yet, where it was not heard for a while. */
   const unheard = new Map<string, Violation>();
-  /** Whoever was inside when the ledger ended: it may have taken a write of which it could not tell. */
+  /** Each process that was inside when the ledger ended: it may have taken a write of which it could not tell. */
   let unsure = new Set<NodeId>();
   let ledger: NodeId | undefined;
   let last: EventOf<'ledger.accepted'> | undefined;

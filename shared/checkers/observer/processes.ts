@@ -24,7 +24,7 @@ export function processes(monitor: Monitor): Fold {
     breaches.end('no-crash', [node], at);
   }
 
-  /** Whoever suspected it, and rightly so, is wrong from now on. */
+  /** A process that suspected it, and rightly so, is wrong from now on. */
   function comeBack(event: EventOf<'node.started'>): void {
     const { node, name: back } = event;
     monitor.breaks(event, 'no-restart', [node], `${back} started again`);

@@ -2,7 +2,7 @@
  * Which peers the coordinator leaves out of the average, because their clocks have been wild for a while (after the `timed`
  * of Gusella and Zatti, which marks such clocks as faulty).
  *
- * Whoever lies beyond gamma of the average in three rounds running is a falseticker, and is let in again after five good
+ * A clock that lies beyond gamma of the average in three rounds running is a falseticker, and is let in again after five good
  * rounds; a clock that stands still is left out at once. Both still receive adjustments.
  */
 import type { NodeId } from '../../protocol.ts';

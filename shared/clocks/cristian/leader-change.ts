@@ -10,7 +10,7 @@ import type { Config, Cristian, State } from './vocabulary.ts';
 
 export function follow(config: Config, state: State, { leader, term }: Leader, now: Reading): Step<Cristian> {
   const led = ledBy(state.sync, leader, term, state.member.self);
-  // Whoever is corrected by it is in step with its clock, and so is that itself.
+  // A clock that is corrected by it is in step with its clock, and so is that itself.
   const sync = led.leading ? { ...reference(led), corrected: { error: none, asOf: now.raw, in: { term, round: 0 } } } : led;
   return {
     state: { ...state, sync, exchanges: undefined, track: undefined },

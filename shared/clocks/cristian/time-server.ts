@@ -1,5 +1,5 @@
 /**
- * The server's side of Cristian's algorithm: whoever leads tells its time to everyone who asks, and so does a follower, with
+ * The server's side of Cristian's algorithm: the leader tells its time to everyone who asks, and so does a follower, with
  * its own uncertainty about the leader's clock beside it.
  *
  * It tells its *target* clock, where its own corrections lead, because a clock that is being slewed runs far outside any

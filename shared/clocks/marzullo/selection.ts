@@ -3,7 +3,7 @@
  * time in a distributed system").
  *
  * Every sound server's interval contains the truth, so all of theirs overlap there. Where more than half of the configured
- * servers overlap, whoever misses the overlap is a falseticker. Colluding liars in the majority do win, whatever the rule.
+ * servers overlap, a server that misses the overlap is a falseticker. Colluding liars in the majority do win, whatever the rule.
  *
  * A broken clock may also fit in with the others, and narrow what they have in common to where the truth is not. So that is where the truth is
  * likely; it surely is where so many intervals overlap as there are answers of sound servers at least.

@@ -45,7 +45,7 @@ export function bully({ answerWithin, coordinatorWithin, detects }: TimeOuts): A
       // Step 3: somebody above answers, and takes over.
       if (message.kind === 'bully.ok')
         return s.phase === 'asking' && message.number === s.number ? [{ ...s, phase: 'answered' }, { clear: 'bully.answer' }] : [s];
-      // Whoever gets ELECTION from below answers OK, and holds an election unless it has.
+      // A process that gets ELECTION from below answers OK, and holds an election unless it has.
       const ok: Act<Bully> = { to: from, message: { kind: 'bully.ok', number: message.number, highest } };
       if (message.number <= s.number || (term !== undefined && term.number >= message.number)) return [s, ok];
       if (s.phase === 'announced' && term !== undefined) return [s, ok, { to: from, message: { kind: 'bully.coordinator', term } }];

@@ -1,6 +1,6 @@
 /**
  * Chang and Roberts 1979 (CACM 22(5):281-283): each candidate's id travels round the ring in one direction, a higher process swallows it
- * and sends its own, and whoever sees its own id come home leads. ELECTED then goes round once.
+ * and sends its own, and the process that sees its own id come home leads. ELECTED then goes round once.
  *
  * On links that deliver in order that is all. Where they do not, an ELECTION that is late could start a finished election anew, so
  * elections are numbered, and a message of one that is decided is swallowed.

@@ -16,7 +16,7 @@ const waitSpread = 0.5;
 export function candidacy(config: ElectionOptions, assume: (context: Context, now: Reading) => Turn) {
   return { propose, count, postpone, timeOut, retry };
 
-  /** Asks everyone for their vote, beginning with itself. Whoever leads does so no more: the votes for the old term are given up. */
+  /** Asks everyone for their vote, beginning with itself. A leader leads no more: the votes for the old term are given up. */
   function propose(context: Context, now: Reading): Turn {
     const { leadership, effects } = stepDown(context.leadership, 'it asks for another term');
     return andThen<SafeBully>({ ...context, leadership, effects }, (next) => ask(next, now));

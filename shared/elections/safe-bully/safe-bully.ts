@@ -1,5 +1,5 @@
 /**
- * The safe variant of Bully (ours): whoever wins asks all for their votes first, and announces itself only with those of a majority. It
+ * The safe variant of Bully (ours): the winner asks all for their votes first, and announces itself only with those of a majority. It
  * then acts while a majority goes on letting it, which heartbeats renew.
  *
  *     wins --no grant of its own runs--> proposing --majority--> leads --lease over, or a later term--> follows nobody

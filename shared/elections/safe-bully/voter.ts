@@ -23,10 +23,10 @@ export function voting(config: ElectionOptions, decided: (context: Context, now:
       return { ...context, leadership, effects: [told, { kind: 'send', to: from, message }] };
     }
     const { leadership, effects } = stepDown(heardOf(context.leadership, term), `${from} asks for a later term`);
-    // Whoever asks has waited for everyone above: what was under way here is overtaken, unless nothing comes of the vote.
+    // A candidate has waited for everyone above: what was under way here is overtaken, unless nothing comes of the vote.
     const overtaken = decided({ leadership: { ...leadership, leader: undefined }, progress: context.progress }, now);
     const votes = grant(overtaken.progress.votes, config, term, leadership.member.self, now);
-    // Whoever made way for another must allow for the grants to itself, which the other has to wait for.
+    // A process that made way for another must allow for the grants to itself, which the other has to wait for.
     const patience = effects.length > 0 ? sum(config.lease, config.coordinatorWithin) : config.coordinatorWithin;
     return {
       ...overtaken,

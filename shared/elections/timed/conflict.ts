@@ -1,5 +1,5 @@
 /**
- * Two lead, once a partition is healed (Time Synchronization Protocol: CONFLICT, RESOLVE, QUIT). Whoever hears of a newer leader than its own
+ * Two lead, once a partition is healed (Time Synchronization Protocol: CONFLICT, RESOLVE, QUIT). A process that hears of a newer leader than its own
  * tells its own. That one asks all who else leads, takes a term above each that answers, and tells it to quit.
  */
 import { isNewer, leads, ownTerm } from '../../detector/leadership.ts';

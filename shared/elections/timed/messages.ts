@@ -8,7 +8,7 @@ export const messages = {
   'timed.election': { number: count },
   'timed.accept': answer,
   'timed.refuse': answer,
-  /** Whoever gets this follows the sender, whether it was a candidate or led itself. */
+  /** The receiver follows the sender, whether it was a candidate or led itself. */
   'timed.quit': { term: mandate },
   'timed.masterup': { term: mandate },
   /** To one's own leader: there is another. */

@@ -1,6 +1,6 @@
 /**
  * The election of timed, the time daemon of 4.3BSD (Gusella and Zatti 1986, UCB/CSD-86-275; the messages are those of its Time Synchronization
- * Protocol): whoever stands first leads, unless somebody objects, and goes on leading, whoever comes back.
+ * Protocol): the process that stands first leads, unless somebody objects, and goes on leading, one that comes back.
  *
  * There each process has a timer of random length, which the leader sets back. Here a failure detector tells all at about the same time that the
  * leader is gone, and the random part comes afterwards. Whom a leader looks after, it knows by heartbeats, and not by ACCEPT.

@@ -1,5 +1,5 @@
 /**
- * The central lock of the textbooks (van Steen and Tanenbaum, "Distributed Systems", section "A centralized algorithm"): whoever wants to
+ * The central lock of the textbooks (van Steen and Tanenbaum, "Distributed Systems", section "A centralized algorithm"): a process that wants to
  * enter asks the coordinator, which lets in one process at a time, in the order of arrival. Three messages an entry, none where the
  * coordinator itself enters.
  */

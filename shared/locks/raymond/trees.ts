@@ -6,7 +6,7 @@ import { type NodeId, nodeId } from '../../protocol.ts';
 
 export type Shape = 'star' | 'binary' | 'line';
 
-/** The parent of whoever stands at `index` among `size`; none of the root. Only the way of drawing the tree: it has no top otherwise. */
+/** The parent of the process that stands at `index` among `size`; none of the root. Only the way of drawing the tree: it has no top otherwise. */
 function parent(shape: Shape, index: number, size: number): number | undefined {
   switch (shape) {
     case 'star':

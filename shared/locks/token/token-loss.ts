@@ -1,5 +1,5 @@
 /**
- * What the answers to a census say: who has the token, or that it is lost, or that it is on its way. Whoever had to do with the token last is
+ * What the answers to a census say: who has the token, or that it is lost, or that it is on its way. The process that had to do with the token last is
  * right about it, and a transfer over a running session arrives. Frames of a process that has crashed may still be on their way, though: a
  * token that was with one which has started anew since is lost only where the next census says the same.
  */
