@@ -1,3 +1,11 @@
+/**
+ * The central lock with leases and fencing (Gray and Cheriton 1989, SOSP 12, on leases; Kleppmann 2016 on fencing): a grant ends by itself,
+ * so that a holder that has crashed keeps nobody waiting for long, and it carries a token that rises with each grant, so that one that was
+ * paused past its end can do no harm.
+ *
+ * The holder counts L(1 - 2 rho) from the receipt of its grant, the coordinator L and a margin from the moment at which it sent it. Half-way
+ * through its lease a process that is still inside renews it. Three messages an entry, and two for each renewal.
+ */
 import type { Lock } from '../lock.ts';
 import { freed, grant, serve } from './coordinator.ts';
 import { granted, lapsed, toCoordinator } from './holder.ts';

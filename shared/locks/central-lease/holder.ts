@@ -1,3 +1,4 @@
+/** The holder's side of a lease: from its grant until it is over. */
 import { atMost, half, later, minus, ppm } from '../../time.ts';
 import type { LockEffect, Standing } from '../lock.ts';
 import type { Message } from './messages.ts';

@@ -1,3 +1,11 @@
+/**
+ * The widest strip between what exchanges say (Moon, Skelly and Towsley 1999, "Estimation and removal of clock skew from network delay
+ * measurements", INFOCOM; Jeske 2005, IEEE Trans. Reliability 54(3); Geng and others 2018, "Huygens", NSDI).
+ *
+ * A delay only ever adds: requests put the other clock too far ahead, replies too far behind, each by what it was under way. Drawn over time,
+ * requests lie above the truth and replies below it, and the line in the middle of the widest strip that is free of both is the likeliest
+ * where delays beyond the least one are exponential. It errs by 1/n of their mean, where an average of n errs by 1/sqrt(n).
+ */
 import { elapsed, type Ppm } from '../../../time.ts';
 import type { Exchange } from '../../exchange.ts';
 import type { Line } from '../descriptor.ts';
