@@ -220,7 +220,7 @@ const house: House = {
   'shared/scenarios/mutex/': { says: 'The scenarios of mutual exclusion.' },
   'shared/checkers/': {
     says: 'Invariants, their verdicts, and counts against closed forms.',
-    imports: [...foundations, ...algorithms, ...records, 'shared/faults/', 'shared/node.ts'],
+    imports: [...foundations, ...algorithms, ...records, 'shared/faults/', 'shared/links/', 'shared/node.ts'],
   },
   'shared/checkers/clock/': { says: 'The rules of clocks.' },
   'shared/checkers/election/': { says: 'The rules of elections, and what they cost.' },

@@ -181,7 +181,7 @@ function due<M>({ roundTrip }: Session<M>, { sent, times }: Pending<M>): MonoTim
   const timeout = roundTrip === undefined ? initialTimeout : timeoutOf(roundTrip);
   return later(sent, shortest(microseconds(timeout * 2 ** Math.min(times - 1, 10)), longestWait));
 }
-const longestWait: Duration = milliseconds(2_000);
+export const longestWait: Duration = milliseconds(2_000);
 
 /** Of each session, what waits longest for an acknowledgement is due first. */
 function firstDue<M>({ peers }: Sessions<M>): MonoTime | undefined {

@@ -13,7 +13,7 @@ import { fileOf } from '../../shared/scenario-text.ts';
 import { anyCluster } from '../../shared/sim/any-cluster.ts';
 import { staged } from '../../shared/sim/play.ts';
 import { aims, Reached } from './marks.ts';
-import { isLong, isReplay, swarm } from './swarm.ts';
+import { hoursAsked, isLong, isReplay, swarm } from './swarm.ts';
 
 /** The bugs that checkers find in a run, by their rules. */
 function bugsIn(scenario: Scenario, reached?: Reached): ReadonlyMap<string, string> {
@@ -54,7 +54,7 @@ it('of random clusters finds no bug, whatever befalls them, and sees all that sh
     const bugs = bugsIn(scenario, reached);
     if (bugs.size > 0) expect.fail(explained(scenario, bugs));
   };
-  swarm(isLong ? 16 : 5, (seed) => play(anyCluster(seed)));
+  swarm(Math.max(isLong ? 16 : 5, Math.ceil((hoursAsked * 3_600e6) / anyCluster(1).span)), (seed) => play(anyCluster(seed)));
   if (!isLong || isReplay) return;
   for (const [mark, { timeline, ...chosen }] of Object.entries(aims))
     for (let seed = 1; seed <= 30 && reached.missing.includes(mark); seed += 1)
@@ -62,6 +62,18 @@ it('of random clusters finds no bug, whatever befalls them, and sees all that sh
   expect(reached.missing).toEqual([]);
   expect([...deeds, ...clockFaults].filter((deed) => !fired.has(deed))).toEqual([]);
 });
+
+/** Seeds in which a checker once found a bug that was none. */
+const kept = [
+  [493, 'a lie that is smaller than the delays is remembered for a minute'],
+  [4215, 'so is a small jump'],
+  [573, 'a renewal is answered after its holder has asked anew'],
+  [1918, 'the greeting of a session is lost again and again'],
+  [3742, 'a lie within gamma is averaged'],
+  [3817, 'the clock of a coordinator that is left out of its own average jumps'],
+  [5056, 'a write without a token arrives after its section'],
+] as const;
+it.each(kept)('of seed %i finds no bug: %s', (seed) => expect([...bugsIn(anyCluster(seed))]).toEqual([]));
 
 /**
  * How many times slower than the lab they live, and how many hours are played in all. The lab hurries, since people watch it. Others send a

@@ -6,8 +6,10 @@ import { relative } from 'node:path';
 import { expect } from 'vitest';
 
 /** How long each test may go on, in milliseconds; and the one seed that is to be seen again. Set by `test/run.ts`. */
-const { SWARM_SHARE_MS, SWARM_SEED } = process.env;
+const { SWARM_SHARE_MS, SWARM_SEED, SWARM_HOURS } = process.env;
 export const isLong = SWARM_SHARE_MS !== undefined;
+/** How many cluster-hours at the lab's own pace are to be played at least, however long that takes. */
+export const hoursAsked = Number(SWARM_HOURS ?? 0);
 
 /**
  * Plays seed 1 and so on, `few` of them or, where it `goesOn`, more, as long as another one fits into the time. `play` throws where something

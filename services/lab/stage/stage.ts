@@ -8,11 +8,10 @@
 
 import { longestOf } from '../../../shared/faults/delay.ts';
 import { type HistoryEvent, isMessageEvent } from '../../../shared/history.ts';
-import { kindsOf } from '../../../shared/locks/index.ts';
+import { partOf } from '../../../shared/node/routing.ts';
 import type { Deed, Run, Scenario } from '../../../shared/scenario.ts';
 import { commandOf } from '../../../shared/scenario-text.ts';
 import { type Duration, later, longest, milliseconds, seconds, sum, type TrueTime } from '../../../shared/time.ts';
-import { mutexOf } from '../../../shared/tuning.ts';
 import { trueNow, wallNow } from '../../node/clock.ts';
 import { cannotStart, Failure } from '../failure.ts';
 import { fetchHistory, fetchState, type Place } from '../running/console-client.ts';
@@ -64,7 +63,7 @@ async function attempt(scenario: Scenario, on: StageName, seed: number, waits: D
     const down = await carryOut({ ...scenario, from, done }, stage);
     const killed = new Set(scenario.nodes.flatMap(({ id, name }) => (down.has(name) ? [id] : [])));
     const course = courseOf(await fetchHistory(stage.console), killed);
-    const history = elects ? course.filter((event) => event.trueUs > from || !isRehearsal(scenario, event)) : course;
+    const history = elects ? course.filter((event) => event.trueUs > from || !isRehearsal(event)) : course;
     return { scenario, history, from, epoch: wallNow() - trueNow(), jitter: jitterOf(scenario, history, from) };
   } finally {
     await stage.stop();
@@ -120,8 +119,8 @@ async function allAcquainted({ nodes }: Scenario, place: Place): Promise<TrueTim
  * Programs that start all at once miss each other at first, and are slow: that breaks no assumption of what is played
  * afterwards. Who has heard of whom, and where a lock's token is, counts from the start.
  */
-function isRehearsal({ mutex }: Scenario, event: HistoryEvent): boolean {
+function isRehearsal(event: HistoryEvent): boolean {
   if (event.kind === 'heartbeat.suspected' || event.kind === 'heartbeat.stalled') return true;
-  const ofTheLock = 'message' in event && typeof event.message === 'object' && kindsOf(mutexOf(mutex ?? {}).algorithm).includes(event.message.kind);
+  const ofTheLock = 'message' in event && typeof event.message === 'object' && partOf(event.message.kind) === 'mutex';
   return isMessageEvent(event.kind) && !ofTheLock;
 }

@@ -11,6 +11,7 @@ import type { Assumption } from '../../model/assumptions.ts';
 import { type ClockLine, errorAt, pendingAt } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, format, longest, milliseconds, minus, none, shortest, sum } from '../../time.ts';
+import { forever } from '../breaches.ts';
 import { type Hosts, withinHosts } from '../hosts.ts';
 import type { Observer } from '../observer.ts';
 import { clocks } from '../rests.ts';
@@ -30,6 +31,8 @@ export function average(lines: Lines, hosts: Hosts, observer: Observer): Rule {
   const findings = observer.findings('berkeley.average', clocks.average);
   /** By coordinator: how wrong the readings of the round under way may be. */
   const misreadings = new Map<NodeId, Duration>();
+  /** By coordinator: the offsets that it has read in that round. */
+  const read = new Map<NodeId, Map<NodeId, Duration>>();
   /** Clocks that something happened to since the round began: what was read of them is not what they show now. */
   const disturbed = new Set<NodeId>();
   /** The number of the round under way. */
@@ -41,7 +44,7 @@ export function average(lines: Lines, hosts: Hosts, observer: Observer): Rule {
     const { node: coordinator, averaged, trueUs: at, average: moved, rule } = event;
     const own = lines.get(coordinator);
     const averages = averaged.flatMap((id) => lines.get(id) ?? []);
-    if (own === undefined || averages.length < averaged.length || averaged.some((id) => disturbed.has(id))) return;
+    if (own === undefined || averages.length < averaged.length || [coordinator, ...averaged].some((id) => disturbed.has(id))) return;
     rounds += 1;
     const target = (line: ClockLine): number => errorAt(line, at) + pendingAt(line, at);
     const offsetOf = (line: Line): Duration => (target(line) - target(own)) as Duration;
@@ -55,13 +58,14 @@ export function average(lines: Lines, hosts: Hosts, observer: Observer): Rule {
     const isKept = (id: NodeId, assumptions: readonly Assumption[]): boolean =>
       observer.breaches.before(assumptions, { since: at, at, of: [id] }) === undefined;
     const unsound = averaged.filter((id) => !isKept(id, reliable));
-    const broke = (why: string): boolean =>
+    const isJumping = observer.breaches.before(['continuous-clocks'], { since: at, at, of: [coordinator] })?.until === forever;
+    const broke = (why: string, isPulled = false): boolean =>
       findings.broke(event, `a round of ${cluster.name(coordinator)} moved the group by ${format(moved)}, ${why}`, {
         // No rule survives more liars, and clocks that stand still, race or jump, than a minority of those that were heard, which may be few.
-        // And a coordinator whose own clock stands still or races misreads everybody by more than it can know.
-        ...(unsound.length > survived(rule, averaged.length)
+        // And a coordinator whose own clock stands still, races or keeps jumping misreads everybody by more than it can know.
+        ...(isPulled || unsound.length > survived(rule, averaged.length)
           ? { rests: [...clocks.average, ...reliable], about: unsound }
-          : { rests: [...clocks.average, 'bounded-drift'], about: [coordinator] }),
+          : { rests: [...clocks.average, 'bounded-drift', ...(isJumping ? (['continuous-clocks'] as const) : [])], about: [coordinator] }),
         ...(apart === none ? {} : { unsure: withinHosts(averaged, at, apart) }),
       });
     if (together.length === 0 && majoritarian.includes(rule)) {
@@ -74,7 +78,11 @@ export function average(lines: Lines, hosts: Hosts, observer: Observer): Rule {
     const sound = isSound && offsets.length - together.length <= survived(rule, offsets.length) ? together : offsets;
     const [low, high] = [shortest(...sound), longest(...sound)];
     if (moved >= low - misread && moved <= high + misread) return;
-    broke(`its sound clocks lie in [${format(low)}, ${format(high)}], misread by at most ${format(misread)}`);
+    // A clock that is told wrongly by less than gamma is taken for sound, and pulls the mean by its share of that.
+    const beyond = unsound.map((id) => (read.get(coordinator)?.get(id) ?? low) - (moved > high ? high : low)).filter((by) => Math.abs(by) <= width);
+    const pull = (side: -1 | 1): number => beyond.reduce((all, by) => all + Math.max(0, side * by), 0) / averaged.length;
+    const isPulled = majoritarian.includes(rule) && moved >= low - misread - pull(-1) && moved <= high + misread + pull(1);
+    broke(`its sound clocks lie in [${format(low)}, ${format(high)}], misread by at most ${format(misread)}`, isPulled);
   }
 
   return {
@@ -86,10 +94,14 @@ export function average(lines: Lines, hosts: Hosts, observer: Observer): Rule {
       'berkeley.adjusted': (event) => event.round !== round - 1 && disturb(event),
       'berkeley.round-started': (event) => {
         misreadings.set(event.node, none);
+        read.set(event.node, new Map());
         disturbed.clear();
         round = event.round;
       },
-      'berkeley.sampled': ({ node, error }) => misreadings.set(node, longest(misreadings.get(node) ?? none, error)),
+      'berkeley.sampled': ({ node, of, offset, error }) => {
+        misreadings.set(node, longest(misreadings.get(node) ?? none, error));
+        read.get(node)?.set(of, offset);
+      },
       'berkeley.round-finished': judge,
     },
     verdicts: (at) => (rounds === 0 ? [] : [findings.verdict(at, `${rounds} rounds${findings.unless(' kept to their sound clocks')}`)]),

@@ -5,6 +5,7 @@
  * Between two bends every clock, offset and bound is a straight line, so a claim that is true where a line begins and
  * where it ends was true at every instant between.
  */
+import { remembered } from '../../clocks/steady-rates.ts';
 import type { EventOf } from '../../history.ts';
 import { type ClockAt, type ClockLine, clockAt, holds } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
@@ -21,11 +22,11 @@ export type Lines = ReadonlyMap<NodeId, Line>;
 export function bounds(observer: Observer, hosts: Hosts) {
   /** Which straight line each clock follows, as far as its node has told. Other rules are told of an event before, and find it as it was just then. */
   const lines = new Map<NodeId, Line>();
-  /** The bounds that clocks claim, and how many of those were judged. */
+  /** The bounds that clocks claim, how old the exchanges may be that they rest on, and how many were judged. */
   const claims = [
-    { findings: observer.findings('clock.bound', clocks.bound), of: ({ boundUs }: ClockAt) => boundUs, judged: 0, contained: 0 },
-    { findings: observer.findings('clock.steady', clocks.steady), of: ({ steadyUs }: ClockAt) => steadyUs ?? null, judged: 0, contained: 0 },
-  ];
+    { findings: observer.findings('clock.bound', clocks.bound), of: ({ boundUs }: ClockAt) => boundUs, memory: none },
+    { findings: observer.findings('clock.steady', clocks.steady), of: ({ steadyUs }: ClockAt) => steadyUs ?? null, memory: remembered },
+  ].map((claim) => ({ ...claim, judged: 0, contained: 0 }));
   const leaderOf = ({ leader }: Line): ClockLine | undefined => (leader === null ? undefined : lines.get(leader));
 
   function judgeLine(line: Line, at: TrueTime): void {
@@ -43,7 +44,9 @@ export function bounds(observer: Observer, hosts: Hosts) {
       else {
         const unsure = holds({ offsetUs, trueOffsetUs, boundUs: sum(bound, apart) }) ? { unsure: withinHosts(of, at, apart) } : {};
         const says = `${observer.cluster.name(node)} claims ${format(offsetUs)} ${formatBound(bound)}, truly ${format(trueOffsetUs)}`;
-        claim.findings.violated({ at, since: line.trueUs, of, ...unsure, says, proof: [line] });
+        // A jump or a lie that is smaller than the delays contradicts nothing, and the exchanges before it are kept.
+        const or = { at, since: (line.trueUs - claim.memory) as TrueTime, of, rests: clocks.bound };
+        claim.findings.violated({ at, since: line.trueUs, of, or, ...unsure, says, proof: [line] });
       }
     }
   }

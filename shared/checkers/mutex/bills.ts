@@ -11,6 +11,7 @@ import { type Duration, seconds } from '../../time.ts';
 import type { Fold } from '../rule.ts';
 import type { Findings } from '../verdict.ts';
 import type { Census } from './census.ts';
+import { greetings } from './greetings.ts';
 import type { Requested, Scene } from './scene.ts';
 
 interface Bill {
@@ -20,6 +21,8 @@ interface Bill {
   /** How many messages have left and not arrived. */
   onTheWay: number;
   delivered: number;
+  /** So many requests may not have been sent, since their sessions had not begun. A token comes all the same. */
+  readonly unsent: number;
   over: boolean;
 }
 
@@ -30,7 +33,7 @@ const mostOpen = 500;
 const answeredWithin: Duration = seconds(1);
 
 export function bills(scene: Scene, findings: Findings, tokens: Census | undefined) {
-  const { lock, observer, cluster, wanting } = scene;
+  const { lock, observer, cluster } = scene;
   const { algorithm, tree, quorums } = lock;
   /** What goes to the one whom it serves. */
   const answering = answers.map((word) => `${algorithm}.${word}`);
@@ -39,6 +42,9 @@ export function bills(scene: Scene, findings: Findings, tokens: Census | undefin
   const current = new Map<NodeId, Bill>();
   /** By sender and the Lamport time of sending, whose entry each message on its way serves. */
   const onTheWay = new Map<string, Bill>();
+  const sessions = greetings(scene);
+  /** By process, the count of the last lease that it asked to have renewed. The answer may come when it waits for the next one. */
+  const renewing = new Map<NodeId, number>();
   const sum = { entries: 0, messages: 0, least: 0, most: 0, spared: 0 };
 
   /** One of an epoch that is over serves nobody: a process that slept while the token was replaced hands it over, and it is refused. */
@@ -56,17 +62,21 @@ export function bills(scene: Scene, findings: Findings, tokens: Census | undefin
     }
   }
 
-  function judge({ asked, delivered }: Bill): void {
+  function judge({ asked, delivered, unsent }: Bill): void {
     const { ids } = cluster;
     const quorum = algorithm === 'maekawa' ? (quorumsOf(quorums, ids)[ids.indexOf(asked.node)]?.length ?? 1) : 1;
     const { exactly, each, least, most } = locks[algorithm].cost(ids.length, { tree, quorum, coordinator: cluster.leaders.includes(asked.node) });
+    const fits = exactly?.includes(delivered) ?? (delivered >= least && delivered <= most);
+    if (!fits && delivered < most && delivered + unsent >= most) {
+      sum.spared += 1;
+      return;
+    }
     sum.entries += 1;
     sum.messages += delivered;
     sum.least += least;
     sum.most += most;
-    const fits = exactly?.includes(delivered) ?? (delivered >= least && delivered <= most);
     const says = `an entry of ${cluster.name(asked.node)} took ${delivered}, expected ${exactly?.join(' or ') ?? `${least} to ${most}`}`;
-    if (each && !fits) findings.violated({ at: asked.trueUs, since: asked.trueUs, says, proof: [] });
+    if (each && !fits) findings.violated({ at: asked.trueUs, since: asked.trueUs, says, proof: [asked] });
   }
 
   /** What this process pays for its present request is not judged. */
@@ -80,32 +90,43 @@ export function bills(scene: Scene, findings: Findings, tokens: Census | undefin
     settle(node);
     const isAskedAnew = tokens?.isRenewed() === true && observer.disturbed > at - answeredWithin;
     const disturbances = scene.isWhole() && !isAskedAnew ? observer.disturbances : undefined;
-    const bill = { asked: event, disturbances, onTheWay: 0, delivered: 0, over: false };
+    const unsent = tokens === undefined ? 0 : sessions.missing(node, at);
+    const bill = { asked: event, disturbances, onTheWay: 0, delivered: 0, unsent, over: false };
     open.add(bill);
     current.set(node, bill);
   }
 
+  /** What renews a lease is no part of the forms: neither the question, nor the grant that answers it. */
+  function isRenewal({ node, to, message }: EventOf<'message.sent'>): boolean {
+    if (message.kind !== 'central-lease.renew' && message.kind !== 'central-lease.grant') return false;
+    if (message.kind === 'central-lease.renew') renewing.set(node, message.count);
+    return message.kind === 'central-lease.renew' || renewing.get(to) === message.count;
+  }
+
   /** A message serves the present request of the process that it goes to, where it is an answer, or else of its sender. */
-  function send({ node, to, lamport, message }: EventOf<'message.sent'>): void {
-    if (!scene.isCounted(message.kind) || (message.kind === 'suzuki-kasami.token' && isPast(message.epoch))) return;
+  function send(event: EventOf<'message.sent'>): void {
+    const { node, to, lamport, message } = event;
+    sessions.on['message.sent'](event);
+    if (!scene.isCounted(message.kind) || isRenewal(event) || (message.kind === 'suzuki-kasami.token' && isPast(message.epoch))) return;
     const bill = current.get(answering.includes(message.kind) ? to : node);
     if (bill === undefined) return;
     onTheWay.set(`${node}/${lamport}`, bill);
     bill.onTheWay += 1;
   }
 
-  function receive({ node, from, sentLamport, message: { kind } }: EventOf<'message.received'>): void {
+  function receive({ from, sentLamport }: EventOf<'message.received'>): void {
     const name = `${from}/${sentLamport}`;
     const bill = onTheWay.get(name);
     if (bill === undefined) return;
     onTheWay.delete(name);
     bill.onTheWay -= 1;
-    // What renews a lease is no part of the forms: neither that, nor any grant but the first.
-    const isRenewal = kind === 'central-lease.renew' || (kind === 'central-lease.grant' && wanting.get(node) !== bill.asked);
-    if (!isRenewal) bill.delivered += 1;
+    bill.delivered += 1;
   }
 
   const on: Fold = {
+    ...sessions.on,
+    // The next coordinator counts its grants anew.
+    'election.elected': ({ node }) => renewing.delete(node),
     'mutex.requested': ask,
     // Of a token that is worth nothing the way to its holder is not counted.
     'mutex.entered': ({ node, token }) => token !== null && isPast(token.term) && spare(node),

@@ -33,9 +33,11 @@ export function ledgerValue(observer: Observer, causeOf: Exclusion['causeOf']): 
   function close(event: EventOf<'ledger.accepted'>): void {
     if (last !== undefined && event.value !== value + 1) {
       const says = `${cluster.name(event.from)} wrote ${event.value} over the ${value} of ${cluster.name(last.from)}`;
-      // A write without a token is never refused, whichever of the two it is: then the update rests on exclusion.
+      // A write without a token is never refused, whichever of the two it is: then the update rests on exclusion, and on writes that
+      // arrive while their sections last.
       const isGuarded = event.token !== null && last.token !== null;
-      lose(event, says, isGuarded ? undefined : causeOf(event.from, last.from));
+      const or = { at: event.trueUs, since: last.trueUs, of: [event.from, last.from, event.node], rests: ['bounded-delay'] } as const;
+      lose(event, says, isGuarded ? undefined : { ...causeOf(event.from, last.from), or });
     }
     closed += 1;
     value = event.value;

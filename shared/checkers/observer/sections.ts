@@ -13,6 +13,8 @@ export function sections(monitor: Monitor): Fold {
   const leases = new Map<NodeId, TrueTime>();
   /** Ledgers that have written something to their disks. */
   const written = new Set<NodeId>();
+  /** By process, the last section that ended without an answer of the ledger: its write may still be on its way. */
+  const abandoned = new Map<NodeId, EventOf<'mutex.entered' | 'mutex.unwritten'>>();
 
   function grant(to: NodeId, at: TrueTime): void {
     if (lease !== undefined) leases.set(to, later(at, lease));
@@ -36,9 +38,23 @@ export function sections(monitor: Monitor): Fold {
     for (const peer of cluster.members) breaches.end('all-permissions', [node, peer], at);
   }
 
+  /** A write without a token is accepted however late it comes (Kleppmann 2016). */
+  function accept(event: EventOf<'ledger.accepted'>): void {
+    const { node, from, start, request, part, token } = event;
+    written.add(node);
+    const section = abandoned.get(from);
+    if (token !== null || part !== 'close' || section?.incarnation !== start || section.request !== request) return;
+    monitor.breaks(event, 'bounded-delay', [from, node], `a write of ${cluster.name(from)} arrived after its section had ended, and bore no token`);
+  }
+
   return {
     'node.started': leave,
-    'node.stopped': leave,
+    'node.stopped': (event) => {
+      const entered = cluster.inside.get(event.node);
+      if (entered !== undefined) abandoned.set(event.node, entered);
+      leave(event);
+    },
+    'mutex.unwritten': (event) => abandoned.set(event.node, event),
     'message.sent': ({ to, trueUs, message }) => message.kind === 'central-lease.grant' && grant(to, trueUs),
     'mutex.entered': enter,
     'mutex.exited': leave,
@@ -48,7 +64,7 @@ export function sections(monitor: Monitor): Fold {
       const says = `${cluster.name(node)} entered without the permission of ${cluster.name(past)}, which lives: safety rests on the failure detector`;
       if (cluster.up.has(past)) monitor.begins(event, 'all-permissions', [node, past], says);
     },
-    'ledger.accepted': ({ node }) => written.add(node),
+    'ledger.accepted': accept,
     'ledger.recovered': (event) => {
       const { node, stored } = event;
       const says = `${cluster.name(node)} started without what it had written to its disk`;

@@ -206,6 +206,28 @@ describe('berkeley.average', () => {
     }
     expect(clocks.found('berkeley.average', 4).detail).toContain(told);
   });
+  it.each([
+    [15_000, 5_000, 'expected-violation'],
+    [-15_000, -5_000, 'expected-violation'],
+    [15_000, 6_001, 'bug'],
+    [15_000, -5_000, 'bug'],
+    [60_000, 20_000, 'bug'],
+  ])('one of three lies by %i us, and the group moves by %i: %s', (by, average, verdict) => {
+    const clocks = new Clocks('gamma').leads(0).bends(0, 1).bends(0, 2).says(0, 1, { kind: 'node.lies', by, to: [] });
+    clocks.says(1, 5, { kind: 'berkeley.round-started' }).says(1, 5, { kind: 'berkeley.sampled', of: 1, offset: by, error: 1_000 });
+    clocks.says(1, 5, { kind: 'berkeley.round-finished', averaged: [1, 2, 5], average, rule: 'gamma' });
+    expect(clocks.found('berkeley.average', 2).verdict).toBe(verdict);
+  });
+  it.each([
+    ['strobe', 'expected-violation'],
+    ['step', 'bug'],
+  ])('is misread by a coordinator whose clock keeps jumping, and by none whose clock did so once before: %s', (fault, verdict) => {
+    const clocks = new Clocks('gamma').leads(0).bends(0, 1).bends(0, 2).says(0, 5, { kind: 'clock.fault', fault, by: -18_000 });
+    clocks
+      .says(1, 5, { kind: 'berkeley.round-started' })
+      .says(1, 5, { kind: 'berkeley.round-finished', averaged: [1, 2], average: 18_000, rule: 'gamma' });
+    expect(clocks.found('berkeley.average', 2).verdict).toBe(verdict);
+  });
   it('survives a minority of liars, and no more of them', () =>
     expect([[1], [1, 2]].map((liars) => round([3_000, 6_000], 9_000, 'gamma', liars).verdict)).toEqual(['bug', 'expected-violation']));
   it('takes no liar for one of a majority that is sound', () => {

@@ -356,6 +356,36 @@ describe('mutex.counts', () => {
     expect(given.verdict('mutex.counts')).toMatchObject({ verdict: 'holds', detail: '1.50 delivered an entry over 2 entries (each 0 or 3)' });
   });
 
+  it.each([
+    [true, 'holds'],
+    [false, 'bug'],
+  ])('takes a second grant of a lease that is released for a renewal where one was asked for: %s', (asked, verdict) => {
+    const given = new Given({ algorithm: 'central-lease' }).says(3, { kind: 'election.elected', leader: nodeId(3), term: term(1) } as never);
+    const word = (kind: string, count = 1) => ({ kind: `central-lease.${kind}`, epoch: term(1), count });
+    given.after(1).wants(1).passes(1, 3, word('request')).passes(3, 1, word('grant')).enters(1, 1, token(1));
+    if (asked) given.passes(1, 3, word('renew'));
+    given.leaves(1).passes(1, 3, word('release')).wants(1, 2).passes(3, 1, word('grant'));
+    given.passes(1, 3, word('request')).passes(3, 1, word('grant', 2)).enters(1, 2, token(2)).leaves(1, 2).passes(1, 3, word('release'));
+    expect(given.verdict('mutex.counts').verdict).toBe(verdict);
+  });
+
+  it.each([
+    [1_500, false, undefined],
+    [5_000, false, 'bug'],
+    [1_500, true, 'bug'],
+  ])('misses a request %i ms after frames were lost, over a link that was used before: %s', (ms, isUsed, verdict) => {
+    const given = new Given({ algorithm: 'suzuki-kasami' });
+    const request = { kind: 'suzuki-kasami.request', time: 1, epoch: term(1) };
+    if (isUsed) given.passes(1, 2, request);
+    given.passes(1, 3, request).says(2, { kind: 'message.dropped', to: nodeId(3), message: request, why: 'lost' } as never);
+    given.after(ms).wants(1).passes(1, 3, request);
+    given
+      .passes(3, 1, { kind: 'suzuki-kasami.token', epoch: term(1), hop: 1, count: 0 })
+      .enters(1, 1, token(1))
+      .leaves(1);
+    expect(given.judge.verdicts().find(({ rule }) => rule === 'mutex.counts')?.verdict).toBe(verdict);
+  });
+
   it('charges nobody for a renewal that arrives when its receiver has asked anew', () => {
     const given = new Given({ algorithm: 'central-lease' }).says(3, { kind: 'election.elected', leader: nodeId(3), term: term(1) } as never);
     const word = (kind: string) => ({ kind: `central-lease.${kind}`, epoch: term(1), count: 1 });
@@ -538,4 +568,17 @@ it('an entry of one that asked before it heard of a new token, and then anew, is
   };
   expect(entry(15).rules()).not.toContain('mutex.counts');
   expect(found(entry(1_000), 'mutex.counts')).toBe('bug');
+});
+
+describe('a write without a token that arrives after the next section', () => {
+  const endings: readonly (readonly [how: string, verdict: string, end: (given: Given) => Given])[] = [
+    ['had given the ledger up', 'expected-violation', (given) => given.says(1, { kind: 'mutex.unwritten', request: 1 }).leaves(1)],
+    ['crashed', 'expected-violation', (given) => given.says(1, { kind: 'node.stopped', how: 'crashed' })],
+    ['left without waiting for the answer', 'bug', (given) => given.leaves(1)],
+  ];
+  it.each(endings)('of a process that %s: %s', (_, verdict, end) => {
+    const given = end(new Given({ algorithm: 'central' }).wants(1).enters(1).after(2_000));
+    given.wants(2).enters(2).accepts(2, 1, 'close', null, 1).leaves(2).after(1).accepts(1, 1, 'close', null, 1);
+    expect(given.verdict('ledger.value').verdict).toBe(verdict);
+  });
 });
