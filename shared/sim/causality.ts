@@ -65,9 +65,32 @@ export interface Cone {
 }
 
 /** What could have caused `first`, and what `last` could have caused: of a message, its sending and its receipt. */
-export function coneOf(events: readonly HistoryEvent[], names: Names, first: HistoryEvent, last: HistoryEvent): Cone {
-  const hostOf = hosts(events, names);
-  const vectors = counted(events, hostOf);
-  const isBefore = (a: HistoryEvent, b: HistoryEvent): boolean => (vectors.get(b)?.[hostOf(a)] ?? 0) >= (vectors.get(a)?.[hostOf(a)] ?? 0);
-  return { past: new Set(events.filter((event) => isBefore(event, first))), future: new Set(events.filter((event) => isBefore(last, event))) };
+export function coneOf(events: readonly HistoryEvent[], first: HistoryEvent, last: HistoryEvent, sendingOf = sendings(events)): Cone {
+  const ordered = events.toSorted((a, b) => a.lamport - b.lamport);
+  const [past, future] = [new Set([first]), new Set([last])];
+  const [behind, ahead] = [new Starts(), new Starts()];
+  // Forwards, a start is in the future from its first event that is; backwards, it is in the past from its last one.
+  for (const event of ordered) {
+    if (!ahead.has(event) && !future.has(event) && !future.has(sendingOf(event) ?? event)) continue;
+    ahead.add(event);
+    future.add(event);
+  }
+  for (const event of ordered.reverse()) {
+    if (!behind.has(event) && !past.has(event)) continue;
+    behind.add(event);
+    past.add(event).add(sendingOf(event) ?? event);
+  }
+  return { past, future };
+}
+
+/** A set of starts of processes, each named by any of its events. */
+class Starts {
+  readonly #of = new Map<NodeId, Set<Incarnation>>();
+
+  has({ node, incarnation }: HistoryEvent): boolean {
+    return this.#of.get(node)?.has(incarnation) === true;
+  }
+  add({ node, incarnation }: HistoryEvent): void {
+    this.#of.set(node, (this.#of.get(node) ?? new Set()).add(incarnation));
+  }
 }

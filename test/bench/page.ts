@@ -2,7 +2,7 @@
  * What the page costs, and how soon it shows what happens: `npm run bench:page`. Nothing here can fail; the numbers are of this machine, and of
  * what else it does.
  *
- *     npm run bench:page -- [TRIALS] [tab] [calm] [crowd] [crown]
+ *     npm run bench:page -- [TRIALS] [tab] [calm] [crowd] [heap] [crown]
  */
 import { availableParallelism, loadavg } from 'node:os';
 import type { Browser, CDPSession, Page } from 'playwright-core';
@@ -132,11 +132,7 @@ async function crowd(browser: Browser): Promise<void> {
   );
   try {
     const page = await open(browser, lab.url);
-    const memory = async (): Promise<number> => {
-      const session = await page.context().newCDPSession(page);
-      await session.send('HeapProfiler.collectGarbage');
-      return (await session.send('Runtime.getHeapUsage')).usedSize / 1e6;
-    };
+    await page.evaluate(coneWatch);
     const strip = (await page.locator('.diagram .picture').boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
     const middle = [strip.x + strip.width / 2, strip.y + strip.height / 2] as const;
     await page.keyboard.press(' ');
@@ -159,10 +155,41 @@ async function crowd(browser: Browser): Promise<void> {
         return performance.now() - began;
       })`);
     say('... what is under the pointer', ms(hits));
-    const before = await memory();
-    await page.keyboard.press('End');
-    await rest(60_000);
-    say('heap after another minute of it', `${before.toFixed(1)} MB, then ${(await memory()).toFixed(1)} MB`);
+    const cones: number[] = [];
+    for (let i = 0; i < trials; i += 1) {
+      await page.mouse.click(middle[0] + 9 * i, middle[1]);
+      await page.locator('.caused').waitFor();
+      cones.push(await page.evaluate<number>('cone_'));
+      await page.keyboard.press('Escape');
+    }
+    say('... a cone, from its last event fetched until it is told', ms(cones));
+    await page.close();
+  } finally {
+    await lab.stop();
+  }
+}
+
+/** Notes how long it took from the last answer of the control room until a cone was told. */
+const coneWatch = `{
+  let answered = 0;
+  const { json } = Response.prototype;
+  Response.prototype.json = function () { return json.call(this).finally(() => { answered = performance.now(); }); };
+  new MutationObserver(() => { globalThis.cone_ = performance.now() - answered; }).observe(document.querySelector('.diagram'), { childList: true });
+}`;
+
+/** A page remembers ten minutes: how much that takes, and whether it takes more afterwards. */
+async function heap(browser: Browser): Promise<void> {
+  const lab = await startSimulated({ members: 10 });
+  try {
+    const page = await open(browser, lab.url);
+    const session = await page.context().newCDPSession(page);
+    const usedAfter = async (events: number): Promise<string> => {
+      for (const until = lab.room.history.newest + events; lab.room.history.newest < until; await page.evaluate('new Promise(requestAnimationFrame)'))
+        lab.hurry(0.8);
+      await session.send('HeapProfiler.collectGarbage');
+      return `${((await session.send('Runtime.getHeapUsage')).usedSize / 1e6).toFixed(1)} MB at ${(lab.nowUs() / 60e6).toFixed(0)} min`;
+    };
+    say('heap at first, and after each 360,000 events', [await usedAfter(0), await usedAfter(360_000), await usedAfter(360_000)].join(', '));
     await page.close();
   } finally {
     await lab.stop();
@@ -232,7 +259,7 @@ console.log(
 );
 const browser = await startChromium();
 try {
-  for (const measure of [tab, calm, crowd, crown]) if (asked.length === 0 || asked.includes(measure.name)) await measure(browser);
+  for (const measure of [tab, calm, crowd, heap, crown]) if (asked.length === 0 || asked.includes(measure.name)) await measure(browser);
 } finally {
   await browser.close();
 }

@@ -17,6 +17,8 @@ const token = 'operator';
 export interface SimulatedLab extends SimulatedRoom {
   /** With the operator's token. */
   readonly url: string;
+  /** Lets so many seconds pass at once, of which pages are told as usual. */
+  hurry(seconds: number): void;
   stop(): Promise<void>;
 }
 
@@ -43,6 +45,10 @@ export async function startSimulated(other: Other = {}, past = 10): Promise<Simu
   return {
     ...simulated,
     url: `http://127.0.0.1:${(port.server.address() as AddressInfo).port}/#token=${token}`,
+    hurry(seconds) {
+      beganMs -= seconds * 1_000;
+      advance(seconds, live.tick);
+    },
     async stop() {
       clearInterval(ticking);
       live.close();

@@ -38,6 +38,7 @@ it.skipIf(process.platform !== 'linux')('takes less of the network than one vide
     const socket = new WebSocket(`ws://127.0.0.1:${port}/live?packed`, { origin: `http://127.0.0.1:${port}`, perMessageDeflate: false });
     await once(socket, 'open');
     socket.send('{"type":"auth"}');
+    socket.send('{"type":"want","messagesSinceUs":0}');
     socket.on('message', (data: Buffer) => {
       bytes += data.length;
     });
@@ -49,10 +50,18 @@ it.skipIf(process.platform !== 'linux')('takes less of the network than one vide
 
   const began = await instant(0);
   bytes = 0;
+  /** From the instant of a picture until it is heard, but for a constant, in milliseconds. */
+  const ages: number[] = [];
+  first.socket.on('message', () => {
+    const frame = first.frames.at(-1);
+    if (frame?.type === 'tick') ages.push(performance.now() - frame.atUs / 1_000);
+  });
   const ended = await instant(began + watchedUs);
   const megabits = (bytes * 8) / (ended - began);
   const more = resident() - before;
   console.info(`${viewers} viewers: ${megabits.toFixed(1)} Mbit/s together, ${more.toFixed(0)} MB more in the console`);
+  const [median = 0, most = 0] = [ages.sort((a, b) => a - b)[ages.length >> 1], ages.at(-1)];
+  console.info(`the latest of ${ages.length} ticks was ${(most - median).toFixed(0)} ms later than the median`);
   for (const socket of [first.socket, ...crowd]) socket.terminate();
   expect(megabits).toBeLessThan(30);
   expect(more).toBeLessThan(60);

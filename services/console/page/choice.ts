@@ -2,7 +2,6 @@
 import { signal } from '@preact/signals';
 import { historyOf } from './api.ts';
 import type { Cone } from './cone.ts';
-import { everybody } from './model.ts';
 import { wake } from './motion.ts';
 import type { Message } from './time/messages.ts';
 
@@ -22,6 +21,6 @@ export async function choose(message: Message | undefined): Promise<void> {
   const { sentUs, delayUs } = message;
   const [{ coneAround }, told] = await Promise.all([import('./cone.ts'), historyOf(sentUs - aroundUs, sentUs + delayUs + aroundUs)]);
   if (asking !== asked) return;
-  chosenCone.value = coneAround(message, told, new Map(everybody.peek().map(({ id, name }) => [id, name])));
+  chosenCone.value = coneAround(message, told);
   wake();
 }

@@ -3,7 +3,6 @@
  * fetched, since the page does not keep how single messages follow each other.
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
-import type { NodeId } from '../../../shared/protocol.ts';
 import { coneOf, sendings } from '../../../shared/sim/causality.ts';
 import type { HistoryEvent as Told } from '../live-frames.ts';
 import { isNote } from '../notes.ts';
@@ -19,13 +18,13 @@ export interface Cone {
 }
 
 /** `undefined` where the message's own events are not among those told. */
-export function coneAround(of: Message, told: readonly Told[], names: ReadonlyMap<number, string>): Cone | undefined {
+export function coneAround(of: Message, told: readonly Told[]): Cone | undefined {
   const events = told.filter(({ kind }) => kind !== 'clock.line' && !isNote(kind)) as unknown as readonly HistoryEvent[];
   const sendingOf = sendings(events);
   const last = events.find(({ seq }) => seq === of.id);
   const first = last === undefined ? undefined : (sendingOf(last) ?? last);
   if (first === undefined || last === undefined) return undefined;
-  const { past, future } = coneOf(events, names as ReadonlyMap<NodeId, string>, first, last);
+  const { past, future } = coneOf(events, first, last, sendingOf);
   const receipts = events.filter(({ kind }) => kind === 'message.received');
   return {
     of,

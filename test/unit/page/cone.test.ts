@@ -3,12 +3,11 @@ import { expect, it } from 'vitest';
 import type { HistoryEvent } from '../../../services/console/live-frames.ts';
 import { coneAround } from '../../../services/console/page/cone.ts';
 import type { Message } from '../../../services/console/page/time/messages.ts';
+import { anyCluster } from '../../../shared/sim/any-cluster.ts';
+import { coneOf, counted, hosts } from '../../../shared/sim/causality.ts';
+import { play } from '../../../shared/sim/play.ts';
+import { seconds } from '../../../shared/time.ts';
 
-const names = new Map([
-  [1, 'kmc'],
-  [2, 'mit'],
-  [3, 'tapmi'],
-]);
 let seq = 0;
 const told = (node: number, lamport: number, kind: string, fields: object): HistoryEvent => {
   seq += 1;
@@ -44,7 +43,7 @@ it('follows messages, and nothing else', () => {
   ];
   const [, , first, apart, , chosen, , last] = history.map((event) => event.seq);
   const of: Message = { id: chosen ?? 0, kind: 'bully.ok', from: 2, to: 3, sentUs: 3_000, delayUs: 1_000, fate: 'received' };
-  const cone = coneAround(of, [...history, told(1, 0, 'node.silent', {})], names);
+  const cone = coneAround(of, [...history, told(1, 0, 'node.silent', {})]);
   expect([...(cone?.past ?? [])]).toEqual([first]);
   expect([...(cone?.future ?? [])]).toEqual([last]);
   expect(cone?.past.has(apart ?? 0) || cone?.future.has(apart ?? 0)).toBe(false);
@@ -53,5 +52,18 @@ it('follows messages, and nothing else', () => {
 
 it('is not there for a message that is kept no more', () => {
   const of: Message = { id: 9_999, kind: 'bully.ok', from: 2, to: 3, sentUs: 3_000, delayUs: 1_000, fate: 'received' };
-  expect(coneAround(of, [], names)).toBeUndefined();
+  expect(coneAround(of, [])).toBeUndefined();
+});
+
+it('is what vector clocks say, also where nodes start anew', () => {
+  const { history } = play({ ...anyCluster(3, { kinds: ['crash'], mutex: 'central' }), span: seconds(20) });
+  expect(history.some(({ incarnation }) => incarnation > 1)).toBe(true);
+  const hostOf = hosts(history, new Map());
+  const vectors = counted(history, hostOf);
+  type Event = (typeof history)[number];
+  const isBefore = (a: Event, b: Event): boolean => (vectors.get(b)?.[hostOf(a)] ?? 0) >= (vectors.get(a)?.[hostOf(a)] ?? 0);
+  for (const chosen of history.filter((_, i) => i % 500 === 100)) {
+    const { past, future } = coneOf(history, chosen, chosen);
+    expect(history.filter((event) => past.has(event) !== isBefore(event, chosen) || future.has(event) !== isBefore(chosen, event))).toEqual([]);
+  }
 });

@@ -105,9 +105,15 @@ const spansOf = (view: View, row: Row, bars: readonly Bar[]): readonly Span[] =>
   bars.map((bar) => ({ bar, row, from: xOf(view, bar.fromUs), to: Math.min(xOf(view, bar.toUs), view.width + 100), overlaps: false }));
 
 function overlapping(spans: readonly Span[]): readonly Span[] {
-  const held = spans.filter(({ bar }) => bar.kind === 'held');
-  const overlap = (a: Span, b: Span): boolean => a.bar.node !== b.bar.node && a.bar.fromUs < b.bar.toUs && b.bar.fromUs < a.bar.toUs;
-  return spans.map((span) => (span.bar.kind === 'held' && held.some((other) => overlap(span, other)) ? { ...span, overlaps: true } : span));
+  const held = spans.filter(({ bar }) => bar.kind === 'held').sort((a, b) => a.bar.fromUs - b.bar.fromUs);
+  const overlaps = new Set<Span>();
+  /** Of those that began earlier, the one that ends last. */
+  let longest: Span | undefined;
+  for (const span of held) {
+    if (longest !== undefined && span.bar.fromUs < longest.bar.toUs && span.row !== longest.row) overlaps.add(span).add(longest);
+    if (longest === undefined || span.bar.toUs > longest.bar.toUs) longest = span;
+  }
+  return overlaps.size === 0 ? spans : spans.map((span) => (overlaps.has(span) ? { ...span, overlaps: true } : span));
 }
 
 /** Where each clock itself shows a whole second, or a part of one where there is room: clocks in step show it above each other. */

@@ -1,0 +1,41 @@
+/** What the strip shows of a span of true time: which sections overlap, where the names of faults stand, and how crowded it is. */
+import { expect, it } from 'vitest';
+import type { HistoryEvent } from '../../../services/console/live-frames.ts';
+import { type Source, sceneOf } from '../../../services/console/page/spacetime/scene.ts';
+import { Lanes } from '../../../services/console/page/time/lanes.ts';
+import { Messages } from '../../../services/console/page/time/messages.ts';
+import { Moments } from '../../../services/console/page/time/moments.ts';
+
+const rows = [1, 2, 3].map((id) => ({ id, name: `p${id}`, hue: id, y: 20 * id }));
+const empty = (): Source => ({ lanes: new Lanes(), messages: new Messages(), moments: new Moments(), wallUs: 0 });
+/** A microsecond is a pixel. */
+const from = (fromUs: number, source: Source) => sceneOf({ fromUs, usPerPx: 1, width: 500 }, rows, source);
+
+it('marks each section that overlaps another, and none that only touches one', () => {
+  const source = empty();
+  const inside = (node: number, fromUs: number, toUs: number): void => {
+    source.lanes.take({ node, incarnation: 1, seq: 1, kind: 'mutex.entered', trueUs: fromUs } as HistoryEvent);
+    source.lanes.take({ node, incarnation: 1, seq: 1, kind: 'mutex.exited', trueUs: toUs } as HistoryEvent);
+  };
+  inside(1, 10, 100);
+  inside(2, 20, 30);
+  inside(3, 50, 60);
+  inside(2, 100, 120);
+  expect(from(0, source).spans.flatMap(({ overlaps, bar }) => (overlaps ? [bar.fromUs] : []))).toEqual([10, 20, 50]);
+});
+
+it('gives faults that begin together a line each, the same in every tile', () => {
+  const source = empty();
+  for (const [id, fromUs] of [150, 400, 400, 900].entries()) source.lanes.faults.set(id, { verb: 'lose', label: `${id}`, fromUs, toUs: fromUs + 80 });
+  const levels = (fromUs: number) => from(fromUs, source).spells.map(({ label, level }) => `${label} on ${level}`);
+  expect(levels(0)).toEqual(['0 on 0', '1 on 1', '2 on 2']);
+  expect(levels(500)).toEqual(['1 on 1', '2 on 2', '3 on 0']);
+});
+
+it('takes a tile of which little is told yet for as crowded as the time before it', () => {
+  const source = empty();
+  const sent = Array.from({ length: 52 }, (_, i) => [i, 0, 1, 2, 10 * i + 1, 1, 0]);
+  source.messages.take({ uptoUs: 520, kinds: ['bully.ok'], rows: sent.flat(), more: [] });
+  const { arrows, crowd } = from(500, source);
+  expect([arrows.length, crowd]).toEqual([2, 50]);
+});
