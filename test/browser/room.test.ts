@@ -85,6 +85,13 @@ it('shows the numbers that the control room answers for the same instant', async
   await go('view=room');
 });
 
+it('says that its numbers are later ones at an instant before it was opened', async () => {
+  await go('view=room&at=1');
+  await page.locator('.now .sentence', { hasText: 'The numbers are later ones' }).waitFor();
+  await live();
+  await page.locator('.now .sentence', { hasText: 'master leads' }).waitFor();
+});
+
 it('moves the crown when the leader is killed, and shows slowly, again, how that came about', async () => {
   await lab.command('kill', 'master');
   await node('sols').locator('.crown').waitFor();

@@ -14,9 +14,9 @@ const digits = (ms: number): string => ms.toFixed(ms >= 99.95 ? 1 : 2);
 const magnitude = (us: number): string =>
   Math.abs(us) >= 9_999_950 ? `${(Math.abs(us) / 1e6).toFixed(2)}${gap}s` : `${digits(Math.abs(us) / 1_000)}${gap}ms`;
 
-/** `+3.42 ms`, `−350.0 ms`, `+12.00 s`. */
+/** `+3.42 ms`, `−350.0 ms`, `+12.00 s`; what rounds to nothing has no sign. */
 export const signed = (us: number | null | undefined): string =>
-  us === null || us === undefined ? dash : us === 0 ? `0${gap}ms` : `${us < 0 ? '−' : '+'}${magnitude(us)}`;
+  us === null || us === undefined ? dash : us === 0 ? `0${gap}ms` : `${Math.abs(us) < 5 ? '' : us < 0 ? '−' : '+'}${magnitude(us)}`;
 export const bound = (us: number | null | undefined): string =>
   us === null || us === undefined ? dash : us === 0 ? `±0${gap}ms` : `±${magnitude(us)}`;
 export const span = (us: number | null | undefined): string => (us === null || us === undefined ? dash : magnitude(us));

@@ -18,6 +18,8 @@ describe('numbers on the page', () => {
     [99_949, '+99.95 ms'],
     [99_951, '+100.0 ms'],
     [12_000_000, '+12.00 s'],
+    [-4, '0.00 ms'],
+    [-6, '−0.01 ms'],
     [0, '0 ms'],
     [null, '–'],
   ])('%d µs is %s', (us, text) => expect(plain(signed(us))).toBe(text));

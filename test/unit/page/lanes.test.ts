@@ -99,3 +99,26 @@ it('has a fault begin when it did, and not when the page was told', () => {
   lanes.see(stateView({ faults: [fault] }), 4_900_000, 0);
   expect(lanes.faults.get(1)?.fromUs).toBe(4_000_000);
 });
+
+describe('a page that comes late, and hears of the past between its pictures,', () => {
+  const pictured = (atUs: number, leader: string): void => lanes.see(stateView({ nodes: [{ ...nodeView('kmc'), leader, term: '4.1.7' }] }), atUs, 0);
+
+  it('ends a leadership when it ended, and not when a picture first showed another', () => {
+    at(100, 'election.elected', { leader: 1, term });
+    pictured(5_000, 'mit');
+    at(300, 'election.stepped-down');
+    expect(bars('leads')).toEqual([[100, 300, 'term 2']]);
+  });
+
+  it('keeps the earlier terms of the leader apart from its present one', () => {
+    pictured(5_000, 'kmc');
+    at(100, 'election.elected', { leader: 1, term });
+    at(300, 'election.stepped-down');
+    pictured(5_100, 'kmc');
+    at(700, 'election.elected', { leader: 1, term: { ...term, number: 4 } });
+    expect(bars('leads')).toEqual([
+      [100, 300, 'term 2'],
+      [700, forever, 'term 4'],
+    ]);
+  });
+});

@@ -71,7 +71,7 @@ function sentence(node: NodeView): string {
   if (trueOffsetUs === null) return `Claims ${format.bound(boundUs)} still, of a leader that is not there.`;
   if (isLeading(node)) return 'It leads: its clock is the reference, its claim is 0.';
   const deviation = offsetUs - trueOffsetUs;
-  const narrower = steadyUs === undefined ? '' : ` (${format.bound(steadyUs)} if crystals are steady)`;
+  const narrower = steadyUs === undefined || steadyUs >= boundUs ? '' : ` (${format.bound(steadyUs)} if crystals are steady)`;
   return `Claims ${format.bound(boundUs)}${narrower}, is off by ${format.span(deviation)}: ${Math.abs(deviation) <= boundUs ? 'holds' : 'broken'}.`;
 }
 

@@ -4,6 +4,7 @@ import { replay } from '../actions.ts';
 import { timeOfDay } from '../format.ts';
 import { east, store } from '../model.ts';
 import { changesIn, type Now as Sentence, sentenceOf } from '../now.ts';
+import { usePlayhead } from '../use-playhead.ts';
 import { shapes } from './icons.tsx';
 
 const tones = { plain: shapes.plain, good: shapes.good, warn: shapes.warn, bad: shapes.bad } as const;
@@ -11,6 +12,9 @@ const changesShown = 3;
 
 /** Nobody knows how the cluster is now. */
 const lost: Sentence = { text: 'The control room is not heard any more. This is how everything was.', tone: 'warn' };
+
+/** Messages and events reach further back than the pictures, which begin when the page is opened. */
+const unpictured: Sentence = { text: 'Of this instant only events and messages are kept. The numbers are later ones.', tone: 'plain' };
 
 /** How the cluster is at the instant that is shown. */
 export function sentenceShown(): Sentence | undefined {
@@ -22,7 +26,8 @@ export function sentenceShown(): Sentence | undefined {
 }
 
 export function Now() {
-  const sentence = sentenceShown();
+  const isUnpictured = usePlayhead((atUs) => store.playback.motion.peek() !== 'live' && atUs < store.moments.sinceUs, []);
+  const sentence = isUnpictured ? unpictured : sentenceShown();
   const changes = changesIn(store.log.value).slice(0, changesShown);
   const wallUs = store.hello.value?.wallUs ?? 0;
   if (sentence === undefined) return null;

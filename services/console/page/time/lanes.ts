@@ -194,22 +194,22 @@ export class Lanes {
     this.#incarnations.set(node, incarnation);
   }
 
-  /** What lasts already may have begun earlier than was known. */
+  /** A page that comes late is told of the past after the first pictures: what lasts may have begun earlier than was known, or after something else. */
   #open(node: number, kind: BarKind, atUs: number, label: string): void {
     const last = this.bars(node, kind).at(-1);
-    if (last?.toUs === Number.POSITIVE_INFINITY) {
-      if (last.label === label || atUs < last.fromUs) {
-        last.fromUs = Math.min(last.fromUs, atUs);
-        return;
-      }
-      last.toUs = atUs;
-    }
-    this.#push({ kind, node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label });
+    const lasting = last?.toUs === Number.POSITIVE_INFINITY ? last : undefined;
+    if (lasting?.label === label && lasting.fromUs <= atUs) return;
+    this.#close(node, kind, atUs);
+    if (lasting === undefined || lasting.fromUs <= atUs) this.#push({ kind, node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label });
+    else if (lasting.label === label) lasting.fromUs = atUs;
+    else this.#push({ kind, node, fromUs: atUs, toUs: lasting.fromUs, label });
   }
 
+  /** Also what a picture has ended already, which tells of an end later than the event does. */
   #close(node: number, kind: BarKind, atUs: number): void {
-    const last = this.bars(node, kind).at(-1);
-    if (last !== undefined && atUs >= last.fromUs && last.toUs > atUs && last.toUs === Number.POSITIVE_INFINITY) last.toUs = atUs;
+    const bars = this.bars(node, kind);
+    const bar = bars[lastUpTo(bars, atUs, beginning)];
+    if (bar !== undefined && bar.toUs > atUs) bar.toUs = atUs;
   }
 
   /** A round that it had begun is given up without a word. */
