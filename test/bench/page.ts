@@ -157,8 +157,15 @@ async function crowd(browser: Browser): Promise<void> {
     say('... what is under the pointer', ms(hits));
     const cones: number[] = [];
     for (let i = 0; i < trials; i += 1) {
-      await page.mouse.click(middle[0] + 9 * i, middle[1]);
-      await page.locator('.caused').waitFor();
+      // The control room keeps some seconds of so busy a cluster.
+      await page.mouse.move(0, 0);
+      await page.keyboard.press('End');
+      await rest(1_000);
+      await page.keyboard.press(' ');
+      for (let x = strip.width * 0.93; (await page.locator('.tip').count()) === 0; x -= 1) await page.mouse.move(strip.x + x, middle[1]);
+      await page.mouse.down();
+      await page.mouse.up();
+      await page.locator('.caused .past').waitFor();
       cones.push(await page.evaluate<number>('cone_'));
       await page.keyboard.press('Escape');
     }
@@ -189,7 +196,9 @@ async function heap(browser: Browser): Promise<void> {
       await session.send('HeapProfiler.collectGarbage');
       return `${((await session.send('Runtime.getHeapUsage')).usedSize / 1e6).toFixed(1)} MB at ${(lab.nowUs() / 60e6).toFixed(0)} min`;
     };
-    say('heap at first, and after each 360,000 events', [await usedAfter(0), await usedAfter(360_000), await usedAfter(360_000)].join(', '));
+    const used: string[] = [];
+    for (const events of [0, 360_000, 360_000, 360_000, 360_000]) used.push(await usedAfter(events));
+    say('heap at first, and after each 360,000 events', used.join(', '));
     await page.close();
   } finally {
     await lab.stop();

@@ -92,6 +92,31 @@ it('says that its numbers are later ones at an instant before it was opened', as
   await page.locator('.now .sentence', { hasText: 'master leads' }).waitFor();
 });
 
+it('tells what a message that is clicked has to do with others, or that it cannot', async () => {
+  const click = async (): Promise<void> => {
+    await page.mouse.move(0, 0);
+    await page.locator('.tip').waitFor({ state: 'detached' });
+    const { x, y, width, height } = (await page.locator('.diagram .picture').boundingBox()) ?? expect.fail();
+    for (let at = width * 0.85; at > 0 && (await page.locator('.tip').count()) === 0; at -= 3) await page.mouse.move(x + at, y + height / 2);
+    await page.mouse.down();
+    await page.mouse.up();
+  };
+  await page.keyboard.press(' ');
+  await page.locator('.line.paused').waitFor();
+  // Pages that end early, as those of large events do.
+  await page.route('**/api/history?*', (route) => route.continue({ url: route.request().url().replace('limit=1000', 'limit=200') }));
+  await click();
+  await page.locator('.caused', { hasText: /\d events could have caused it/ }).waitFor();
+  await page.keyboard.press('Escape');
+  await page.route('**/api/history?*', (route) => route.fulfill({ json: { events: [], next: 0 } }));
+  await click();
+  await page.locator('.caused', { hasText: 'could not be fetched' }).waitFor();
+  await page.unrouteAll();
+  await page.keyboard.press('Escape');
+  await page.mouse.move(0, 0);
+  await live();
+});
+
 it('moves the crown when the leader is killed, and shows slowly, again, how that came about', async () => {
   await lab.command('kill', 'master');
   await node('sols').locator('.crown').waitFor();
@@ -141,7 +166,7 @@ it('turns the diagram on a phone: time runs downwards, and a touch goes to its i
   for (const part of [0.25, 0.5, 0.75]) {
     // Beside the last lane there are no messages, which would be chosen instead.
     await page.locator('.diagram .picture').click({ position: { x: width - 4, y: height * part } });
-    await page.locator('.line.paused').waitFor();
+    await page.locator('.instant .to-live').waitFor();
     await expect.poll(() => page.locator('.instant time').textContent()).not.toBe(shown.at(-1));
     shown.push((await page.locator('.instant time').textContent()) ?? '');
   }

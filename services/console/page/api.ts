@@ -32,7 +32,8 @@ export async function historyOf(fromUs: number, toUs: number): Promise<readonly 
     if (!answer.ok) throw new Error(`the control room answered ${answer.status}`);
     const { events, next } = (await answer.json()) as { readonly events: readonly HistoryEvent[]; readonly next: number };
     found.push(...events);
-    if (events.length < most || next === since) break;
+    // A page of large events ends before it has as many as were asked for.
+    if (events.length === 0 || next === since) break;
     since = next;
   }
   return found.sort((a, b) => a.trueUs - b.trueUs);

@@ -6,7 +6,8 @@
  */
 import { effect, type ReadonlySignal, type Signal, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { choose, chosenCone } from '../choice.ts';
+import { choose, chosenCone, unknownCone } from '../choice.ts';
+import type { Cone } from '../cone.ts';
 import { useFocus } from '../focus.ts';
 import { count, span } from '../format.ts';
 import { east, everybody, prefersStillness, store, strip, view } from '../model.ts';
@@ -95,19 +96,26 @@ function Tip({ x, y, message: { kind, from, to, fate, delayUs } }: Pointed) {
 /** What the chosen message has to do with the others. */
 function Caused() {
   const cone = chosenCone.value;
-  if (cone === undefined) return null;
-  const { past, future, concurrent } = cone.counts;
+  const message = cone?.of ?? unknownCone.value;
+  if (message === undefined) return null;
   return (
     <p class="caused" role="status">
-      <strong>{cone.of.kind}</strong>: <span class="past">{count(past)} events could have caused it</span>,{' '}
-      <span class="future">{count(future)} it could have caused</span>, {count(concurrent)} are concurrent
-      {isSimulated && <Meddle message={cone.of} />}
+      <strong>{message.kind}</strong>:{' '}
+      {cone === undefined ? 'the events around it could not be fetched; the oldest are not kept' : <Counts {...cone.counts} />}
+      {isSimulated && <Meddle message={message} />}
       <button type="button" onClick={() => void choose(undefined)} title="Esc">
         Close
       </button>
     </p>
   );
 }
+
+const Counts = ({ past, future, concurrent }: Cone['counts']) => (
+  <>
+    <span class="past">{count(past)} events could have caused it</span>, <span class="future">{count(future)} it could have caused</span>,{' '}
+    {count(concurrent)} are concurrent
+  </>
+);
 
 function layersOf(picture: HTMLElement): Layers {
   const find = <E extends HTMLElement>(selector: string): E => picture.querySelector(selector) as E;

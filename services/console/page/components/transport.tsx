@@ -84,9 +84,12 @@ function Instant() {
   useEffect(() => {
     let renewedMs = 0;
     let renewed: unknown;
+    let moved = 0;
     return everyFrame((nowMs) => {
       const numbers = store.shown.peek();
-      if (playback.motion.peek() === 'live' ? numbers === renewed : nowMs - renewedMs < renewMs) return;
+      const isDue = playback.motion.peek() === 'live' ? numbers !== renewed : nowMs - renewedMs >= renewMs;
+      if (!isDue && moved === playback.moved.peek()) return;
+      moved = playback.moved.peek();
       renewedMs = nowMs;
       renewed = numbers;
       const atUs = playback.at(nowMs);

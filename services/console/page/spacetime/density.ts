@@ -13,16 +13,20 @@ export interface Heap {
 
 /** In pixels. */
 export const columnWidth = 4;
+/** No lane lies further down. */
+const tallest = 4_096;
 
 export function densityOf(arrows: readonly Arrow[]): readonly Heap[] {
-  const counts = new Map<string, number>();
+  const heaps = new Map<number, Omit<Heap, 'share'> & { n: number }>();
+  let most = 1;
   for (const { message, from } of arrows) {
-    const key = `${Math.floor(from[0] / columnWidth)} ${from[1]} ${families.indexOf(familyOf(message.kind))}`;
-    counts.set(key, (counts.get(key) ?? 0) + 1);
+    const column = Math.floor(from[0] / columnWidth);
+    const family = familyOf(message.kind);
+    const key = (column * tallest + from[1]) * families.length + families.indexOf(family);
+    const heap = heaps.get(key) ?? { x: column * columnWidth, y: from[1], family, n: 0 };
+    if (heap.n === 0) heaps.set(key, heap);
+    heap.n += 1;
+    most = Math.max(most, heap.n);
   }
-  const most = Math.max(1, ...counts.values());
-  return [...counts].map(([key, n]) => {
-    const [column = 0, y = 0, family = 0] = key.split(' ').map(Number);
-    return { x: column * columnWidth, y, family: families[family] ?? 'clock', share: n / most };
-  });
+  return [...heaps.values()].map(({ x, y, family, n }) => ({ x, y, family, share: n / most }));
 }

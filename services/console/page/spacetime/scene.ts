@@ -5,7 +5,7 @@
 import type { Bar, BarKind, Lanes } from '../time/lanes.ts';
 import type { Message, Messages } from '../time/messages.ts';
 import type { Moments } from '../time/moments.ts';
-import { type View, xOf } from './view.ts';
+import { instantAt, type View, xOf } from './view.ts';
 
 export interface Row {
   readonly id: number;
@@ -69,13 +69,15 @@ const jumpUs = 20_000;
 /** The room for the name of a fault, in pixels. */
 export const widestLabel = 300;
 
-export function sceneOf(view: View, rows: readonly Row[], source: Source): Scene {
+/** Seconds left of `sinceX` may be left out. */
+export function sceneOf(view: View, rows: readonly Row[], source: Source, sinceX = 0): Scene {
   const toUs = view.fromUs + view.width * view.usPerPx;
+  const sinceUs = instantAt(view, Math.max(0, sinceX - apart));
   const spans = rows.flatMap((row) => drawn.flatMap((kind) => spansOf(view, row, source.lanes.between(row.id, kind, view.fromUs, toUs))));
   const arrows = arrowsOf(view, rows, source.messages);
   const toldUs = Math.min(toUs, source.messages.uptoUs);
   const crowd = Math.max(arrows.length, source.messages.countBetween(toldUs - (toUs - view.fromUs), toldUs));
-  return { spells: spellsOf(view, source.lanes), spans: overlapping(spans), arrows, crowd, seconds: secondsOf(view, toUs, rows, source) };
+  return { spells: spellsOf(view, source.lanes), spans: overlapping(spans), arrows, crowd, seconds: secondsOf(view, sinceUs, toUs, rows, source) };
 }
 
 /** Levels are given among all faults that are known, so that a name has the same one in each tile that it reaches into. */
@@ -94,11 +96,15 @@ function spellsOf(view: View, { faults }: Lanes): readonly Spell[] {
 
 export function arrowsOf(view: View, rows: readonly Row[], messages: Messages): readonly Arrow[] {
   const rowOf = new Map(rows.map((row) => [row.id, row]));
-  return messages.between(view.fromUs, view.fromUs + view.width * view.usPerPx).flatMap((message): readonly Arrow[] => {
-    const [from, to] = [rowOf.get(message.from), rowOf.get(message.to)];
-    if (from === undefined || to === undefined || message.sentUs + message.delayUs < view.fromUs) return [];
-    return [{ message, from: [xOf(view, message.sentUs), from.y], to: [xOf(view, message.sentUs + message.delayUs), to.y] }];
-  });
+  const arrows: Arrow[] = [];
+  for (const message of messages.between(view.fromUs, view.fromUs + view.width * view.usPerPx)) {
+    const from = rowOf.get(message.from);
+    const to = rowOf.get(message.to);
+    const arrivedUs = message.sentUs + message.delayUs;
+    if (from !== undefined && to !== undefined && arrivedUs >= view.fromUs)
+      arrows.push({ message, from: [xOf(view, message.sentUs), from.y], to: [xOf(view, arrivedUs), to.y] });
+  }
+  return arrows;
 }
 
 const spansOf = (view: View, row: Row, bars: readonly Bar[]): readonly Span[] =>
@@ -117,11 +123,11 @@ function overlapping(spans: readonly Span[]): readonly Span[] {
 }
 
 /** Where each clock itself shows a whole second, or a part of one where there is room: clocks in step show it above each other. */
-function secondsOf(view: View, toUs: number, rows: readonly Row[], { moments, wallUs }: Source): readonly Second[] {
+function secondsOf(view: View, sinceUs: number, toUs: number, rows: readonly Row[], { moments, wallUs }: Source): readonly Second[] {
   const each = [second, second / 10, second / 100, second / 1_000].findLast((us) => us / view.usPerPx >= apart);
   if (each === undefined) return [];
   const seconds: Second[] = [];
-  const shown = moments.between(view.fromUs, toUs);
+  const shown = moments.between(sinceUs, toUs);
   for (const [i, before] of shown.entries()) {
     const after = shown[i + 1];
     if (after === undefined) break;

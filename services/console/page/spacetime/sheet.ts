@@ -7,7 +7,7 @@ import { colour } from '../colours.ts';
 import { marksOf } from './axis.ts';
 import { paintAxis, paintScene } from './paint.ts';
 import { type Row, type Source, sceneOf } from './scene.ts';
-import { isFinal, type Tile, tilesOf, tileWidth } from './tiles.ts';
+import { isFinal, settledUs, type Tile, tilesOf, tileWidth } from './tiles.ts';
 import { instantAt, type View, xOf } from './view.ts';
 
 export const axisHeight = 20;
@@ -75,13 +75,14 @@ export class Sheet {
     const before = this.#tiles.get(key);
     if (before?.told === told) return before.canvas;
     // Of what is told as time goes on, only the end is new.
-    const goesOn = showing.isLive && !isFinal(tile, uptoUs) && before?.run === messages.runs;
+    const goesOn = !isFinal(tile, uptoUs) && before?.run === messages.runs;
     if (before !== undefined) {
-      if (goesOn ? before.uptoUs > showing.atUs : this.#hasRepainted) return before.canvas;
+      if (goesOn ? showing.isLive && before.uptoUs > showing.atUs : this.#hasRepainted) return before.canvas;
       this.#hasRepainted ||= !goesOn;
     }
     const canvas = before?.canvas ?? this.#blank();
-    const sinceX = before !== undefined && goesOn ? Math.max(0, Math.floor(xOf(tile.view, before.uptoUs - lateUs))) : 0;
+    const sinceX =
+      before !== undefined && goesOn ? Math.max(0, Math.floor(xOf(tile.view, before.uptoUs - (showing.isLive ? lateUs : settledUs)))) : 0;
     if (sinceX < tileWidth) this.#paint(canvas, tile, sinceX, showing);
     this.#tiles.delete(key);
     this.#tiles.set(key, { canvas, told, uptoUs, run: messages.runs });
@@ -108,7 +109,7 @@ export class Sheet {
     ctx.beginPath();
     ctx.rect(sinceX, 0, tileWidth, lanesHeight);
     ctx.clip();
-    paintScene(ctx, sceneOf(view, this.#rows, source), marks, sinceX);
+    paintScene(ctx, sceneOf(view, this.#rows, source, sinceX), marks, sinceX);
     ctx.restore();
   }
 }

@@ -6,7 +6,7 @@ import type { View } from './view.ts';
 
 export const tileWidth = 512;
 /** Nodes tell what happened within this time, unless they are gone. */
-const settledUs = 2_000_000;
+export const settledUs = 2_000_000;
 
 export interface Tile {
   /** How manieth since the beginning of true time, at this zoom. */

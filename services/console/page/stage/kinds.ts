@@ -40,6 +40,13 @@ const shapeOfWord: Readonly<Record<string, Shape>> = {
 
 const parts = (kind: string): readonly [string, string] => [kind.slice(0, kind.indexOf('.')), kind.slice(kind.indexOf('.') + 1)];
 
+/** Asked for each message that is painted. */
+const known = new Map<string, Family>();
+
 /** Every other algorithm guards the critical section. */
-export const familyOf = (kind: string): Family => familyOfAlgorithm[parts(kind)[0]] ?? 'lock';
+export function familyOf(kind: string): Family {
+  const family = known.get(kind) ?? familyOfAlgorithm[parts(kind)[0]] ?? 'lock';
+  if (!known.has(kind)) known.set(kind, family);
+  return family;
+}
 export const shapeOf = (kind: string): Shape => shapeOfWord[parts(kind)[1]] ?? 'request';
