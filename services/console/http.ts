@@ -152,9 +152,10 @@ function whole(text: unknown, otherwise: number): number | undefined {
 const unbuilt = `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
+<meta http-equiv="refresh" content="3">
 <title>Lockstep</title>
 <h1>Lockstep is running</h1>
-<p>The page of the control room is not built yet: run <code>npm run build:page</code> and load this again.</p>
+<p>The page of the control room is not built yet, and appears here once it is. Unless <code>npm start</code> is building it, run <code>npm run build:page</code>.</p>
 <p>Meanwhile, <a href="/api/state">the state of the cluster</a> is here.</p>
 </html>
 `;

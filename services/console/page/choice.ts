@@ -1,7 +1,7 @@
 /** The message that the viewer has chosen, and what it has to do with all others. */
 import { signal } from '@preact/signals';
 import { historyOf } from './api.ts';
-import type { Cone } from './cone.ts';
+import { type Cone, coneAround } from './cone.ts';
 import { store } from './model.ts';
 import { wake } from './motion.ts';
 import type { Message } from './time/messages.ts';
@@ -28,8 +28,7 @@ export async function choose(message: Message | undefined): Promise<void> {
   const { messages } = store;
   const near = messages.countBetween(sentUs - furthestUs, sentUs + furthestUs) + (messages.omittedBefore(sentUs) * 2 * furthestUs) / 1e6;
   const aroundUs = furthestUs * Math.min(1, mostMessages / near);
-  const fetching = historyOf(sentUs - aroundUs, sentUs + delayUs + aroundUs).catch(() => []);
-  const [{ coneAround }, told] = await Promise.all([import('./cone.ts'), fetching]);
+  const told = await historyOf(sentUs - aroundUs, sentUs + delayUs + aroundUs).catch(() => []);
   if (asking !== asked) return;
   chosenCone.value = coneAround(message, told);
   if (chosenCone.peek() === undefined) unknownCone.value = message;

@@ -12,7 +12,7 @@ import { Strip } from './strip.tsx';
 import { Transport } from './transport.tsx';
 import { contents, Story, waitingText } from './views.tsx';
 
-const StoryChoice = lazy(async () => (await import('./story.tsx')).StoryChoice, true);
+const StoryChoice = lazy(async () => (await import('./soon.tsx')).StoryChoice, true);
 
 export function App() {
   const help = useRef<HTMLDialogElement>(null);

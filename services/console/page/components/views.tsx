@@ -9,7 +9,7 @@ import { lazy } from './lazy.tsx';
 import { Now } from './now.tsx';
 import { Stage } from './stage.tsx';
 
-export const Story = lazy(async () => (await import('./story.tsx')).Story, true);
+export const Story = lazy(async () => (await import('./soon.tsx')).Story, true);
 
 const Room = () => (
   <div class="with-stage">

@@ -57,7 +57,7 @@ export class StripCanvas {
     [canvas.width, canvas.height] = [width * this.#ratio, height * this.#ratio];
     this.#ctx.scale(this.#ratio, this.#ratio);
     const each = (height - axisHeight) / nodes.length;
-    const yOf = (lane: number): number => Math.max(barsPx, Math.round(each * (lane + 0.72)));
+    const yOf = (lane: number): number => Math.round(Math.max(Math.min(barsPx, each), each * (lane + 0.72)));
     // Turned, what was uppermost is at the right.
     this.rows = (isTurned ? nodes.toReversed() : nodes).map(({ id, name, hue }, i) => ({ id, name, hue, y: yOf(i) }));
     this.#sheet = new Sheet(sheet, this.rows, height);

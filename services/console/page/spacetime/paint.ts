@@ -225,6 +225,9 @@ function nameArrow(ctx: CanvasRenderingContext2D, { message, from, to }: Arrow, 
   ctx.font = '11px system-ui, sans-serif';
   ctx.textAlign = 'center';
   ctx.fillStyle = colour(familyOf(message.kind));
+  ctx.lineWidth = 3;
+  ctx.strokeStyle = colour('ground');
+  ctx.strokeText(message.kind, 0, -4, Math.hypot(dx, dy) - 16);
   ctx.fillText(message.kind, 0, -4, Math.hypot(dx, dy) - 16);
   ctx.restore();
 }

@@ -64,6 +64,7 @@ export function paintFlights(ctx: CanvasRenderingContext2D, layout: Layout, draw
         break;
       case 'dot':
         shapes[shapeOf(message.kind)](ctx, at, size);
+        taken.push({ ...at, width: 2 * size, height: 2 * size });
         if (names) label(ctx, message.kind, named, size, taken);
         break;
       case 'flying':
@@ -150,7 +151,7 @@ function label(ctx: CanvasRenderingContext2D, text: string, { x, y }: Point, siz
   const { width } = ctx.measureText(text);
   const isFree = (at: Point): boolean =>
     taken.every((other) => Math.abs(other.x - at.x) * 2 >= other.width + width || Math.abs(other.y - at.y) * 2 >= other.height + height);
-  const place = [-1, 1].map((side) => ({ x, y: y + side * (size + height * 0.75) })).find(isFree);
+  const place = [-1, 1, -2, 2].map((side) => ({ x, y: y + side * (size + height * 0.75) })).find(isFree);
   if (place === undefined) return;
   taken.push({ ...place, width, height });
   ctx.textAlign = 'center';

@@ -12,7 +12,7 @@ import { followRun, openFile } from './source.ts';
 
 /** Once there is something to see, all other views are fetched too: from then on the page needs no network. */
 const fetchedAfterMs = 3_000;
-const fetchRest = (): void => void Promise.all([import('../components/further.tsx'), import('../cone.ts')]);
+const fetchRest = (): void => void import('../components/further.tsx');
 
 export function start(app: HTMLElement): void {
   setTimeout(fetchRest, fetchedAfterMs);
