@@ -32,53 +32,8 @@ export class Recorder {
   }
 
   /** Its instant is that of the event. */
-  line(line: ClockLine, { lamport, vector, hybrid }: Stamp): void {
-    const { seq, node, incarnation } = this.#next();
-    const {
-      trueUs,
-      errorUs,
-      ratePpm,
-      driftPpm,
-      frequencyPpm,
-      pendingUs,
-      slewing,
-      offsetUs,
-      offsetPpm,
-      boundUs,
-      boundPpm,
-      steadyUs,
-      steadyPpm,
-      status,
-      leader,
-      term,
-    } = line;
-    const clockUs = this.#instruments.shown(trueUs);
-    this.#ports.publish({
-      seq,
-      node,
-      incarnation,
-      trueUs,
-      clockUs,
-      lamport,
-      vector,
-      hybrid,
-      kind: 'clock.line',
-      errorUs,
-      ratePpm,
-      driftPpm,
-      frequencyPpm,
-      pendingUs,
-      slewing,
-      offsetUs,
-      offsetPpm,
-      boundUs,
-      boundPpm,
-      steadyUs,
-      steadyPpm,
-      status,
-      leader,
-      term,
-    });
+  line(line: ClockLine, stamp: Stamp): void {
+    this.record({ kind: 'clock.line', ...line }, stamp, line.trueUs);
   }
 
   sent(to: NodeId, message: Node['message'], { lamport, vector, hybrid }: Stamp): void {
