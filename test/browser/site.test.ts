@@ -369,7 +369,7 @@ describe('the site', () => {
   it('needs no network once it has loaded', async () => {
     const page = await open('#view=lab');
     await page.getByRole('button', { name: /Copy the address/ }).waitFor();
-    const fetched = `performance.getEntriesByType('resource').filter(({ name }) => /(?:further|cone)-.*js$/.test(name)).length`;
+    const fetched = `performance.getEntriesByType('resource').filter(({ name }) => /further-.*js$/.test(name)).length`;
     await expect.poll(() => page.evaluate<number>(fetched), { timeout: 30_000 }).toBe(1);
     await page.waitForLoadState('networkidle');
     await page.context().setOffline(true);

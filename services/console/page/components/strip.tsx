@@ -26,6 +26,8 @@ const phone = matchMedia('(max-width: 560px)');
 interface Pointed {
   readonly x: number;
   readonly y: number;
+  /** How far across it is, from 0 to 1: as much of its tip lies to the left of it, so that none reaches beyond an edge. */
+  readonly across: number;
   readonly message: Message;
 }
 
@@ -84,10 +86,10 @@ export function Strip() {
 /** Nearer to the upper edge than this, in pixels, there is no room above the pointer. */
 const roomAbove = 40;
 
-function Tip({ x, y, message: { kind, from, to, fate, delayUs } }: Pointed) {
+function Tip({ x, y, across, message: { kind, from, to, fate, delayUs } }: Pointed) {
   const nameOf = (id: number): string => everybody.value.find((node) => node.id === id)?.name ?? `${id}`;
   return (
-    <p class={y < roomAbove ? 'tip beneath' : 'tip'} style={{ left: `${x}px`, top: `${y}px` }}>
+    <p class={y < roomAbove ? 'tip beneath' : 'tip'} style={{ left: `${x}px`, top: `${y}px`, translate: `${-100 * across}%` }}>
       <strong>{kind}</strong> {nameOf(from)} → {nameOf(to)}, {fate === 'received' ? span(delayUs) : fate}
     </p>
   );
@@ -185,7 +187,7 @@ function run(picture: HTMLElement, pointed: Signal<Pointed | undefined>, isLogic
       return;
     }
     const message = under(event);
-    pointed.value = message && { x: event.offsetX, y: event.offsetY, message };
+    pointed.value = message && { x: event.offsetX, y: event.offsetY, across: event.offsetX / picture.clientWidth, message };
   });
   hear('pointerleave', () => {
     pointed.value = undefined;
