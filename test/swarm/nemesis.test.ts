@@ -68,6 +68,7 @@ const kept = [
   [493, 'a lie that is smaller than the delays is remembered for a minute'],
   [4215, 'so is a small jump'],
   [573, 'a renewal is answered after its holder has asked anew'],
+  [10299, 'a new coordinator is asked to renew a lease of the one before'],
   [1918, 'the greeting of a session is lost again and again'],
   [3742, 'a lie within gamma is averaged'],
   [3817, 'the clock of a coordinator that is left out of its own average jumps'],

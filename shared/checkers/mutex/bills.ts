@@ -45,6 +45,8 @@ export function bills(scene: Scene, findings: Findings, tokens: Census | undefin
   const sessions = greetings(scene);
   /** By process, the count of the last lease that it asked to have renewed. The answer may come when it waits for the next one. */
   const renewing = new Map<NodeId, number>();
+  /** Processes to which their present coordinator has granted a lease: one of the coordinator before is not renewed. */
+  const granted = new Set<NodeId>();
   const sum = { entries: 0, messages: 0, least: 0, most: 0, spared: 0 };
 
   /** One of an epoch that is over serves nobody: a process that slept while the token was replaced hands it over, and it is refused. */
@@ -99,7 +101,8 @@ export function bills(scene: Scene, findings: Findings, tokens: Census | undefin
   /** What renews a lease is no part of the forms: neither the question, nor the grant that answers it. */
   function isRenewal({ node, to, message }: EventOf<'message.sent'>): boolean {
     if (message.kind !== 'central-lease.renew' && message.kind !== 'central-lease.grant') return false;
-    if (message.kind === 'central-lease.renew') renewing.set(node, message.count);
+    if (message.kind === 'central-lease.grant') granted.add(to);
+    else if (granted.has(node)) renewing.set(node, message.count);
     return message.kind === 'central-lease.renew' || renewing.get(to) === message.count;
   }
 
@@ -126,7 +129,10 @@ export function bills(scene: Scene, findings: Findings, tokens: Census | undefin
   const on: Fold = {
     ...sessions.on,
     // The next coordinator counts its grants anew.
-    'election.elected': ({ node }) => renewing.delete(node),
+    'election.elected': ({ node }) => {
+      granted.delete(node);
+      renewing.delete(node);
+    },
     'mutex.requested': ask,
     // Of a token that is worth nothing the way to its holder is not counted.
     'mutex.entered': ({ node, token }) => token !== null && isPast(token.term) && spare(node),
