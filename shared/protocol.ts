@@ -153,6 +153,9 @@ export interface Turn<S, E> {
   readonly effects: readonly E[];
 }
 
+/** An input that changes nothing, and asks for nothing. */
+export const unchanged = <S>(state: S): Turn<S, never> => ({ state, effects: [] });
+
 /** One thing after another: what `next` makes of where `turn` leads. Most turns ask for nothing, and cost no list. */
 export function inTurn<S, E>(turn: Turn<S, E>, next: (state: S) => Turn<S, E>): Turn<S, E> {
   const after = next(turn.state);

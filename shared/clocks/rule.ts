@@ -1,5 +1,5 @@
 /** What a clock rule is: the steps of its paper, by the inputs that it has a use for. All others change nothing. */
-import type { Member, NodeId, Protocol, Reading, Step, Term, Vocabulary } from '../protocol.ts';
+import { type Member, type NodeId, type Protocol, type Reading, type Step, type Term, unchanged, type Vocabulary } from '../protocol.ts';
 import type { Duration, RawTime } from '../time.ts';
 import { type SyncState, silence } from './sync-state.ts';
 
@@ -18,8 +18,6 @@ export interface Paper<P extends Vocabulary> {
   receive(state: P['state'], from: NodeId, message: P['message'], departed: RawTime, now: Reading): Step<P>;
   readonly timers: Readonly<Record<P['timer'], (state: P['state'], now: Reading) => Step<P>>>;
 }
-
-export const unchanged = <S>(state: S): { readonly state: S; readonly effects: readonly never[] } => ({ state, effects: [] });
 
 export const clockRule = <P extends Vocabulary>({ initial, led, deposed = unchanged, receive, timers }: Paper<P>): Protocol<P> => ({
   start: (member) => unchanged(initial(member)),

@@ -4,7 +4,7 @@
  * go in. The leader serves as coordinator of the central locks, and looks after the tokens.
  */
 import type { Frame, SessionTimer } from '../links/links.ts';
-import { type FencingToken, inTurn, type NodeId, type Protocol, type Reading, type Step, type Term } from '../protocol.ts';
+import { type FencingToken, inTurn, type NodeId, type Protocol, type Reading, type Step, type Term, unchanged } from '../protocol.ts';
 import type { Accepted, Refused, Write } from '../register/fenced-register.ts';
 import { elapsed, type MonoTime, microseconds } from '../time.ts';
 import type { MutexConfig } from './config.ts';
@@ -183,5 +183,4 @@ export function mutex(config: MutexConfig): MutexProtocol {
   }
 }
 
-const unchanged = (state: MutexState): Turn => ({ state, effects: [] });
 const then: (turn: Turn, next: (state: MutexState) => Turn) => Turn = inTurn;

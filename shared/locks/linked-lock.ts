@@ -16,6 +16,7 @@ import {
   type Signal,
   type Term,
   type Turn,
+  unchanged,
 } from '../protocol.ts';
 import type { MonoTime } from '../time.ts';
 import type { MutexConfig } from './config.ts';
@@ -116,7 +117,7 @@ export function linkedLock(config: MutexConfig): LinkedLock {
   }
 
   function hear<S extends LockState>(state: S, from: NodeId, news: readonly News<LockMessage>[], now: Reading): LockTurn<S> {
-    let turn = unchanged(state);
+    let turn: LockTurn<S> = unchanged(state);
     for (const item of news) {
       turn = then(turn, (next) => {
         if ('met' in item) return moved(next, lock.met(next.lock, from, item.met, standingOf(next, now)), now);
@@ -159,7 +160,7 @@ export function linkedLock(config: MutexConfig): LinkedLock {
     if (move === undefined) return unchanged(state);
     const [own, ...asked] = move;
     const { member, suspects } = state.contender;
-    let turn = unchanged(own === state.lock ? state : { ...state, lock: own });
+    let turn: LockTurn<S> = unchanged(own === state.lock ? state : { ...state, lock: own });
     for (const effect of asked) {
       turn = then(turn, (next) => {
         if ('set' in effect) return { state: next, effects: [{ kind: 'set-timer', timer: effect.set, after: effect.after }] };
@@ -185,7 +186,6 @@ function standingOf(
   return { phase, request, leader, suspects, now, time, late, reaches };
 }
 
-const unchanged = <S>(state: S): LockTurn<S> => ({ state, effects: [] });
 const linked = <S extends LockState>(state: S, { sessions: next, effects }: Linked<LockMessage>): LockTurn<S> => ({
   state: next === state.sessions ? state : { ...state, sessions: next },
   effects,

@@ -1,5 +1,5 @@
 /** How parts are put together: one after the other in a step, and each hears only what bears its name. */
-import { type Effect, type Input, inTurn, type NodeId, type Reading, type Turn as TurnOf } from '../protocol.ts';
+import { type Effect, type Input, inTurn, type NodeId, type Reading, type Turn as TurnOf, unchanged } from '../protocol.ts';
 import type { Node, State } from './words.ts';
 
 /** A step of a node in one of its roles. */
@@ -7,7 +7,6 @@ export type Turn<S extends State = State> = TurnOf<S, Effect<Node>>;
 
 export type Message = Extract<Input<Node>, { kind: 'message' }>;
 
-export const unchanged = <S extends State>(state: S): Turn<S> => ({ state, effects: [] });
 export const said = <S extends State>(state: S, event: Node['event']): Turn<S> => ({ state, effects: [{ kind: 'emit', event }] });
 export const replying = <S extends State>(state: S, to: NodeId, message: Node['message']): Turn<S> => ({
   state,

@@ -1,8 +1,8 @@
 /** A device: a client of the leader's clock, or of all members' clocks. It votes on nothing, and learns by asking who leads. */
 import { type Discovery, discovery } from '../detector/discovery.ts';
-import type { Input, Member, Reading } from '../protocol.ts';
+import { type Input, type Member, type Reading, unchanged } from '../protocol.ts';
 import { timekeeping } from './clocks.ts';
-import { andThen, foreign, type Message, type Turn, told, unchanged } from './composition.ts';
+import { andThen, foreign, type Message, type Turn, told } from './composition.ts';
 import { numbered } from './marks.ts';
 import { partOf, switchedPartOf } from './routing.ts';
 import type { Clock, DeviceState, Node, NodeConfig } from './words.ts';

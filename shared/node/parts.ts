@@ -10,9 +10,9 @@ import { appointed, type ElectionConfig, unasked } from '../elections/config.ts'
 import { type Election, type ElectionProtocol, election } from '../elections/election.ts';
 import { mutexDefaults } from '../locks/config.ts';
 import { type Mutex, type MutexProtocol, mutex } from '../locks/contention.ts';
-import type { Input, Reading, Signal } from '../protocol.ts';
+import { type Input, type Reading, type Signal, unchanged } from '../protocol.ts';
 import { timekeeping } from './clocks.ts';
-import { andThen, foreign, type Turn, told, unchanged } from './composition.ts';
+import { andThen, foreign, type Turn, told } from './composition.ts';
 import type { Choice, Setup } from './setup.ts';
 import type { MemberState, Node, NodeConfig } from './words.ts';
 

@@ -24,9 +24,10 @@ import {
   type PersistentState,
   type Reading,
   type Term,
+  unchanged,
 } from '../protocol.ts';
 import { milliseconds } from '../time.ts';
-import { andThen, type Message, replying, said, type Turn, unchanged } from './composition.ts';
+import { andThen, type Message, replying, said, type Turn } from './composition.ts';
 import { newest, sent } from './marks.ts';
 import { switchedPartOf } from './routing.ts';
 import {

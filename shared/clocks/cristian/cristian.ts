@@ -6,9 +6,9 @@
  * request is part of the round trip, from where it truly departed, the samples are taken on the raw clock, and the correction really
  * is applied.
  */
-import { inTurn, type Protocol, type Reading, type Step } from '../../protocol.ts';
+import { inTurn, type Protocol, type Reading, type Step, unchanged } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
-import { clockRule, unchanged, uncorrected } from '../rule.ts';
+import { clockRule, uncorrected } from '../rule.ts';
 import { unheard } from '../sync-state.ts';
 import { finish } from './adjust.ts';
 import { follow, withdraw } from './leader-change.ts';

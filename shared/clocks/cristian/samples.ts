@@ -1,7 +1,6 @@
 /** Which replies become samples of a reading. */
-import type { NodeId, Reading, Step } from '../../protocol.ts';
+import { type NodeId, type Reading, type Step, unchanged } from '../../protocol.ts';
 import { none, type RawTime } from '../../time.ts';
-import { unchanged } from '../rule.ts';
 import { isNewer, isStale, statusChange } from '../sync-state.ts';
 import * as alongLine from './along-line.ts';
 import { roundTrip, type Sample } from './estimators.ts';

@@ -5,9 +5,9 @@
  * A member that follows the leader knows the leader's clock within its own bound. So each answer, with its round trip, is an
  * interval that contains the leader's clock, unless the server lies or is broken; and those are found out by the others.
  */
-import { inTurn, type Protocol, peers, type Reading, type Step } from '../../protocol.ts';
+import { inTurn, type Protocol, peers, type Reading, type Step, unchanged } from '../../protocol.ts';
 import { unsteered } from '../correction.ts';
-import { clockRule, type Leader, unchanged, uncorrected } from '../rule.ts';
+import { clockRule, type Leader, uncorrected } from '../rule.ts';
 import { ledBy, reference, settling, statusChange, unheard } from '../sync-state.ts';
 import { finish } from './adjust.ts';
 import { recordReply } from './answers.ts';
