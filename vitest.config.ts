@@ -21,16 +21,18 @@ interface Suite {
   readonly turn: number;
   /** Each file in a process of its own. Pure ones need none, and most of their time would go by loading the same sources again. */
   readonly isolate?: boolean;
+  /** Node loads the sources itself. Vite turns each use of an import into a lookup, which slows the simulator down. */
+  readonly native?: boolean;
   /** How long one test may take, in seconds: a limit against hanging, never a measure of speed. */
   readonly limit: number;
 }
 
 const suites: readonly Suite[] = [
   { name: 'unit', include: ['test/unit/**/*.test.ts', 'test/house.test.ts'], workers: cores, turn: 0, isolate: false, limit: 20 },
-  { name: 'golden', workers: cores, turn: 0, isolate: false, limit: 20 },
-  { name: 'sim', workers: cores, turn: 0, isolate: false, limit: 60 },
+  { name: 'golden', workers: cores, turn: 0, isolate: false, native: true, limit: 20 },
+  { name: 'sim', workers: cores, turn: 0, isolate: false, native: true, limit: 60 },
   { name: 'worlds', workers: 1, turn: 1, limit: 90 },
-  { name: 'swarm', workers: cores, turn: 2, isolate: false, limit: 600 },
+  { name: 'swarm', workers: cores, turn: 2, isolate: false, native: true, limit: 600 },
   { name: 'endurance', workers: 1, turn: 3, limit: 180 },
   { name: 'browser', workers: 1, turn: 4, limit: 120 },
   { name: 'e2e', workers: 1, turn: 5, limit: 300 },
@@ -38,7 +40,7 @@ const suites: readonly Suite[] = [
 
 export default defineConfig({
   test: {
-    projects: suites.map(({ name, include = [`test/${name}/**/*.test.ts`], workers, turn, isolate = true, limit }) => ({
+    projects: suites.map(({ name, include = [`test/${name}/**/*.test.ts`], workers, turn, isolate = true, native = false, limit }) => ({
       test: {
         name,
         include: [...include],
@@ -46,6 +48,7 @@ export default defineConfig({
         pool: 'forks',
         maxWorkers: workers,
         isolate,
+        experimental: native ? { viteModuleRunner: false, nodeLoader: false } : {},
         sequence: { groupOrder: turn },
         testTimeout: limit * 1_000,
         hookTimeout: limit * 1_000,

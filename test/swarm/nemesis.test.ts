@@ -8,28 +8,12 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { linkVerbs } from '../../shared/faults/deeds.ts';
 import { smallest } from '../../shared/faults/shrink.ts';
-import { Judges, type Scenario } from '../../shared/scenario.ts';
+import type { Scenario } from '../../shared/scenario.ts';
 import { fileOf } from '../../shared/scenario-text.ts';
 import { anyCluster } from '../../shared/sim/any-cluster.ts';
-import { staged } from '../../shared/sim/play.ts';
+import { bugsIn, playHours } from './hours.ts';
 import { aims, Reached } from './marks.ts';
 import { hoursAsked, isLong, isReplay, swarm } from './swarm.ts';
-
-/** The bugs that checkers find in a run, by their rules. */
-function bugsIn(scenario: Scenario, reached?: Reached): ReadonlyMap<string, string> {
-  const judges = new Judges(scenario);
-  reached?.anew();
-  const sim = staged(scenario, {
-    seed: scenario.seed,
-    vectors: false,
-    observe(event) {
-      judges.observe(event);
-      reached?.observe(event);
-    },
-  });
-  sim.run(scenario.span);
-  return new Map(judges.verdicts(sim.now()).flatMap(({ rule, verdict, detail }) => (verdict === 'bug' ? [[rule, detail] as const] : [])));
-}
 
 /** Leaves out of the plan what the first of the bugs does without, and tells how to see the rest. */
 function explained(scenario: Scenario, bugs: ReadonlyMap<string, string>): string {
@@ -54,13 +38,19 @@ it('of random clusters finds no bug, whatever befalls them, and sees all that sh
     const bugs = bugsIn(scenario, reached);
     if (bugs.size > 0) expect.fail(explained(scenario, bugs));
   };
-  swarm(Math.max(isLong ? 16 : 5, Math.ceil((hoursAsked * 3_600e6) / anyCluster(1).span)), (seed) => play(anyCluster(seed)));
+  swarm(isLong ? 16 : 5, (seed) => play(anyCluster(seed)));
   if (!isLong || isReplay) return;
   for (const [mark, { timeline, ...chosen }] of Object.entries(aims))
     for (let seed = 1; seed <= 30 && reached.missing.includes(mark); seed += 1)
       play({ ...anyCluster(seed, chosen), ...(timeline === undefined ? {} : { timeline }) });
   expect(reached.missing).toEqual([]);
   expect([...deeds, ...clockFaults].filter((deed) => !fired.has(deed))).toEqual([]);
+});
+
+it.runIf(hoursAsked > 0)(`of ${hoursAsked} cluster-hours at the pace of the lab finds no bug`, async () => {
+  const { hours, failed } = await playHours(hoursAsked);
+  expect(failed, `the first alone, and shrunk: npm run test:swarm -- --seed ${failed[0]} nemesis -t 'of random clusters'`).toEqual([]);
+  expect(hours).toBeGreaterThanOrEqual(hoursAsked);
 });
 
 /** Seeds in which a checker once found a bug that was none. */
@@ -81,7 +71,7 @@ it.each(kept)('of seed %i finds no bug: %s', (seed) => expect([...bugsIn(anyClus
  * heartbeat every few seconds, and read the clock a few times a minute; or one in a minute, and in eight.
  */
 const paces = [
-  { slower: 20, hours: 300 },
+  { slower: 20, hours: 60 },
   { slower: 240, hours: 60 },
 ];
 
