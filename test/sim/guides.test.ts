@@ -23,7 +23,7 @@ describe.each(guides)('$title', (guide) => {
     const outcome = outcomeOf(cluster);
     const nameOf = (id: number): string => found.scenario.nodes.find((node) => node.id === id)?.name ?? '';
     const states: readonly StateView[] = store.moments.between(0, outcome.spanUs).map(({ state }) => state);
-    const stops = instantsOf(guide, store.events.all, nameOf);
+    const stops = instantsOf(guide, store.events.between(0, Number.POSITIVE_INFINITY), nameOf);
     expect(stops.map(({ station }) => station.says)).toEqual(guide.stations.map(({ says }) => says));
     // What is written there, in the header and beside the stage, is what the stage shows.
     for (const { atUs, station } of stops)
@@ -32,7 +32,7 @@ describe.each(guides)('$title', (guide) => {
         const written = { up: node.up, leads: isLeading(node), inside: node.mutex?.state === 'held' };
         expect(written, `${node.name}: ${station.says}`).toEqual({ up: is !== 'down', leads, inside: is === 'inside' });
       }
-    expect(guide.options).toContain(guide.answer({ outcome, states, told: store.events.all }).is);
+    expect(guide.options).toContain(guide.answer({ outcome, states, told: store.events.between(0, Number.POSITIVE_INFINITY) }).is);
     expect(outcome.held).toBe(true);
   });
 

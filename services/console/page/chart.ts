@@ -9,7 +9,7 @@ import { colour } from './colours.ts';
 import { prefersStillness } from './model.ts';
 import { extent, follow, niceStep, type Range } from './scale.ts';
 import type { Marker } from './store.ts';
-import { lastUpTo } from './time/moments.ts';
+import { lastUpTo } from './time/series.ts';
 
 export type Curve = readonly (number | null)[];
 

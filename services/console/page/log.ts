@@ -5,7 +5,7 @@
  * counted, until something else worth noting comes after it.
  */
 import type { HistoryEvent } from '../live-frames.ts';
-import { lastUpTo } from './time/moments.ts';
+import { rememberedUs, Series } from './time/series.ts';
 import type { Sentence } from './words.ts';
 
 export interface Entry extends Sentence {
@@ -35,10 +35,11 @@ type Noted = Omit<Entry, 'times'>;
 
 /** Enough for ten minutes of a busy cluster. */
 const kept = 12_000;
+const block = 100;
 
 /** All that was noted, in the order of time, and the log as it stood at any instant of it. */
 export class Chronicle {
-  #noted: Noted[] = [];
+  readonly #noted = new Series<Noted>(({ atUs }) => atUs, block);
   #ids = 0;
   #log: readonly Entry[] = [];
   /** How many of those noted the log holds. */
@@ -46,20 +47,16 @@ export class Chronicle {
 
   enter(entry: Omit<Noted, 'id'>): void {
     this.#ids += 1;
-    const place = lastUpTo(this.#noted, entry.atUs, ({ atUs }) => atUs) + 1;
-    this.#noted.splice(place, 0, { ...entry, id: this.#ids });
-    if (place < this.#told) this.#begin();
-    if (this.#noted.length <= kept * 1.1) return;
-    const surplus = this.#noted.length - kept;
-    this.#noted.splice(0, surplus);
+    if (this.#noted.insert({ ...entry, id: this.#ids }) < this.#told) this.#begin();
+    const surplus = block * this.#noted.forget(entry.atUs - rememberedUs, kept).length;
     if (surplus > this.#told) this.#begin();
     else this.#told -= surplus;
   }
 
   at(atUs: number): readonly Entry[] {
-    const due = lastUpTo(this.#noted, atUs, (noted) => noted.atUs) + 1;
+    const due = this.#noted.countUpTo(atUs);
     if (due < this.#told) this.#begin();
-    for (; this.#told < due; this.#told += 1) this.#log = note(this.#log, this.#noted[this.#told] as Noted);
+    for (; this.#told < due; this.#told += 1) this.#log = note(this.#log, this.#noted.get(this.#told) as Noted);
     return this.#log;
   }
 

@@ -134,7 +134,7 @@ export function createStore(playbackOver: (time: TrueTime) => Playback = createP
       toldUs.clear();
       moments.clear();
       lanes.clear();
-      events.clear();
+      events.all.clear();
       chronicle = new Chronicle();
       markers = [];
       rings = ring(samples, names.length * perNode);

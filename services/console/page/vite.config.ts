@@ -52,8 +52,13 @@ export default defineConfig(({ mode }) => ({
     modulePreload: { polyfill: false },
     rolldownOptions: { output: mode === 'site' ? { codeSplitting: { groups: [{ name: opening, test: /world\/opening\.ts$/ }] } } : {} },
   },
-  // No bytes become messages in the page: schemas are only asked which kinds there are.
-  resolve: { alias: { zod: fileURLToPath(new URL('./world/schemaless.ts', import.meta.url)) } },
+  resolve: {
+    alias: {
+      // No bytes become messages in the page: schemas are only asked which kinds there are.
+      zod: fileURLToPath(new URL('./world/schemaless.ts', import.meta.url)),
+      ...(mode === 'site' && { './packed.ts': fileURLToPath(new URL('./world/unpacked.ts', import.meta.url)) }),
+    },
+  },
   // Annotations for bundlers would stay in the worker's files otherwise.
   worker: { format: 'es', rolldownOptions: { output: { comments: false } } },
   plugins: mode === 'site' ? [site, openingFirst] : [],

@@ -53,7 +53,7 @@ export function History() {
     const isWanted = (row: Row): boolean =>
       (node.peek() === '' || `${row.node}` === node.peek()) &&
       (sought === '' || `${nameOf(row.node)} ${row.kind} ${row.text}`.toLowerCase().includes(sought));
-    const messages = withMessages.peek() ? store.messages.all : [];
+    const messages = withMessages.peek() ? store.messages.all : undefined;
     rows.value = rowsOf(store.events.all, messages, store.playback.at(performance.now()), wordsOf, isWanted);
   }
   useEffect(() => {

@@ -8,7 +8,7 @@ import type { HistoryEvent, StateView } from '../../live-frames.ts';
 import { isNote } from '../../notes.ts';
 import { worded } from '../faults.ts';
 import { term, token } from '../format.ts';
-import { lastUpTo, rememberedUs } from './moments.ts';
+import { lastUpTo, rememberedUs } from './series.ts';
 
 export const barKinds = ['up', 'leads', 'election', 'round', 'wanted', 'held', 'lapsed', 'stalled'] as const;
 export type BarKind = (typeof barKinds)[number];

@@ -2,7 +2,7 @@
 
 import { columns, type Fate, fates } from '../../fates.ts';
 import type { MessagesFrame } from '../../live-frames.ts';
-import { lastUpTo, rememberedUs } from './moments.ts';
+import { rememberedUs, Series } from './series.ts';
 
 export interface Message {
   /** The event of the control room's history that tells of it. */
@@ -20,10 +20,9 @@ export interface Message {
 const most = 60_000;
 /** A message that takes longer than this is looked for only as long as it flies. */
 const longestUs = 2_000_000;
-const sentUs = (message: Message): number => message.sentUs;
 
 export class Messages {
-  #kept: Message[] = [];
+  readonly all = new Series<Message>(({ sentUs }) => sentUs, 500);
   #uptoUs = 0;
   /** Rises with every frame, for those who keep pictures of them. */
   version = 0;
@@ -32,13 +31,9 @@ export class Messages {
   /** How many were left out, each with the instant up to which the frame told. */
   #omitted: readonly (readonly [uptoUs: number, n: number])[] = [];
 
-  get all(): readonly Message[] {
-    return this.#kept;
-  }
-
   /** When the oldest was sent; the beginning of time where there is none. */
   get firstUs(): number {
-    return this.#kept[0]?.sentUs ?? 0;
+    return this.all.firstUs ?? 0;
   }
 
   /** Up to which instant they were told of. */
@@ -55,8 +50,7 @@ export class Messages {
     this.version += 1;
     const omitted = more.reduce((sum, n, i) => (i % 3 === 2 ? sum + n : sum), 0);
     if (omitted > 0) this.#omitted = [...this.#omitted.filter(([atUs]) => atUs > uptoUs - rememberedUs), [uptoUs, omitted]];
-    const surplus = Math.max(this.#kept.length - most, lastUpTo(this.#kept, uptoUs - rememberedUs, sentUs) + 1);
-    if (surplus > most / 20) this.#kept.splice(0, surplus);
+    this.all.forget(uptoUs - rememberedUs, most);
   }
 
   /** How many of the second before `atUs` nobody was told of. */
@@ -66,31 +60,29 @@ export class Messages {
 
   clear(): void {
     this.runs += 1;
-    this.#kept = [];
+    this.all.clear();
     this.#omitted = [];
     this.#uptoUs = 0;
   }
 
   /** One that was told of as flying has arrived, or was found to be lost. */
   #enter(message: Message): void {
-    let place = lastUpTo(this.#kept, message.sentUs, sentUs) + 1;
-    for (let i = place - 1; this.#kept[i]?.sentUs === message.sentUs; i -= 1) {
-      const same = this.#kept[i] as Message;
+    for (let i = this.all.countUpTo(message.sentUs) - 1; this.all.get(i)?.sentUs === message.sentUs; i -= 1) {
+      const same = this.all.get(i) as Message;
       if (same.fate !== 'flying' || same.from !== message.from || same.to !== message.to || same.kind !== message.kind) continue;
-      this.#kept.splice(i, 1);
-      place -= 1;
+      this.all.remove(i);
       break;
     }
-    this.#kept.splice(place, 0, message);
+    this.all.insert(message);
   }
 
   /** How many were sent between two instants. */
   countBetween(fromUs: number, toUs: number): number {
-    return lastUpTo(this.#kept, toUs, sentUs) - lastUpTo(this.#kept, fromUs, sentUs);
+    return this.all.countUpTo(toUs) - this.all.countUpTo(fromUs);
   }
 
   /** Those of which some part may lie between two instants, in the order in which they were sent. */
   between(fromUs: number, toUs: number): readonly Message[] {
-    return this.#kept.slice(lastUpTo(this.#kept, fromUs - longestUs, sentUs) + 1, lastUpTo(this.#kept, toUs, sentUs) + 1);
+    return this.all.between(fromUs - longestUs, toUs);
   }
 }

@@ -1,7 +1,7 @@
 /** The history as rows of a table, the newest first: what nodes told, and single messages beside it. */
 import type { HistoryEvent } from '../../live-frames.ts';
 import type { Message } from './messages.ts';
-import { lastUpTo } from './moments.ts';
+import type { Series } from './series.ts';
 
 export interface Row {
   readonly atUs: number;
@@ -15,19 +15,19 @@ export interface Row {
 /** More rows than this nobody reads; whoever looks for something filters. */
 const most = 2_000;
 
-/** `events` and `messages` are in the order of true time; what was sent after `toUs`, or is not wanted, is left out. */
+/** What was sent after `toUs`, or is not wanted, is left out. */
 export function rowsOf(
-  events: readonly HistoryEvent[],
-  messages: readonly Message[],
+  events: Series<HistoryEvent>,
+  messages: Series<Message> | undefined,
   toUs: number,
   wordsOf: { event(event: HistoryEvent): string; message(message: Message): string },
   isWanted: (row: Row) => boolean,
 ): readonly Row[] {
   const rows: Row[] = [];
-  let e = lastUpTo(events, toUs, ({ trueUs }) => trueUs);
-  let m = lastUpTo(messages, toUs, ({ sentUs }) => sentUs);
+  let e = events.countUpTo(toUs) - 1;
+  let m = (messages?.countUpTo(toUs) ?? 0) - 1;
   while (rows.length < most && (e >= 0 || m >= 0)) {
-    const [event, message] = [events[e], messages[m]];
+    const [event, message] = [events.get(e), messages?.get(m)];
     let row: Row;
     if (message === undefined || (event !== undefined && event.trueUs >= message.sentUs)) {
       if (event === undefined) break;

@@ -54,7 +54,7 @@ const nameOf = (id: unknown): string => store.hello.peek()?.cluster.find((node) 
 
 export function Told({ guide, said, at }: Telling) {
   const found = outcome.value;
-  const stops = found === undefined ? [] : instantsOf(guide, store.events.all, nameOf);
+  const stops = found === undefined ? [] : instantsOf(guide, store.events.between(0, Number.POSITIVE_INFINITY), nameOf);
   const stop = stops[at - 1];
   const goTo = (next: number, answer = said): void => {
     const { playback } = store;
@@ -137,7 +137,7 @@ function Answer({ guide, said }: Pick<Telling, 'guide'> & { readonly said: strin
   const found = outcome.value;
   if (found === undefined) return null;
   const states = store.moments.between(0, found.spanUs).map(({ state }) => state);
-  const { is, because } = guide.answer({ outcome: found, states, told: store.events.all });
+  const { is, because } = guide.answer({ outcome: found, states, told: store.events.between(0, Number.POSITIVE_INFINITY) });
   const isRight = is === said;
   const Shape = said === null ? shapes.plain : isRight ? shapes.good : shapes.warn;
   return (
