@@ -83,6 +83,24 @@ export function coneOf(events: readonly HistoryEvent[], first: HistoryEvent, las
   return { past, future };
 }
 
+/**
+ * The same by the nodes' own vectors, which count heartbeats too. `events` are in the order of true time. `undefined` where there are no
+ * vectors, or where a node counts below what others know of it: it has started anew, and its entry stands for two processes.
+ */
+export function coneByVectors(events: readonly HistoryEvent[], first: HistoryEvent, last: HistoryEvent): Cone | undefined {
+  const own = ({ vector, node }: HistoryEvent): number => vector[node] ?? 0;
+  for (const node of new Set(events.map((event) => event.node))) {
+    let known = 0;
+    for (const event of events) {
+      if (event.node !== node) known = Math.max(known, event.vector[node] ?? 0);
+      else if (own(event) < known) return undefined;
+    }
+  }
+  if (own(first) === 0) return undefined;
+  const precedes = (a: HistoryEvent, b: HistoryEvent): boolean => (b.vector[a.node] ?? -1) >= own(a);
+  return { past: new Set(events.filter((event) => precedes(event, first))), future: new Set(events.filter((event) => precedes(last, event))) };
+}
+
 /** A set of starts of processes, each named by any of its events. */
 class Starts {
   readonly #of = new Map<NodeId, Set<Incarnation>>();

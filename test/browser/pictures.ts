@@ -1,82 +1,188 @@
 /**
- * Makes the pictures of the README from a real run: `npm run pictures`. A cluster starts, its leader is killed, and its network is cut;
+ * Makes the pictures of the README from real runs: `npm run pictures`. A cluster starts, its leader is killed, and its network is cut;
  * every picture waits for what it is to show.
  *
- *     npm run pictures -- FOLDER [WIDTHxHEIGHT] [dark|light]
+ * `npm run pictures -- FOLDER` makes a picture of everything that is to be looked at after a change, in two sizes, dark and light.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { startChromium } from './chromium.ts';
-import { startLab } from './lab.ts';
+import { type Lab, startLab } from './lab.ts';
 import { serveSite } from './site.ts';
 
-const [folder = 'docs', size = '1280x720', scheme = 'dark'] = process.argv.slice(2);
-const [width = 1280, height = 720] = size.split('x').map(Number);
-mkdirSync(folder, { recursive: true });
+const folder = process.argv[2];
+const inReadme = ['control-room', 'election', 'lab'];
+const projector = { width: 1280, height: 720 };
+const screens = [{ width: 1920, height: 1080 }, projector];
+const phones = [{ width: 390, height: 844 }];
 
-const [lab, site, browser] = await Promise.all([startLab(), serveSite(), startChromium()]);
-try {
-  const page = await browser.newPage({ viewport: { width, height }, colorScheme: scheme === 'light' ? 'light' : 'dark' });
-  page.setDefaultTimeout(60_000);
-  const picture = async (name: string): Promise<void> => {
-    await page.mouse.move(0, 0);
-    await page.screenshot({ path: join(folder, `${name}.png`) });
-    process.stdout.write(`${join(folder, name)}.png\n`);
-  };
-  const view = (name: string) => page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name, exact: true }).click();
-  const node = (name: string) => page.locator('.node', { has: page.getByText(name, { exact: true }) });
-  const underWay = (kind: RegExp) => page.getByRole('list', { name: 'Messages under way' }).getByText(kind);
+const browser = await startChromium();
+const page = await browser.newPage({ viewport: projector, colorScheme: 'dark' });
+page.setDefaultTimeout(60_000);
 
-  await page.goto(`${lab.url}&view=clocks`);
-  await page.locator('.card .standing.good').nth(6).waitFor();
+const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const node = (name: string) => page.locator('.node', { has: page.getByText(name, { exact: true }) });
+const underWay = (kind: RegExp, nth = 0) =>
+  page.getByRole('list', { name: 'Messages under way' }).getByText(kind).nth(nth).waitFor({ state: 'attached' });
+
+async function press(...keys: readonly string[]): Promise<void> {
+  for (const key of keys) await page.keyboard.press(key);
+}
+
+async function view(name: string): Promise<void> {
+  await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name, exact: true }).click();
+  await page.locator('p.waiting').waitFor({ state: 'detached' });
+  await page.evaluate('document.activeElement.blur()');
+}
+
+/** Moves the pointer to a place of an element, given in parts of its width and height. */
+async function point(selector: string, across: number, down: number): Promise<void> {
+  const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator(selector).boundingBox()) ?? {};
+  await page.mouse.move(x + width * across, y + height * down, { steps: 2 });
+}
+
+async function save(path: string): Promise<void> {
+  await page.screenshot({ path });
+  process.stdout.write(`${path}\n`);
+}
+
+/** `around` does what has to be done anew in each size. */
+async function picture(name: string, sizes = screens, around = (take: () => Promise<void>) => take()): Promise<void> {
+  await page.mouse.move(0, 0);
+  if (folder === undefined) return inReadme.includes(name) ? save(`docs/${name}.png`) : undefined;
+  for (const size of sizes) {
+    await page.setViewportSize(size);
+    await around(async () => {
+      for (const colorScheme of ['light', 'dark'] as const) {
+        await page.emulateMedia({ colorScheme });
+        // Colours fade, and canvases are painted with a later frame.
+        await page.waitForTimeout(500);
+        await save(join(folder, `${name}-${size.width}-${colorScheme}.png`));
+      }
+    });
+  }
+  await page.setViewportSize(projector);
+}
+
+async function entries(lab: Lab, least: number): Promise<void> {
+  while (((await lab.state()).mutex?.entries ?? 0) < least) await page.waitForTimeout(500);
+}
+
+async function calm(lab: Lab): Promise<void> {
+  await node('master').locator('.crown').waitFor();
+  await entries(lab, 10);
+  await press('.');
+  await picture('own-seconds');
+  await press('End');
+  await view('Clocks');
   await page.locator('.spread.calm').waitFor();
   await picture('clocks');
-
   await view('Room');
   // Until the strip is full of what happened after the start.
-  const entries = async (): Promise<number> => (await lab.state()).nodes.reduce((sum, { mutex }) => sum + (mutex?.entries ?? 0), 0);
-  while ((await entries()) < 40) await page.waitForTimeout(500);
+  await entries(lab, 40);
   await page.locator('.now .sentence.good').waitFor();
-  await node('master').locator('.crown').waitFor();
-  await underWay(/berkeley\.poll from/)
-    .nth(2)
-    .waitFor({ state: 'attached' });
-  await picture('control-room');
+  await underWay(/berkeley\.poll from/, 2);
+  await picture('control-room', [...phones, ...screens]);
+  for (const [name, key] of Object.entries({ predict: 'q', lecturer: 'l' })) {
+    await press(key);
+    await picture(name);
+    await press(key);
+  }
+  await press('.', '+', '+');
+  for (let at = 0.5; at > 0 && (await page.locator('.tip').count()) === 0; at -= 0.002) await point('.diagram .picture', at, 0.4);
+  await page.mouse.down();
+  await page.mouse.up();
+  await page.locator('.caused .past').waitFor();
+  await picture('cone');
+  await press('Escape', '-', '-', 'End');
+}
 
+async function election(lab: Lab): Promise<void> {
   await lab.command('kill', 'master');
-  await node('sols').locator('.crown').waitFor();
   await page.locator('.now li', { hasText: 'sols won' }).getByRole('button').click();
-  await underWay(/bully\.\w+ from \w+ to \w+: \d+ %/)
-    .nth(1)
-    .waitFor({ state: 'attached' });
-  await page.keyboard.press(' ');
+  await underWay(/bully\.\w+ from \w+ to \w+: \d+ %/, 1);
+  await press('.');
   await picture('election');
-  await page.keyboard.press('End');
-
+  await press('End');
+  await view('Elections');
+  await picture('elections');
+  await view('Room');
   await lab.command('restart', 'master');
   await node('master').locator('.crown').waitFor();
+}
+
+async function split(lab: Lab): Promise<void> {
+  await page.getByRole('switch', { name: 'Operate' }).click();
+  await picture('dividing-line', screens, async (take) => {
+    await point('.stage', 0.38, 0.03);
+    await page.mouse.down();
+    await point('.stage', 0.56, 0.7);
+    await take();
+    await page.mouse.up();
+    await page.getByRole('dialog').waitFor();
+    await press('Escape');
+  });
   await lab.command('partition', 'kmc,mit,mobile/tapmi,sols,master,laptop,ledger', '60s');
   await page.locator('.node .crown').nth(1).waitFor();
-  await underWay(/: cut$/)
-    .first()
-    .waitFor({ state: 'attached' });
+  await underWay(/: cut$/);
   await picture('split');
-
-  for (const name of ['Elections', 'Lock', 'Verdicts', 'History']) {
+  for (const name of ['Verdicts', 'History']) {
     await view(name);
-    await page.locator('p.waiting').waitFor({ state: 'detached' });
-    await page.locator('.panel').first().waitFor();
-    if (folder !== 'docs') await picture(name.toLowerCase());
+    await picture(name.toLowerCase(), [...phones, ...screens]);
   }
+  await view('Room');
+  await lab.stop();
+  await page.locator('.line.reconnecting').waitFor();
+  await picture('lost-line');
+}
 
-  await page.goto(`${site.url}#view=lab`);
-  await page.getByText('What is broken, beside what is not').click();
-  await page.getByRole('button', { name: /^A split network/ }).click();
-  await page.getByRole('row', { name: /^messages delivered/ }).waitFor();
-  await node('tapmi').locator('.crown').waitFor();
-  await page.locator('.transport .play').click();
-  await picture('lab');
+/** Everybody wants to enter all the time. */
+const crowded = { MUTEX: 'ricart-agrawala', MUTEX_THINK_MS: '1', MUTEX_HOLD_MS: '1:2', MUTEX_YIELDS: 'off' };
+async function crowd(lab: Lab): Promise<void> {
+  await entries(lab, 900);
+  await press('-', '-');
+  await picture('zoomed-out');
+  await lab.command('switch', 'mutex', 'maekawa');
+  await view('Lock');
+  await page.getByRole('heading', { name: /wait in a circle/ }).waitFor();
+  await picture('wait-circle');
+}
+
+async function inCluster(...parts: readonly ((lab: Lab) => Promise<void>)[]): Promise<void> {
+  const lab = await startLab();
+  try {
+    await page.goto(lab.url);
+    for (const part of parts) await part(lab);
+  } finally {
+    await lab.stop();
+  }
+}
+
+async function inSite(): Promise<void> {
+  const site = await serveSite();
+  try {
+    await page.goto(site.url);
+    await button('Cut the network').waitFor();
+    await picture('landing', [...phones, ...screens]);
+    await page.goto('about:blank');
+    await page.goto(`${site.url}#view=lab`);
+    await page.getByText('What is broken, beside what is not').click();
+    await button(/^A split network/).click();
+    await page.getByRole('row', { name: /^messages delivered/ }).waitFor();
+    await node('tapmi').locator('.crown').waitFor();
+    await page.locator('.transport .play').click();
+    await picture('lab');
+  } finally {
+    await site.stop();
+  }
+}
+
+try {
+  mkdirSync(folder ?? 'docs', { recursive: true });
+  await inCluster(calm, election, split);
+  await inSite();
+  Object.assign(process.env, crowded);
+  if (folder !== undefined) await inCluster(crowd);
 } finally {
   await browser.close();
-  await Promise.all([lab.stop(), site.stop()]);
 }

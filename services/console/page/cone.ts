@@ -1,9 +1,9 @@
 /**
- * What could have caused a message, and what it could have caused, as far as messages can tell (Lamport 1978). The events around it are
+ * What could have caused a message, and what it could have caused (Lamport 1978). The events around it are
  * fetched, since the page does not keep how single messages follow each other.
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
-import { coneOf, sendings } from '../../../shared/sim/causality.ts';
+import { coneByVectors, coneOf, sendings } from '../../../shared/sim/causality.ts';
 import type { HistoryEvent as Told } from '../live-frames.ts';
 import { isNote } from '../notes.ts';
 import type { Message } from './time/messages.ts';
@@ -13,23 +13,37 @@ export interface Cone {
   /** By the number of the event that tells of a message. */
   readonly past: ReadonlySet<number>;
   readonly future: ReadonlySet<number>;
+  /**
+   * Where the cone reaches a lane by a frame that is not drawn: the first event after such a frame, or the last before it. `undefined` where
+   * only drawn messages were followed.
+   */
+  readonly ghosts: readonly Pick<HistoryEvent, 'node' | 'trueUs'>[] | undefined;
   /** How many events of the span stand in which relation to it. */
   readonly counts: { readonly past: number; readonly future: number; readonly concurrent: number };
 }
 
 /** `undefined` where the message's own events are not among those told. */
-export function coneAround(of: Message, told: readonly Told[]): Cone | undefined {
+export function coneAround(of: Message, told: readonly Told[], drawnOnly = false): Cone | undefined {
   const events = told.filter(({ kind }) => kind !== 'clock.line' && !isNote(kind)) as unknown as readonly HistoryEvent[];
   const sendingOf = sendings(events);
   const last = events.find(({ seq }) => seq === of.id);
   const first = last === undefined ? undefined : (sendingOf(last) ?? last);
   if (first === undefined || last === undefined) return undefined;
-  const { past, future } = coneOf(events, first, last, sendingOf);
+  const whole = drawnOnly ? undefined : coneByVectors(events, first, last);
+  const { past, future } = whole ?? coneOf(events, first, last, sendingOf);
   const receipts = events.filter(({ kind }) => kind === 'message.received');
+  const causes = receipts.filter((receipt) => past.has(receipt));
+  const effects = receipts.filter((receipt) => future.has(sendingOf(receipt) ?? receipt));
+  const drawn = new Set([first, last, ...causes.map(sendingOf), ...effects]);
   return {
     of,
-    past: new Set(receipts.filter((receipt) => past.has(receipt)).map(({ seq }) => seq)),
-    future: new Set(receipts.filter((receipt) => future.has(sendingOf(receipt) ?? receipt)).map(({ seq }) => seq)),
+    past: new Set(causes.map(({ seq }) => seq)),
+    future: new Set(effects.map(({ seq }) => seq)),
+    ghosts: whole && [[...past], [...future].reverse()].flatMap(lastOfEachNode).filter((event) => !drawn.has(event)),
     counts: { past: past.size - 1, future: future.size - 1, concurrent: events.length - new Set([...past, ...future, first, last]).size },
   };
 }
+
+const lastOfEachNode = (events: readonly HistoryEvent[]): readonly HistoryEvent[] => [
+  ...new Map(events.map((event) => [event.node, event])).values(),
+];

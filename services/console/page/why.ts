@@ -86,7 +86,7 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'election.started': (e) => sentence(e.why),
   'election.elected': (e, nameOf) =>
     e.leader === e.node
-      ? 'Nobody above it answered in time, so it won, and tells everyone.'
+      ? 'Nobody who took part stood in its way, so it won, and tells the others.'
       : `${nameOf(e.leader)} said that it leads, in the newest term heard of.`,
   'election.forgotten': rule('No member knows that term any more: all of them have started anew.'),
   'election.stepped-down': (e) => sentence(e.why),

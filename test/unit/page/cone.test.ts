@@ -4,7 +4,7 @@ import type { HistoryEvent } from '../../../services/console/live-frames.ts';
 import { coneAround } from '../../../services/console/page/cone.ts';
 import type { Message } from '../../../services/console/page/time/messages.ts';
 import { anyCluster } from '../../../shared/sim/any-cluster.ts';
-import { coneOf, counted, hosts } from '../../../shared/sim/causality.ts';
+import { coneByVectors, coneOf, counted, hosts } from '../../../shared/sim/causality.ts';
 import { play } from '../../../shared/sim/play.ts';
 import { seconds } from '../../../shared/time.ts';
 
@@ -48,6 +48,33 @@ it('follows messages, and nothing else', () => {
   expect([...(cone?.future ?? [])]).toEqual([last]);
   expect(cone?.past.has(apart ?? 0) || cone?.future.has(apart ?? 0)).toBe(false);
   expect(cone?.counts).toEqual({ past: 2, future: 2, concurrent: 2 });
+});
+
+it('follows heartbeats too, and marks where one takes it to another lane', () => {
+  // A heartbeat of 3 reaches 1, which tells 2, whose heartbeat reaches 3.
+  const history = [
+    told(3, 1, 'mutex.exited', { vector: { 3: 1 } }),
+    told(3, 3, 'mutex.requested', { vector: { 3: 3 } }),
+    { ...sent(1, 2, 4), vector: { 1: 2, 3: 2 } },
+    { ...received(1, 2, 4, 5), vector: { 1: 2, 2: 1, 3: 2 } },
+    { ...sent(3, 1, 8), vector: { 1: 2, 2: 2, 3: 5 } },
+    { ...received(3, 1, 8, 9), vector: { 1: 3, 2: 2, 3: 5 } },
+  ];
+  const of: Message = { id: history[3]?.seq ?? 0, kind: 'bully.ok', from: 1, to: 2, sentUs: 4_000, delayUs: 1_000, fate: 'received' };
+  expect(coneAround(of, history)).toMatchObject({ counts: { past: 1, future: 2, concurrent: 1 }, ghosts: [history[0], history[4]] });
+  expect(coneAround(of, history, true)).toMatchObject({ counts: { past: 0, future: 0, concurrent: 4 }, ghosts: undefined });
+  // Started anew, 3 would seem to be in the past of what was before.
+  expect(coneAround(of, [...history, told(3, 10, 'mutex.requested', { vector: { 3: 1 }, incarnation: 2 })])?.ghosts).toBeUndefined();
+});
+
+it('holds with heartbeats all that it holds without, and never leads back in time', () => {
+  const { history } = play({ ...anyCluster(3, { most: 0, mutex: 'central' }), span: seconds(8) });
+  for (const chosen of history.filter((_, i) => i % 200 === 100)) {
+    const [drawn, whole] = [coneOf(history, chosen, chosen), coneByVectors(history, chosen, chosen) ?? expect.fail()];
+    expect([...drawn.past].filter((event) => !whole.past.has(event))).toEqual([]);
+    expect([...drawn.future].filter((event) => !whole.future.has(event))).toEqual([]);
+    expect([...whole.past].filter(({ trueUs }) => trueUs > chosen.trueUs)).toEqual([]);
+  }
 });
 
 it('is not there for a message that is kept no more', () => {

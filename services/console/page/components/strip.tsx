@@ -6,7 +6,7 @@
  */
 import { effect, type ReadonlySignal, type Signal, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { choose, chosenCone, unknownCone } from '../choice.ts';
+import { choose, chosenCone, chosenMessage, isDrawnOnly } from '../choice.ts';
 import type { Cone } from '../cone.ts';
 import { useFocus } from '../focus.ts';
 import { count, span } from '../format.ts';
@@ -39,7 +39,7 @@ export function Strip() {
   const nodes = everybody.value;
   const names = nodes.map(({ name }) => name).join();
   // In the lab one goes on at what was done.
-  const host = useFocus(view.value === 'lab' || chosenCone.value);
+  const host = useFocus(view.value === 'lab' || chosenMessage.value);
 
   useEffect(() => {
     store.wantsMessages.value = true;
@@ -98,12 +98,12 @@ function Tip({ x, y, across, message: { kind, from, to, fate, delayUs } }: Point
 /** What the chosen message has to do with the others. */
 function Caused() {
   const cone = chosenCone.value;
-  const message = cone?.of ?? unknownCone.value;
+  const message = chosenMessage.value?.message;
   if (message === undefined) return null;
   return (
     <p class="caused" role="status">
       <strong>{message.kind}</strong>:{' '}
-      {cone === undefined ? 'the events around it could not be fetched; the oldest are not kept' : <Counts {...cone.counts} />}
+      {cone === undefined ? 'the events around it could not be fetched; the oldest are not kept' : <Counts {...cone} />}
       {isSimulated && <Meddle message={message} />}
       <button type="button" onClick={() => void choose(undefined)} title="Esc">
         Close
@@ -112,10 +112,21 @@ function Caused() {
   );
 }
 
-const Counts = ({ past, future, concurrent }: Cone['counts']) => (
+const Counts = ({ counts: { past, future, concurrent }, ghosts }: Cone) => (
   <>
     <span class="past">{count(past)} events could have caused it</span>, <span class="future">{count(future)} it could have caused</span>,{' '}
     {count(concurrent)} are concurrent
+    <button
+      type="button"
+      aria-pressed={!ghosts}
+      disabled={!ghosts && !isDrawnOnly.value}
+      onClick={() => {
+        isDrawnOnly.value = !isDrawnOnly.value;
+        wake();
+      }}
+    >
+      Drawn messages only
+    </button>
   </>
 );
 

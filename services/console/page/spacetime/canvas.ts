@@ -93,7 +93,9 @@ export class StripCanvas {
     const { messages, moments } = this.#source();
     const sinceUs = Math.min(moments.sinceUs, messages.firstUs);
     const isEmpty = !this.isLogical && cone === undefined && sinceUs <= view.fromUs;
-    const news = isEmpty ? '' : [view.fromUs, view.usPerPx, this.isLogical && atUs, sinceUs, messages.version, colour('text'), cone?.of.id].join();
+    const news = isEmpty
+      ? ''
+      : [view.fromUs, view.usPerPx, this.isLogical && atUs, sinceUs, messages.version, colour('text'), cone?.of.id, !cone?.ghosts].join();
     if (news === this.#drawn) return;
     this.#drawn = news;
     this.#layers.canvas.hidden = isEmpty;
@@ -115,6 +117,14 @@ export class StripCanvas {
     for (const arrow of arrowsOf(view, this.rows, this.#source().messages)) {
       const name = relationTo(cone, arrow.message.id);
       if (name !== 'grid') paintArrow(this.#ctx, arrow, true, name);
+    }
+    this.#ctx.fillStyle = colour('soft');
+    this.#ctx.font = '12px system-ui, sans-serif';
+    for (const { node, trueUs } of cone.ghosts ?? []) {
+      const isPast = trueUs <= cone.of.sentUs;
+      this.#ctx.textAlign = isPast ? 'right' : 'left';
+      const y = this.rows.find(({ id }) => id === node)?.y ?? 0;
+      this.#ctx.fillText(isPast ? 'by a heartbeat ●' : '● by a heartbeat', xOf(view, trueUs) + (isPast ? 5 : -5), y + 4);
     }
   }
 
