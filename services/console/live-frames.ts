@@ -6,6 +6,7 @@
  */
 import type { Status } from '../../shared/clocks/sync-state.ts';
 import type { Algorithm, Mode } from '../../shared/elections/config.ts';
+import type { Catalogue } from '../../shared/node/catalogue.ts';
 import type { Choice } from '../../shared/node.ts';
 import type { LockStructure } from '../../shared/view.ts';
 
@@ -239,6 +240,7 @@ export interface HelloFrame {
   readonly can: Readonly<Record<string, Way>> | null;
   /** What the cluster can be switched to, part by part. */
   readonly choices: Readonly<Record<keyof Choice, readonly string[]>>;
+  readonly catalogue: Catalogue;
   /** Whose timeline can be played on this cluster. */
   readonly scenarios: readonly { readonly name: string; readonly title: string }[];
   /** Who asks whom by design, where a lock has a fixed structure. */

@@ -24,7 +24,7 @@ export interface LiveOptions {
   readonly room: ControlRoom;
   /** From one ping to the next, on each socket. */
   readonly pingMs: number;
-  readonly hello: Pick<HelloFrame, 'cluster' | 'world' | 'grafana' | 'epoch' | 'choices' | 'scenarios' | 'structure'>;
+  readonly hello: Pick<HelloFrame, 'cluster' | 'world' | 'grafana' | 'epoch' | 'choices' | 'catalogue' | 'scenarios' | 'structure'>;
   /** The host's wall clock minus true time, as it is now. */
   readonly wallUs: () => number;
   /** By whom each command would be carried out, as it is now. */

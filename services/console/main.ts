@@ -5,6 +5,7 @@
 import type { Server } from 'node:http';
 import closeWithGrace from 'close-with-grace';
 import { pino } from 'pino';
+import { catalogue } from '../../shared/node/catalogue.ts';
 import { switchable } from '../../shared/node/switching.ts';
 import { structureOf } from '../../shared/view.ts';
 import { bootId, trueNow as nowUs, wallNow } from '../node/clock.ts';
@@ -81,6 +82,7 @@ async function run(config: Config): Promise<void> {
       grafana: config.grafanaUrl,
       epoch,
       choices: switchable,
+      catalogue,
       scenarios: playable(cluster),
       structure: structureOf(room.lock, membersOf(cluster)),
     },

@@ -146,7 +146,7 @@ export class Findings {
   }
 
   #found(told: string, violation: Violation | undefined, breach: Breach | undefined): Verdict {
-    const proof = [...(breach?.proof ?? []), ...(violation?.proof ?? [])].toSorted((a, b) => a.trueUs - b.trueUs);
+    const proof = [...new Set([...(breach?.proof ?? []), ...(violation?.proof ?? [])])].toSorted((a, b) => a.trueUs - b.trueUs);
     const detail = [told, violation?.says, breach?.says].filter((text) => text !== undefined && text !== '').join('; ');
     const found = { rule: this.#rule, verdict: finding(violation !== undefined, breach?.assumption), detail };
     return proof.length === 0 ? found : { ...found, evidence: proof.map(evidenceOf) };

@@ -14,6 +14,8 @@ export interface About {
   readonly source: string;
   /** Whose word lets a process in: everyone's who is asked, a coordinator's, or that of a token. */
   readonly by: 'permission' | 'coordinator' | 'token';
+  /** Who talks to whom, where that is fixed by design. */
+  readonly topology?: 'ring' | 'tree' | 'quorums';
   /** What is counted: the schema of each kind. */
   readonly messages: Shapes;
   /** What else is said, so that a token is not lost: counted apart. */

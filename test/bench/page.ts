@@ -7,6 +7,7 @@
 import { availableParallelism, loadavg } from 'node:os';
 import type { Browser, CDPSession, Page } from 'playwright-core';
 import { openPage, startChromium } from '../browser/chromium.ts';
+import { heapAfter } from '../browser/heap.ts';
 import { startLab } from '../browser/lab.ts';
 import { startSimulated } from '../browser/simulated.ts';
 import { serveSite } from '../browser/site.ts';
@@ -189,15 +190,9 @@ async function heap(browser: Browser): Promise<void> {
   const lab = await startSimulated({ members: 10 });
   try {
     const page = await open(browser, lab.url);
-    const session = await page.context().newCDPSession(page);
-    const usedAfter = async (events: number): Promise<string> => {
-      for (const until = lab.room.history.newest + events; lab.room.history.newest < until; await page.evaluate('new Promise(requestAnimationFrame)'))
-        lab.hurry(0.8);
-      await session.send('HeapProfiler.collectGarbage');
-      return `${((await session.send('Runtime.getHeapUsage')).usedSize / 1e6).toFixed(1)} MB at ${(lab.nowUs() / 60e6).toFixed(0)} min`;
-    };
     const used: string[] = [];
-    for (const events of [0, 360_000, 360_000, 360_000, 360_000]) used.push(await usedAfter(events));
+    for (const events of [0, 360_000, 360_000, 360_000, 360_000])
+      used.push(`${(await heapAfter(events, lab, page)).toFixed(1)} MB at ${(lab.nowUs() / 60e6).toFixed(0)} min`);
     say('heap at first, and after each 360,000 events', used.join(', '));
     await page.close();
   } finally {

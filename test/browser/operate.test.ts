@@ -63,6 +63,7 @@ it('k kills the leader, the crown moves, and the toast brings it back', async ()
 });
 
 it('p divides the nodes by two lists, and b heals and resumes everything', async () => {
+  const stage = await page.locator('.stage').boundingBox();
   await page.keyboard.press('p');
   await page.getByRole('dialog', { name: 'Partition' }).waitFor();
   expect(await seriousIn(page)).toEqual([]);
@@ -76,6 +77,7 @@ it('p divides the nodes by two lists, and b heals and resumes everything', async
   await press('Pause');
   await until(({ faults }) => faults.some(({ verb, args }) => verb === 'pause' && args[0] === 'mit'));
   await page.locator('.in-force', { hasText: 'mit paused' }).waitFor();
+  expect(await page.locator('.stage').boundingBox(), 'no node has moved').toEqual(stage);
   expect(await seriousIn(page)).toEqual([]);
   await page.keyboard.press('b');
   await until(({ faults, leader, nodes }) => faults.length === 0 && leader === 'master' && nodes.every(({ up }) => up));

@@ -88,11 +88,22 @@ async function calm(lab: Lab): Promise<void> {
     await picture(name);
     await press(key);
   }
+}
+
+/** Of a message whose cone is wider by heartbeats. */
+async function cone(): Promise<void> {
   await press('.', '+', '+');
-  for (let at = 0.5; at > 0 && (await page.locator('.tip').count()) === 0; at -= 0.002) await point('.diagram .picture', at, 0.4);
-  await page.mouse.down();
-  await page.mouse.up();
-  await page.locator('.caused .past').waitFor();
+  const toggled = async (): Promise<string | null> => {
+    await button('Drawn messages only').click();
+    return page.locator('.caused').textContent();
+  };
+  for (let at = 0.7; at > 0; at -= 0.004) {
+    await point('.diagram .picture', at, 0.7);
+    if ((await page.locator('.tip').count()) === 0) continue;
+    await page.mouse.down();
+    await page.mouse.up();
+    if ((await toggled()) !== (await toggled())) break;
+  }
   await picture('cone');
   await press('Escape', '-', '-', 'End');
 }
@@ -142,7 +153,7 @@ async function crowd(lab: Lab): Promise<void> {
   await entries(lab, 900);
   await press('-', '-');
   await picture('zoomed-out');
-  await lab.command('switch', 'mutex', 'maekawa');
+  await lab.command('switch', 'mutex=maekawa');
   await view('Lock');
   await page.getByRole('heading', { name: /wait in a circle/ }).waitFor();
   await picture('wait-circle');
@@ -179,7 +190,7 @@ async function inSite(): Promise<void> {
 
 try {
   mkdirSync(folder ?? 'docs', { recursive: true });
-  await inCluster(calm, election, split);
+  await inCluster(calm, cone, election, split);
   await inSite();
   Object.assign(process.env, crowded);
   if (folder !== undefined) await inCluster(crowd);

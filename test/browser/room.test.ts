@@ -107,6 +107,12 @@ it('tells what a message that is clicked has to do with others, or that it canno
   await page.route('**/api/history?*', (route) => route.continue({ url: route.request().url().replace('limit=1000', 'limit=200') }));
   await click();
   await page.locator('.caused', { hasText: /\d events could have caused it/ }).waitFor();
+  const concurrent = async (): Promise<number> =>
+    Number(/(\d+) are concurrent/.exec((await page.locator('.caused').textContent())?.replace(/(?<=\d),(?=\d)/g, '') ?? '')?.[1]);
+  const withHeartbeats = await concurrent();
+  await page.getByRole('button', { name: 'Drawn messages only', pressed: false }).click();
+  await page.getByRole('button', { name: 'Drawn messages only', pressed: true }).waitFor();
+  expect(await concurrent()).toBeGreaterThanOrEqual(withHeartbeats);
   await page.keyboard.press('Escape');
   await page.route('**/api/history?*', (route) => route.fulfill({ json: { events: [], next: 0 } }));
   await click();
@@ -115,6 +121,40 @@ it('tells what a message that is clicked has to do with others, or that it canno
   await page.keyboard.press('Escape');
   await page.mouse.move(0, 0);
   await live();
+});
+
+it('says how far a playhead that stands still has fallen behind', async () => {
+  await page.keyboard.press('.');
+  await page.locator('.to-live', { hasText: /^(?:[2-9]|\d\d)[\d.]*\ss behind/ }).waitFor();
+  await live();
+});
+
+it('tells what a node did from its very microsecond on, between two pictures', async () => {
+  const told = await lab.history({ since: 0, limit: 1_000 });
+  const { trueUs } = told.find(({ kind, node }) => kind === 'election.elected' && node === 1) ?? expect.fail();
+  const said = page.locator('.deeds li', { hasText: /kmc (?:follows|won)/ });
+  await page.evaluate(`location.hash = 'node=kmc&at=${trueUs - 1}'`);
+  await page.locator('.line.paused').waitFor();
+  await expect.poll(() => said.count(), { timeout: 30_000 }).toBe(0);
+  await page.keyboard.press('/');
+  await said.first().waitFor();
+  await live();
+});
+
+it('draws no frame while it is hidden', async () => {
+  const frames = await page.evaluate(`(async () => {
+    const hide = (value) => Object.defineProperty(document, 'hidden', { value, configurable: true }).dispatchEvent(new Event('visibilitychange'));
+    const request = requestAnimationFrame;
+    let asked = 0;
+    globalThis.requestAnimationFrame = (run) => ++asked && request(run);
+    hide(true);
+    for (let i = 0; i < 60; i += 1) await new Promise(request);
+    globalThis.requestAnimationFrame = request;
+    hide(false);
+    return asked;
+  })()`);
+  // One may have been put off until then.
+  expect(frames).toBeLessThanOrEqual(1);
 });
 
 it('moves the crown when the leader is killed, and shows slowly, again, how that came about', async () => {

@@ -11,6 +11,7 @@ import { electionDefaults } from '../../shared/elections/config.ts';
 import { uniform } from '../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { mutexDefaults } from '../../shared/locks/config.ts';
+import { catalogue } from '../../shared/node/catalogue.ts';
 import { switchable } from '../../shared/node/switching.ts';
 import type { State } from '../../shared/node.ts';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
@@ -29,7 +30,7 @@ export type Other = Partial<Pick<Scenario, 'clock' | 'election' | 'mutex' | 'tim
 export interface SimulatedRoom {
   readonly room: ControlRoom;
   readonly operates: Operator;
-  readonly hello: Pick<HelloFrame, 'cluster' | 'world' | 'grafana' | 'epoch' | 'choices' | 'scenarios' | 'structure'>;
+  readonly hello: Pick<HelloFrame, 'cluster' | 'world' | 'grafana' | 'epoch' | 'choices' | 'catalogue' | 'scenarios' | 'structure'>;
   /** In microseconds of true time. */
   nowUs(): number;
   /** So many seconds pass at once; `each` is called for every picture. */
@@ -129,6 +130,7 @@ export function simulatedRoom({ members, ...other }: Other = {}): SimulatedRoom 
       grafana: null,
       epoch: 1,
       choices: switchable,
+      catalogue,
       scenarios: playable(cluster),
       structure: structureOf(mutex, sim.members),
     },

@@ -59,6 +59,7 @@ export async function startSimulated(other: Other = {}, past = 10): Promise<Simu
 }
 
 export interface Visit {
+  readonly lab: SimulatedLab;
   readonly page: Page;
   show(view: string): Promise<void>;
   end(): Promise<void>;
@@ -71,6 +72,7 @@ export async function visitSimulated(other: Other = {}, past?: number): Promise<
   page.setDefaultTimeout(60_000);
   await page.goto(lab.url);
   return {
+    lab,
     page,
     show: (view) => page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: view, exact: true }).click(),
     async end() {

@@ -18,6 +18,8 @@ export interface Cone {
    * only drawn messages were followed.
    */
   readonly ghosts: readonly Pick<HistoryEvent, 'node' | 'trueUs'>[] | undefined;
+  /** The instants of the first and the last event that were compared with it. */
+  readonly span: readonly [fromUs: number, toUs: number];
   /** How many events of the span stand in which relation to it. */
   readonly counts: { readonly past: number; readonly future: number; readonly concurrent: number };
 }
@@ -40,6 +42,7 @@ export function coneAround(of: Message, told: readonly Told[], drawnOnly = false
     past: new Set(causes.map(({ seq }) => seq)),
     future: new Set(effects.map(({ seq }) => seq)),
     ghosts: whole && [[...past], [...future].reverse()].flatMap(lastOfEachNode).filter((event) => !drawn.has(event)),
+    span: [events[0]?.trueUs ?? 0, events.at(-1)?.trueUs ?? 0],
     counts: { past: past.size - 1, future: future.size - 1, concurrent: events.length - new Set([...past, ...future, first, last]).size },
   };
 }

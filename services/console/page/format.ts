@@ -38,6 +38,9 @@ export const token = (text: string | null): string => text?.replace(/^(\d+)\.\d+
 /** The number of a term, without the node and the incarnation that make it unique. */
 export const term = (text: string | null): string => text?.split('.')[0] ?? dash;
 
+/** A text whose terms are without their incarnations, which have sixteen digits. */
+export const shortTerms = (text: string): string => text.replace(/(\d+\.\d+)\.\d{16}/g, '$1');
+
 /** `19:48:52.314`. `east` is how many minutes local time is ahead of UTC. */
 export function timeOfDay(epochUs: number, east: number): string {
   const ms = inDay(epochUs, east) / 1_000;

@@ -1,6 +1,5 @@
 /**
- * One loop of animation frames for everything that moves. It stops while the tab is hidden, and soon after the playhead stands still,
- * and costs nothing then.
+ * One loop of animation frames for everything that moves. It stops while the tab is hidden, and slows down soon after the playhead stands still.
  */
 import { effect } from '@preact/signals';
 import { store } from './model.ts';
@@ -32,16 +31,17 @@ after.port1.onmessage = () => {
 const displayMs = 8;
 /** After the last change, needles still glide to where they are to be. */
 const glideMs = 700;
+/** A playhead that stands still falls further behind, and more becomes known of what came after it. */
+const stillMs = 250;
 let running = false;
 /** The timer that puts off the next frame; nought where none does. */
 let resting = 0;
 let restlessMs = 0;
 
-const mayRun = (nowMs: number): boolean =>
-  painters.size > 0 && store.isSeen.peek() && (store.playback.motion.peek() !== 'still' || nowMs < restlessMs);
+const mayRun = (): boolean => painters.size > 0 && store.isSeen.peek();
 
 function frame(nowMs: number): void {
-  running = mayRun(nowMs);
+  running = mayRun();
   if (!running) return;
   frames += 1;
   if (frames % framesPerMeasure === 0) {
@@ -52,6 +52,7 @@ function frame(nowMs: number): void {
   for (const paint of painters) paint(nowMs);
   const { motion, speed } = store.playback;
   if (motion.peek() === 'live' && speed.peek() === 1) resting = window.setTimeout(next, liveRestMs());
+  else if (motion.peek() === 'still' && nowMs > restlessMs) resting = window.setTimeout(next, stillMs);
   else next();
 }
 
@@ -69,7 +70,7 @@ function next(): void {
 /** Has everything painted again at once and for a moment, also where time stands still. */
 export function wake(): void {
   restlessMs = performance.now() + glideMs;
-  if ((running && resting === 0) || !mayRun(performance.now())) return;
+  if ((running && resting === 0) || !mayRun()) return;
   running = true;
   next();
 }

@@ -10,6 +10,7 @@ import type { HelloFrame, HistoryEvent, NodeView, PastFrame, ServerFrame, StateV
 import { type Change, changes } from './changes.ts';
 import { Chronicle, type Entry } from './log.ts';
 import { joined, push, type Ring, ring } from './ring.ts';
+import { learnFamilies } from './stage/kinds.ts';
 import { Events } from './time/events.ts';
 import { Lanes } from './time/lanes.ts';
 import { Messages } from './time/messages.ts';
@@ -114,6 +115,7 @@ export function createStore(playbackOver: (time: TrueTime) => Playback = createP
   function greet(frame: HelloFrame): void {
     const before = hello.peek();
     hello.value = frame;
+    learnFamilies(frame.catalogue);
     if (before !== undefined && frame.epoch !== before.epoch) meet(frame.world !== 'browser' && Math.abs(frame.wallUs - before.wallUs) < sameClockUs);
     const now = frame.cluster.map((n) => n.name);
     if (now.join() === names.join()) return;

@@ -5,7 +5,7 @@ import { store } from './model.ts';
 import { everyFrame, isSparing } from './motion.ts';
 
 /** `read` is asked in every frame, and its component rendered again only where the answer is another. `of` is all else that it depends on. */
-export function usePlayhead<T extends string | boolean>(read: (atUs: number) => T, of: readonly unknown[]): T {
+export function usePlayhead<T extends string | number | boolean>(read: (atUs: number) => T, of: readonly unknown[]): T {
   const found = useMemo(() => signal(read(store.playback.at(performance.now()))), of);
   useLayoutEffect(
     () =>
@@ -15,6 +15,13 @@ export function usePlayhead<T extends string | boolean>(read: (atUs: number) => 
     [found],
   );
   return found.value;
+}
+
+/** The instant of the playhead, for a component that shows events. It is rendered again with the numbers and, unless live, with each event. */
+export function useInstant(): number {
+  store.shown.value;
+  usePlayhead((atUs) => (store.playback.motion.peek() === 'live' ? -1 : store.events.all.countUpTo(atUs)), []);
+  return store.playback.at(performance.now());
 }
 
 /**

@@ -50,7 +50,20 @@ export default defineConfig(({ mode }) => ({
     assetsInlineLimit: 0,
     cssCodeSplit: false,
     modulePreload: { polyfill: false },
-    rolldownOptions: { output: mode === 'site' ? { codeSplitting: { groups: [{ name: opening, test: /world\/opening\.ts$/ }] } } : {} },
+    // All else that is needed at once is one file, which compresses better than two.
+    rolldownOptions: {
+      output:
+        mode === 'site'
+          ? {
+              codeSplitting: {
+                groups: [
+                  { name: opening, test: /world\/opening\.ts$/ },
+                  { name: 'page', tags: ['$initial' as const] },
+                ],
+              },
+            }
+          : {},
+    },
   },
   resolve: {
     alias: {

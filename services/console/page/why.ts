@@ -4,7 +4,7 @@
  * A message moved it where one arrived at the very instant of the event, since a step takes no time. Without one it was a timer of its
  * own, a command, or its failure detector. Every kind of event has a reason here, or `null`, where there is none to give.
  */
-import type { HistoryEvent, SetupView } from '../live-frames.ts';
+import type { HelloFrame, HistoryEvent, SetupView } from '../live-frames.ts';
 import { signed, span } from './format.ts';
 import type { Message } from './time/messages.ts';
 import { withNames } from './words.ts';
@@ -14,6 +14,7 @@ export interface Circumstances {
   /** What arrived at the instant of the event. */
   readonly cause: Message | undefined;
   readonly setup: SetupView | null;
+  readonly catalogue?: HelloFrame['catalogue'] | undefined;
 }
 
 type Reason = (event: HistoryEvent, nameOf: Circumstances['nameOf']) => string;
@@ -83,7 +84,7 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
       ? `The connection to ${nameOf(e.peer)} closed, and could not be opened again.`
       : `${nameOf(e.peer)} was silent for ${span(us(e.silent))}, longer than its heartbeats usually take.`,
   'heartbeat.stalled': rule('Its timers came late by that much: the process was paused, or its machine was busy.'),
-  'election.started': (e) => sentence(e.why),
+  'election.started': rule('A process calls when it knows of no living leader, is told to, or is drawn in by the call of another.'),
   'election.elected': (e, nameOf) =>
     e.leader === e.node
       ? 'Nobody who took part stood in its way, so it won, and tells the others.'
@@ -119,36 +120,20 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'ledger.refused': rule('Its token is older than one that was seen.'),
 };
 
-/** Whose rule it is, by the first word of the kind, or by what runs. */
-export const papers: Readonly<Record<string, string>> = {
-  cristian: 'Cristian 1989',
-  berkeley: 'Gusella and Zatti 1989',
-  marzullo: 'Marzullo 1984',
+/** Whose rule it is, of the parts that are no algorithm of the catalogue. */
+const papers: Readonly<Record<string, string>> = {
   heartbeat: 'Chandra and Toueg 1996',
   transaction: 'Corbett and others 2012',
   ledger: 'Kleppmann 2016',
-  bully: 'Garcia-Molina 1982',
-  ring: 'Le Lann 1977',
-  'chang-roberts': 'Chang and Roberts 1979',
-  'hirschberg-sinclair': 'Hirschberg and Sinclair 1980',
-  timed: 'Gusella and Zatti 1986',
-  central: 'van Steen and Tanenbaum',
-  'central-lease': 'Gray and Cheriton 1989',
-  'token-ring': 'Le Lann 1977',
-  lamport: 'Lamport 1978',
-  'ricart-agrawala': 'Ricart and Agrawala 1981',
-  'roucairol-carvalho': 'Carvalho and Roucairol 1983',
-  maekawa: 'Maekawa 1985',
-  'suzuki-kasami': 'Suzuki and Kasami 1985',
-  raymond: 'Raymond 1989',
 };
 
 /** The reason in a sentence or two; `undefined` where there is none to give. */
-export function why(event: HistoryEvent, { nameOf, cause, setup }: Circumstances): string | undefined {
+export function why(event: HistoryEvent, { nameOf, cause, setup, catalogue }: Circumstances): string | undefined {
   const reason = Object.hasOwn(reasons, event.kind) ? reasons[event.kind]?.(event, nameOf) : undefined;
   if (reason === undefined) return undefined;
   const moved = cause === undefined ? '' : ` ${nameOf(cause.from)}’s ${cause.kind} had just arrived, after ${span(cause.delayUs)}.`;
   const [part = ''] = event.kind.split('.');
-  const paper = papers[part === 'election' ? (setup?.election ?? '') : part === 'mutex' ? (setup?.mutex ?? '') : part];
+  const algorithm = part === 'election' || part === 'mutex' ? setup?.[part] : part;
+  const paper = catalogue?.[algorithm ?? '']?.paper ?? papers[part];
   return `${withNames(reason, nameOf)}${moved}${paper === undefined ? '' : ` ${paper}.`}`;
 }

@@ -29,8 +29,8 @@ interface Batch {
 
 /** Without a fate for so long, a message counts as flying. */
 const patienceUs = 200_000;
-/** Ten ticks a second, and nobody sees more than these. */
-const mostInTick = 40;
+/** A token bucket that holds a second's worth: an election is told of whole, although all of it falls into one tick. */
+const mostInSecond = 400;
 const keptUs = 60_000_000;
 /** A page that has just come is told of the past in several frames. */
 const mostInFrame = 4_000;
@@ -44,6 +44,7 @@ export class MessageRows {
   readonly #last = new Map<number, string>();
   #told: Told[] = [];
   #batches: Batch[] = [];
+  #allowed = mostInSecond;
 
   /** `id` is the event's number in the control room's history. */
   take(event: HistoryEvent, id: number): void {
@@ -85,10 +86,12 @@ export class MessageRows {
     for (const [key, heardUs] of this.#early) if (heardUs < atUs - keptUs) this.#early.delete(key);
     const last = this.#batches.at(-1);
     if (this.#told.length === 0 || atUs <= (last?.uptoUs ?? 0)) return;
-    const told = this.#told.length <= mostInTick ? this.#told : rarestFirst(this.#told);
+    const allowed = Math.min(mostInSecond, this.#allowed + Math.floor((mostInSecond * (atUs - (last?.uptoUs ?? 0))) / 1e6));
+    this.#allowed = Math.max(0, allowed - this.#told.length);
+    const told = this.#told.length <= allowed ? this.#told : rarestFirst(this.#told);
     const more = new Map<string, number>();
-    for (const { from, to } of told.slice(mostInTick)) more.set(`${from}/${to}`, (more.get(`${from}/${to}`) ?? 0) + 1);
-    this.#batches.push({ uptoUs: atUs, told: told.slice(0, mostInTick), more });
+    for (const { from, to } of told.slice(allowed)) more.set(`${from}/${to}`, (more.get(`${from}/${to}`) ?? 0) + 1);
+    this.#batches.push({ uptoUs: atUs, told: told.slice(0, allowed), more });
     this.#told = [];
     if ((this.#batches[0]?.uptoUs ?? atUs) < atUs - 1.1 * keptUs) this.#batches = this.#batches.filter(({ uptoUs }) => uptoUs >= atUs - keptUs);
   }

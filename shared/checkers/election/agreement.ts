@@ -40,7 +40,8 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
     const astray = live.filter((id) => (isMinority ? leaderOf(id) === id : leaderOf(id) !== leader));
     if (astray.length === 0)
       return agreed.verdict(at, isMinority ? 'a minority lives, and nobody leads' : `all ${live.length} who live follow ${name(leader)}`);
-    const says = astray.map((id) => `${name(id)} follows ${name(leaderOf(id))}`).join(', ');
+    const followed = astray.map((id) => `${name(id)} follows ${name(leaderOf(id))}`).join(', ');
+    const says = isMinority ? followed : `${followed}, and not ${name(leader)}`;
     // Where nobody calls unless told to, nobody has been told since.
     const since = begins !== 'by-itself' && uncalled !== undefined ? uncalled : ((at - laps()) as TrueTime);
     // What was disturbed may have been put off before it is tried again.

@@ -14,6 +14,7 @@ export const maekawa = {
   idea: 'a row and a column of a grid have to agree',
   source: 'M. Maekawa 1985, ACM TOCS 3(2):145-159; B. A. Sanders 1987, ACM TOCS 5(3):284-299',
   by: 'permission',
+  topology: 'quorums',
   messages,
   timers: ['maekawa.open'],
   safety: ['no-restart'],

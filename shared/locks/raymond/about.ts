@@ -13,6 +13,7 @@ export const raymond = {
   idea: 'the token comes along a tree',
   source: 'K. Raymond 1989, ACM TOCS 7(1):61-77',
   by: 'token',
+  topology: 'tree',
   messages,
   timers: ['mutex.census'],
   upkeep,

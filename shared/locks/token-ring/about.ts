@@ -12,6 +12,7 @@ export const tokenRing = {
   idea: 'a token goes round',
   source: 'G. Le Lann 1977, IFIP Congress, pages 155-160',
   by: 'token',
+  topology: 'ring',
   messages,
   timers: ['token-ring.rest', 'mutex.census'],
   upkeep,

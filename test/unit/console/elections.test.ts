@@ -56,7 +56,7 @@ describe('a cluster that agrees', () => {
     const { kmc, mit, master } = following(room);
     mit.event('election.elected', { trueUs: 4_300_000, leader: 2, term: termOf(2, 2) });
     pass(room, [kmc, mit, master], 9_000_000);
-    expect(found(room, 'election.agreement')).toMatchObject({ verdict: 'bug', detail: 'mit follows mit' });
+    expect(found(room, 'election.agreement')).toMatchObject({ verdict: 'bug', detail: 'mit follows mit, and not master' });
     expect(found(room, 'election.one-leader')).toMatchObject({ verdict: 'bug', detail: expect.stringContaining('both led') });
   });
 

@@ -99,10 +99,13 @@ it('tells a page what is new since the last frame, and one that comes later the 
   expect(told().map(({ id }) => id)).toEqual([3]);
 });
 
-it('leaves out the most frequent where there are too many, and counts them by link', () => {
-  for (let i = 0; i < 100; i += 1) received(1, 2, 6_000 + i, i);
-  say('message.received', 5, 9_000, { from: 3, delayUs: 1, sentLamport: 1_000 }, 'bully.coordinator');
+it('tells of a burst whole; where that goes on it leaves out the most frequent, and counts them by link', () => {
+  for (let i = 0; i < 400; i += 1) received(1, 2, 6_000 + i, i);
   rows.tick(100_000);
-  expect(told().map(({ kind }) => kind)).toEqual(['bully.coordinator', ...Array.from({ length: 39 }, () => 'bully.election')]);
+  expect(told()).toHaveLength(400);
+  for (let i = 0; i < 100; i += 1) received(1, 2, 106_000 + i, 400 + i);
+  say('message.received', 5, 109_000, { from: 3, delayUs: 1, sentLamport: 1_000 }, 'bully.coordinator');
+  rows.tick(200_000);
+  expect(told(100_000).map(({ kind }) => kind)).toEqual(['bully.coordinator', ...Array.from({ length: 39 }, () => 'bully.election')]);
   expect(rows.after(0)?.more).toEqual([1, 2, 61]);
 });

@@ -2,9 +2,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { flightAt } from '../../../services/console/page/stage/flight.ts';
-import { familyOf, shapeOf } from '../../../services/console/page/stage/kinds.ts';
+import { familyOf, learnFamilies, shapeOf } from '../../../services/console/page/stage/kinds.ts';
 import { along } from '../../../services/console/page/stage/layout.ts';
 import type { Message } from '../../../services/console/page/time/messages.ts';
+import { catalogue } from '../../../shared/node/catalogue.ts';
+import { isHousekeeping } from '../../../shared/node/routing.ts';
 import { messageKinds } from '../../../shared/wire.ts';
 
 const message: Message = { id: 1, kind: 'bully.ok', from: 1, to: 2, sentUs: 1_000_000, delayUs: 5_000, fate: 'received' };
@@ -60,6 +62,12 @@ it('shows where a message ended that never arrived', () => {
 });
 
 it('knows a colour and a shape for every kind of message', () => {
+  learnFamilies(catalogue);
+  expect(messageKinds.filter((kind) => !isHousekeeping(kind) && familyOf(kind) === 'ledger').toSorted()).toEqual([
+    'ledger.accepted',
+    'ledger.refused',
+    'ledger.write',
+  ]);
   const told = Object.fromEntries(messageKinds.map((kind) => [kind, `${familyOf(kind)} ${shapeOf(kind)}`]));
   expect(told).toMatchObject({
     'berkeley.poll': 'clock request',

@@ -58,6 +58,7 @@ export const hello: HelloFrame = {
   grafana: null,
   epoch: 1,
   can: null,
+  catalogue: {},
   choices: { election: ['bully', 'ring'], mode: ['classic', 'safe'], clock: ['berkeley'], discipline: ['strip', 'offset'], mutex: ['off'] },
   scenarios: [],
   structure: { quorums: {}, tree: [] },

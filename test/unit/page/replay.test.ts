@@ -15,7 +15,6 @@ it('begins with the request of whoever enters', () => expect(from(['mutex.reques
 it.each(['node.silent', 'node.stopped'])('begins while that process still lives which is down by then: %s', (kind) =>
   expect(from([kind, 180], ['mutex.requested', 60])).toBe(205),
 );
-it('lasts eight seconds', () => {
-  const { fromUs, untilUs, speed } = replayOf(atUs, told(['node.silent', 180]));
-  expect((untilUs - fromUs) / speed).toBeCloseTo(8_000_000);
+it('has the speed of the transport bar at which it lasts nearest to eight seconds', () => {
+  expect([80, 300].map((ms) => replayOf(atUs, told(['node.silent', ms])).speed)).toEqual([1 / 50, 1 / 20]);
 });

@@ -39,3 +39,27 @@ it('takes a tile of which little is told yet for as crowded as the time before i
   const { arrows, crowd } = from(500, source);
   expect([arrows.length, crowd]).toEqual([2, 50]);
 });
+
+it('takes the tile in which messages begin for as crowded as the time after it', () => {
+  const source = empty();
+  const sent = Array.from({ length: 60 }, (_, i) => [i, 0, 1, 2, 10 * i + 481, 1, 0]);
+  source.messages.take({ uptoUs: 1_100, kinds: ['bully.ok'], rows: sent.flat(), more: [] });
+  expect(from(0, source).crowd).toBe(50);
+});
+
+it('draws the lane of a killed node up to its last message, and not up to those of its next start', () => {
+  const source = empty();
+  const told = [
+    ['node.started', 10, 1],
+    ['node.silent', 100, 1],
+    ['node.started', 300, 2],
+  ] as const;
+  for (const [kind, trueUs, incarnation] of told) source.lanes.take({ node: 1, incarnation, seq: 1, kind, trueUs } as HistoryEvent);
+  const sent = [
+    [1, 150],
+    [3, 200],
+    [1, 350],
+  ].flatMap(([node = 0, atUs = 0], i) => [i, 0, node, 2, atUs, 1, 0]);
+  source.messages.take({ uptoUs: 400, kinds: ['bully.ok'], rows: sent, more: [] });
+  expect(from(0, source).spans.map(({ bar }) => bar.toUs)).toEqual([150, Number.POSITIVE_INFINITY]);
+});

@@ -3,11 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { hullOf, outline } from '../../../services/console/page/stage/hull.ts';
 import { quorumOf, treeOf } from '../../../services/console/page/stage/structure.ts';
 import { mutexDefaults } from '../../../shared/locks/config.ts';
+import { catalogue } from '../../../shared/node/catalogue.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { structureOf } from '../../../shared/view.ts';
 
 const members = [5, 3, 1, 2, 4].map(nodeId);
-const hello = { structure: structureOf(mutexDefaults, members) };
+const hello = { catalogue, structure: structureOf(mutexDefaults, members) };
 const runs = (mutex: 'maekawa' | 'raymond' | 'central') => ({
   setup: { number: 0, election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex } as const,
 });
@@ -34,6 +35,12 @@ describe('the structure of a lock', () => {
     expect(treeOf(runs('raymond'), hello)).toHaveLength(4);
     expect(treeOf(runs('maekawa'), hello)).toEqual([]);
   });
+});
+
+it('draws a ring for the algorithms that go round', () => {
+  const round = Object.keys(catalogue).filter((name) => catalogue[name]?.topology === 'ring');
+  expect(round).toEqual(expect.arrayContaining(['token-ring', 'ring', 'chang-roberts', 'hirschberg-sinclair']));
+  expect(round).not.toContain('bully');
 });
 
 describe('a hull', () => {

@@ -3,6 +3,7 @@ import { signal } from '@preact/signals';
 import type { HistoryEvent } from '../../live-frames.ts';
 import { timeOfDay } from '../format.ts';
 import { east, store } from '../model.ts';
+import { useInstant } from '../use-playhead.ts';
 import { why } from '../why.ts';
 import { describe } from '../words.ts';
 
@@ -21,14 +22,12 @@ export function reasonFor(event: HistoryEvent): string | undefined {
   const cause = store.messages
     .between(trueUs, trueUs)
     .findLast(({ to, sentUs, delayUs, fate }) => to === node && sentUs + delayUs === trueUs && fate === 'received');
-  return why(event, { nameOf, cause, setup: store.shown.peek()?.setup ?? null });
+  return why(event, { nameOf, cause, setup: store.shown.peek()?.setup ?? null, catalogue: store.hello.peek()?.catalogue });
 }
 
 export function Deeds() {
   const selected = store.hello.value?.cluster.find(({ name }) => name === store.selected.value);
-  // The state shown changes as the playhead moves.
-  store.shown.value;
-  const atUs = store.playback.at(performance.now());
+  const atUs = useInstant();
   const wallUs = store.hello.value?.wallUs ?? 0;
   const deeds = store.events
     .between(atUs - lookBackUs, atUs)

@@ -3,6 +3,7 @@ import { useEffect } from 'preact/hooks';
 import { replay } from '../actions.ts';
 import { count, span, term, timeOfDay } from '../format.ts';
 import { east, store } from '../model.ts';
+import { useInstant } from '../use-playhead.ts';
 import { nameOf } from './deeds.tsx';
 import { Messages } from './messages.tsx';
 import { Ribbons } from './ribbons.tsx';
@@ -35,7 +36,7 @@ export function Elections() {
 /** Each win is one election that is over. */
 function Held() {
   const last = store.shown.value?.elections.last ?? null;
-  const atUs = store.playback.at(performance.now());
+  const atUs = useInstant();
   const wallUs = store.hello.value?.wallUs ?? 0;
   const won = store.events.between(0, atUs).filter(({ kind, leader, node }) => kind === 'election.elected' && leader === node);
   return (

@@ -19,7 +19,7 @@ import { isSimulated } from '../world/simulated.ts';
 import { Choice } from './choice.tsx';
 import { nameOf, reasonFor } from './deeds.tsx';
 
-const rowHeight = 26;
+const rowHeights = { phone: 44, otherwise: 26 };
 /** Rows that are drawn above and below what is seen. */
 const spare = 6;
 const renewMs = 1_000;
@@ -65,6 +65,7 @@ export function History() {
 
   const wallUs = store.hello.value?.wallUs ?? 0;
   const { top, height } = scrolled.value;
+  const rowHeight = innerWidth <= 560 ? rowHeights.phone : rowHeights.otherwise;
   const first = Math.max(0, Math.floor(top / rowHeight) - spare);
   const last = Math.min(rows.value.length, Math.ceil((top + height) / rowHeight) + spare);
   const hueOf = (id: number): number => everybody.value.find((one) => one.id === id)?.hue ?? 0;

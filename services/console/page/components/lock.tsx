@@ -1,6 +1,7 @@
 /** The lock: who waits for whom, in which order they are let in, how long they were inside, and what the ledger made of it. */
 import { span, timeOfDay } from '../format.ts';
 import { east, everybody, store } from '../model.ts';
+import { runsOn } from '../stage/structure.ts';
 import { waitingOf } from '../stage/waits.ts';
 import { tokenWay } from '../time/token.ts';
 import { nameOf } from './deeds.tsx';
@@ -24,11 +25,11 @@ export const Lock = () => (
     <div class="column">
       <MutexPanel />
       <Passed />
+      <Quorums />
     </div>
     <div class="column">
       <Waits />
       <Queue />
-      <Quorums />
     </div>
   </div>
 );
@@ -105,7 +106,7 @@ function Token({ atUs }: { readonly atUs: number }) {
 /** Whom each member asks, where Maekawa's lock runs. */
 function Quorums() {
   const { quorums = {} } = store.hello.value?.structure ?? {};
-  if (store.shown.value?.setup?.mutex !== 'maekawa') return null;
+  if (!runsOn('quorums', store.shown.value, store.hello.value)) return null;
   return (
     <section class="panel" aria-labelledby="quorums-title">
       <div class="panel-head">

@@ -3,6 +3,7 @@ import { timeOfDay } from '../format.ts';
 import { east, everybody, store } from '../model.ts';
 import type { BarKind } from '../time/lanes.ts';
 import { overlapsOf } from '../time/overlaps.ts';
+import { useInstant } from '../use-playhead.ts';
 
 const lastsUs = 60_000_000;
 
@@ -14,9 +15,7 @@ interface RibbonsProps {
 }
 
 export function Ribbons({ label, kinds, exclusive }: RibbonsProps) {
-  // The state shown changes as the playhead moves.
-  store.shown.value;
-  const toUs = store.playback.at(performance.now());
+  const toUs = useInstant();
   const fromUs = toUs - lastsUs;
   const part = (us: number): number => (100 * (Math.min(toUs, Math.max(fromUs, us)) - fromUs)) / lastsUs;
   const place = (bar: { readonly fromUs: number; readonly toUs: number }) => ({

@@ -4,19 +4,19 @@
  * It scrolls with the playhead, and a drag moves the playhead. A message that is clicked shows what could have caused it and what it could
  * have caused. The wheel looks elsewhere, and with Ctrl it looks closer. What it shows is a table in the view History.
  */
-import { effect, type ReadonlySignal, type Signal, useSignal } from '@preact/signals';
+import { type ReadonlySignal, type Signal, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { choose, chosenCone, chosenMessage, isDrawnOnly } from '../choice.ts';
 import type { Cone } from '../cone.ts';
 import { useFocus } from '../focus.ts';
 import { count, span } from '../format.ts';
 import { east, everybody, prefersStillness, store, strip, view } from '../model.ts';
-import { every, everyFrame, wake } from '../motion.ts';
+import { everyFrame, wake } from '../motion.ts';
 import { type Layers, StripCanvas } from '../spacetime/canvas.ts';
 import { followed, instantAt, usualPace, xOf, zoomed } from '../spacetime/view.ts';
 import type { Message } from '../time/messages.ts';
 import { isSimulated } from '../world/simulated.ts';
-import { Ahead } from './lab/ahead.tsx';
+import { Ahead } from './ahead.tsx';
 import { Meddle } from './lab/meddle.tsx';
 
 /** There time runs downwards, as in `room.css`. */
@@ -75,7 +75,7 @@ export function Strip() {
             <div class="playhead" />
           </div>
         </div>
-        {isSimulated && <Ahead />}
+        {(isSimulated || store.playback.motion.value !== 'live') && <Ahead />}
         {pointed.value !== undefined && <Tip {...pointed.value} />}
         <Caused />
       </div>
@@ -135,9 +135,6 @@ function layersOf(picture: HTMLElement): Layers {
   return { frame: find('.layers'), sheet: find('.sheet'), canvas: find('.layers > canvas'), playhead: find('.playhead') };
 }
 
-/** While the playhead stands still there are no frames, and what is told later is looked for so often, in milliseconds. */
-const laterMs = 250;
-
 /** Draws on every frame, and hears the pointer, until the function it returns is called. */
 function run(picture: HTMLElement, pointed: Signal<Pointed | undefined>, isLogical: ReadonlySignal<boolean>): () => void {
   const { playback, messages, lanes, moments } = store;
@@ -171,7 +168,6 @@ function run(picture: HTMLElement, pointed: Signal<Pointed | undefined>, isLogic
     drawing.draw(strip.view, atUs, east(), chosenCone.peek());
   };
   const stop = everyFrame(draw);
-  const stopLooking = effect(() => (playback.motion.value === 'still' ? every(laterMs, () => draw(performance.now())) : undefined));
 
   const place = ({ offsetX, offsetY }: MouseEvent): readonly [number, number] => drawing.placeOf(offsetX, offsetY);
   const under = (event: MouseEvent): Message | undefined => drawing.messageAt(strip.view, playback.at(performance.now()), ...place(event));
@@ -216,7 +212,6 @@ function run(picture: HTMLElement, pointed: Signal<Pointed | undefined>, isLogic
 
   return () => {
     stop();
-    stopLooking();
     resized.disconnect();
     heard.abort();
   };

@@ -1,6 +1,6 @@
 /** What the checkers say of the history so far. */
 import type { EvidenceView } from '../../live-frames.ts';
-import { timeOfDay } from '../format.ts';
+import { shortTerms, timeOfDay } from '../format.ts';
 import { east, store } from '../model.ts';
 import { rules } from '../rules.ts';
 import { nameOf } from './deeds.tsx';
@@ -52,7 +52,7 @@ export function Verdicts() {
                   {rules[rule]?.demands} <span class="soft">{rules[rule]?.source}</span>
                 </span>
               )}
-              {detail !== '' && <span class="detail">{detail}</span>}
+              {detail !== '' && <span class="detail">{shortTerms(detail)}</span>}
               {evidence.length > 0 && (
                 <span class="evidence">
                   {evidence.map((proof) => (

@@ -106,7 +106,7 @@ export class StripCanvas {
       return;
     }
     if (cone !== undefined) this.#paintCone(view, cone);
-    this.#paintForgotten(Math.min(view.width, xOf(view, sinceUs)), this.#height - axisHeight, sinceUs > 0);
+    else this.#hatch(view, 0, xOf(view, sinceUs), sinceUs > 0 ? 'not kept' : '');
   }
 
   #paintCone(view: View, cone: Cone): void {
@@ -118,38 +118,41 @@ export class StripCanvas {
       const name = relationTo(cone, arrow.message.id);
       if (name !== 'grid') paintArrow(this.#ctx, arrow, true, name);
     }
-    this.#ctx.fillStyle = colour('soft');
-    this.#ctx.font = '12px system-ui, sans-serif';
     for (const { node, trueUs } of cone.ghosts ?? []) {
-      const isPast = trueUs <= cone.of.sentUs;
-      this.#ctx.textAlign = isPast ? 'right' : 'left';
-      const y = this.rows.find(({ id }) => id === node)?.y ?? 0;
-      this.#ctx.fillText(isPast ? 'by a heartbeat ●' : '● by a heartbeat', xOf(view, trueUs) + (isPast ? 5 : -5), y + 4);
+      // The words stand on the side of the chosen message, where the lane has no arrow of the cone.
+      const [x, y] = [xOf(view, trueUs), this.rows.find(({ id }) => id === node)?.y ?? 0];
+      if (trueUs <= cone.of.sentUs) this.#write('● by a heartbeat', x - 5, y + 4, 'left');
+      else this.#write('by a heartbeat ●', x + 5, y + 4, 'right');
     }
+    this.#hatch(view, 0, xOf(view, cone.span[0]), 'not compared');
+    this.#hatch(view, xOf(view, cone.span[1]), view.width, 'not compared');
   }
 
-  /** Hatched up to `x`: what is older is kept nowhere, if there was anything. */
-  #paintForgotten(x: number, height: number, wasThere: boolean): void {
-    if (x <= 0) return;
+  /** Marks a span of which nothing can be said, and says why where there is room. */
+  #hatch({ width }: View, fromX: number, toX: number, why: string): void {
+    const [left, right, height] = [Math.max(0, fromX), Math.min(width, toX), this.#height - axisHeight];
+    if (right <= left) return;
     const ctx = this.#ctx;
     ctx.save();
     ctx.beginPath();
-    ctx.rect(0, 0, x, height);
+    ctx.rect(left, 0, right - left, height);
     ctx.clip();
     ctx.strokeStyle = colour('edge');
     ctx.lineWidth = 1;
     ctx.beginPath();
-    for (let from = -height; from < x; from += 9) {
+    for (let from = left - height; from < right; from += 9) {
       ctx.moveTo(from, height);
       ctx.lineTo(from + height, 0);
     }
     ctx.stroke();
-    ctx.fillStyle = colour('soft');
-    ctx.textAlign = 'right';
-    ctx.font = '12px system-ui, sans-serif';
-    // Where there is room for both words.
-    if (wasThere && x > 70) ctx.fillText('not kept', x - 10, 16);
+    if (right - left > 100) this.#write(why, (left + right) / 2, height / 2, 'center');
     ctx.restore();
+  }
+
+  #write(text: string, x: number, y: number, textAlign: CanvasTextAlign): void {
+    const pen = { font: '12px system-ui, sans-serif', fillStyle: colour('soft'), strokeStyle: colour('ground'), lineWidth: 4, lineJoin: 'round' };
+    Object.assign(this.#ctx, pen, { textAlign }).strokeText(text, x, y);
+    this.#ctx.fillText(text, x, y);
   }
 }
 

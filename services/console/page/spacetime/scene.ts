@@ -73,10 +73,12 @@ export const widestLabel = 300;
 export function sceneOf(view: View, rows: readonly Row[], source: Source, sinceX = 0): Scene {
   const toUs = view.fromUs + view.width * view.usPerPx;
   const sinceUs = instantAt(view, Math.max(0, sinceX - apart));
-  const spans = rows.flatMap((row) => drawn.flatMap((kind) => spansOf(view, row, source.lanes.between(row.id, kind, view.fromUs, toUs))));
+  const spans = rows.flatMap((row) => drawn.flatMap((kind) => spansOf(view, row, barsOf(source, row.id, kind, view.fromUs, toUs))));
   const arrows = arrowsOf(view, rows, source.messages);
-  const toldUs = Math.min(toUs, source.messages.uptoUs);
-  const crowd = Math.max(arrows.length, source.messages.countBetween(toldUs - (toUs - view.fromUs), toldUs));
+  // The tiles in which messages begin and end are as crowded as those beside them.
+  const lastsUs = toUs - view.fromUs;
+  const toldUs = Math.max(source.messages.firstUs + lastsUs, Math.min(toUs, source.messages.uptoUs));
+  const crowd = Math.max(arrows.length, source.messages.countBetween(toldUs - lastsUs, toldUs));
   return { spells: spellsOf(view, source.lanes), spans: overlapping(spans), arrows, crowd, seconds: secondsOf(view, sinceUs, toUs, rows, source) };
 }
 
@@ -105,6 +107,18 @@ export function arrowsOf(view: View, rows: readonly Row[], messages: Messages): 
       arrows.push({ message, from: [xOf(view, message.sentUs), from.y], to: [xOf(view, arrivedUs), to.y] });
   }
   return arrows;
+}
+
+/** A node tells what it did ten times a second. What it did since then is lost when it is killed. */
+const untoldUs = 200_000;
+
+/** A lane goes on beyond the last word of its node, up to the last message that others have had from it. */
+function barsOf({ lanes, messages }: Source, node: number, kind: BarKind, fromUs: number, toUs: number): readonly Bar[] {
+  if (kind !== 'up') return lanes.between(node, kind, fromUs, toUs);
+  return lanes.between(node, kind, fromUs - untoldUs, toUs).map((bar) => {
+    const last = messages.all.between(bar.toUs, bar.toUs + untoldUs).findLast(({ from, sentUs }) => from === node && !lanes.at(node, kind, sentUs));
+    return last === undefined ? bar : { ...bar, toUs: last.sentUs };
+  });
 }
 
 const spansOf = (view: View, row: Row, bars: readonly Bar[]): readonly Span[] =>

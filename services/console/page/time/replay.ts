@@ -1,5 +1,6 @@
-/** Which part of true time to show again, to see how something came about, and how slowly: a replay lasts eight seconds. */
+/** Which part of true time to show again, to see how something came about: at the slow speed of the transport bar by which it lasts nearest to eight seconds. */
 import type { HistoryEvent } from '../../live-frames.ts';
+import { speeds } from './playback.ts';
 
 export interface Replay {
   readonly fromUs: number;
@@ -26,5 +27,6 @@ export function replayOf(atUs: number, told: readonly HistoryEvent[]): Replay {
   const begun = elected ? before.find(({ kind }) => kind === 'election.started') : (newest(ends, goneUs) ?? newest(beginnings, 4 * aroundUs));
   const fromUs = (begun?.trueUs ?? atUs) - aroundUs;
   const untilUs = atUs + 2 * aroundUs;
-  return { fromUs, untilUs, speed: (untilUs - fromUs) / lastsUs };
+  const off = (speed: number): number => Math.abs((untilUs - fromUs) / speed - lastsUs);
+  return { fromUs, untilUs, speed: speeds.filter((speed) => speed < 1).reduce((a, b) => (off(b) < off(a) ? b : a)) };
 }

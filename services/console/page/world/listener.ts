@@ -4,6 +4,7 @@
  */
 import type { ElectionConfig } from '../../../../shared/elections/config.ts';
 import type { HistoryEvent, MessageCount } from '../../../../shared/history.ts';
+import { catalogue } from '../../../../shared/node/catalogue.ts';
 import { switchable } from '../../../../shared/node/switching.ts';
 import { configOf, type Scenario } from '../../../../shared/scenario.ts';
 import { type Duration, later, milliseconds, type TrueTime } from '../../../../shared/time.ts';
@@ -101,7 +102,7 @@ export class Listener {
       this.room.lock,
       this.#scenario.nodes.flatMap(({ id, role }) => (role === 'member' ? [id] : [])),
     );
-    const said = { cluster, world: 'browser', wallUs, grafana: null, epoch, can, choices: switchable, scenarios: [], structure } as const;
+    const said = { cluster, world: 'browser', wallUs, grafana: null, epoch, can, choices: switchable, catalogue, scenarios: [], structure } as const;
     return this.#frame({ type: 'hello', ...said });
   }
 

@@ -180,7 +180,7 @@ describe('election.agreement', () => {
   it('is that all who live follow the highest', () => {
     const agreed = new Electorate();
     expect(agreed.verdict('agreement')).toMatchObject({ verdict: 'holds', detail: 'all 4 who live follow p5' });
-    expect(agreed.follows(1, 3, 2).verdict('agreement')).toMatchObject({ verdict: 'bug', detail: 'p1 follows p3' });
+    expect(agreed.follows(1, 3, 2).verdict('agreement')).toMatchObject({ verdict: 'bug', detail: 'p1 follows p3, and not p5' });
     expect(agreed.follows(1, 5, 3).found('agreement')).toBe('holds');
   });
   it('is not put off by a device that comes, which takes no part', () => {

@@ -1,8 +1,8 @@
-/** Covers what the strip knows and the viewer has not seen yet: a run that the page computes is known to its end before it is shown. */
+/** Covers what is still to come: bars that last have no end yet, and a run that the page computes is known before it is shown. */
 import { useEffect, useRef } from 'preact/hooks';
-import { store, strip } from '../../model.ts';
-import { everyFrame } from '../../motion.ts';
-import { xOf } from '../../spacetime/view.ts';
+import { store, strip } from '../model.ts';
+import { everyFrame } from '../motion.ts';
+import { xOf } from '../spacetime/view.ts';
 import './ahead.css';
 
 export function Ahead() {
