@@ -15,8 +15,8 @@ import { atMost, type Duration, minus, type TrueTime } from '../time.ts';
 import { type Exclusion, exclusion } from './mutex/exclusion.ts';
 import { fencing } from './mutex/fencing.ts';
 import { type LockRules, lockRules } from './mutex/lock-rules.ts';
+import { recoveryTime } from './mutex/run.ts';
 import { running } from './mutex/running.ts';
-import { patience } from './mutex/scene.ts';
 import { ledgerValue } from './mutex/value.ts';
 import { Observer } from './observer.ts';
 import { type Fold, type Hears, type Rules, telling, together } from './rule.ts';
@@ -49,7 +49,7 @@ export class MutexJudge {
     const { generation, algorithm, leaseRho, leaseMargin, lease, yields, links } = this.#config;
     this.#running = running({ generation, mutex: config === undefined ? null : algorithm });
     this.observer = new Observer({
-      aftermath: patience,
+      aftermath: recoveryTime,
       drift: leaseRho,
       untilHeard: true,
       lease: minus(lease, atMost(lease, leaseRho)),

@@ -31,5 +31,5 @@ export function arrived({ count, mean, variance }: Arrivals, interval: Duration)
 }
 
 /** The longest silence that is usual, but neither below `least` nor above `most`. */
-export const patience = ({ mean, variance }: Arrivals, least: Duration, most: Duration): Duration =>
+export const adaptiveTimeout = ({ mean, variance }: Arrivals, least: Duration, most: Duration): Duration =>
   shortest(most, longest(least, microseconds(mean + deviations * Math.sqrt(variance))));

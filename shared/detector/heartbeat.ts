@@ -12,7 +12,7 @@
  */
 import { type Incarnation, type Member, type NodeId, type Protocol, peers, type Reading, type Step, type Term, unreachable } from '../protocol.ts';
 import { type Duration, elapsed, later, longest, type MonoTime, microseconds, milliseconds, shortest, sum } from '../time.ts';
-import { type Arrivals, arrived, patience, unheard } from './arrivals.ts';
+import { type Arrivals, adaptiveTimeout, arrived, unheard } from './arrivals.ts';
 import type { Beat } from './messages.ts';
 import { catchUp, punctual } from './stalls.ts';
 
@@ -196,7 +196,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
   /** A peer that was not heard yet may not have started, and is given as long as anybody. */
   function allowed({ incarnation, arrivals }: Watched): Duration {
     const most = longestPatience(config);
-    return incarnation === undefined ? most : patience(arrivals, timeout(config), most);
+    return incarnation === undefined ? most : adaptiveTimeout(arrivals, timeout(config), most);
   }
 
   function deadline(watched: Watched): MonoTime {

@@ -138,12 +138,12 @@ export function election(config: ElectionConfig): ElectionProtocol {
       if (isStale(leadership, term) || isFollowed(leadership, term)) return { state, effects: [] };
       return finish(state, following(state, claimed(leadership, term, 'heartbeat.beat', about.anyLeads), variant.decided), now);
     }
-    if (leadership.leader === from) return listen({ ...state, leadership: { ...leadership, leader: undefined } }, patience());
+    if (leadership.leader === from) return listen({ ...state, leadership: { ...leadership, leader: undefined } }, listenTimeout());
     // In the safe variant only votes and announcements raise the highest term that was seen.
     if (config.mode === 'safe' || !leads(leadership) || !isNewer(leadership, term)) return { state, effects: [] };
     const { leadership: vacated, effects } = stepDown(heardOf(leadership, term), `${term.node} leads by now`);
     const over: Step<Election> = { state: { ...state, leadership: vacated }, effects };
-    return inTurn(over, (next) => listen(next, patience()));
+    return inTurn(over, (next) => listen(next, listenTimeout()));
   }
 
   function expire(state: ElectionState, timer: Election['timer'], now: Reading): Step<Election> {
@@ -223,7 +223,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
   }
 
   /** A leader that says itself that it leads no more makes way for someone, who may have to wait for grants to run out. */
-  function patience(): Duration {
+  function listenTimeout(): Duration {
     return config.mode === 'safe' ? ((config.lease + config.coordinatorWithin) as Duration) : config.listen;
   }
 

@@ -26,6 +26,13 @@ export interface About {
   readonly liveness: readonly Assumption[];
   /** What an entry costs among `n` processes. */
   readonly cost: (n: number, options: CostOptions) => Cost;
+  /**
+   * The kinds that count for the entry of their receiver; all others count for that of their sender. `pooled` where one message serves several
+   * requests, so that only all entries together have a cost.
+   */
+  readonly answers: readonly string[] | 'pooled';
+  /** What it promises beyond exclusion and progress: entries in the order of their requests, or that each other passes a waiting process once at most. */
+  readonly fairness?: 'request-order' | 'bounded-bypass';
   /** It can do without a process that is suspected, where it is told to (`onCrash`). */
   readonly mayPassOver?: true;
   /** The algorithm, with what lies beside its paper: how it begins anew where a coordinator, an arbiter or a token is new. */

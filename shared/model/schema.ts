@@ -33,7 +33,7 @@ export const slewLimit = z.number().min(0).max(1_000_000) as unknown as z.ZodTyp
 export const mono = whole as unknown as z.ZodType<MonoTime>;
 export const term = z.strictObject({ number: count, node: id, incarnation: count }) as unknown as z.ZodType<Term>;
 /** A term in which the sender leads: what only its leader may order or grant. */
-export const mandate = z.strictObject({ number: count, node: id, incarnation: count }) as unknown as z.ZodType<Term>;
+export const ownTerm = z.strictObject({ number: count, node: id, incarnation: count }) as unknown as z.ZodType<Term>;
 export const nullable = <T extends z.ZodType>(type: T) => z.union([type, z.null()]);
 export const mostMembers = 64;
 /** Round a ring: in the direction of travel, or against it. */

@@ -69,7 +69,7 @@ export interface Times {
 }
 
 /** Where nobody has entered for so long, nobody will. */
-const patience = seconds(30);
+const stuckAfter = seconds(30);
 const shortStay = milliseconds(20);
 
 export function measureMutex(experiment: MutexExperiment, observe: (event: HistoryEvent) => void = () => undefined): MeasuredMutex {
@@ -180,7 +180,7 @@ function enterOften(experiment: MutexExperiment, lock: MutexConfig, observe: (ev
   }
   sim.run(
     seconds(1_000_000),
-    () => left >= entries || sim.now() - since > patience + (lock.workload.think === 'saturated' ? 0 : longestThought(lock)),
+    () => left >= entries || sim.now() - since > stuckAfter + (lock.workload.think === 'saturated' ? 0 : longestThought(lock)),
   );
   // A token that goes round has nowhere to arrive.
   if (lock.algorithm !== 'token-ring') sim.run(sum(longestOf(delay), longestOf(delay)));

@@ -7,7 +7,7 @@
  * here is counted as fast: whatever was taken, its successors are taken too, by everybody, also by a process that has just started.
  */
 import { z } from 'zod';
-import { anyone, id, mandate, own, term } from '../model/schema.ts';
+import { anyone, id, own, ownTerm, term } from '../model/schema.ts';
 import { vector } from './told.ts';
 
 /** The nodes of CLUSTER, by id. */
@@ -56,11 +56,11 @@ export function stranger(schema: z.core.$ZodType, value: unknown, cluster: Roles
     return schema === own && from !== undefined && value !== from.incarnation ? `${value} is not the start of its sender` : undefined;
   }
   if (typeof value !== 'object' || value === null) return undefined;
-  if (schema === mandate && from !== undefined) {
+  if (schema === ownTerm && from !== undefined) {
     const { node, incarnation } = value as { readonly node: number; readonly incarnation: number };
     return node === from.id && incarnation === from.incarnation ? undefined : `the sender, ${from.id}, does not lead in a term of ${node}`;
   }
-  if (schema === mandate) return stranger(term, value, cluster);
+  if (schema === ownTerm) return stranger(term, value, cluster);
   if (schema === vector) return first(Object.keys(value), (key) => stranger(anyone, Number(key), cluster, from));
   if (schema instanceof z.ZodArray) return first(value as readonly unknown[], (element) => stranger(schema.element, element, cluster, from));
   if (!(schema instanceof z.ZodObject)) return undefined;
@@ -70,7 +70,7 @@ export function stranger(schema: z.core.$ZodType, value: unknown, cluster: Roles
   });
 }
 
-const words: readonly z.core.$ZodType[] = [id, anyone, own, vector, mandate];
+const words: readonly z.core.$ZodType[] = [id, anyone, own, vector, ownTerm];
 const known = new WeakMap<z.ZodObject, readonly (readonly [string, z.core.$ZodType])[]>();
 
 /** The fields in which an object of this schema may name somebody: of most kinds these are few. */

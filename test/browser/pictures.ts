@@ -102,7 +102,8 @@ async function cone(): Promise<void> {
     if ((await page.locator('.tip').count()) === 0) continue;
     await page.mouse.down();
     await page.mouse.up();
-    if ((await toggled()) !== (await toggled())) break;
+    const drawnOnly = await toggled();
+    if ((await toggled()) !== drawnOnly) break;
   }
   await picture('cone');
   await press('Escape', '-', '-', 'End');

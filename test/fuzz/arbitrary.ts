@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { z } from 'zod';
-import { anyone, id, mandate, own } from '../../shared/model/schema.ts';
+import { anyone, id, own, ownTerm } from '../../shared/model/schema.ts';
 import type { Roles, Sender } from '../../shared/wire/plausible.ts';
 import { termText, vector } from '../../shared/wire/told.ts';
 
@@ -21,7 +21,7 @@ export function arbitrary(schema: z.core.$ZodType, named?: Named): fc.Arbitrary<
     if (schema === id) return fc.constantFrom(...[...cluster].flatMap(([node, role]) => (role === 'member' ? [node] : [])));
     if (schema === anyone) return fc.constantFrom(...cluster.keys());
     if (schema === own) return fc.constant(from.incarnation);
-    if (schema === mandate) return fc.nat().map((number) => ({ number, node: from.id, incarnation: from.incarnation }));
+    if (schema === ownTerm) return fc.nat().map((number) => ({ number, node: from.id, incarnation: from.incarnation }));
   }
   if (schema === termText) return fc.tuple(fc.nat(), fc.integer({ min: 1, max: 9_999 }), fc.maxSafeNat()).map((parts) => parts.join('.'));
   if (schema === vector) return fc.dictionary(of(anyone).map(String), fc.maxSafeNat(), { maxKeys: 20 }).map((entries) => ({ ...entries }));

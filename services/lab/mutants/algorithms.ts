@@ -2,13 +2,10 @@
 import { mutants as ofBerkeley } from '../../../shared/clocks/berkeley/mutants.ts';
 import { mutants as ofCristian } from '../../../shared/clocks/cristian/mutants.ts';
 import { mutants as ofMarzullo } from '../../../shared/clocks/marzullo/mutants.ts';
-import { mutants as ofBully } from '../../../shared/elections/bully/mutants.ts';
-import { mutants as ofChangRoberts } from '../../../shared/elections/chang-roberts/mutants.ts';
-import type { Algorithm, ElectionConfig } from '../../../shared/elections/config.ts';
-import { mutants as ofHirschbergSinclair } from '../../../shared/elections/hirschberg-sinclair/mutants.ts';
-import { mutants as ofRing } from '../../../shared/elections/ring/mutants.ts';
+import type { ElectionConfig } from '../../../shared/elections/config.ts';
+import { electionNames } from '../../../shared/elections/index.ts';
+import { electionMutants } from '../../../shared/elections/mutants.ts';
 import { mutants as ofSafeBully } from '../../../shared/elections/safe-bully/mutants.ts';
-import { mutants as ofTimed } from '../../../shared/elections/timed/mutants.ts';
 import { constant, uniform } from '../../../shared/faults/delay.ts';
 import type { MutexConfig } from '../../../shared/locks/config.ts';
 import { lockNames } from '../../../shared/locks/index.ts';
@@ -93,13 +90,12 @@ const ofClocks: readonly Mutant[] = [
   ...ofMarzullo.map(({ plant, ...bug }) => ({ ...bug, sound: surveyed, planted: tuned(surveyed, { marzullo: { plant } }) })),
 ];
 
-const ofElections: readonly Mutant[] = [...ofBully, ...ofRing, ...ofChangRoberts, ...ofHirschbergSinclair, ...ofTimed].map(
-  ({ plant, where = {}, ...bug }) => {
-    const [algorithm] = bug.name.split('/') as [Algorithm];
+const ofElections: readonly Mutant[] = electionNames.flatMap((algorithm) =>
+  electionMutants[algorithm].map(({ plant, where = {}, ...bug }) => {
     const { nodes, down = nodes === undefined ? [10] : [], initiators, options } = where;
     const held = (planted: Partial<ElectionConfig>): Scenario => noticed({ algorithm, ...options, ...planted }, nodes, down, initiators);
     return { ...bug, sound: held({}), planted: held({ plant: plant as never }) };
-  },
+  }),
 );
 
 /** 2 and 3 cannot hear each other; 1 hears both, lets one of them act, and starts anew again and again. */

@@ -4,15 +4,14 @@
  * nothing happened to the cluster from its request on.
  */
 import type { EventOf } from '../../history.ts';
-import { locks } from '../../locks/index.ts';
 import { quorumsOf } from '../../locks/maekawa/quorums.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, seconds } from '../../time.ts';
 import type { Fold } from '../rule.ts';
 import type { Findings } from '../verdict.ts';
-import type { Census } from './census.ts';
 import { greetings } from './greetings.ts';
-import type { Requested, Scene } from './scene.ts';
+import type { LockRun, Requested } from './run.ts';
+import type { Tokens } from './tokens.ts';
 
 interface Bill {
   readonly asked: Requested;
@@ -26,23 +25,20 @@ interface Bill {
   over: boolean;
 }
 
-const answers: readonly string[] = ['grant', 'reply', 'ack', 'inquire', 'failed', 'token'];
 /** Of more entries than this, what has not arrived of the first will not be told any more. */
 const mostOpen = 500;
 /** By then, a process that was asked again has answered, though the question was passed on, and everyone has heard of a new token. */
 const answeredWithin: Duration = seconds(1);
 
-export function bills(scene: Scene, findings: Findings, tokens: Census | undefined) {
-  const { lock, observer, cluster } = scene;
-  const { algorithm, tree, quorums } = lock;
-  /** What goes to the one whom it serves. */
-  const answering = answers.map((word) => `${algorithm}.${word}`);
+export function bills(run: LockRun, findings: Findings, tokens: Tokens | undefined) {
+  const { lock, about, observer, cluster } = run;
+  const { tree, quorums } = lock;
   const open = new Set<Bill>();
   /** Of the last request of each process. */
   const current = new Map<NodeId, Bill>();
   /** By sender and the Lamport time of sending, whose entry each message on its way serves. */
   const onTheWay = new Map<string, Bill>();
-  const sessions = greetings(scene);
+  const sessions = greetings(run);
   /** By process, the count of the last lease that it asked to have renewed. The answer may come when it waits for the next one. */
   const renewing = new Map<NodeId, number>();
   /** Processes to which their present coordinator has granted a lease: one of the coordinator before is not renewed. */
@@ -66,8 +62,8 @@ export function bills(scene: Scene, findings: Findings, tokens: Census | undefin
 
   function judge({ asked, delivered, unsent }: Bill): void {
     const { ids } = cluster;
-    const quorum = algorithm === 'maekawa' ? (quorumsOf(quorums, ids)[ids.indexOf(asked.node)]?.length ?? 1) : 1;
-    const { exactly, each, least, most } = locks[algorithm].cost(ids.length, { tree, quorum, coordinator: cluster.leaders.includes(asked.node) });
+    const quorum = about.topology === 'quorums' ? (quorumsOf(quorums, ids)[ids.indexOf(asked.node)]?.length ?? 1) : 1;
+    const { exactly, each, least, most } = about.cost(ids.length, { tree, quorum, coordinator: cluster.leaders.includes(asked.node) });
     const fits = exactly?.includes(delivered) ?? (delivered >= least && delivered <= most);
     if (!fits && delivered < most && delivered + unsent >= most) {
       sum.spared += 1;
@@ -91,7 +87,7 @@ export function bills(scene: Scene, findings: Findings, tokens: Census | undefin
     const { node, trueUs: at } = event;
     settle(node);
     const isAskedAnew = tokens?.isRenewed() === true && observer.disturbed > at - answeredWithin;
-    const disturbances = scene.isWhole() && !isAskedAnew ? observer.disturbances : undefined;
+    const disturbances = run.isWhole() && !isAskedAnew ? observer.disturbances : undefined;
     const unsent = tokens === undefined ? 0 : sessions.missing(node, at);
     const bill = { asked: event, disturbances, onTheWay: 0, delivered: 0, unsent, over: false };
     open.add(bill);
@@ -110,8 +106,8 @@ export function bills(scene: Scene, findings: Findings, tokens: Census | undefin
   function send(event: EventOf<'message.sent'>): void {
     const { node, to, lamport, message } = event;
     sessions.on['message.sent'](event);
-    if (!scene.isCounted(message.kind) || isRenewal(event) || (message.kind === 'suzuki-kasami.token' && isPast(message.epoch))) return;
-    const bill = current.get(answering.includes(message.kind) ? to : node);
+    if (!run.isCounted(message.kind) || isRenewal(event) || (message.kind === 'suzuki-kasami.token' && isPast(message.epoch))) return;
+    const bill = current.get(about.answers.includes(message.kind) ? to : node);
     if (bill === undefined) return;
     onTheWay.set(`${node}/${lamport}`, bill);
     bill.onTheWay += 1;

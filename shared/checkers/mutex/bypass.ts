@@ -7,7 +7,7 @@
 import type { EventOf } from '../../history.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
-import type { Entered, Requested, Scene } from './scene.ts';
+import type { Entered, LockRun, Requested } from './run.ts';
 
 interface Wait {
   disturbances: number;
@@ -19,13 +19,13 @@ interface Wait {
   heard: Set<NodeId>;
 }
 
-export function bypass({ lock: { algorithm }, observer, cluster, wanting }: Scene) {
+export function bypass({ about, observer, cluster, wanting, isCounted }: LockRun) {
   const findings = observer.findings('mutex.bypass', []);
   const waits = new WeakMap<Requested, Wait>();
   /** To whom a token that goes round has come, and how often anything had happened to the cluster by then. */
   const visited = new Map<NodeId, number>();
   let [largest, sum, entered] = [0, 0, 0];
-  const limit = (): number => (algorithm === 'suzuki-kasami' || algorithm === 'token-ring' ? cluster.members.size - 1 : Number.POSITIVE_INFINITY);
+  const limit = (): number => (about.fairness === 'bounded-bypass' ? cluster.members.size - 1 : Number.POSITIVE_INFINITY);
   const waitOf = (node: NodeId): Wait | undefined => waits.get(wanting.get(node) as Requested);
 
   function hear(node: NodeId, from: NodeId, epoch: Term): void {
@@ -38,7 +38,7 @@ export function bypass({ lock: { algorithm }, observer, cluster, wanting }: Scen
 
   /** Whether the promise binds: who is to let it pass knows that it waits, or has met it. */
   function isKnown(node: NodeId, { epoch, heard }: Wait, { token }: Entered): boolean {
-    if (algorithm !== 'suzuki-kasami') return visited.get(node) === observer.disturbances;
+    if (about.topology === 'ring') return visited.get(node) === observer.disturbances;
     return epoch !== undefined && compareTerms(epoch, token?.term ?? epoch) === 0 && heard.size >= cluster.members.size - 1;
   }
 
@@ -59,8 +59,9 @@ export function bypass({ lock: { algorithm }, observer, cluster, wanting }: Scen
       'mutex.requested': (event: Requested) =>
         waits.set(event, { disturbances: observer.disturbances, passed: 0, counted: 0, epoch: undefined, heard: new Set() }),
       'message.received': ({ node, from, message }: EventOf<'message.received'>) => {
-        if (message.kind === 'suzuki-kasami.request') hear(node, from, message.epoch);
-        if (message.kind === 'token-ring.token') visited.set(node, observer.disturbances);
+        if (!isCounted(message.kind)) return;
+        if (about.topology === 'ring') visited.set(node, observer.disturbances);
+        else if (!about.answers.includes(message.kind) && 'epoch' in message && message.epoch !== null) hear(node, from, message.epoch);
       },
       'mutex.entered': (event: Entered) => {
         for (const [node, wanted] of wanting) {

@@ -8,8 +8,8 @@ import { locks } from '../../locks/index.ts';
 import type { TrueTime } from '../../time.ts';
 import type { Fold } from '../rule.ts';
 import { bills } from './bills.ts';
-import type { Census } from './census.ts';
-import type { Scene } from './scene.ts';
+import type { LockRun } from './run.ts';
+import type { Tokens } from './tokens.ts';
 
 export { quorumSize } from '../../locks/maekawa/quorums.ts';
 
@@ -18,16 +18,14 @@ interface Asked extends Partial<CostOptions> {
   readonly n: number;
 }
 
-const pooled: readonly MutexAlgorithm[] = ['token-ring', 'raymond'];
-
 export const costOf = ({ algorithm, n, ...options }: Asked): Cost => locks[algorithm].cost(n, { tree: 'binary', quorum: 1, ...options });
 
-export function costs(scene: Scene, tokens: Census | undefined) {
-  const { lock, cluster, observer } = scene;
+export function costs(run: LockRun, tokens: Tokens | undefined) {
+  const { lock, about, cluster, observer } = run;
   const { algorithm, tree } = lock;
   const findings = observer.findings('mutex.counts', []);
   const form = (): Cost => costOf({ algorithm, n: cluster.members.size, tree });
-  const { on, sum } = pooled.includes(algorithm) ? pool(scene, form) : bills(scene, findings, tokens);
+  const { on, sum } = about.answers === 'pooled' ? pool(run, form) : bills(run, findings, tokens);
   return {
     on,
     verdicts(at: TrueTime) {
@@ -38,7 +36,7 @@ export function costs(scene: Scene, tokens: Census | undefined) {
       const limits = between(least, most);
       const isOutside = !each && (mean < least || mean > most * begun);
       const says = `a mean of ${round(mean)}, expected ${limits}`;
-      const expected = `${algorithm === 'raymond' ? `${tree} tree, ` : ''}${each ? 'each' : 'mean'} ${exactly?.join(' or ') ?? limits}`;
+      const expected = `${about.topology === 'tree' ? `${tree} tree, ` : ''}${each ? 'each' : 'mean'} ${exactly?.join(' or ') ?? limits}`;
       const rest = spared === 0 ? '' : `; ${spared} entries in troubled times, or of which not all was told, are not judged`;
       const told = `${mean.toFixed(2)} delivered an entry over ${entries} entries (${expected})${rest}`;
       return [findings.verdict(at, told, isOutside ? { at, since: at, says, proof: [] } : undefined)];
@@ -48,7 +46,7 @@ export function costs(scene: Scene, tokens: Census | undefined) {
 }
 
 /** The messages of all entries together, in windows: what happens to the cluster begins a new one, and one in which nobody has entered is left out. */
-function pool({ observer, cluster, wanting, isCounted }: Scene, form: () => Cost) {
+function pool({ observer, cluster, wanting, isCounted }: LockRun, form: () => Cost) {
   const over = { messages: 0, entries: 0, requests: 0 };
   /** Requests that messages may have served; those count from the first request on. */
   let now = { disturbances: 0, asked: false, messages: 0, entries: 0, requests: 0 };

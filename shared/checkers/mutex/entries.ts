@@ -1,9 +1,9 @@
 /** A process that enters has asked to, one that leaves was inside, and nobody speaks for an earlier start of a process. */
 import type { HistoryEvent } from '../../history.ts';
 import type { Rule } from '../rule.ts';
-import type { Scene } from './scene.ts';
+import type { LockRun } from './run.ts';
 
-export function entries({ observer, cluster, wanting }: Scene): Rule {
+export function entries({ observer, cluster, wanting }: LockRun): Rule {
   const findings = observer.findings('mutex.entries', []);
   const { inside } = cluster;
   let count = 0;

@@ -16,8 +16,8 @@ import type { Elected } from '../cluster.ts';
 import type { Observer } from '../observer.ts';
 import { restsOf, switching } from '../rests.ts';
 import type { Fold } from '../rule.ts';
-import { type Census, hiding } from './census.ts';
-import type { Entered } from './scene.ts';
+import type { Entered } from './run.ts';
+import { hiding, type Tokens } from './tokens.ts';
 
 interface Section {
   readonly entered: Entered;
@@ -33,7 +33,7 @@ const mostLed = 20;
 export type Exclusion = ReturnType<typeof exclusion>;
 
 /** `runs`: the lock of a process. `tokens`: where those of the present lock are, if it has any. */
-export function exclusion(config: MutexConfig, observer: Observer, runs: (node: NodeId) => MutexAlgorithm, tokens: () => Census | undefined) {
+export function exclusion(config: MutexConfig, observer: Observer, runs: (node: NodeId) => MutexAlgorithm, tokens: () => Tokens | undefined) {
   const { cluster, breaches } = observer;
   const findings = observer.findings('mutex.exclusion', restsOf(config).safety);
   const sections = new Map<NodeId, Section>();
@@ -53,7 +53,7 @@ export function exclusion(config: MutexConfig, observer: Observer, runs: (node: 
     const rests = restsOf({ ...config, algorithm }).safety;
     const both = [a.entered.node, b.entered.node];
     const { by } = locks[algorithm];
-    if (algorithm === 'maekawa') return forgotten([a, b], when);
+    if (locks[algorithm].topology === 'quorums') return forgotten([a, b], when);
     if (by === 'permission') return { ...when, of: both, rests };
     if (a.term === undefined || b.term === undefined) return { ...when, rests };
     const order = compareTerms(a.term, b.term);

@@ -11,7 +11,7 @@ import { compareTokens, type FencingToken, formatToken, type NodeId } from '../.
 import { later, type TrueTime } from '../../time.ts';
 import type { Observer } from '../observer.ts';
 import type { Rule } from '../rule.ts';
-import { type Entered, patience, sectionOf } from './scene.ts';
+import { type Entered, recoveryTime, sectionOf } from './run.ts';
 
 interface Written {
   readonly generation: number;
@@ -57,7 +57,7 @@ export function fencing(observer: Observer): Rule {
     const lately = { at, since: last.trueUs, rests: outrun };
     // How the later token came to be explains it, as long as the lock has not had the time to begin anew.
     const past =
-      highest === undefined || later(refusing.since, patience) < at
+      highest === undefined || later(refusing.since, recoveryTime) < at
         ? lately
         : { at, since: highest.event.trueUs, about: [highest.token.term.node, ledger], rests: [...outrun, 'no-crash'] as const };
     const seen = event.highest === null ? 'more' : formatToken(event.highest);

@@ -6,9 +6,9 @@ import { longestWait } from '../../links/sessions.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
 import type { Fold } from '../rule.ts';
-import type { Scene } from './scene.ts';
+import type { LockRun } from './run.ts';
 
-export function greetings({ isCounted }: Scene) {
+export function greetings({ isCounted }: LockRun) {
   /** By process, the peers to which its lock has said nothing since it last came to trust them. */
   const unspoken = new Map<NodeId, Set<NodeId>>();
   let lostAt = Number.NEGATIVE_INFINITY;

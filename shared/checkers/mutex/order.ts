@@ -6,9 +6,9 @@
 import type { TrueTime } from '../../time.ts';
 import { restsOf } from '../rests.ts';
 import type { Rule } from '../rule.ts';
-import type { Scene } from './scene.ts';
+import type { LockRun } from './run.ts';
 
-export function order({ lock, observer, cluster, wanting }: Scene): Rule {
+export function order({ lock, observer, cluster, wanting }: LockRun): Rule {
   const findings = observer.findings('mutex.order', [...restsOf(lock).safety, 'no-restart']);
   let entries = 0;
   return {

@@ -10,8 +10,8 @@ import { type Duration, longest as longer, microseconds, seconds, type TrueTime 
 import { ms } from '../breaches.ts';
 import { restsOf } from '../rests.ts';
 import type { Rule } from '../rule.ts';
-import type { Census } from './census.ts';
-import type { Requested, Scene } from './scene.ts';
+import type { LockRun, Requested } from './run.ts';
+import type { Tokens } from './tokens.ts';
 
 /** What the messages of a queue take at most in this lab, besides the sections of those ahead. */
 const leastSlack: Duration = seconds(10);
@@ -19,8 +19,8 @@ const leastSlack: Duration = seconds(10);
 const missedAfter = 40;
 
 /** `heartbeat`: from one to the next. */
-export function progress(scene: Scene, tokens: Census | undefined, heartbeat: Duration): Rule {
-  const { lock, observer, cluster, wanting } = scene;
+export function progress(run: LockRun, tokens: Tokens | undefined, heartbeat: Duration): Rule {
+  const { lock, observer, cluster, wanting } = run;
   const slack = longer(leastSlack, microseconds(missedAfter * heartbeat));
   const findings = observer.findings('mutex.progress', restsOf(lock).liveness);
   /** What sections have lasted too long, all together, and how much of that each wait began with. */
@@ -45,17 +45,17 @@ export function progress(scene: Scene, tokens: Census | undefined, heartbeat: Du
     if (locks[algorithm].by === 'permission' || !isServed) return cluster.ids;
     if (algorithm === 'central' && onCrash === 'block') return [...owing];
     // Where the token itself is gone, there has to be a new one.
-    if (algorithm === 'raymond' && token !== undefined) return pathBetween(tree, cluster.ids, node, token.holder ?? token.sender).slice(0, -1);
+    if (run.about.topology === 'tree' && token !== undefined) return pathBetween(tree, cluster.ids, node, token.holder ?? token.sender).slice(0, -1);
     return [];
   }
 
   function judge(wanted: Requested, at: TrueTime): void {
     const { node } = wanted;
-    const limit = slack + scene.queue() + overtime - (before.get(node) ?? overtime);
+    const limit = slack + run.queue() + overtime - (before.get(node) ?? overtime);
     if (at - wanted.trueUs <= limit || judged.has(wanted)) return;
     const says = `${cluster.name(node)} waited for ${ms(at - wanted.trueUs)}, longer than ${ms(limit)}`;
     const gone = neededBy(node).filter((id) => !cluster.up.has(id));
-    const cause = gone.length > 0 ? { since: at, about: gone, rests: ['no-crash'] as const } : { since: (at - limit - scene.queue()) as TrueTime };
+    const cause = gone.length > 0 ? { since: at, about: gone, rests: ['no-crash'] as const } : { since: (at - limit - run.queue()) as TrueTime };
     if (!findings.violated({ at, says, proof: [wanted], ...cause })) judged.add(wanted);
   }
   function judgeAll(at: TrueTime): void {

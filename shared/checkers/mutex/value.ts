@@ -10,7 +10,7 @@ import type { Observer } from '../observer.ts';
 import type { Rule } from '../rule.ts';
 import type { Violation } from '../verdict.ts';
 import type { Exclusion } from './exclusion.ts';
-import { sectionOf } from './scene.ts';
+import { sectionOf } from './run.ts';
 
 /** For so long a ledger may tell late what it took; what might excuse it is remembered for longer. */
 const late = seconds(60);

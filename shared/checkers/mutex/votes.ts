@@ -13,12 +13,12 @@ import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
 import { restsOf } from '../rests.ts';
 import type { Rule } from '../rule.ts';
-import type { Scene } from './scene.ts';
+import type { LockRun } from './run.ts';
 
 /** Circles that are younger are about to be undone. */
 const limit: Duration = seconds(1);
 
-export function votes({ lock, observer, cluster, wanting, queue }: Scene): Rule {
+export function votes({ lock, observer, cluster, wanting, queue }: LockRun): Rule {
   const findings = observer.findings('mutex.votes', ['inquiry']);
   /** By arbiter, who has its grant, and which start of that one it was given to. */
   const granted = new Map<NodeId, { readonly to: NodeId; readonly start: number | undefined }>();

@@ -5,10 +5,10 @@ import {
   duration,
   incarnation,
   type MessageOf,
-  mandate,
   nullable,
   offset,
   own,
+  ownTerm,
   ratePpm,
   rawTime,
   record,
@@ -17,7 +17,7 @@ import {
 } from '../../model/schema.ts';
 
 export const messages = {
-  'berkeley.poll': { term: mandate, round: count, probe: count },
+  'berkeley.poll': { term: ownTerm, round: count, probe: count },
   /**
    * Term and round are those of the poll that this answers: a coordinator that started anew counts its rounds from one again. `clock` is
    * the peer's target clock; `inStep` the round in which it was last corrected, `null` where it is not known to be in step.
@@ -38,7 +38,7 @@ export const messages = {
     inStep: nullable(record({ term, round: count })),
   },
   'berkeley.adjust': {
-    term: mandate,
+    term: ownTerm,
     round: count,
     /** Which start of the peer was read. */
     incarnation,

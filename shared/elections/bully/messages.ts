@@ -1,12 +1,12 @@
 /** What is said in Bully, and how long is waited for it. */
-import { count, type MessageOf, mandate } from '../../model/schema.ts';
+import { count, type MessageOf, ownTerm } from '../../model/schema.ts';
 import type { Duration } from '../../time.ts';
 
 export const messages = {
   'bully.election': { number: count },
   /** `highest`: the highest number of a term that the answerer was told of, for a caller who has missed some. */
   'bully.ok': { number: count, highest: count },
-  'bully.coordinator': { term: mandate },
+  'bully.coordinator': { term: ownTerm },
 };
 export type Message = MessageOf<typeof messages>;
 

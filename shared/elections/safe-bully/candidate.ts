@@ -56,7 +56,7 @@ export function candidacy(config: ElectionOptions, assume: (context: Context, no
     if (asked === undefined || !isSame(asked.term, term) || (seeking?.phase !== 'proposing' && !leads(leadership))) return still(context);
     const votes = granted(progress.votes, config, from, asked.at);
     const counted = { leadership, progress: { ...progress, votes } };
-    // Votes that are counted only after a pause may let it act no more: it asks again when its patience is over.
+    // Votes that are counted only after a pause may let it act no more: it asks again when its time-out is over.
     const acts = leaseEnd(votes, leadership.member.members.length) > now.mono;
     return acts && !leads(leadership) ? assume(counted, now) : still(counted);
   }

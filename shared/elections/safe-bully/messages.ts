@@ -1,8 +1,8 @@
 /** What is said beside Bully's words where a winner asks for votes. */
-import { count, duration, type MessageOf, mandate, term } from '../../model/schema.ts';
+import { count, duration, type MessageOf, ownTerm, term } from '../../model/schema.ts';
 
 export const messages = {
-  'bully.propose': { term: mandate },
+  'bully.propose': { term: ownTerm },
   'bully.accept': { term },
   /** `remaining`: for how long the voter's grant to another still runs. That is a sign of life: the proposer waits. */
   'bully.refuse': { term, highest: count, remaining: duration },

@@ -27,7 +27,7 @@ export function voting(config: ElectionOptions, decided: (context: Context, now:
     const overtaken = decided({ leadership: { ...leadership, leader: undefined }, progress: context.progress }, now);
     const votes = grant(overtaken.progress.votes, config, term, leadership.member.self, now);
     // A process that made way for another must allow for the grants to itself, which the other has to wait for.
-    const patience = effects.length > 0 ? sum(config.lease, config.coordinatorWithin) : config.coordinatorWithin;
+    const timeout = effects.length > 0 ? sum(config.lease, config.coordinatorWithin) : config.coordinatorWithin;
     return {
       ...overtaken,
       progress: { ...overtaken.progress, votes },
@@ -37,7 +37,7 @@ export function voting(config: ElectionOptions, decided: (context: Context, now:
         ...overtaken.effects,
         { kind: 'emit', event: { kind: 'election.granted', term } },
         { kind: 'send', to: from, message: { kind: 'bully.accept', term } },
-        { kind: 'set-timer', timer: 'bully.coordinator', after: patience },
+        { kind: 'set-timer', timer: 'bully.coordinator', after: timeout },
       ],
     };
   }

@@ -13,6 +13,7 @@ export const central = {
   source: 'M. van Steen and A. S. Tanenbaum, "Distributed Systems"',
   by: 'coordinator',
   messages,
+  answers: ['central.grant'],
   timers: ['central.open'],
   safety: ['no-long-pause', 'accurate-detector', 'one-coordinator', 'no-loss'],
   liveness: calm,

@@ -11,6 +11,8 @@ export const lamport = {
   source: 'L. Lamport 1978, CACM 21(7):558-565',
   by: 'permission',
   messages,
+  answers: ['lamport.ack'],
+  fairness: 'request-order',
   timers: [],
   safety: ['fifo'],
   liveness: ['no-crash', ...calm],

@@ -16,6 +16,7 @@ export const maekawa = {
   by: 'permission',
   topology: 'quorums',
   messages,
+  answers: ['maekawa.grant', 'maekawa.inquire', 'maekawa.failed'],
   timers: ['maekawa.open'],
   safety: ['no-restart'],
   liveness: ['inquiry', 'no-crash', ...calm],

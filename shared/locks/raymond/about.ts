@@ -15,6 +15,7 @@ export const raymond = {
   by: 'token',
   topology: 'tree',
   messages,
+  answers: 'pooled',
   timers: ['mutex.census'],
   upkeep,
   safety: ['accurate-detector', 'one-coordinator'],

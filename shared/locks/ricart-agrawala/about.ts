@@ -11,6 +11,8 @@ export const ricartAgrawala = {
   source: 'G. Ricart and A. K. Agrawala 1981, CACM 24(1):9-17',
   by: 'permission',
   messages,
+  answers: ['ricart-agrawala.reply'],
+  fairness: 'request-order',
   timers: [],
   safety: [],
   liveness: ['no-crash', ...calm],

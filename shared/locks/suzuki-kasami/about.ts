@@ -13,6 +13,8 @@ export const suzukiKasami = {
   source: 'I. Suzuki and T. Kasami 1985, ACM TOCS 3(4):344-349',
   by: 'token',
   messages,
+  answers: ['suzuki-kasami.token'],
+  fairness: 'bounded-bypass',
   timers: ['mutex.census'],
   upkeep,
   safety: ['accurate-detector', 'one-coordinator'],

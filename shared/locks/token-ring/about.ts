@@ -14,6 +14,8 @@ export const tokenRing = {
   by: 'token',
   topology: 'ring',
   messages,
+  answers: 'pooled',
+  fairness: 'bounded-bypass',
   timers: ['token-ring.rest', 'mutex.census'],
   upkeep,
   safety: ['accurate-detector', 'one-coordinator'],

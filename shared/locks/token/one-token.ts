@@ -27,7 +27,7 @@ interface Place extends Transfer {
   /** This process did not hand it over there, or the session in which it did has ended: it is not on its way. */
   readonly ended: boolean;
 }
-export interface Custody<S, M> {
+export interface HandOver<S, M> {
   readonly runs: Epochs<S, M>;
   readonly place: Place;
   /** How many censuses were begun; and what was answered to the last, where it is not over. */
@@ -41,8 +41,8 @@ export function oneToken<S, M extends Message, T extends string>(
   lock: Lock<S, M, T>,
   transfer: M['kind'],
   again: Duration,
-): Lock<Custody<S, M>, Said<M>, T | 'mutex.census'> {
-  type State = Custody<S, M>;
+): Lock<HandOver<S, M>, Said<M>, T | 'mutex.census'> {
+  type State = HandOver<S, M>;
   type Next = Move<State, Said<M>, T | 'mutex.census'>;
   type Effects = readonly LockEffect<Said<M>, T | 'mutex.census'>[];
   const epochs = inEpochs(lock);
@@ -195,7 +195,7 @@ export function oneToken<S, M extends Message, T extends string>(
   }
 }
 
-const reportOf = <S, M>({ runs: { epoch }, place: { hop, at, ended } }: Custody<S, M>, number: number): Report => ({
+const reportOf = <S, M>({ runs: { epoch }, place: { hop, at, ended } }: HandOver<S, M>, number: number): Report => ({
   kind: 'mutex.report',
   number,
   epoch: epoch ?? null,

@@ -27,8 +27,8 @@ function callers({ setup, lowest, second, members }: Cast): readonly string[] {
   return calls === 'all' ? members : [calls === 'second' ? second : lowest];
 }
 const limit = ({ setup, members }: Cast): string => {
-  const { form, of } = worst[setup.election] as Worst;
-  return `${form} = ${of(members.length)} messages`;
+  const known = worst[setup.election];
+  return known === undefined ? 'the messages of its closed form' : `${known.form} = ${known.of(members.length)} messages`;
 };
 
 export const worstCase: Story = {

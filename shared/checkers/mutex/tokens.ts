@@ -12,7 +12,7 @@ import { later, type TrueTime } from '../../time.ts';
 import type { Cause } from '../breaches.ts';
 import { restsOf } from '../rests.ts';
 import type { Rule } from '../rule.ts';
-import { patience, type Scene } from './scene.ts';
+import { type LockRun, recoveryTime } from './run.ts';
 
 interface Made {
   readonly event: EventOf<'mutex.regenerated'>;
@@ -34,7 +34,7 @@ interface Place {
 }
 type Arrived = EventOf<'message.received' | 'mutex.recovered'>;
 
-export interface Census extends Rule {
+export interface Tokens extends Rule {
   /** Where the token of the newest epoch is. */
   readonly newest: () => Place | undefined;
   /** Whether one was made after the first. */
@@ -53,11 +53,11 @@ const mostTold = 3;
  * had it before may have been the one that was hidden.
  */
 export function hiding({ event: { node, trueUs: at }, heard }: Made, holder: NodeId, since: TrueTime): Cause {
-  const isKnown = later(since, patience) < at && heard.has(holder);
+  const isKnown = later(since, recoveryTime) < at && heard.has(holder);
   return { at, since: at, ...(isKnown ? { of: [holder, node] } : { about: [node] }) };
 }
 
-export function census({ lock, observer, cluster }: Scene): Census {
+export function trackTokens({ lock, observer, cluster }: LockRun): Tokens {
   const findings = observer.findings('mutex.census', []);
   const places = new Map<string, Place>();
   const renewals: string[] = [];

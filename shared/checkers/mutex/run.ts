@@ -4,7 +4,7 @@
  */
 import type { EventOf } from '../../history.ts';
 import type { MutexConfig } from '../../locks/config.ts';
-import { kindsOf } from '../../locks/index.ts';
+import { kindsOf, locks } from '../../locks/index.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds } from '../../time.ts';
 import type { Observer } from '../observer.ts';
@@ -19,13 +19,13 @@ export const sectionOf = (event: Entered | EventOf<'mutex.written' | 'ledger.acc
 
 /** A wait may take so many sections of each member. */
 const laps = 2;
-/** A process that waits in vain asks again after this long. */
-export const patience: Duration = seconds(2);
+/** By then what was lost has been sent again, or a lost token been looked for. */
+export const recoveryTime: Duration = seconds(2);
 
-export type Scene = ReturnType<typeof sceneOf>;
+export type LockRun = ReturnType<typeof lockRunOf>;
 
 /** `isRunBy`: whether a process runs this lock; one that has missed a switch, or has not left the lock before, does not yet. */
-export function sceneOf(lock: MutexConfig, observer: Observer, isRunBy: (node: NodeId) => boolean) {
+export function lockRunOf(lock: MutexConfig, observer: Observer, isRunBy: (node: NodeId) => boolean) {
   const { cluster } = observer;
   const wanting = new Map<NodeId, Requested>();
   const kinds = kindsOf(lock.algorithm);
@@ -39,6 +39,7 @@ export function sceneOf(lock: MutexConfig, observer: Observer, isRunBy: (node: N
   };
   return {
     lock,
+    about: locks[lock.algorithm],
     observer,
     cluster,
     wanting,

@@ -1,0 +1,18 @@
+/** The planted bugs of all elections, by the election. Those of the safe variant need clusters of their own, and stand apart. */
+import { mutants as bully } from './bully/mutants.ts';
+import { mutants as changRoberts } from './chang-roberts/mutants.ts';
+import { mutants as hirschbergSinclair } from './hirschberg-sinclair/mutants.ts';
+import type { Algorithm } from './index.ts';
+import type { Mutant } from './mutant.ts';
+import { mutants as ring } from './ring/mutants.ts';
+import { mutants as timed } from './timed/mutants.ts';
+
+type AnyMutant = Omit<Mutant, 'plant'> & { plant(paper: never): object };
+
+export const electionMutants: Readonly<Record<Algorithm, readonly AnyMutant[]>> = {
+  bully,
+  ring,
+  'chang-roberts': changRoberts,
+  'hirschberg-sinclair': hirschbergSinclair,
+  timed,
+};

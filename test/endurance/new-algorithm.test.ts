@@ -1,0 +1,76 @@
+/**
+ * A lock and an election are added in as many steps as CONTRIBUTING tells, and everything else has them from there. Each is planted into a copy of
+ * the sources, a known paper under another name, and is compiled, simulated, chosen on the command line, shown, and caught with its bugs.
+ */
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+
+const copy = mkdtempSync(join(tmpdir(), 'lockstep-'));
+const run = (...args: readonly string[]): string => execFileSync(process.execPath, args, { cwd: copy, encoding: 'utf8' });
+const lockstep = (...args: readonly string[]): string => run('services/lab/lockstep.cjs', ...args);
+const exported = (file: string, name: string) => JSON.parse(run('-p', `JSON.stringify(require('./shared/${file}.ts').${name})`));
+
+function change(file: string, by: (text: string) => string): void {
+  writeFileSync(join(copy, file), by(readFileSync(join(copy, file), 'utf8')));
+}
+
+/** A folder with the paper, its messages, its descriptor and its planted bugs, and a line in each of the two lists. */
+function plant(room: string, name: string, like: string, descriptor: string): void {
+  const folder = `shared/${room}/${name}`;
+  cpSync(join(copy, 'shared', room, like), join(copy, folder), { recursive: true });
+  for (const file of readdirSync(join(copy, folder))) change(`${folder}/${file}`, (text) => text.replaceAll(`'${like}`, `'${name}`));
+  change(`shared/${room}/index.ts`, (text) =>
+    text.replace('const all = [', `import { ${descriptor} as ${name} } from './${name}/about.ts';\n$&${name}, `),
+  );
+  change(
+    `shared/${room}/mutants.ts`,
+    (text) => `import { mutants as ${name} } from './${name}/mutants.ts';\n${text.replace('>> = {', `$& ${name},`)}`,
+  );
+}
+
+beforeAll(() => {
+  for (const part of ['shared', 'services', 'package.json', 'tsconfig.json']) cpSync(join(root, part), join(copy, part), { recursive: true });
+  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
+  plant('locks', 'tenth', 'ricart-agrawala', 'ricartAgrawala');
+  plant('elections', 'sixth', 'chang-roberts', 'changRoberts');
+});
+afterAll(() => rmSync(copy, { recursive: true }));
+
+it('both compile, and are known to the page and the metrics', () => {
+  const tsconfig = { extends: './tsconfig.json', include: ['shared', 'services'], exclude: ['services/console/page'], files: [] };
+  writeFileSync(join(copy, 'tsconfig.copy.json'), JSON.stringify(tsconfig));
+  expect(run('node_modules/typescript/bin/tsc', '--noEmit', '-p', 'tsconfig.copy.json')).toBe('');
+  expect(exported('node/catalogue', 'catalogue')).toMatchObject({
+    tenth: { family: 'lock', paper: 'Ricart and Agrawala 1981', kinds: ['tenth.request', 'tenth.reply'] },
+    sixth: { family: 'election', paper: 'Chang and Roberts 1979', topology: 'ring' },
+  });
+  expect(exported('metrics/kinds', 'messageKinds')).toEqual(expect.arrayContaining(['tenth.reply', 'sixth.election']));
+});
+
+it('a sixth election is there wherever the five are', () => {
+  const simulated = (name: string): string => lockstep('simulate', '--election', name, '--nodes', '8', '--json');
+  const [sixth, known] = [simulated('sixth'), simulated('chang-roberts').replaceAll('chang-roberts', 'sixth')].map((text) => JSON.parse(text));
+  expect(Object.keys(sixth.messages)).toContain('sixth.election');
+  expect(sixth).toMatchObject({ messages: known.messages, verdicts: known.verdicts });
+  expect(JSON.parse(lockstep('mutants', '--of', 'sixth', '--json'))).toMatchObject({ planted: 3, caught: 3 });
+  expect(JSON.parse(lockstep('search', 'sixth', '--nodes', '2', '--json'))).toMatchObject({ complete: true, violation: null });
+  expect(lockstep('up', '--help')).toContain('"sixth"');
+});
+
+it('a tenth lock is there wherever the nine are', () => {
+  const { messages, mutex, verdicts } = JSON.parse(lockstep('simulate', '--mutex', 'tenth', '--nodes', '4', '--entries', '40', '--json'));
+  expect(Object.keys(messages)).toEqual(['tenth.request', 'tenth.reply']);
+  expect(mutex).toMatchObject({ entries: 40, overlaps: 0, messagesPerEntry: 6, expected: { least: 6, most: 6 } });
+  expect(verdicts).toContainEqual(expect.objectContaining({ rule: 'mutex.order' }));
+  expect(verdicts.filter(({ verdict }: { readonly verdict: string }) => verdict !== 'holds')).toEqual([]);
+  expect(JSON.parse(lockstep('mutants', '--of', 'tenth', '--json'))).toMatchObject({ planted: 4, caught: 4 });
+  expect(JSON.parse(lockstep('search', 'tenth', '--nodes', '2', '--json'))).toMatchObject({ complete: true, violation: null });
+  expect(JSON.parse(lockstep('run', 'mutual-exclusion-tenth', '--json'))).toMatchObject({ held: true });
+  expect(lockstep('up', '--help')).toContain('"tenth"');
+});
