@@ -2,8 +2,9 @@
  * What the page costs, and how soon it shows what happens: `npm run bench:page`. Nothing here can fail; the numbers are of this machine, and of
  * what else it does.
  *
- *     npm run bench:page -- [TRIALS] [tab] [calm] [crowd] [heap] [crown]
+ *     npm run bench:page -- [TRIALS] [tab] [calm] [apart] [crowd] [heap] [crown]
  */
+import { execFileSync } from 'node:child_process';
 import { availableParallelism, loadavg } from 'node:os';
 import type { Browser, CDPSession, Page } from 'playwright-core';
 import { openPage, startChromium } from '../browser/chromium.ts';
@@ -54,8 +55,26 @@ async function consumed(session: CDPSession): Promise<number> {
   return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
 }
 
-async function calm(browser: Browser): Promise<void> {
-  const lab = await startLab('--nodes', '10');
+/** Starts something whose processes run on these cores only (Linux). */
+async function onCores<T>(cores: string, start: () => Promise<T>): Promise<T> {
+  const all = `0-${availableParallelism() - 1}`;
+  const keepTo = (list: string): unknown => execFileSync('taskset', ['--pid', '--cpu-list', list, `${process.pid}`]);
+  keepTo(cores);
+  return start().finally(() => keepTo(all));
+}
+
+/** As `calm`, and as on a viewer's own computer: the browser has one core, and no task of it waits for a process of the cluster. */
+async function apart(): Promise<void> {
+  if (process.platform !== 'linux' || availableParallelism() < 2) return;
+  console.log('with browser and cluster on different cores:');
+  const browser = await onCores('0', startChromium);
+  await calm(browser, () => onCores(`1-${availableParallelism() - 1}`, ten)).finally(() => browser.close());
+}
+
+const ten = () => startLab('--nodes', '10');
+
+async function calm(browser: Browser, start = ten): Promise<void> {
+  const lab = await start();
   try {
     const page = await open(browser, lab.url);
     const session = await browser.newBrowserCDPSession();
@@ -263,7 +282,7 @@ console.log(
 );
 const browser = await startChromium();
 try {
-  for (const measure of [tab, calm, crowd, heap, crown]) if (asked.length === 0 || asked.includes(measure.name)) await measure(browser);
+  for (const measure of [tab, calm, apart, crowd, heap, crown]) if (asked.length === 0 || asked.includes(measure.name)) await measure(browser);
 } finally {
   await browser.close();
 }

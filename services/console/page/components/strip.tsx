@@ -177,7 +177,8 @@ function run(picture: HTMLElement, pointed: Signal<Pointed | undefined>, isLogic
   const hear = <K extends keyof HTMLElementEventMap>(kind: K, listener: (event: HTMLElementEventMap[K]) => void): void =>
     picture.addEventListener(kind, listener, { passive: false, signal: heard.signal });
   hear('pointerdown', (event) => {
-    const message = under(event);
+    // The strip may have moved on beneath a pointer that rests: a click is for the message that the tip names.
+    const message = pointed.peek()?.message ?? under(event);
     // By Lamport time no place is an instant.
     isScrubbing = message === undefined && !isLogical.peek();
     if (message !== undefined) {
@@ -201,6 +202,7 @@ function run(picture: HTMLElement, pointed: Signal<Pointed | undefined>, isLogic
   });
   hear('wheel', (event) => {
     event.preventDefault();
+    pointed.value = undefined;
     if (event.ctrlKey) strip.view = zoomed(strip.view, Math.exp(event.deltaY / 200), place(event)[0]);
     else {
       if (playback.motion.peek() !== 'still') playback.toggle(performance.now());

@@ -7,7 +7,7 @@ const most = 20_000;
 const instant = ({ trueUs }: HistoryEvent): number => trueUs;
 
 export class Events {
-  readonly all = new Series(instant, 400);
+  readonly all = new Series(instant, 500);
   version = 0;
 
   take(event: HistoryEvent): void {

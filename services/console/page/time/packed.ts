@@ -48,24 +48,25 @@ function encode(whole: unknown): [Uint8Array, unknown[]] {
   }
   const put = (tag: number, argument: number): void => give(tags * argument + tag);
   function write(value: unknown, before: unknown): void {
+    if (Object.is(value, before)) return void bytes.push(0);
     const by = isWhole(value) ? value - (isWhole(before) ? before : 0) : 0;
-    if (Object.is(value, before)) put(difference, 0);
-    else if (by !== 0) put(difference, by > 0 ? 2 * by : -2 * by - 1);
+    const earlier = fieldsOf(before);
+    if (by !== 0) put(difference, by > 0 ? 2 * by : -2 * by - 1);
     else if (typeof value === 'string') {
       put(entry, placeOf(value.replace(numbers, '1')));
       for (const digits of value.match(numbers) ?? []) give(Number(digits));
     } else if (typeof value !== 'object' || value === null) put(entry, placeOf(value));
     else if (Array.isArray(value)) {
       put(array, value.length);
-      for (let i = 0; i < value.length; i += 1) write(value[i], fieldsOf(before)[i] ?? value[i - 1]);
+      for (let i = 0; i < value.length; i += 1) write(value[i], earlier[i] ?? (i > 0 ? value[i - 1] : undefined));
     } else {
       const keys = Object.keys(value);
       put(object, placeOf(JSON.stringify(keys)));
-      for (const key of keys) write((value as Fields)[key], fieldsOf(before)[key]);
+      for (const key of keys) write((value as Fields)[key], earlier[key]);
     }
   }
   write(whole, undefined);
-  return [Uint8Array.from(bytes), dictionary];
+  return [new Uint8Array(bytes), dictionary];
 }
 
 function decode(bytes: Uint8Array, dictionary: readonly unknown[]): unknown {
