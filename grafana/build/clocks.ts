@@ -173,7 +173,7 @@ const status = timeline({
 
 const roundTrips = heatmap({
   title: 'Round trips of clock probes',
-  description: 'All nodes together, on the raw clock of whoever asked. The error of one reading is at most half its round trip.',
+  description: 'All nodes together, on the raw clock of the node that asked. The error of one reading is at most half its round trip.',
   queries: [{ expr: `sum by (le) (rate(${roundTrip}_bucket{${node},${algorithm}}[$__rate_interval]))`, legend: '{{le}}' }],
   unit: 's',
 });

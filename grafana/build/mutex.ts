@@ -112,7 +112,7 @@ const kinds = timeSeries({
 
 const fates = timeSeries({
   title: 'Messages by what became of them',
-  description: 'In ten seconds. Whoever lost one must send it again, or waits for ever.',
+  description: 'In ten seconds. A node that lost one must send it again, or waits for ever.',
   queries: [{ expr: counted(`lockstep_messages_total{${kind}}`, 'outcome'), legend: '{{outcome}}' }],
   min: 0,
 });

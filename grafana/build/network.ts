@@ -120,7 +120,7 @@ const rejected = timeSeries({
 
 const links = timeSeries({
   title: 'Links opened again, and peers refused',
-  description: 'In ten seconds. Whoever is refused could not prove who it is.',
+  description: 'In ten seconds. A peer that is refused could not prove who it is.',
   queries: [
     { expr: counted(`lockstep_peer_reconnects_total{${node}}`, 'node'), legend: '{{node}} again' },
     { expr: counted('lockstep_peer_auth_failures_total', 'reason'), legend: 'refused: {{reason}}' },
@@ -156,13 +156,13 @@ const lag = timeSeries({
   ],
 });
 
-/** As the alert reads it: whoever stands still is asked in vain, tells of it afterwards, and is held against what it told last. */
+/** As the alert reads it: a node that stands still is asked in vain, tells of it afterwards, and is held against what it told last. */
 const stalled =
   'max_over_time(sum by (node) (clamp_min(lockstep_stalls_total - last_over_time(lockstep_stalls_total[10m] offset 10s), 0))[$__interval:1s])';
 
 const stalls = timeSeries({
   title: 'Stood still',
-  description: 'Gaps of half a second or more in ten seconds: paused, frozen, or blocked. Whoever is paused tells of it afterwards.',
+  description: 'Gaps of half a second or more in ten seconds: paused, frozen, or blocked. A node that is paused tells of it afterwards.',
   queries: [{ expr: stalled, legend: '{{node}}' }],
   min: 0,
 });

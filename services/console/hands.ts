@@ -32,7 +32,7 @@ export class Hands implements Door {
     return headers.origin === undefined && mayCommand(this.#access, bearer(headers));
   }
 
-  /** Whoever came last is asked. */
+  /** The helper that came last is asked. */
   opened(socket: WebSocket): void {
     const line = actLine('the helper on the host', (message) => socket.send(JSON.stringify(message)));
     this.#held?.socket.close(replaced, 'another helper took its place');

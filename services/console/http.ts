@@ -1,5 +1,5 @@
 /**
- * The published port: the page, the state and the history for whoever may watch, and commands for the operator.
+ * The published port: the page, the state and the history for viewers who may watch, and commands for the operator.
  *
  * Everything that comes in is checked in the order of what it costs: the name that was asked for, where the request came
  * from, how often it comes, whose token it carries, and only then what it says. Nothing is changed by a GET.
@@ -40,7 +40,7 @@ const headers = helmet({
 
 const seconds = 1_000;
 /**
- * Whoever guesses is counted by the address of the connection: what a proxy says of another one anybody could say. Then all who come
+ * A client that guesses is counted by the address of the connection: what a proxy says of another one anybody could say. Then all who come
  * through one proxy are counted together, which costs those nothing who have the token.
  */
 const validate = { xForwardedForHeader: false, forwardedHeader: false };
@@ -88,7 +88,7 @@ export function createApp(access: Access, room: ControlRoom, operator: Operator,
     '/api/commands',
     (request, response, next) =>
       ownOrigin(access, request.headers) ? next() : fail(response, 403, "commands are taken from the control room's own page only"),
-    // Whoever guesses tokens, and nobody else.
+    // A client that guesses tokens, and nobody else.
     rateLimit({
       windowMs: 60 * seconds,
       limit: 20,

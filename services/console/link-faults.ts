@@ -1,7 +1,7 @@
 /**
  * What an operator does to the links of the whole cluster.
  *
- * Each node shapes what it sends itself, so every node is told; whoever does not run at that moment, or starts anew, is told when
+ * Each node shapes what it sends itself, so every node is told; a node that does not run at that moment, or starts anew, is told when
  * it is back. Each deed ends by itself on every node, after ten minutes at most, also where this console is gone by then.
  */
 import { deedArguments, parseDeed } from '../../shared/faults/deed-text.ts';
@@ -13,7 +13,7 @@ import type { Tell } from './outside.ts';
 import type { ControlRoom } from './room/control-room.ts';
 import type { Watched } from './room/watched.ts';
 
-/** What lasts for a while; whoever missed a message that was held back or singled out, or a broken connection, has missed it. */
+/** What lasts for a while; a node that missed a message that was held back or singled out, or a broken connection, has missed it. */
 type Lasting = Exclude<LinkDeed<string>, { verb: 'heal' | 'break' | 'hold' }>;
 const isLasting = (deed: LinkDeed<string>): deed is Lasting =>
   deed.verb !== 'heal' && deed.verb !== 'break' && deed.verb !== 'hold' && !('nth' in deed);

@@ -150,7 +150,7 @@ export interface FaultView {
   readonly undo: { readonly verb: string; readonly args: readonly (string | number)[] };
 }
 
-/** Who carries a command out: a launcher, a helper on the host, the node itself, or nobody but whoever types the line that is answered. */
+/** Who carries a command out: a launcher, a helper on the host, the node itself, or nobody but the operator who types the line that is answered. */
 export type Way = 'launcher' | 'hands' | 'inside' | 'line';
 
 /** How far the true time of a host may be from that of others, in microseconds; `null` where nobody knows. */
@@ -217,7 +217,7 @@ export interface HistoryEvent {
   readonly trueUs: number;
   readonly clockUs: number | null;
   readonly lamport: number;
-  /** Pages are told neither of these with what happens: they are half of most events, and whoever needs them asks for the history. */
+  /** Pages are told neither of these with what happens: they are half of most events, and a page that needs them asks for the history. */
   readonly vector?: Readonly<Record<string, number>>;
   readonly hybrid?: { readonly l: number; readonly c: number };
   readonly kind: string;
@@ -236,7 +236,7 @@ export interface HelloFrame {
   readonly grafana: string | null;
   /** The instant of true time at which this console started: where it is another, the history is numbered anew. */
   readonly epoch: number;
-  /** By whom each verb is carried out; `null` for whoever may only watch. */
+  /** By whom each verb is carried out; `null` for viewers who may only watch. */
   readonly can: Readonly<Record<string, Way>> | null;
   /** What the cluster can be switched to, part by part. */
   readonly choices: Readonly<Record<keyof Choice, readonly string[]>>;

@@ -197,7 +197,7 @@ export function serveLive({ access, room, pingMs, hello, wallUs, can, guests: mo
     }
   }
 
-  /** Whoever may only watch is not told of commands. */
+  /** A viewer who may only watch is not told of commands. */
   const greeting = (operates: boolean): Written => write({ type: 'hello', ...hello, wallUs: told.wallUs, can: operates ? can() : null });
 
   /** The host sleeps, or its clock is set, or a helper comes: pages that are open go by what they were told when they came. */

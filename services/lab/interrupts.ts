@@ -11,7 +11,7 @@ type Signal = (typeof signals)[number];
 
 const echoMs = 200;
 
-/** Whoever asks twice does not want to wait: `again` says so. */
+/** A user who asks twice does not want to wait: `again` says so. */
 export function onInterrupt(end: (signal: Signal, again: boolean) => void): void {
   let heardMs: number | undefined;
   for (const signal of signals)

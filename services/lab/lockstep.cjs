@@ -75,7 +75,7 @@ function handOver() {
   if (!other) return refuse('Lockstep runs on Node ' + needed + ' or newer, not on ' + process.versions.node + ', ' + missingNode());
   var env = Object.assign({}, process.env, { NODE_COMPILE_CACHE: compiled });
   var child = childProcess.spawn(other, [main].concat(process.argv.slice(2)), { stdio: 'inherit', env: env });
-  // The terminal has told the other one already; whoever signals this process alone has not. It ends in order, and this with it.
+  // The terminal has told the other one already; a process that signals this process alone has not. It ends in order, and this with it.
   ['SIGINT', 'SIGTERM', 'SIGHUP'].forEach(function (signal) {
     process.on(signal, function () {
       child.kill(signal);

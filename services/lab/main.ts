@@ -2,7 +2,7 @@
 import { exitCodes, reasonOf } from './failure.ts';
 import { runLab } from './program.ts';
 
-// Whoever reads the output may stop reading: `lockstep up | head` is no fault.
+// The program that reads the output may stop reading: `lockstep up | head` is no fault.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code === 'EPIPE') process.exit();
   process.stderr.write(`the output cannot be written: ${reasonOf(error)}\n`);

@@ -1,7 +1,7 @@
 /**
  * The command line of the lab: its verbs, and how it answers when something goes wrong.
  *
- * Whoever gets a command wrong is told what is allowed, with exit code 2; what cannot be done is said in one line, and so is
+ * A user who gets a command wrong is told what is allowed, with exit code 2; what cannot be done is said in one line, and so is
  * what the operating system refuses; a stack trace is printed only for what is a fault of the program itself.
  */
 import { Command, CommanderError, Help } from 'commander';

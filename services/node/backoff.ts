@@ -2,7 +2,7 @@
  * How long to wait before dialling again: full jitter, so that nodes which lost the same peer do not come back in step.
  * The cap doubles with each attempt that failed; the wait is anywhere below it, but never nothing.
  *
- * It stays low. Whoever comes back suspects those that it has not heard within three and a half heartbeats, 0.9 s, and
+ * It stays low. A node that comes back suspects those that it has not heard within three and a half heartbeats, 0.9 s, and
  * they can only be heard once they have dialled it.
  */
 const leastMs = 100;

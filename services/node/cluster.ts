@@ -1,7 +1,7 @@
 /**
  * Who is who: reads CLUSTER, `1=kmc@kmc:4100,...,101=mobile:device@mobile:4100`, the same string for every program.
  *
- * Whoever mistypes it should see every mistake at once, so that reading goes on behind a bad entry and the answer is
+ * A user who mistypes it should see every mistake at once, so that reading goes on behind a bad entry and the answer is
  * either the whole cluster or all that is wrong with it.
  */
 import { createHash } from 'node:crypto';

@@ -84,7 +84,7 @@ export function parseShaping(verb: LinkVerb, args: readonly string[], cluster: N
   return parsed.ok ? { ok: true, deed: renamed(parsed.deed, (name) => idIn(cluster, name) as NodeId) } : parsed;
 }
 
-/** What is done to the links of a running node ends by itself, whoever did it. */
+/** What is done to the links of a running node ends by itself, no matter who did it. */
 function shaping(verb: LinkVerb, args: readonly string[], cluster: Named): ParsedOrder {
   const parsed = parseShaping(verb, args, cluster);
   if (!parsed.ok) return parsed;

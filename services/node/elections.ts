@@ -8,7 +8,7 @@ import type { Values } from './variables.ts';
 type ElectionValues = Pick<Values, 'ELECTION' | 'ELECTION_BEGINS' | 'MODE' | 'HEARTBEAT_MS' | 'ELECTION_OK_MS' | 'LINK_DELAY'>;
 
 /**
- * Faster or slower than by default, in the proportions of the lab's own. Whoever starts listens for two heartbeats; a
+ * Faster or slower than by default, in the proportions of the lab's own. A node that starts listens for two heartbeats; a
  * lease lasts for four, so that it outlives the silence after which its holder is suspected. Answers are waited for as long as links take,
  * unless it is said how long.
  */

@@ -1,5 +1,5 @@
 /**
- * What happened here, kept for whoever watches: the last events of this start of the node, as the lines they travel in.
+ * What happened here, kept for watchers: the last events of this start of the node, as the lines they travel in.
  *
  * Each event is made into text once, however many watch.
  */

@@ -1,5 +1,5 @@
 /**
- * The node's one port: health, readiness, metrics and state for whoever asks, WebSockets for peers and the console.
+ * The node's one port: health, readiness, metrics and state for a client that asks, WebSockets for peers and the console.
  *
  * None of it is meant for a browser, so that an upgrade which names an origin is refused, whichever it names.
  */

@@ -13,7 +13,7 @@ import { keepAlive, promptly } from './liveness.ts';
 
 export type RejectedFrame = 'malformed' | 'implausible' | 'unknown_kind' | 'rate' | 'overflow';
 
-/** What a link tells whoever opened it. */
+/** What a link tells the code that opened it. */
 export interface LinkEars {
   hear(frame: Frame, arrived: TrueTime): void;
   /** So many fields of a frame were left out, which only a newer version knows. */

@@ -1,8 +1,8 @@
 /**
  * Finds out that the other end of a connection is gone.
  *
- * TCP tells of a process that ended. Of a machine, a cable or an address that went away it tells nothing: whoever sends is left
- * waiting for a quarter of an hour, and whoever only listens for ever. So both ends of every WebSocket that stays open ping
+ * TCP tells of a process that ended. Of a machine, a cable or an address that went away it tells nothing: an end that sends is left
+ * waiting for a quarter of an hour, and an end that only listens for ever. So both ends of every WebSocket that stays open ping
  * where they hear nothing (RFC 6455, section 5.5.2), and cut off a connection that stays silent. Turns are counted and not
  * seconds: a process that stood still itself has had none meanwhile, and reads what has arrived before it judges.
  */

@@ -29,7 +29,7 @@ const log = await createLog(config.logLevel, config.self.name);
 await staysDown(config, log);
 const node = startNode(config, version, log, host, (why) => refuse([why]));
 
-// First, since whoever is ready has all its ports, and a node that lacks one must not take part.
+// First, since a node that is ready has all its ports, and a node that lacks one must not take part.
 await node.ntp?.listen().catch((error: NodeJS.ErrnoException) => {
   const why = error.code === 'EADDRINUSE' ? 'is in use' : `cannot be had: ${error.message}`;
   refuse([`NTP_PORT=${config.ntpPort} ${why}: set it to another UDP port, or to off`]);
@@ -53,5 +53,5 @@ void node.superseded.then(async (why) => {
   await node.stop();
   refuse([why]);
 });
-// Whoever launched this node is gone, and nobody would end it.
+// The program that launched this node is gone, and nobody would end it.
 process.once('disconnect', () => grace.close());

@@ -22,7 +22,7 @@ export class MutexMeter {
     this.#is('idle');
   }
 
-  /** What guards the section from now on. Whoever waited under another lock asks anew; under the same one it goes on waiting. */
+  /** What guards the section from now on. A node that waited under another lock asks anew; under the same one it goes on waiting. */
   run(running: readonly string[], generation: number): void {
     const algorithm = running.join();
     if (algorithm === this.#algorithm && generation === this.#generation) return;

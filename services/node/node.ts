@@ -48,16 +48,16 @@ const fail = (why: string): never => {
 /** What was found out of the crystal since is lost with a process that is killed. */
 const keepFrequencyEveryMs = 30_000;
 
-/** Cut off after this long, whoever has not said goodbye in return. */
+/** Cut off after this long, a peer that has not said goodbye in return. */
 const farewellMs = 500;
 
-/** Whoever comes back finds a cluster that keeps time, and has no first picture to wait for. */
+/** A node that comes back finds a cluster that keeps time, and has no first picture to wait for. */
 const returning = (node: NodeConfig): NodeConfig => {
   const settle = shortest(node.berkeley.settle, milliseconds(200));
   return { ...node, cristian: { ...node.cristian, settle }, berkeley: { ...node.berkeley, settle } };
 };
 
-/** Whoever starts for the first time starts with its cluster, which needs a moment to meet before it elects anybody. */
+/** A node that starts for the first time starts with its cluster, which needs a moment to meet before it elects anybody. */
 const meeting = (node: NodeConfig): NodeConfig => {
   if (node.election === undefined) return node;
   const listen = longest(node.election.listen, shortest(node.berkeley.settle, seconds(1)));

@@ -2,7 +2,7 @@
  * NTP packets as bytes (RFC 5905, section 7.3): what a server reads of a request, and the 48 bytes that it answers.
  *
  * Times are 64 bits, 32 of seconds since 1900 and 32 of their fraction; the seconds roll over in February 2036, and which
- * era is meant is left to whoever reads them. Nothing here throws, whatever the bytes are: what is no request of a client
+ * era is meant is left to the program that reads them. Nothing here throws, whatever the bytes are: what is no request of a client
  * is none.
  */
 
@@ -21,7 +21,7 @@ export interface Request {
 export interface Claim {
   /** 0: no leap second is due; 3: the clock is not synchronised. */
   readonly leap: 0 | 3;
-  /** 1 for a reference, 2 for whoever follows one; 0 on the wire is 16, not synchronised. */
+  /** 1 for a reference, 2 for a node that follows one; 0 on the wire is 16, not synchronised. */
   readonly stratum: 0 | 1 | 2;
   /** The round trip to the reference, and what else it may be wrong by, in microseconds. */
   readonly rootDelay: number;

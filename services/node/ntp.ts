@@ -6,7 +6,7 @@
  * the host's wall clock minus that counter, plus what the disciplined clock shows. So a client on the same host finds that
  * this server is off from the host's own clock by the true error of the node.
  *
- * UDP is open to whoever can reach the port, under any name. An answer is never longer than its question, only questions
+ * UDP is open to a client that can reach the port, under any name. An answer is never longer than its question, only questions
  * are answered, never answers, and each address gets so many of them a second; one that asks more is told so, once a second.
  */
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
@@ -112,7 +112,7 @@ export class NtpServer {
 /**
  * What is claimed of the clock, against the leader's: half the root delay and the root dispersion add up to how far the
  * one may be from the other as one reads them, which is the bound of the offset and the offset itself, a slew that is not
- * finished. Whoever claims nothing raises the alarm.
+ * finished. A node that claims nothing raises the alarm.
  */
 export function claimOf({ clock: { offsetUs, boundUs }, state }: Pick<Glance, 'clock' | 'state'>): Claim {
   const { status, leading, leader, errorBound } = syncStateOf(state);

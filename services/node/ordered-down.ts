@@ -1,5 +1,5 @@
 /**
- * A node that was killed by order of its operator, where whoever runs it starts it again at once: as containers are.
+ * A node that was killed by order of its operator, where the program that runs it starts it again at once: as containers are.
  *
  * The order is written beside the node's state before its process ends, and the next process reads it there. It then stays down: it
  * has no incarnation and no clock, speaks to no peer, and answers only health checks and the control room, which may end the order.
@@ -53,7 +53,7 @@ export async function staysDown({ stateDir, cluster, self, key, listenHost, ping
   if (until === undefined) return;
   const over = Promise.withResolvers<string>();
   const late = setTimeout(() => over.resolve('its time is over'), elapsed(trueNow(), until) / 1_000);
-  // Whoever stops the container by hand means to start it again.
+  // A user who stops the container by hand means to start it again.
   const stopped = (): void => {
     forget(stateDir);
     process.exit(0);

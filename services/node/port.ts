@@ -1,11 +1,11 @@
 /**
- * A port that speaks HTTP and cannot be closed to others by whoever opens connections and says nothing.
+ * A port that speaks HTTP and cannot be closed to others by a client that opens connections and says nothing.
  *
- * A limit on all connections would do just that: who holds them all has locked everybody out. So whoever comes is let in, and only of
+ * A limit on all connections would do just that: who holds them all has locked everybody out. So a client that comes is let in, and only of
  * those that have proven nothing yet so many may be open. Beyond that the one that came first is cut off, of the address that has
  * most of them: a client of another address loses nothing, and one of the same address has the time in which all of the others come.
  *
- * Nor by whoever asks and does not read: of a thousand requests that come in one packet each would be answered, and all answers but the
+ * Nor by a client that asks and does not read: of a thousand requests that come in one packet each would be answered, and all answers but the
  * first wait in memory. So a connection may ask only so much before it has had an answer.
  */
 import { createServer, type RequestListener, type Server } from 'node:http';
@@ -14,7 +14,7 @@ import type { Duplex } from 'node:stream';
 
 export interface Port {
   readonly server: Server;
-  /** Cuts off whoever is still connected. */
+  /** Cuts off a client that is still connected. */
   cutOff(): void;
 }
 
@@ -34,7 +34,7 @@ const silenceMs = 30_000;
 /** Browsers and scrapers wait for each answer; some programs ask a little ahead. */
 const mostAhead = 4;
 
-/** An event of the socket, so that whoever finds out need not know on which port it came. */
+/** An event of the socket, so that the code that finds out need not know on which port it came. */
 const proven = 'proven';
 
 /** Its other end has shown that it holds a key or a token: the connection does not count among those that have not. */
@@ -60,7 +60,7 @@ export function openPort(handle: RequestListener, strangers: number): Port {
     unproven.join(socket);
     socket.once(proven, () => unproven.leave(socket));
   });
-  // Whoever sends no HTTP, or leaves in the middle of it, is no reason to end.
+  // A client that sends no HTTP, or leaves in the middle of it, is no reason to end.
   server.on('clientError', (_, socket) => socket.destroy());
   return {
     server,

@@ -3,7 +3,7 @@
  *
  * No clock is involved, because this lab breaks clocks. The side in it stops a proof from being reflected, the version a
  * downgrade, and the fresh nonces of both sides a replay. Fields carry their length, so that no two lists of fields run
- * together to the same bytes. The key is shared: whoever holds it can be anyone.
+ * together to the same bytes. The key is shared: a process that holds it can be anyone.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 

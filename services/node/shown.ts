@@ -1,4 +1,4 @@
-/** What a node shows of itself to whoever asks for `/state`: all of it belongs to one instant. */
+/** What a node shows of itself to a client that asks for `/state`: all of it belongs to one instant. */
 
 import { type Choice, type State, syncStateOf } from '../../shared/node.ts';
 import { formatTerm, formatToken } from '../../shared/protocol.ts';

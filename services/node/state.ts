@@ -133,7 +133,7 @@ function read(file: string, wallUs: number): Saved | 'unreadable' | undefined {
 function write(file: string, saved: Saved): void {
   const beside = `${file}.new`;
   attempt(dirname(file), () => {
-    // Whoever tidies up takes the folder away from under a node at work, which still knows everything.
+    // A user who tidies up takes the folder away from under a node at work, which still knows everything.
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     writeFileSync(beside, JSON.stringify(saved), { mode: 0o600, flush: true });
     renameSync(beside, file);

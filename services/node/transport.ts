@@ -103,7 +103,7 @@ export class Transport {
     for (const socket of this.#sockets) if (socket.readyState === socket.CONNECTING) socket.terminate();
   }
 
-  /** Cuts off whoever has not said goodbye. */
+  /** Cuts off a peer that has not said goodbye. */
   terminate(): void {
     for (const socket of this.#sockets) socket.terminate();
   }

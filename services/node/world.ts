@@ -1,7 +1,7 @@
 /**
- * The five ports of a real node: the host's monotonic clock, its timers, sockets, a disk, and whoever hears the history.
+ * The five ports of a real node: the host's monotonic clock, its timers, sockets, a disk, and the code that hears the history.
  *
- * Whoever leads tells the others the lines of its clock beside the protocol, so that each node knows how wrong its own estimate is: for
+ * The node that leads tells the others the lines of its clock beside the protocol, so that each node knows how wrong its own estimate is: for
  * metrics and the oracle, never for an algorithm.
  */
 import type { Lie } from '../../shared/faults/lies.ts';
@@ -115,7 +115,7 @@ export class NodeWorld implements Ports {
     if (event.kind !== 'clock.line') return;
     const { kind, seq, node, incarnation, clockUs, lamport, vector, hybrid, ...line } = event;
     const leads = line.leader === node;
-    // Whoever leads no more says so once.
+    // A node that leads no more says so once.
     if (leads || this.#led) this.#setup.mesh.broadcast({ type: 'line', line });
     this.#led = leads;
   }

@@ -20,7 +20,11 @@ export async function openPage(browser: Browser, options: BrowserContextOptions)
     if (message.type() === 'error' || message.type() === 'warning') complaints.push(message.text());
   });
   page.on('pageerror', (error) => complaints.push(String(error)));
-  page.on('requestfailed', (request) => complaints.push(`${request.url()}: ${request.failure()?.errorText}`));
+  page.on('requestfailed', (request) => {
+    const complaint = `${request.url()}: ${request.failure()?.errorText}`;
+    // The browser fetches the icon by itself, and gives that up when the page is left.
+    if (!complaint.endsWith('favicon.svg: net::ERR_ABORTED')) complaints.push(complaint);
+  });
   page.on('response', (response) => {
     if (response.status() >= 400) complaints.push(`${response.url()}: ${response.status()}`);
   });

@@ -62,7 +62,7 @@ it('is the same for whoever opens its address, and may only watch', async () => 
   await student.goto(`${lab.url.replace(/#.*/, '')}#story=worst`);
   await student.locator('.story').waitFor();
   await student.getByRole('button', { name: 'up to 24' }).click();
-  await student.locator('.story', { hasText: 'Whoever operates this cluster does that. Watch.' }).waitFor();
+  await student.locator('.story', { hasText: 'The person who operates this cluster does that. Watch.' }).waitFor();
   await student.close();
 });
 

@@ -50,7 +50,8 @@ it('both compile, and are known to the page and the metrics', () => {
     tenth: { family: 'lock', paper: 'Ricart and Agrawala 1981', kinds: ['tenth.request', 'tenth.reply'] },
     sixth: { family: 'election', paper: 'Chang and Roberts 1979', topology: 'ring' },
   });
-  expect(exported('metrics/kinds', 'messageKinds')).toEqual(expect.arrayContaining(['tenth.reply', 'sixth.election']));
+  const running = JSON.stringify({ clock: 'berkeley', election: { algorithm: 'sixth', mode: 'classic' }, mutex: 'tenth' });
+  expect(exported('metrics/kinds', `labelsOf('member', ${running}).kinds`)).toEqual(expect.arrayContaining(['tenth.reply', 'sixth.election']));
 });
 
 it('a sixth election is there wherever the five are', () => {

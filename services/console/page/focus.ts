@@ -8,7 +8,7 @@ addEventListener('keydown', ({ target }) => (isByKey = target !== document.body)
 addEventListener('pointerdown', () => (isByKey = false), true);
 
 /**
- * An answer that is given goes away, and so does whatever else ends what it belongs to. Whoever pressed it by a key then goes on in the element
+ * An answer that is given goes away, and so does whatever else ends what it belongs to. A viewer who pressed it by a key then goes on in the element
  * that is given what this returns, and not at the beginning of the page. It is looked at whenever one of `when` changes.
  */
 export function useFocus(...when: readonly unknown[]): RefObject<never> {

@@ -4,7 +4,6 @@
  * What comes round every two seconds would push out what happens once. Such an entry is therefore updated in place and
  * counted, until something else worth noting comes after it.
  */
-import type { HistoryEvent } from '../live-frames.ts';
 import { rememberedUs, Series } from './time/series.ts';
 import type { Sentence } from './words.ts';
 
@@ -15,8 +14,6 @@ export interface Entry extends Sentence {
   /** Entries of one node and one kind belong together. */
   readonly topic: string;
   readonly times: number;
-  /** What was told; nothing where it was seen from outside. */
-  readonly event?: HistoryEvent;
 }
 
 export const longest = 50;

@@ -34,7 +34,7 @@ export const prefersStillness = (): boolean => reduced.matches;
 export const view = signal<View>('room');
 /** Larger and with less on it, for those who sit far away. */
 export const isLecture = signal(false);
-/** The story that is told, by its name: whoever opens a copied address is told the same. */
+/** The story that is told, by its name: a viewer who opens a copied address is told the same. */
 export const story = signal<string | undefined>(undefined);
 
 /** Which part of true time the strip shows. */

@@ -18,7 +18,7 @@ export interface Now {
 
 const list = (names: readonly string[]): string => (names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`);
 
-/** Whoever is kept waiting for longer than this is worth a word, in microseconds: others enter for a fifth of a second at most. */
+/** A node that is kept waiting for longer than this is worth a word, in microseconds: others enter for a fifth of a second at most. */
 const longUs = 10_000_000;
 
 /** At the instant `atUs`. `sinceUs` says since when a node waits to enter. */
@@ -50,7 +50,7 @@ export function sentenceOf(state: StateView, sinceUs: (id: number) => number | u
   return { text: `${leader} leads, and the clocks are on their way into step.`, tone: 'plain' };
 }
 
-/** What comes with every start, every new leader and every busy machine, or is told twice: by whoever was elected, to the microsecond, and by the picture. */
+/** What comes with every start, every new leader and every busy machine, or is told twice: by the node that was elected, to the microsecond, and by the picture. */
 const usual =
   /^change\..* leads$|\.(?:clock\.status|cristian\.read|berkeley\.adjusted|marzullo\.selected|node\.started|command\.result|mutex\.blocked|heartbeat\.stalled)$/;
 /** What changed last and is not usual. */

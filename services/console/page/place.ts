@@ -1,6 +1,6 @@
 /**
  * Where the viewer is, as the fragment of the address tells it: the view, the node, and, where the playhead is not live, its instant
- * and speed. An address that is copied shows the same to whoever opens it, as long as the control room remembers that instant.
+ * and speed. An address that is copied shows the same to a viewer who opens it, as long as the control room remembers that instant.
  */
 export const views = ['room', 'clocks', 'elections', 'lock', 'verdicts', 'history', 'lab'] as const;
 export type View = (typeof views)[number];

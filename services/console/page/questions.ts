@@ -34,7 +34,7 @@ const ranges = (limits: readonly number[], unit: string): readonly string[] => [
 const messageLimits = [3, 6, 12, 24];
 const spreadLimits = [1, 5, 20, 100];
 
-/** Whether whoever was elected leads on, also where a higher one is there; in all other elections the highest takes over. */
+/** Whether the node that was elected leads on, also where a higher one is there; in all other elections the highest takes over. */
 export const leadsOn = (setup: { readonly election: string } | null): boolean => setup?.election === 'timed';
 
 export const questions: readonly Question[] = [
@@ -52,7 +52,10 @@ export const questions: readonly Question[] = [
       const won = told.find(({ kind, leader, node }) => kind === 'election.elected' && leader === node && nameOf(node) !== since.leader);
       if (won === undefined) return undefined;
       const [winner, runs] = [nameOf(won.node), `${now.setup?.election ?? 'the election'} was run among ${membersUp(now).length}`];
-      return { is: winner, because: `${winner} leads: ${runs}, and ${leadsOn(now.setup) ? 'whoever stands first' : 'the highest who lives'} wins.` };
+      return {
+        is: winner,
+        because: `${winner} leads: ${runs}, and ${leadsOn(now.setup) ? 'the node that stands first' : 'the highest who lives'} wins.`,
+      };
     },
   },
   {

@@ -190,7 +190,7 @@ export function createStore(playbackOver: (time: TrueTime) => Playback = createP
     const sentence = describe(event, nameOf);
     if (sentence === undefined) return;
     if (sentence.label !== undefined) mark({ atUs: trueUs, label: sentence.label, tone: 'fault' });
-    chronicle.enter({ ...sentence, atUs: trueUs, topic: `${node}.${kind}`, event });
+    chronicle.enter({ ...sentence, atUs: trueUs, topic: `${node}.${kind}` });
   }
 
   /** In the order of time, for their labels to find room: what the history tells may be older than what was seen. */

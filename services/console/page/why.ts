@@ -93,7 +93,7 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'election.stepped-down': (e) => sentence(e.why),
   'election.stale': rule('No process obeys a term lower than the newest that it has accepted.'),
   'election.skipped': (e, nameOf) => `${nameOf(e.past)} cannot be reached, and the ring closes without it.`,
-  'election.orphan': rule('Whoever sent it round is gone, and it would go round for ever.'),
+  'election.orphan': rule('The node that sent it round is gone, and it would go round for ever.'),
   'election.granted': rule('It had voted for nobody else whose lease still runs.'),
   'election.refused': (e) => sentence(e.why),
   'election.lease': rule('A majority lets it lead until then.'),

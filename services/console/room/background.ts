@@ -2,7 +2,7 @@
  * What went before, in short: of a past that is not judged, since it is not told completely, or was another lock's, only
  * where it has led to.
  *
- * Whoever judges from the middle on has to know who lives and who is gone, who follows whom, who takes whom for dead, and
+ * A checker that judges from the middle on has to know who lives and who is gone, who follows whom, who takes whom for dead, and
  * what is run; the rest of it is over.
  */
 import type { HistoryEvent } from '../../../shared/history.ts';

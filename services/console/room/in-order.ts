@@ -7,7 +7,7 @@
  * little behind, so that one who is late, or who starts anew, can still be put in order.
  *
  * A real node that is killed says nothing: the control room sees that it is gone, and puts its end where it was last heard
- * of. Of whoever tells even later than that, or of whom events were lost, the history is not complete.
+ * of. Of a node that tells even later than that, or of whom events were lost, the history is not complete.
  */
 
 import { type HistoryEvent, isClockEvent, isElectionEvent, isMessageEvent } from '../../../shared/history.ts';
@@ -115,7 +115,7 @@ export class InOrder {
     const cut = new Map(told.toReversed().map((event) => [event.node, event]));
     const since = Math.max(0, ...[...cut.values()].map(({ seq, trueUs }) => (seq > 1 ? trueUs : 0)));
     const [before, rest] = [told.filter(({ trueUs }) => trueUs < since), told.filter(({ trueUs }) => trueUs >= since)];
-    // Whoever is configured and down belongs to the cluster.
+    // A node that is configured and down belongs to the cluster.
     const absent = members.filter((node) => !(up.has(node.id) && this.#isKnown(node, at)) && !this.#starts.has(node.id));
     this.#waiting = [
       ...absent.map((node) => notice(node, 0, since, { kind: 'node.started', name: node.name, role: node.role })),

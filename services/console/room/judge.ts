@@ -122,7 +122,7 @@ export class Judge {
     for (const judge of [this.#clocks, this.#elections, this.#exclusion]) judge.observe(event);
   }
 
-  /** Whoever was heard before the control room stood still is heard again, or is given up. */
+  /** A node that was heard before the control room stood still is heard again, or is given up. */
   #isBack(nodes: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>): boolean {
     const since = this.#woke ?? at;
     const isHeard = nodes.every(({ id }) => !this.#up.has(id) || up.has(id));

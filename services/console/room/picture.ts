@@ -32,7 +32,7 @@ export function picture(nodes: readonly Watched[], last: TrueTime, nowUs: number
   const up = new Set(nodes.flatMap((node) => (isUp(node, atUs, nowUs) ? [node.id] : [])));
   const views = nodes.map((node) => view(node, nodes, up, atUs));
   const highestTerm = highest(views);
-  // Whoever is down, or has stepped down, leads nobody, whatever its followers still believe.
+  // A node that is down, or has stepped down, leads nobody, whatever its followers still believe.
   const followed = views.some(({ name, leader }) => leader === name && name === highestTerm?.leader) ? highestTerm : undefined;
   const state: StateView = {
     world,
@@ -58,7 +58,7 @@ export function picture(nodes: readonly Watched[], last: TrueTime, nowUs: number
 export const truthOf = (nodes: readonly Watched[]): 'one-host' | 'several-hosts' =>
   new Set(nodes.flatMap(({ bootId }) => bootId ?? [])).size > 1 ? 'several-hosts' : 'one-host';
 
-/** Whoever is further from the leader by its own estimate, in microseconds, is not in step yet, however well it knows that. */
+/** A node that is further from the leader by its own estimate, in microseconds, is not in step yet, however well it knows that. */
 const furthestInStep = 100_000;
 
 function view(node: Watched, nodes: readonly Watched[], up: ReadonlySet<NodeId>, at: TrueTime): NodeView {
@@ -127,7 +127,7 @@ export function parseTerm(text: string): Term | undefined {
   return { number: Number(number), node: Number(node) as NodeId, incarnation: Number(incarnation) as Incarnation };
 }
 
-/** What those who are up run by now: whoever has missed a change is told of it by the others. */
+/** What those who are up run by now: a node that has missed a change is told of it by the others. */
 const newestSetup = (nodes: readonly Watched[], up: ReadonlySet<NodeId>): SetupView | null =>
   nodes.flatMap((node) => (up.has(node.id) && node.setup !== undefined ? [node.setup] : [])).toSorted((a, b) => b.number - a.number)[0] ?? null;
 

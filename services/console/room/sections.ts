@@ -40,7 +40,7 @@ export function took({ told }: Sections, { kind, trueUs, token, number, generati
       told.push({ atUs: trueUs, standing: { ...last, state: 'idle', token: null } });
       break;
     case 'node.switched':
-      // Whoever waited under another lock asks anew.
+      // A node that waited under another lock asks anew.
       if (generation === number) told.push({ atUs: trueUs, standing: { ...last, state: 'idle', token: null } });
       break;
   }

@@ -71,7 +71,7 @@ export class Suspicions {
 
   #find({ of, at }: Suspicion): void {
     const run = this.#runs.get(of)?.findLast(({ from }) => from <= at);
-    // Whoever was never heard of before has not stopped.
+    // A node that was never heard of before has not stopped.
     if (run === undefined) return;
     if (run.to >= at) this.#wrong += 1;
     else if (!run.noticed) {

@@ -39,7 +39,7 @@ export interface Watched {
   lines: readonly ClockLine[];
   /** The newest status that it told of, and why. */
   told: { readonly status: string; readonly why: string } | undefined;
-  /** What it runs; none for whoever is no member. */
+  /** What it runs; none for a node that is no member. */
   setup: SetupView | undefined;
   sections: Sections;
   /** For whom it waits, wanting the critical section, as of its watermark. */

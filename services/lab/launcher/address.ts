@@ -6,6 +6,6 @@ import { loopback } from './ports.ts';
 export function publicUrl(port: number, env: NodeJS.ProcessEnv = process.env): string {
   const [name, domain] = [settingOf(env, 'CODESPACE_NAME'), settingOf(env, 'GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN')];
   const forwarded = name === undefined || domain === undefined ? undefined : `https://${name}-${port}.${domain}`;
-  // Not localhost, which may be [::1] for whoever asks: there a stranger could listen, and would be told the token.
+  // Not localhost, which may be [::1] for a client that asks: there a stranger could listen, and would be told the token.
   return settingOf(env, 'PUBLIC_URL') ?? forwarded ?? `http://${loopback}:${port}`;
 }

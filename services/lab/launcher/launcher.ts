@@ -2,7 +2,7 @@
  * Runs a cluster as processes on loopback: one for each node, and one for the console.
  *
  * What a container runtime gives is given here by the operating system: a key file that only the user can read, a state
- * folder per node that outlives its process, a log file per program, and signals. Whoever launches may kill, pause and
+ * folder per node that outlives its process, a log file per program, and signals. The program that launches may kill, pause and
  * restart nodes; so may the console, over the line on which it was started. Nothing is left when the launcher ends, but
  * what was compiled: eight programs that start at once spend half of their time on that, and the next start need not.
  */
@@ -65,7 +65,7 @@ export async function launch(options: LaunchOptions): Promise<Launcher> {
   return launcher;
 }
 
-/** Whoever starts a second cluster from this folder may have forgotten the first. */
+/** A user who starts a second cluster from this folder may have forgotten the first. */
 const runningAt = ({ console }: Ports, home: string): readonly string[] =>
   findRuns(home)
     .filter(({ checkout, consoleUrl }) => checkout === packageFolder && new URL(consoleUrl).port === String(console))
@@ -97,7 +97,7 @@ export class Launcher {
     this.#died = options.died;
     this.#home = home;
     this.place = { folder: mkdtempSync(join(home, `cluster-${process.pid}-`)), ports, token: randomBytes(16).toString('hex') };
-    // Not localhost, which may be [::1] for whoever asks: there a stranger could listen, and would be told the token.
+    // Not localhost, which may be [::1] for a client that asks: there a stranger could listen, and would be told the token.
     this.consoleUrl = `http://${loopback}:${ports.console}`;
     this.publicUrl = publicUrl(ports.console);
     process.once('exit', this.#leaveNothing);

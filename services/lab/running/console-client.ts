@@ -15,7 +15,7 @@ const commandMs = 20_000;
 export interface Place {
   readonly consoleUrl: string;
   readonly token?: string | undefined;
-  /** Whoever listens there after the console has ended is a stranger, and is asked nothing. */
+  /** A process that listens there after the console has ended is a stranger, and is asked nothing. */
   readonly ended?: boolean;
 }
 

@@ -18,7 +18,7 @@ import { findRuns, isAlive, type RunFile } from './run-file.ts';
 /** A running cluster, as verbs reach it. */
 export interface Cluster {
   readonly world: 'processes' | 'docker';
-  /** Which one, for whoever reads the answer: the address of its control room, or its Compose project. */
+  /** Which one, for a user who reads the answer: the address of its control room, or its Compose project. */
   readonly name: string;
   readonly console: Place;
   /** Who is meant by an id, or by a name in whatever case: the lab sheet writes KMC. */

@@ -1,7 +1,7 @@
 /**
  * The course of a real cluster, made ready for the checkers.
  *
- * A simulated node that crashes says so; a real one says nothing more. Whoever ended it knows, so that its end is put
+ * A simulated node that crashes says so; a real one says nothing more. The program that ended it knows, so that its end is put
  * where it was last heard of, as is that of a start that another start of the same node has followed.
  */
 import type { HistoryEvent } from '../../../shared/history.ts';

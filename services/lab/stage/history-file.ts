@@ -32,7 +32,7 @@ function decoded(bytes: Uint8Array): string {
   return new TextDecoder(encoding).decode(bytes);
 }
 
-/** `source` is named to whoever gave a text that is no history. */
+/** `source` is named to a user who gave a text that is no history. */
 export function parseHistory(text: string, source: string): readonly HistoryEvent[] {
   return text.split('\n').flatMap((line, i) => {
     if (line.trim() === '') return [];

@@ -73,7 +73,7 @@ const fewestFindings = 3;
 const shortened = (lines: readonly string[], most: number, what: string): readonly string[] =>
   lines.length <= most ? lines : [...lines.slice(0, Math.max(0, most - 1)), `  ... and ${lines.length - Math.max(0, most - 1)} more ${what}`];
 
-/** Whoever leads, then those with whom something is wrong. */
+/** The node that leads, then those with whom something is wrong. */
 function byConcern({ nodes, leader }: StateView): readonly NodeView[] {
   const calm = ({ name, up, role, clock }: NodeView): number =>
     name === leader ? 0 : !up || (role !== 'ledger' && clock.status !== 'synchronized') ? 1 : 2;

@@ -15,7 +15,7 @@ function isInForeground(): boolean {
   try {
     return foregroundIn(readFileSync('/proc/self/stat', 'utf8'));
   } catch {
-    // Where there is no /proc, `ps` marks whoever is in the foreground with a plus.
+    // Where there is no /proc, `ps` marks a process that is in the foreground with a plus.
     const { stdout } = spawnSync('ps', ['-o', 'stat=', '-p', `${process.pid}`], { encoding: 'utf8' });
     return stdout === null || stdout === '' || stdout.includes('+');
   }

@@ -51,7 +51,7 @@ async function act(cluster: Cluster, verb: OutsideVerb, node: string): Promise<v
   if (!ok) throw new Failure(error ?? `${verb} ${node} failed`);
 }
 
-/** Whoever interrupts this only shortens it: what was done is undone all the same. */
+/** A user who interrupts this only shortens it: what was done is undone all the same. */
 async function passedOrInterrupted(lasts: Duration): Promise<void> {
   await passed(lasts / 1_000, undefined, { signal: interruption() }).catch(() => undefined);
 }

@@ -1,4 +1,4 @@
-/** `lockstep elect`: a member calls for an election, whether or not anything is wrong with whoever leads, and it is told who won. */
+/** `lockstep elect`: a member calls for an election, whether or not anything is wrong with the node that leads, and it is told who won. */
 import type { Command } from 'commander';
 import { type Duration, format } from '../../../shared/time.ts';
 import type { ElectionView, StateView } from '../../console/live-frames.ts';
@@ -45,7 +45,7 @@ async function elect(console: Place, from: string | undefined): Promise<Done> {
 const wonBy = ({ leader, term, durationUs, delivered }: ElectionView): string =>
   `${leader} leads (term ${term?.split('.')[0]}), after ${format(durationUs as Duration).slice(1)} and ${delivered} messages`;
 
-/** Whoever is named, if it has a vote, or else the lowest member that is up. */
+/** The node that is named, if it has a vote, or else the lowest member that is up. */
 export function callerOf({ nodes }: Pick<StateView, 'nodes'>, from: string | undefined): string {
   if (from !== undefined) return nodeNamed({ nodes }, from, 'member').name;
   const [lowest] = nodes.filter(({ role, up }) => role === 'member' && up).toSorted((a, b) => a.id - b.id);

@@ -63,7 +63,7 @@ const short = (time: Duration): string => format(time).slice(1);
 const isEntry = (event: HistoryEvent): event is Entered => event.kind === 'mutex.entered';
 const isFate = (event: HistoryEvent): event is Fate => /^mutex\.(?:written|fenced|unwritten)$/.test(event.kind);
 
-/** Whoever does not enter says for whom it waits. */
+/** A node that does not enter says for whom it waits. */
 async function blamed(place: Place, name: string, failed: unknown): Promise<never> {
   const waits = (await fetchState(place)).nodes.find((node) => node.name === name)?.mutex?.waitingFor ?? [];
   if (!(failed instanceof Failure) || waits.length === 0) throw failed;

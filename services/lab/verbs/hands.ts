@@ -2,7 +2,7 @@
  * `lockstep hands`: lends the control room of a cluster in containers a hand on their host.
  *
  * No container reaches the engine, and so a node can be killed and paused only as far as it can do that itself. While this runs, the
- * control room asks it instead: whole containers stop and start, and whoever is paused can be resumed early.
+ * control room asks it instead: whole containers stop and start, and a node that is paused can be resumed early.
  */
 import type { Command } from 'commander';
 import { WebSocket } from 'ws';

@@ -146,7 +146,7 @@ function write(path: string, name: string, { nodes, mode, yields }: Flags, rule:
     election: elects ? { algorithm: name, mode, begins: 'when-told' } : { begins: 'when-told' },
     ...(elects ? {} : { mutex: { algorithm: name, hold: '500ms', yields, links: 'fair-loss' } }),
     delay: 'constant:1ms',
-    // Whoever waits for ever is judged after some while.
+    // A node that waits for ever is judged after some while.
     span: elects ? '12s' : '20s',
     timeline: [...(elects ? [`2s kill p${nodes}`] : []), ...timeline],
   };

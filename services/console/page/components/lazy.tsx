@@ -1,4 +1,4 @@
-/** A part of the page that is fetched when it is first needed: whoever only watches the room does not load charts and exports. */
+/** A part of the page that is fetched when it is first needed: a viewer who only watches the room does not load charts and exports. */
 import { useSignal } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import { useEffect } from 'preact/hooks';

@@ -34,7 +34,7 @@ export const Lock = () => (
   </div>
 );
 
-/** Whoever waits, the longest first. */
+/** Each member that waits, the longest first. */
 function Queue() {
   const atUs = store.shownUs();
   const waiting = waitingOf(store.shown.value?.nodes ?? [])

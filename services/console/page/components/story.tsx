@@ -75,7 +75,7 @@ function Awaited(told: Telling) {
         <shapes.plain />
         {station.ahead(told.cast)}
       </p>
-      {isIdle && can.value === null && <p class="soft">Whoever operates this cluster does that. Watch.</p>}
+      {isIdle && can.value === null && <p class="soft">The person who operates this cluster does that. Watch.</p>}
       {isIdle && can.value !== null && (
         <p>
           <button

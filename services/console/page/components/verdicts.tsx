@@ -24,7 +24,7 @@ function summed(verdicts: readonly (keyof typeof words)[]): string {
 
 const order = Object.keys(words);
 
-/** The playhead goes to what proves it, and whoever did that is selected. */
+/** The playhead goes to what proves it, and the node concerned is selected. */
 function show({ node, trueUs }: EvidenceView): void {
   store.chosen.value = nameOf(node);
   store.playback.seek(trueUs);

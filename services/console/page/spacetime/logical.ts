@@ -1,5 +1,5 @@
 /**
- * The same messages by Lamport time: a process counts what it does, and takes over the count of whoever it hears, if that is higher (Lamport 1978).
+ * The same messages by Lamport time: a process counts what it does, and takes over the count of the sender that it hears, if that is higher (Lamport 1978).
  * What could have caused something therefore stands left of it. Counted are the messages drawn, from the first of them.
  */
 import type { Message, Messages } from '../time/messages.ts';

@@ -7,10 +7,10 @@ export interface Standing {
   readonly leads: boolean;
 }
 
-/** Whoever believes that it leads, leads: in a split network more than one does. */
+/** A node that believes that it leads, leads: in a split network more than one does. */
 export const isLeading = (node: NodeView | undefined): boolean => node?.up === true && node.leader === node.name;
 
-/** Whoever calls for an election and is told by nobody how it ended, since the leader stays, does not go on calling. */
+/** A node that calls for an election and is told by nobody how it ended, since the leader stays, does not go on calling. */
 const longestElectionUs = 3_000_000;
 
 /** `sectionsUs` is the instant at which it is asked whether the node wants to enter or is inside. */

@@ -3,10 +3,10 @@ import type { NodeView } from '../../live-frames.ts';
 
 export type Wait = readonly [from: string, to: string];
 
-/** Whoever wants to enter and may not yet, whether it is known for whom it waits or not. */
+/** Each member that wants to enter and may not yet, whether it is known for whom it waits or not. */
 export const waitingOf = (nodes: readonly NodeView[]): readonly NodeView[] => nodes.filter(({ mutex }) => mutex?.state === 'wanted');
 
-/** Where a process is an arbiter as well, it may wait for its own word: whoever has that is not known here. */
+/** Where a process is an arbiter as well, it may wait for its own word: which process has that is not known here. */
 export const waitsOf = (nodes: readonly NodeView[]): readonly Wait[] =>
   waitingOf(nodes).flatMap(({ name, mutex }) =>
     (mutex?.waitingFor ?? []).flatMap((other): readonly Wait[] => (other === name ? [] : [[name, other]])),

@@ -19,7 +19,7 @@ const now = (): number => performance.now();
 const [brief, shown] = [3_000_000, 4_000_000];
 const lookMs = 150;
 let waiting = 0;
-/** Whoever presses the key again at once does not mean to miss what comes, in milliseconds. */
+/** A viewer who presses the key again at once does not mean to miss what comes, in milliseconds. */
 const patienceMs = 4_000;
 let askedMs = 0;
 
@@ -54,7 +54,7 @@ export function forward(): void {
   const station = nextStation(told);
   if (told.phase === 'seen' && told.at < told.reached.length - 1) show(told, told.at + 1);
   else if (station === undefined) end();
-  // Whoever does not want to wait any longer goes on.
+  // A viewer who does not want to wait any longer goes on.
   else if (told.phase === 'awaited') {
     if (now() - askedMs > patienceMs) arrive(told, { atUs: playback.live(now()), says: `Not seen: ${station.ahead(told.cast)}` }, true);
   } else {
@@ -129,7 +129,7 @@ function arrive(told: Telling, reached: Reached, isNow: boolean): void {
   show({ ...told, reached: [...told.reached, { ...reached, fromUs }] }, told.reached.length, isNow);
 }
 
-/** Shows how it came to a station; where that took long, whoever was there has seen it. */
+/** Shows how it came to a station; where that took long, a viewer who was there has seen it. */
 function show(told: Telling, at: number, isNow = false): void {
   telling.value = { ...told, at, phase: 'seen' };
   const { atUs: toUs = 0, fromUs = 0 } = told.reached[at] ?? {};

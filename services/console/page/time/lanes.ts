@@ -167,7 +167,7 @@ export class Lanes {
     }
   }
 
-  /** Whoever says something is up, and was so before as far as nothing else is known. */
+  /** A node that says something is up, and was so before as far as nothing else is known. */
   #alive(node: number, incarnation: number | null, atUs: number): void {
     const last = this.bars(node, 'up').at(-1);
     if (last === undefined || atUs > last.toUs) {

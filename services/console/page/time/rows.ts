@@ -12,7 +12,7 @@ export interface Row {
   readonly message?: Message;
 }
 
-/** More rows than this nobody reads; whoever looks for something filters. */
+/** More rows than this nobody reads; a viewer who looks for something filters. */
 const most = 2_000;
 
 /** What was sent after `toUs`, or is not wanted, is left out. */

@@ -5,7 +5,7 @@
 import type { Experiment } from './experiment.ts';
 
 export interface Shared extends Experiment {
-  /** Of the run as whoever shares it saw it. */
+  /** Of the run as the person who shares it saw it. */
   readonly digest?: string | undefined;
 }
 

@@ -23,7 +23,7 @@ export interface Experiment {
   readonly edits: readonly string[];
 }
 
-/** A command for whoever leads at that instant. */
+/** A command for the node that leads at that instant. */
 export interface Order {
   readonly at: TrueTime;
   readonly command: Node['command'];

@@ -21,7 +21,7 @@ const tickUs = milliseconds(100);
 export const tickAfter = (now: TrueTime): TrueTime => later(now, (tickUs - (now % tickUs)) as Duration);
 
 /**
- * Who is up, leads or is inside, and what is in force, has a picture of its own as soon as it changes, for whoever goes from event to event or
+ * Who is up, leads or is inside, and what is in force, has a picture of its own as soon as it changes, for a viewer who goes from event to event or
  * slowly.
  */
 const turns = new Set<HistoryEvent['kind']>([

@@ -20,7 +20,7 @@ export interface Setup {
   readonly thinkMs?: number;
   readonly spanS?: number;
   /**
-   * As a search has it: elections begin when they are told to, whoever is inside stays there, and locks say their messages over links as they
+   * As a search has it: elections begin when they are told to, a node that is inside stays there, and locks say their messages over links as they
    * are.
    */
   readonly searched?: boolean;

@@ -23,7 +23,7 @@ export const outcome = signal<Outcome | undefined>(undefined);
 /** The scenarios that there are. */
 export const catalogue = signal<Extract<FromWorker, { is: 'ready' }>['scenarios']>([]);
 export const mistakes = signal<readonly string[]>([]);
-/** What whoever shared the run saw of it. */
+/** What the person who shared the run saw of it. */
 const promised = signal<string | undefined>(undefined);
 /** Whether this is the run that was shared. */
 export const isSame = computed(() =>

@@ -75,7 +75,7 @@ export function Told({ guide, said, at }: Telling) {
         const { playback } = store;
         if (playback.motion.peek() === 'still' || playback.at(nowMs) < stopUs) return;
         playback.seek(stopUs);
-        // Whoever plays on from here is on no way to a station.
+        // A viewer who plays on from here is on no way to a station.
         playback.setSpeed(1, nowMs);
         stopUs = Number.POSITIVE_INFINITY;
       }),

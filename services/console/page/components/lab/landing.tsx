@@ -1,4 +1,4 @@
-/** What whoever is sent the bare address sees first: a cluster at work, and one button. */
+/** What a viewer who is sent the bare address sees first: a cluster at work, and one button. */
 import { useSignal } from '@preact/signals';
 import { store } from '../../model.ts';
 import { beginsUs, slow } from '../../world/front.ts';

@@ -68,7 +68,7 @@ function Share({ digest }: { readonly digest: string }) {
   const copied = useSignal<{ readonly run: string; readonly text: string } | undefined>(undefined);
   const addressOf = (run = ''): string => {
     const { atUs = 0, ...place } = placeNow(run);
-    // Whoever has seen all of it does not send its end.
+    // A viewer who has seen all of it does not send its end.
     const stands = atUs > 0 && atUs < reach.uptoUs;
     return location.href.replace(/#.*/, '') + formatPlace(stands ? { ...place, atUs } : place);
   };
