@@ -6,6 +6,7 @@
  * early is no excuse for itself.
  */
 import { clocks } from './observer/clocks.ts';
+import { cutsOf } from './observer/cuts.ts';
 import { links } from './observer/links.ts';
 import { Monitor } from './observer/monitor.ts';
 import { processes } from './observer/processes.ts';
@@ -13,6 +14,7 @@ import { sections } from './observer/sections.ts';
 import type { Fold } from './rule.ts';
 
 export class Observer extends Monitor {
+  readonly #cuts = cutsOf(this);
   /** To be told of each event before the cluster is. */
-  readonly folds: readonly Fold[] = [processes, links, clocks, sections].map((fold) => fold(this));
+  readonly folds: readonly Fold[] = [this.#cuts.on, processes(this, this.#cuts), links(this), clocks(this), sections(this, this.#cuts)];
 }

@@ -1,6 +1,8 @@
 /** Who is to blame where two are inside: whoever stood still inside, and not somebody who had stood still idle a while before. */
 import { expect, it } from 'vitest';
 import { uniform } from '../../shared/faults/delay.ts';
+import { mutexDefaults } from '../../shared/locks/config.ts';
+import { lockNames } from '../../shared/locks/index.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { type Deed, judge, type Scenario } from '../../shared/scenario.ts';
 import { play } from '../../shared/sim/play.ts';
@@ -10,7 +12,7 @@ const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const right = { offset: milliseconds(0), drift: ppm(0) };
 const does = (at: number, verb: 'pause' | 'resume' | 'enter', node: string): Deed => ({ at: seconds(at), verb, node });
 
-const played = (span: number, timeline: readonly Deed[]) => {
+const verdictsOf = (span: number, timeline: readonly Deed[], other: Partial<Scenario> = {}) => {
   const scenario: Scenario = {
     name: 'blamed',
     title: 'Somebody stands still.',
@@ -27,8 +29,12 @@ const played = (span: number, timeline: readonly Deed[]) => {
     span: seconds(span),
     timeline,
     expectations: [],
+    ...other,
   };
-  const { verdicts } = judge(play(scenario));
+  return judge(play(scenario)).verdicts;
+};
+const played = (span: number, timeline: readonly Deed[]) => {
+  const verdicts = verdictsOf(span, timeline);
   return (rule: string) => verdicts.find((v) => v.rule === rule);
 };
 
@@ -52,4 +58,19 @@ it('blames the holder that stood still inside, by name, and not the one that was
 it('is at risk after a pause, and not for ever', () => {
   expect(played(9, [...idle, does(8.5, 'enter', 'sols')])('mutex.exclusion')?.verdict).toBe('at-risk');
   expect(played(20, [...idle, does(12, 'enter', 'sols')])('mutex.exclusion')?.verdict).toBe('holds');
+});
+
+const divisions = [
+  [names.slice(0, 3), names.slice(3)],
+  [names.slice(0, 2), [...names.slice(2), 'ledger']],
+];
+it.each(lockNames)('names the cut in every verdict that a partition brings about, under %s', (algorithm) => {
+  const mutex = { algorithm, workload: { ...mutexDefaults.workload, think: milliseconds(300) } };
+  const found = divisions
+    .flatMap((sides) =>
+      (['classic', 'safe'] as const).flatMap((mode) => verdictsOf(13, [{ at: seconds(6), verb: 'partition', sides }], { mutex, election: { mode } })),
+    )
+    .filter(({ verdict }) => verdict !== 'holds');
+  expect(found.length).toBeGreaterThan(3);
+  expect(found.filter(({ detail }) => !/ cut\b/.test(detail)).map(({ rule, detail }) => `${rule}: ${detail}`)).toEqual([]);
 });

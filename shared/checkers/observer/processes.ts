@@ -1,18 +1,17 @@
 /** Processes that come, go and stand still, who suspects whom, and who leads. */
 import type { EventOf } from '../../history.ts';
 import { compareTerms, formatTerm, type NodeId, type Term } from '../../protocol.ts';
-import { later, type TrueTime } from '../../time.ts';
-import { forever, ms, pair } from '../breaches.ts';
+import type { TrueTime } from '../../time.ts';
+import { ms, pair } from '../breaches.ts';
 import type { Fold } from '../rule.ts';
+import type { Cuts } from './cuts.ts';
 import type { Monitor } from './monitor.ts';
 
-export function processes(monitor: Monitor): Fold {
+export function processes(monitor: Monitor, cuts: Cuts): Fold {
   const { cluster, limits, breaches } = monitor;
   const name = (id: NodeId): string => cluster.name(id);
   /** The newest leadership that each process has ever accepted. */
   const terms = new Map<NodeId, Term>();
-  /** By process, whom it does not reach since an operator has cut its links, and until when. */
-  const cuts = new Map<NodeId, ReadonlyMap<NodeId, TrueTime>>();
 
   /** A process that comes or goes is no news to itself, but others have to find out. */
   function leave({ node, trueUs: at }: EventOf<'node.started' | 'node.stopped'>): void {
@@ -35,21 +34,23 @@ export function processes(monitor: Monitor): Fold {
   /** A suspicion of one who lives, and whether it is the network's fault. */
   function misjudge(event: EventOf<'heartbeat.suspected'>): void {
     const { node, peer, trueUs } = event;
-    const isCut = (cuts.get(peer)?.get(node) ?? 0) >= trueUs - limits.aftermath;
-    const why = isCut ? `: what ${name(peer)} says to ${name(node)} is cut` : '';
+    const why = cuts.towards(peer, node, trueUs);
     monitor.begins(event, 'accurate-detector', [node, peer], `${name(node)} suspected ${name(peer)}, which lives${why}`);
   }
 
   function lead(event: EventOf<'election.elected' | 'election.stepped-down'>, leader: NodeId | undefined): void {
     const { node } = event;
-    monitor.breaks(event, 'stable-leader', [node], `${name(node)} ${leader === undefined ? 'stepped down' : `follows ${name(leader)}`}`);
+    const across = cluster.ids.reduce((found, peer) => found || cuts.between(peer, node, event.trueUs), '');
+    monitor.breaks(event, 'stable-leader', [node], `${name(node)} ${leader === undefined ? 'stepped down' : `follows ${name(leader)}`}${across}`);
     // A process keeps the newest term that it accepted through a crash.
     const newest = cluster.members.has(node) ? terms.get(node) : undefined;
     const isForgotten = newest !== undefined && compareTerms(event.term, newest) < 0;
     if (!isForgotten) terms.set(node, event.term);
     monitor.stands(event, 'stable-storage', [node], isForgotten, `${name(node)} has forgotten term ${formatTerm(newest ?? event.term)}`);
-    for (const other of cluster.leaders)
-      if (other !== node) monitor.stands(event, 'one-coordinator', pair(node, other), leader === node, `${name(other)} and ${name(node)} both led`);
+    for (const other of cluster.leaders) {
+      const says = `${name(other)} and ${name(node)} both led${cuts.between(other, node, event.trueUs)}`;
+      if (other !== node) monitor.stands(event, 'one-coordinator', pair(node, other), leader === node, says);
+    }
   }
 
   return {
@@ -71,11 +72,6 @@ export function processes(monitor: Monitor): Fold {
       if (!cluster.members.has(node)) return;
       monitor.breaks(event, 'stable-membership', [node], `${name(node)} ${event.how}`);
       monitor.begins(event, 'no-crash', [node], `${name(node)} is down`);
-    },
-    'link.shaped': ({ node, verb, to, lasts, trueUs }) => {
-      const until = lasts === null ? forever : later(trueUs, lasts);
-      if (verb === 'heal') cuts.delete(node);
-      if (verb === 'partition') cuts.set(node, new Map([...(cuts.get(node) ?? []), ...to.map((id) => [id, until] as const)]));
     },
     'heartbeat.stalled': (event) => {
       const from = (event.trueUs - event.gap) as TrueTime;

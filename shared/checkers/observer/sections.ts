@@ -4,9 +4,10 @@ import type { NodeId } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
 import { forever } from '../breaches.ts';
 import type { Fold } from '../rule.ts';
+import type { Cuts } from './cuts.ts';
 import type { Monitor } from './monitor.ts';
 
-export function sections(monitor: Monitor): Fold {
+export function sections(monitor: Monitor, cuts: Cuts): Fold {
   const { cluster, breaches } = monitor;
   const { lease } = monitor.limits;
   /** By process, when its lease is over for its coordinator, however late the grant arrives. */
@@ -24,7 +25,8 @@ export function sections(monitor: Monitor): Fold {
   function enter({ node, trueUs: at, token }: EventOf<'mutex.entered'>): void {
     for (const entered of cluster.inside.values()) {
       const from = leases.get(entered.node);
-      const says = `${cluster.name(entered.node)} was still inside when its lease was over`;
+      const why = cuts.between(entered.node, entered.token?.term.node ?? node, at) || cuts.between(entered.node, node, at);
+      const says = `${cluster.name(entered.node)} was still inside when its lease was over${why}`;
       if (entered.node !== node && from !== undefined && from <= at)
         monitor.breaks(entered, 'unexpired-lease', [entered.node], says, { from, until: forever });
     }
@@ -62,7 +64,7 @@ export function sections(monitor: Monitor): Fold {
     'mutex.skipped': (event) => {
       const { node, past } = event;
       const says = `${cluster.name(node)} entered without the permission of ${cluster.name(past)}, which lives: safety rests on the failure detector`;
-      if (cluster.up.has(past)) monitor.begins(event, 'all-permissions', [node, past], says);
+      if (cluster.up.has(past)) monitor.begins(event, 'all-permissions', [node, past], says + cuts.between(past, node, event.trueUs));
     },
     'ledger.accepted': accept,
     'ledger.recovered': (event) => {
