@@ -1,5 +1,5 @@
 /** What a history says of the scenario that it is of: who took part, and which clock rule, election and lock ran. Enough to judge it again. */
-import { electionOfName } from './elections/index.ts';
+import { aboutKind, electionOfName, isElectionKind } from './elections/index.ts';
 import { constant } from './faults/delay.ts';
 import type { HistoryEvent } from './history.ts';
 import { kindsOf, lockNames } from './locks/index.ts';
@@ -21,7 +21,8 @@ function shownBy(history: readonly HistoryEvent[]): Scenario {
     if (event.kind === 'node.started')
       nodes.set(event.node, { id: event.node, name: event.name, role: event.role as ScenarioNode['role'], offset: none, drift: ppm(0) });
   const algorithm = [...kinds].map(electionOfName).find((name) => name !== undefined);
-  const mode = kinds.has('election.lease') || kinds.has('bully.propose') ? 'safe' : 'classic';
+  const isVote = (kind: string): boolean => isElectionKind(kind) && aboutKind(kind)?.purposes[kind] === undefined;
+  const mode = kinds.has('election.lease') || [...kinds].some(isVote) ? 'safe' : 'classic';
   const lock = lockNames.find((name) => kindsOf(name).some((kind) => kinds.has(kind)));
   return {
     name: 'history',

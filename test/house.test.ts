@@ -5,6 +5,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { catalogue } from '../shared/node/catalogue.ts';
 import {
   type Ban,
   bannedThings,
@@ -21,15 +22,7 @@ import { filesUnder, load, type Sources } from './house/sources.ts';
 /** Anyone may build on these. */
 const foundations = ['shared/maths.ts', 'shared/time.ts', 'shared/random.ts', 'shared/protocol.ts', 'shared/model/'];
 /** The algorithms. They are siblings, and never import each other. */
-const algorithms = [
-  'shared/clocks/',
-  'shared/detector/',
-  'shared/elections/',
-  'shared/mutex/',
-  'shared/locks/',
-  'shared/register/',
-  'shared/logical/',
-];
+const algorithms = ['shared/clocks/', 'shared/detector/', 'shared/elections/', 'shared/locks/', 'shared/register/', 'shared/logical/'];
 /** A clock as it is, and as it is corrected: what worlds are built from. No algorithm may know the first. */
 const instruments = ['shared/clocks/oscillator.ts', 'shared/clocks/disciplined.ts'];
 /** What was seen, and what was true. No algorithm may know either. */
@@ -376,7 +369,11 @@ const bans: readonly Ban[] = [
     what: 'computes what engines compute differently: use maths.ts',
     sign: /\bMath\s*\.\s*(?:log\w*|exp\w*|pow|cbrt|hypot|a?(?:sin|cos|tan)h?|atan2)\b|(?<!\b2 )\*\*/,
   },
-  { where: isShared, what: 'tells kinds apart by a prefix: use a closed list', sign: /\bkind\s*\.\s*startsWith\b/ },
+  {
+    where: () => true,
+    what: 'tells kinds apart by a part of their names: use a closed list',
+    sign: /\b(?:kind|message)\s*\.\s*(?:starts|ends)With\b/,
+  },
   { where: isShared, what: 'sets a timer of the host', sign: bare('(?:set|clear)(?:Timeout|Interval|Immediate)') },
   { where: isShared, what: 'queues work on the host', sign: bare('queueMicrotask') },
   { where: isShared, what: 'reads the process', sign: ofTheHost },
@@ -415,6 +412,11 @@ describe('the house', () => {
   it('has only rooms that import what they may', () => expect(importBreaches(house, programs)).toEqual([]));
   it('has no circular import', () => expect(circles(programs)).toEqual([]));
   it('keeps the library apart from the world around it, and algorithms from the truth', () => expect(bannedThings(bans, programs)).toEqual([]));
+  it('lets no checker, metric or node know a message of a lock or an election by its name', () => {
+    const kinds = Object.values(catalogue).flatMap(({ family, purposes }) => (family === 'clock' ? [] : Object.keys(purposes)));
+    const sources = [...under('shared/checkers/', 'shared/metrics', 'shared/node', 'shared/host/', 'services/console/', 'services/node/')];
+    expect(sources.flatMap(([path, text]) => kinds.flatMap((kind) => (text.includes(`'${kind}'`) ? [`${path}: ${kind}`] : [])))).toEqual([]);
+  });
   it('says of every folder what it is for', () => expect(unnamedFolders(house, everything)).toEqual([]));
   it('opens every file of library and programs with a docstring', () => expect(withoutDocstring(programs)).toEqual([]));
   it('has no file of more than 250 lines in the library', () => expect(tooLong(shared, 250)).toEqual([]));

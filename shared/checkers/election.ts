@@ -74,10 +74,11 @@ export class ElectionJudge {
   #rulesOf(config: ElectionConfig): readonly [Rules, Hears] {
     const { observer } = this;
     const settle = (): Duration => settleOf(config, observer.cluster.members.size);
+    const { anyLeads, safety } = aboutElection(config.algorithm, config.mode);
     // Where processes wait before they stand, nobody leads meanwhile, and two no longer than it takes to tell one of them to quit.
-    const overlap = aboutElection(config.algorithm, config.mode).anyLeads === true ? () => settleOf(config, 0) : settle;
+    const overlap = anyLeads === true ? () => settleOf(config, 0) : settle;
     const rules = together([
-      config.mode === 'safe' ? oneLease(observer) : oneLeader(observer, overlap),
+      config.mode === 'safe' ? oneLease(observer, safety) : oneLeader(observer, safety, overlap),
       agreement(config, observer, () => minus(settle(), settleOf(config, 0))),
       rings(observer),
       suspicions(observer, config.detector),

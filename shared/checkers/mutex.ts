@@ -9,7 +9,7 @@
 import { detectorDefaults } from '../detector/heartbeat.ts';
 import type { HistoryEvent } from '../history.ts';
 import { type MutexAlgorithm, type MutexConfig, mutexDefaults } from '../locks/config.ts';
-import { isSpokenBy } from '../locks/index.ts';
+import { isLease, isSpokenBy } from '../locks/index.ts';
 import type { NodeId } from '../protocol.ts';
 import { atMost, type Duration, minus, type TrueTime } from '../time.ts';
 import { type Exclusion, exclusion } from './mutex/exclusion.ts';
@@ -54,7 +54,7 @@ export class MutexJudge {
       untilHeard: true,
       lease: minus(lease, atMost(lease, leaseRho)),
       longestDelay: leaseMargin,
-      isAwaited: (kind) => kind === 'central-lease.grant',
+      isAwaited: isLease,
       unaided: links === 'fair-loss' ? (kind) => isSpokenBy(algorithm, kind) : undefined,
       without: {
         ...(isFenced ? {} : { fencing: 'fencing is off' }),

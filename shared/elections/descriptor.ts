@@ -1,40 +1,40 @@
 /** What is said of an election beside its paper: whose it is, what it sends, what it rests on, and what it costs. */
 import type { Assumption } from '../model/assumptions.ts';
-import type { Shapes } from '../model/schema.ts';
+import type { Descriptor } from '../model/descriptor.ts';
 import type { Duration } from '../time.ts';
 import type { Words } from './algorithm.ts';
 import type { Callers, Circumstances, Theory } from './cost.ts';
 import type { ElectionOptions } from './options.ts';
 import type { Variant } from './variant.ts';
 
-export interface About {
-  readonly name: string;
-  /** As a heading. */
-  readonly title: string;
-  /** Authors, year and place. */
-  readonly source: string;
-  /** What is counted: the schema of each kind. All of them may be lost: heartbeats and terms repair that. */
-  readonly messages: Shapes;
-  readonly timers: readonly string[];
+/**
+ * Safety: two do not lead for longer than an election takes, and in a safe variant never. Liveness: all who live follow one leader in the end.
+ * Any message may be lost: heartbeats and terms repair that.
+ */
+export interface About extends Descriptor {
   /** Whether what it sends goes from one process to the next, and comes back to the sender where it cannot be delivered. */
   readonly forwards?: true;
   /** The kind of message that draws its receiver into the election; none where it only passes it on. */
   readonly drawsIn?: string;
   /** The process that was elected leads on; otherwise the highest who lives does in the end. */
   readonly anyLeads?: true;
-  /** That two do not lead for longer than an election takes; and that the highest who lives leads in the end. */
-  readonly safety: readonly Assumption[];
-  readonly liveness: readonly Assumption[];
   /** Messages by kind, for one election. */
   readonly cost: (circumstances: Circumstances, callers: Callers) => Theory;
+  /** Who has to call for it to cost most, on a ring that ascends; and that cost among n, as it is written. `second` is one below the leader. */
+  readonly worst: { readonly calls: 'lowest' | 'all' | 'second'; readonly form: string };
   readonly timeOuts: readonly TimeOut[];
   /** How often a message travels round all members until a leader is known, at most, or for how many such laps processes wait. */
   readonly laps: number;
   /** The algorithm, and what is made of its outcome. */
   variant(options: ElectionOptions): Variant<Words>;
   /** The same algorithm, whose winner needs a majority. */
-  readonly safe?: Omit<About, 'safe' | 'name'>;
+  readonly safe?: AboutVariant;
 }
+
+export type AboutVariant = Omit<About, 'safe' | 'name' | 'worst'>;
+
+/** The model of the classic proofs: processes that stop when they fail, links that never fail, and a known bound on delays (Garcia-Molina 1982). */
+export const synchronous: readonly Assumption[] = ['no-long-pause', 'accurate-detector', 'no-loss', 'bounded-delay', 'stable-membership'];
 
 /** `of` is to be longer than what `longerThan` makes of the largest delay of a message and the number of members. */
 export interface TimeOut {

@@ -50,11 +50,11 @@ export type { Election, ElectionState } from './words.ts';
 
 type Turn = TurnOf<Held>;
 
-/** An election, which can also say whether this process, which leads, may not act any more. */
+/** An election, which can also name the timer by which this process, which leads, may not act any more. */
 export interface ElectionProtocol extends Protocol<Election> {
   /** Goes on with another algorithm where `earlier` leaves off: who leads stays the same. */
   succeed(earlier: ElectionState, now: Reading): Step<Election>;
-  lapsed(state: ElectionState, now: Reading): boolean;
+  lapsed(state: ElectionState, now: Reading): Election['timer'] | undefined;
 }
 
 export function election(config: ElectionConfig): ElectionProtocol {
@@ -65,7 +65,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
   const mayElect = (leadership: Leadership): boolean => variant.mayElect?.(leadership) !== false;
 
   return {
-    lapsed: (state, now) => leads(state.leadership) && variant.lapsed?.(state, now) === true,
+    lapsed: (state, now) => (leads(state.leadership) ? variant.lapsed?.(state, now) : undefined),
 
     succeed(earlier, now) {
       const state = { ...earlier, progress: variant.start(now, { term: earlier.leadership.term ?? null }), due: new Map() };
@@ -209,7 +209,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
   function resume(before: ElectionState, term: Term, now: Reading): Step<Election> {
     const state = { ...before, interrupted: undefined };
     const { seen } = state.leadership;
-    if (seen === undefined || compareTerms(seen, term) > 0 || variant.lapsed?.(state, now) === true) return listen(state, config.listen);
+    if (seen === undefined || compareTerms(seen, term) > 0 || variant.lapsed?.(state, now) !== undefined) return listen(state, config.listen);
     const accepted = following(state, accept(state.leadership, term), variant.decided);
     return finish(
       state,

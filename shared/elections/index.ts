@@ -2,7 +2,7 @@
 import type { MessageOf, Shapes } from '../model/schema.ts';
 import { bully } from './bully/about.ts';
 import { changRoberts } from './chang-roberts/about.ts';
-import type { About } from './descriptor.ts';
+import type { About, AboutVariant } from './descriptor.ts';
 import { hirschbergSinclair } from './hirschberg-sinclair/about.ts';
 import type { ElectionOptions } from './options.ts';
 import { ring } from './ring/about.ts';
@@ -22,10 +22,10 @@ export type ElectionTimer = WordsOf<Each>['timer'];
 export type Progress = WordsOf<Each>['state'];
 
 export const electionNames: readonly Algorithm[] = all.map(({ name }) => name);
-const elections = Object.fromEntries(all.map((about) => [about.name, about])) as unknown as Readonly<Record<Algorithm, About>>;
+export const elections = Object.fromEntries(all.map((about) => [about.name, about])) as unknown as Readonly<Record<Algorithm, About>>;
 
 /** The election of this name, classic or safe. Where there is no safe variant, the classic one. */
-export const aboutElection = (algorithm: Algorithm, mode: 'classic' | 'safe'): Omit<About, 'name' | 'safe'> =>
+export const aboutElection = (algorithm: Algorithm, mode: 'classic' | 'safe'): AboutVariant =>
   (mode === 'safe' ? elections[algorithm].safe : undefined) ?? elections[algorithm];
 
 /** Whether there is such a variant. */
@@ -52,16 +52,13 @@ const owners: ReadonlyMap<string, Algorithm> = new Map(
 );
 
 /** Whether a message draws its receiver into an election. */
-export const isDrawingIn = (kind: string): boolean => {
-  const algorithm = electionOfName(kind);
-  return algorithm !== undefined && elections[algorithm].drawsIn === kind;
-};
+export const isDrawingIn = (kind: string): boolean => aboutKind(kind)?.drawsIn === kind;
 
 /** Whether a message goes from one process to the next, and comes back to the sender where it cannot be delivered. */
-export const isPassedOn = (kind: string): boolean => {
-  const algorithm = electionOfName(kind);
-  return algorithm !== undefined && elections[algorithm].forwards === true;
-};
+export const isPassedOn = (kind: string): boolean => aboutKind(kind)?.forwards === true;
+
+/** The election whose message this is; `undefined` for a message of anything else. */
+export const aboutKind = (kind: string): About | undefined => elections[owners.get(kind) as Algorithm];
 
 /** Whether a message is one of any election. */
 export const isElectionKind = (kind: string): boolean => Object.hasOwn(electionShapes, kind);

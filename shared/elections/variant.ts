@@ -45,8 +45,8 @@ export interface Variant<W extends Words> {
   heard?(context: Context<W>, from: NodeId, beat: Beat | BeatAck, now: Reading): Turn<W>;
   /** Whether enough are there to elect anybody; always, where nothing else is said. */
   mayElect?(leadership: Leadership): boolean;
-  /** Whether this process, which leads, may not act any more. */
-  lapsed?(context: Context<W>, now: Reading): boolean;
+  /** Where this process, which leads, may not act any more: the timer that is to tell it so, and has not fired yet. */
+  lapsed?(context: Context<W>, now: Reading): W['timer'] | undefined;
   /** This process stood still, and goes on in its term: what lets it act, and for how long. */
   resumed?(context: Context<W>, now: Reading): Turn<W>;
 }

@@ -1,36 +1,24 @@
 /** What is said of a lock beside its paper: whose it is, what it sends, what it rests on, and what an entry costs. */
 import type { Assumption } from '../model/assumptions.ts';
+import type { Descriptor } from '../model/descriptor.ts';
 import type { Shapes } from '../model/schema.ts';
 import type { Lock } from './lock.ts';
 import type { LockOptions } from './options.ts';
 
-export interface About {
-  readonly name: string;
-  /** As a heading. */
-  readonly title: string;
+/** Safety: no two are inside at once, over perfect links. Liveness: a process that wants to enter does in the end. */
+export interface About extends Descriptor {
   /** How it lets one in at a time, in half a sentence. */
   readonly idea: string;
-  /** Authors, year and place. */
-  readonly source: string;
   /** Whose word lets a process in: everyone's who is asked, a coordinator's, or that of a token. */
   readonly by: 'permission' | 'coordinator' | 'token';
   /** Who talks to whom, where that is fixed by design. */
   readonly topology?: 'ring' | 'tree' | 'quorums';
-  /** What is counted: the schema of each kind. */
-  readonly messages: Shapes;
   /** What else is said, so that a token is not lost: counted apart. */
   readonly upkeep?: Shapes;
-  readonly timers: readonly string[];
-  /** That no two are inside at once, over the links that it asks for; and that a process that wants to enter does in the end. */
-  readonly safety: readonly Assumption[];
-  readonly liveness: readonly Assumption[];
   /** What an entry costs among `n` processes. */
   readonly cost: (n: number, options: CostOptions) => Cost;
-  /**
-   * The kinds that count for the entry of their receiver; all others count for that of their sender. `pooled` where one message serves several
-   * requests, so that only all entries together have a cost.
-   */
-  readonly answers: readonly string[] | 'pooled';
+  /** One message serves several requests, so that only all entries together have a cost. */
+  readonly pooled?: true;
   /** What it promises beyond exclusion and progress: entries in the order of their requests, or that each other passes a waiting process once at most. */
   readonly fairness?: 'request-order' | 'bounded-bypass';
   /** It can do without a process that is suspected, where it is told to (`onCrash`). */

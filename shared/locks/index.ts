@@ -1,5 +1,6 @@
 /** The locks, one a line. Whatever else knows their names, messages and costs has them from here. */
 import { sessionKinds } from '../links/messages.ts';
+import { kindFor } from '../model/descriptor.ts';
 import type { MessageOf, Shapes } from '../model/schema.ts';
 import { central } from './central/about.ts';
 import { centralLease } from './central-lease/about.ts';
@@ -27,6 +28,13 @@ export const locks = Object.fromEntries(all.map((about) => [about.name, about]))
 
 /** What a lock is counted by. */
 export const kindsOf = (name: MutexAlgorithm): readonly string[] => Object.keys(locks[name].messages);
+
+/** The locks whose processes talk to each other in this way. */
+export const locksOn = (topology: About['topology']): readonly MutexAlgorithm[] => lockNames.filter((name) => locks[name].topology === topology);
+
+const leases = new Set(all.map((about) => kindFor(about, 'lease')));
+/** Whether a message grants a lease, under any lock. */
+export const isLease = (kind: string): boolean => leases.has(kind);
 
 /** What is said beside the papers, to look after a token or a session. */
 export const upkeepKinds: readonly string[] = [...all.flatMap((about) => ('upkeep' in about ? Object.keys(about.upkeep) : [])), ...sessionKinds];

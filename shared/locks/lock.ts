@@ -84,5 +84,7 @@ export interface Mutant<S, M, T extends string = string> {
   readonly name: string;
   readonly does: string;
   readonly rule: string;
+  /** Where it shows, if not among five who want in again at once, each new request taking the place of what was forgotten. */
+  readonly where?: { readonly wants?: 'now-and-then' | 'once'; readonly quorums?: readonly (readonly number[])[] };
   plant(paper: Lock<S, M, T>): Partial<Lock<S, M, T>>;
 }

@@ -1,4 +1,5 @@
 /** Who sends which kinds of messages. A kind that is switched off is not exported, and what keeps the cluster together is not counted. */
+import { clockRules } from '../clocks/index.ts';
 import type { ElectionConfig } from '../elections/config.ts';
 import { electionKinds } from '../elections/index.ts';
 import type { MutexAlgorithm } from '../locks/config.ts';
@@ -14,12 +15,6 @@ export interface Running {
   readonly mutex?: MutexAlgorithm | undefined;
 }
 
-const clockKinds = {
-  cristian: ['cristian.request'],
-  marzullo: ['cristian.request'],
-  berkeley: ['berkeley.poll', 'berkeley.report', 'berkeley.adjust'],
-} as const;
-
 /** What the running parts fill the open label lists with. */
 export type RunningLabels = Readonly<Record<Extract<LabelValues, 'kinds' | 'clock' | 'election' | 'mutex'>, readonly string[]>>;
 
@@ -27,10 +22,16 @@ export function labelsOf(exporter: Exporter, { clock, election, mutex }: Running
   const votes = exporter === 'member' || exporter === 'console';
   const elections = !votes || election === undefined ? [] : electionKinds(election.algorithm, election.mode);
   const locks = !votes || mutex === undefined ? [] : kindsOf(mutex);
+  const { purposes } = clockRules[clock];
   const kinds: Readonly<Record<Exporter, readonly string[]>> = {
     // The leader answers devices, whatever the members' own rule.
-    member: [...clockKinds[clock], 'cristian.reply', ...elections, ...locks, ...(mutex === undefined ? [] : ['ledger.write'])],
-    device: clockKinds[clock],
+    member: [
+      ...new Set([...Object.keys(purposes), ...clockRules.cristian.commands]),
+      ...elections,
+      ...locks,
+      ...(mutex === undefined ? [] : ['ledger.write']),
+    ],
+    device: Object.entries(purposes).flatMap(([kind, purpose]) => (purpose === 'request' ? [kind] : [])),
     ledger: ['ledger.accepted', 'ledger.refused'],
     // Of which it knows a closed form for each kind.
     console: elections,

@@ -106,8 +106,9 @@ function exchangeable(config: NodeConfig): Exchangeable {
     const gap = gapOf(held.detector, state.detector, now);
     const woken = gap === undefined ? unchanged(state) : stalled(state, gap, now);
     const { setup, election: elects } = woken.state;
-    if (!electing(setup).lapsed(elects, now)) return woken;
-    return andThen(woken, (next) => inElection(next, { kind: 'timer', timer: 'bully.lease' }, now));
+    const timer = electing(setup).lapsed(elects, now);
+    if (timer === undefined) return woken;
+    return andThen(woken, (next) => inElection(next, { kind: 'timer', timer }, now));
   }
 
   function stalled(state: MemberState, gap: Duration, now: Reading): MemberTurn {

@@ -52,7 +52,7 @@ export interface LockBounds {
 type AnyLock = Lock<unknown, Message>;
 
 /** A token that goes round whether or not anybody wants it rests on a timer, and time does not pass in a search. */
-export const searchable = (name: MutexAlgorithm): boolean => name !== 'token-ring';
+export const searchable = (name: MutexAlgorithm): boolean => locks[name].topology !== 'ring';
 
 /** Searches the paper of a lock alone: what lies beside it, such as the making of a new token, is not there. */
 export function searchLock(name: MutexAlgorithm, bounds: LockBounds, plant: Plant = asItIs): Searched & { readonly timeline?: readonly string[] } {

@@ -5,7 +5,7 @@
 import { defaults as berkeley } from '../clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../clocks/cristian/cristian.ts';
 import { type Algorithm, electionDefaults, type Mode } from '../elections/config.ts';
-import { electionNames } from '../elections/index.ts';
+import { electionNames, isVariant } from '../elections/index.ts';
 import type { Delay } from '../faults/delay.ts';
 import { type Misfortune, nemesis } from '../faults/nemesis.ts';
 import { type MutexAlgorithm, mutexDefaults, type Workload } from '../locks/config.ts';
@@ -44,7 +44,7 @@ const [calm, healed, end] = [seconds(4), seconds(30), seconds(60)] as const;
 export function anyCluster(seed: number, chosen: Chosen = {}): Scenario {
   const random = stream(seed, 'cluster');
   const [algorithm, drawnMode] = chosen.election ?? [pick(random, electionNames), pick(random, ['classic', 'safe'] as const)];
-  const mode = algorithm === 'bully' ? drawnMode : 'classic';
+  const mode = isVariant(algorithm, drawnMode) ? drawnMode : 'classic';
   const member = (id: number, name: string, role: Role): ScenarioNode => ({
     id: nodeId(id),
     name,

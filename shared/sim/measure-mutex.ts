@@ -14,7 +14,7 @@ import { type Delay, longestOf } from '../faults/delay.ts';
 import type { HistoryEvent, MessageCount } from '../history.ts';
 import { type MutexConfig, mutexDefaults } from '../locks/config.ts';
 import type { Cost } from '../locks/descriptor.ts';
-import { kindsOf } from '../locks/index.ts';
+import { kindsOf, locks } from '../locks/index.ts';
 import { log } from '../maths.ts';
 import { type Node, node } from '../node.ts';
 import { type NodeId, nodeId, type Protocol } from '../protocol.ts';
@@ -122,7 +122,7 @@ interface Entered {
   readonly at: TrueTime;
 }
 
-/** Until then processes get to know each other, a coordinator opens its desk, and the first token is made. Nobody asks yet. */
+/** Until then processes get to know each other, a coordinator waits out its grace period, and the first token is made. Nobody asks yet. */
 const settled = seconds(3);
 
 /** One run: nobody asks any more once so many have asked, and it ends when all of them have left, or nobody enters. */
@@ -183,7 +183,7 @@ function enterOften(experiment: MutexExperiment, lock: MutexConfig, observe: (ev
     () => left >= entries || sim.now() - since > stuckAfter + (lock.workload.think === 'saturated' ? 0 : longestThought(lock)),
   );
   // A token that goes round has nowhere to arrive.
-  if (lock.algorithm !== 'token-ring') sim.run(sum(longestOf(delay), longestOf(delay)));
+  if (locks[lock.algorithm].topology !== 'ring') sim.run(sum(longestOf(delay), longestOf(delay)));
   return { counts: new Map([...sim.counts].map(([kind, count]) => [kind, less(count, before.get(kind) ?? nothing)])), at: sim.now() };
 }
 
@@ -208,7 +208,7 @@ const noClock = { ...cristianDefaults, settle: seconds(1_000_000_000) };
 const longestThought = ({ workload: { think } }: MutexConfig): Duration => (typeof think === 'number' ? ((20 * think) as Duration) : milliseconds(0));
 
 function expectedOf({ algorithm, tree, quorums }: MutexConfig, nodes: number, n: number): Cost {
-  return costOf({ algorithm, n, tree, quorum: algorithm === 'maekawa' ? quorumSize(quorums, nodes) : 1 });
+  return costOf({ algorithm, n, tree, quorum: locks[algorithm].topology === 'quorums' ? quorumSize(quorums, nodes) : 1 });
 }
 
 function timesOf(us: readonly number[]): Times {

@@ -1,6 +1,7 @@
 /**
  * A lock and an election are added in as many steps as CONTRIBUTING tells, and everything else has them from there. Each is planted into a copy of
  * the sources, a known paper under another name, and is compiled, simulated, chosen on the command line, shown, and caught with its bugs.
+ * Every other one gets such a twin as well: whatever knew an algorithm by its name would treat the twin differently.
  */
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -8,6 +9,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { electionNames } from '../../shared/elections/index.ts';
+import { lockNames } from '../../shared/locks/index.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -21,10 +24,14 @@ function change(file: string, by: (text: string) => string): void {
 }
 
 /** A folder with the paper, its messages, its descriptor and its planted bugs, and a line in each of the two lists. */
-function plant(room: string, name: string, like: string, descriptor: string): void {
+function plant(room: string, name: string, like: string): void {
+  const descriptor = like.replaceAll(/-(.)/g, (_, letter) => letter.toUpperCase());
   const folder = `shared/${room}/${name}`;
   cpSync(join(copy, 'shared', room, like), join(copy, folder), { recursive: true });
-  for (const file of readdirSync(join(copy, folder))) change(`${folder}/${file}`, (text) => text.replaceAll(`'${like}`, `'${name}`));
+  for (const file of readdirSync(join(copy, folder)))
+    change(`${folder}/${file}`, (text) =>
+      text.replaceAll(new RegExp(`(?<!rule: )'${like}`, 'g'), `'${name}`).replace(/ {2}safe: .*\n|.*safe-bully.*\n/g, ''),
+    );
   change(`shared/${room}/index.ts`, (text) =>
     text.replace('const all = [', `import { ${descriptor} as ${name} } from './${name}/about.ts';\n$&${name}, `),
   );
@@ -34,20 +41,23 @@ function plant(room: string, name: string, like: string, descriptor: string): vo
   );
 }
 
+const named: Readonly<Record<string, string>> = { 'ricart-agrawala': 'tenth', 'chang-roberts': 'sixth' };
+const twinOf = (name: string): string => named[name] ?? `twin${name.replaceAll('-', '')}x`;
+
 beforeAll(() => {
   for (const part of ['shared', 'services', 'package.json', 'tsconfig.json']) cpSync(join(root, part), join(copy, part), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
-  plant('locks', 'tenth', 'ricart-agrawala', 'ricartAgrawala');
-  plant('elections', 'sixth', 'chang-roberts', 'changRoberts');
+  for (const name of lockNames) plant('locks', twinOf(name), name);
+  for (const name of electionNames) plant('elections', twinOf(name), name);
 });
 afterAll(() => rmSync(copy, { recursive: true }));
 
-it('both compile, and are known to the page and the metrics', () => {
+it('all compile, and are known to the page and the metrics', () => {
   const tsconfig = { extends: './tsconfig.json', include: ['shared', 'services'], exclude: ['services/console/page'], files: [] };
   writeFileSync(join(copy, 'tsconfig.copy.json'), JSON.stringify(tsconfig));
   expect(run('node_modules/typescript/bin/tsc', '--noEmit', '-p', 'tsconfig.copy.json')).toBe('');
   expect(exported('node/catalogue', 'catalogue')).toMatchObject({
-    tenth: { family: 'lock', paper: 'Ricart and Agrawala 1981', kinds: ['tenth.request', 'tenth.reply'] },
+    tenth: { family: 'lock', paper: 'Ricart and Agrawala 1981', purposes: { 'tenth.request': 'request', 'tenth.reply': 'reply' } },
     sixth: { family: 'election', paper: 'Chang and Roberts 1979', topology: 'ring' },
   });
   const running = JSON.stringify({ clock: 'berkeley', election: { algorithm: 'sixth', mode: 'classic' }, mutex: 'tenth' });
@@ -74,4 +84,29 @@ it('a tenth lock is there wherever the nine are', () => {
   expect(JSON.parse(lockstep('search', 'tenth', '--nodes', '2', '--json'))).toMatchObject({ complete: true, violation: null });
   expect(JSON.parse(lockstep('run', 'mutual-exclusion-tenth', '--json'))).toMatchObject({ held: true });
   expect(lockstep('up', '--help')).toContain('"tenth"');
+});
+
+/** Runs in the copy: verdicts and counts of each algorithm in random clusters under a nemesis, which switches nothing. */
+const verdictsOf = `
+  const { Judges } = require('./shared/scenario.ts');
+  const { anyCluster } = require('./shared/sim/any-cluster.ts');
+  const { staged } = require('./shared/sim/play.ts');
+  JSON.stringify(JSON.parse(process.argv[1]).map(([seed, mutex, election]) => {
+    const drawn = anyCluster(seed, { mutex, election: [election, 'classic'] });
+    const scenario = { ...drawn, timeline: drawn.timeline.filter(({ verb }) => verb !== 'switch') };
+    const judges = new Judges(scenario);
+    const sim = staged(scenario, { seed, vectors: false, observe: (event) => judges.observe(event) });
+    sim.run(scenario.span);
+    return [judges.verdicts(sim.now()), Object.fromEntries(sim.counts)];
+  }))`;
+
+it('judges every lock and election under another name as under its own', () => {
+  const judged = (nameOf: (name: string) => string): string => {
+    const runs = [...lockNames, ...lockNames].map((lock, i) => [i + 1, nameOf(lock), nameOf(electionNames[i % electionNames.length] ?? '')]);
+    return run('-p', verdictsOf, JSON.stringify(runs));
+  };
+  const [known, twins] = [judged((name) => name), judged(twinOf)];
+  expect(twins).not.toBe(known);
+  const renamed = [...lockNames, ...electionNames].reduce((text, name) => text.replaceAll(twinOf(name), name), twins);
+  expect(JSON.parse(renamed)).toEqual(JSON.parse(known));
 });

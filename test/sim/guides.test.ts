@@ -1,14 +1,19 @@
 /** The guided runs of the page: every station is reached, every answer is one of those that can be given, and each has its sheet. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { StateView } from '../../services/console/live-frames.ts';
+import { learn } from '../../services/console/page/algorithms.ts';
 import { isLeading, standingOf } from '../../services/console/page/stage/standing.ts';
 import { createStore } from '../../services/console/page/store.ts';
 import { SimulatedCluster } from '../../services/console/page/world/cluster.ts';
 import { prepared } from '../../services/console/page/world/experiment.ts';
 import { afterUs, guides, instantsOf } from '../../services/console/page/world/guides.ts';
 import { outcomeOf } from '../../services/console/page/world/outcome.ts';
+import { catalogue } from '../../shared/node/catalogue.ts';
 import { scenarios } from '../../shared/scenarios/index.ts';
+
+learn(catalogue);
 
 const sheets = readdirSync('docs/guide').filter((name) => name.endsWith('.md'));
 

@@ -1,10 +1,15 @@
 /** Every story of the page comes to its end on a cluster as it is started, and says at each station what truly happened. */
+
 import { describe, expect, it } from 'vitest';
 import type { HistoryEvent } from '../../services/console/live-frames.ts';
+import { learn } from '../../services/console/page/algorithms.ts';
 import { stories } from '../../services/console/page/stories/index.ts';
 import { castOf, type Reached, type Story } from '../../services/console/page/stories/story.ts';
 import { shownOf } from '../../services/console/room/shown.ts';
+import { catalogue } from '../../shared/node/catalogue.ts';
 import { simulatedRoom } from '../browser/simulated-room.ts';
+
+learn(catalogue);
 
 /** No station is waited for longer, in seconds of true time. */
 const patience = 60;

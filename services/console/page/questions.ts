@@ -2,7 +2,9 @@
  * Questions to a class before something happens, and their answers, which the cluster itself gives: who says beforehand what he expects
  * looks more closely. No answer is written down anywhere.
  */
+
 import type { HistoryEvent, StateView } from '../live-frames.ts';
+import { algorithm } from './algorithms.ts';
 import { allowed, span } from './format.ts';
 
 export interface Question {
@@ -35,7 +37,7 @@ const messageLimits = [3, 6, 12, 24];
 const spreadLimits = [1, 5, 20, 100];
 
 /** Whether the node that was elected leads on, also where a higher one is there; in all other elections the highest takes over. */
-export const leadsOn = (setup: { readonly election: string } | null): boolean => setup?.election === 'timed';
+export const leadsOn = (setup: { readonly election: string } | null): boolean => algorithm(setup?.election)?.anyLeads === true;
 
 export const questions: readonly Question[] = [
   {

@@ -7,10 +7,10 @@
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { type CurvePoints, pointsOf } from '../curves.ts';
 import type { HelloFrame, HistoryEvent, NodeView, PastFrame, ServerFrame, StateView } from '../live-frames.ts';
+import { learn } from './algorithms.ts';
 import { type Change, changes } from './changes.ts';
 import { Chronicle, type Entry } from './log.ts';
 import { joined, push, type Ring, ring } from './ring.ts';
-import { learnFamilies } from './stage/kinds.ts';
 import { Events } from './time/events.ts';
 import { Lanes } from './time/lanes.ts';
 import { Messages } from './time/messages.ts';
@@ -115,7 +115,7 @@ export function createStore(playbackOver: (time: TrueTime) => Playback = createP
   function greet(frame: HelloFrame): void {
     const before = hello.peek();
     hello.value = frame;
-    learnFamilies(frame.catalogue);
+    learn(frame.catalogue);
     if (before !== undefined && frame.epoch !== before.epoch) meet(frame.world !== 'browser' && Math.abs(frame.wallUs - before.wallUs) < sameClockUs);
     const now = frame.cluster.map((n) => n.name);
     if (now.join() === names.join()) return;

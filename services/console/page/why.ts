@@ -4,7 +4,9 @@
  * A message moved it where one arrived at the very instant of the event, since a step takes no time. Without one it was a timer of its
  * own, a command, or its failure detector. Every kind of event has a reason here, or `null`, where there is none to give.
  */
-import type { HelloFrame, HistoryEvent, SetupView } from '../live-frames.ts';
+
+import type { HistoryEvent, SetupView } from '../live-frames.ts';
+import { algorithm } from './algorithms.ts';
 import { signed, span } from './format.ts';
 import type { Message } from './time/messages.ts';
 import { withNames } from './words.ts';
@@ -14,7 +16,6 @@ export interface Circumstances {
   /** What arrived at the instant of the event. */
   readonly cause: Message | undefined;
   readonly setup: SetupView | null;
-  readonly catalogue?: HelloFrame['catalogue'] | undefined;
 }
 
 type Reason = (event: HistoryEvent, nameOf: Circumstances['nameOf']) => string;
@@ -128,12 +129,12 @@ const papers: Readonly<Record<string, string>> = {
 };
 
 /** The reason in a sentence or two; `undefined` where there is none to give. */
-export function why(event: HistoryEvent, { nameOf, cause, setup, catalogue }: Circumstances): string | undefined {
+export function why(event: HistoryEvent, { nameOf, cause, setup }: Circumstances): string | undefined {
   const reason = Object.hasOwn(reasons, event.kind) ? reasons[event.kind]?.(event, nameOf) : undefined;
   if (reason === undefined) return undefined;
   const moved = cause === undefined ? '' : ` ${nameOf(cause.from)}’s ${cause.kind} had just arrived, after ${span(cause.delayUs)}.`;
   const [part = ''] = event.kind.split('.');
-  const algorithm = part === 'election' || part === 'mutex' ? setup?.[part] : part;
-  const paper = catalogue?.[algorithm ?? '']?.paper ?? papers[part];
+  const name = part === 'election' || part === 'mutex' ? setup?.[part] : part;
+  const paper = algorithm(name)?.paper ?? papers[part];
   return `${withNames(reason, nameOf)}${moved}${paper === undefined ? '' : ` ${paper}.`}`;
 }

@@ -5,6 +5,7 @@
  * What the control room itself misses are assumptions as any other, which it tells the observers of the checkers: events that
  * were never heard, hosts with clocks of their own, and that it stood still itself.
  */
+
 import { type Assumed, ClockJudge } from '../../../shared/checkers/clock.ts';
 import { ElectionJudge } from '../../../shared/checkers/election.ts';
 import { type JudgedMutex, MutexJudge } from '../../../shared/checkers/mutex.ts';
@@ -13,6 +14,7 @@ import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import type { ElectionConfig } from '../../../shared/elections/config.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Assumption } from '../../../shared/model/assumptions.ts';
+import { catalogue } from '../../../shared/node/catalogue.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../shared/time.ts';
 import type { ElectionView, HistoryEvent as Told } from '../live-frames.ts';
@@ -46,7 +48,7 @@ export class Judge {
     const members = nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
     // Nobody waits for devices that start, so what their clocks did before they were heard is told late.
     this.#silent = new Set(nodes.flatMap(({ id, role }) => (role === 'device' ? [id] : [])));
-    this.#promised = ['berkeley.average', ...(election === undefined || election.algorithm === 'bully' ? [] : ['ring.winner', 'ring.hops'])];
+    this.#promised = ['berkeley.average', ...(election && catalogue[election.algorithm]?.topology === 'ring' ? ['ring.winner', 'ring.hops'] : [])];
     this.#clocks = new ClockJudge(clocks);
     this.#elections = new ElectionJudge(election, { equalDelays: false, members });
     this.#exclusion = new MutexJudge(mutex, election?.detector.every);

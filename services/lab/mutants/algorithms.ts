@@ -7,7 +7,6 @@ import { electionNames } from '../../../shared/elections/index.ts';
 import { electionMutants } from '../../../shared/elections/mutants.ts';
 import { mutants as ofSafeBully } from '../../../shared/elections/safe-bully/mutants.ts';
 import { constant, uniform } from '../../../shared/faults/delay.ts';
-import type { MutexConfig } from '../../../shared/locks/config.ts';
 import { lockNames } from '../../../shared/locks/index.ts';
 import { lockMutants, planting } from '../../../shared/locks/mutants.ts';
 import { nodeId } from '../../../shared/protocol.ts';
@@ -121,20 +120,15 @@ const ofVotes: readonly Mutant[] = ofSafeBully.map(({ plant, ...bug }) => {
   };
 });
 
-/** Where a bug of a lock shows, if not among five who want in again at once. */
-const crowds: Readonly<Record<string, Partial<MutexConfig>>> = {
-  // A new request would take the place of what was forgotten: these show where there is time between.
-  'lamport/keeps-what-is-released': { workload: onDemand },
-  'roucairol-carvalho/keeps-the-permission': { workload: nowAndThen },
-  'roucairol-carvalho/does-not-ask-again': { workload: nowAndThen },
-  // The third arbiter has granted the third request, the second waits, and the first displaces it.
-  'maekawa/leaves-out-the-displaced': { quorums: [[1, 2, 3], [2, 3], [3], [3, 4], [3, 5], [3, 6]].map((ids) => ids.map(nodeId)) },
-};
-
 const ofLocks: readonly Mutant[] = lockNames.flatMap((algorithm) =>
   lockMutants[algorithm].map((bug) => {
     const name = `${algorithm}/${bug.name}`;
-    const sound = crowd({ algorithm, ...crowds[name] });
+    const { wants, quorums } = bug.where ?? {};
+    const sound = crowd({
+      algorithm,
+      ...(wants && { workload: wants === 'once' ? onDemand : nowAndThen }),
+      ...(quorums && { quorums: quorums.map((ids) => ids.map(nodeId)) }),
+    });
     return { name, says: bug.does, rule: bug.rule, sound, planted: { ...sound, mutex: { ...sound.mutex, plant: planting(algorithm, bug) } } };
   }),
 );

@@ -1,9 +1,11 @@
 /** `lockstep search`: every interleaving of a small cluster under a lock, an election or the fenced register, and the shortest way to a violation. */
+
 import { writeFileSync } from 'node:fs';
 import { type Command, Option } from 'commander';
 import { stringify } from 'yaml';
 import type { Algorithm, Mode } from '../../../shared/elections/config.ts';
 import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
+import { locksOn } from '../../../shared/node/catalogue.ts';
 import { type NodeId, nodeId } from '../../../shared/protocol.ts';
 import { judge } from '../../../shared/scenario.ts';
 import { scenarioOf } from '../../../shared/scenario-file.ts';
@@ -91,7 +93,7 @@ const listeners: Readonly<Record<string, readonly string[]>> = {
   losses: [...choices.mutex, ...choices.election],
   timers: [...choices.mutex, ...choices.election],
   reorder: choices.mutex,
-  yields: ['maekawa'],
+  yields: locksOn('quorums'),
   mode: choices.election,
   unfenced: ['register'],
 };
@@ -121,7 +123,7 @@ function searched(name: string, { states: mostStates, mode, ...flags }: Flags): 
 
 function quorumsFor(lock: MutexAlgorithm, { nodes, quorums: asked }: Pick<Flags, 'nodes' | 'quorums'>): Pick<LockBounds, 'quorums'> {
   if (asked === undefined) return {};
-  if (lock !== 'maekawa') throw misused(`--quorums: ${lock} has none, maekawa has`);
+  if (!locksOn('quorums').includes(lock)) throw misused(`--quorums: ${lock} has none, ${locksOn('quorums').join(' or ')} has`);
   try {
     const members = Array.from({ length: nodes }, (_, i) => nodeId(i + 1));
     return { quorums: quorumsOf(asked, members) };

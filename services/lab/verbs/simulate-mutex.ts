@@ -1,6 +1,8 @@
 /** `lockstep simulate --mutex`: so many critical sections of a whole cluster, and what an entry costs beside the closed forms. */
+
 import { type Delay, uniform } from '../../../shared/faults/delay.ts';
 import type { MutexAlgorithm, MutexConfig } from '../../../shared/locks/config.ts';
+import { locksOn } from '../../../shared/node/catalogue.ts';
 import { type MeasuredMutex, measureMutex, type Times } from '../../../shared/sim/measure-mutex.ts';
 import { type Duration, milliseconds } from '../../../shared/time.ts';
 import { exitCodes, Failure } from '../failure.ts';
@@ -29,7 +31,8 @@ export function simulateMutex(flags: MutexFlags): readonly [MeasuredMutex, reado
   const strange = down.find((id) => id < 1 || id > nodes);
   if (strange !== undefined) throw usage(`there is no member ${strange}: the ids are 1 to ${nodes}`);
   if (new Set(down).size === nodes) throw usage('--down: somebody must be left to enter');
-  if (quorums === 'plane' && algorithm === 'maekawa' && nodes !== 7 && nodes !== 13) throw usage('--quorums plane: there is one for 7 or 13 members');
+  if (quorums === 'plane' && locksOn('quorums').includes(algorithm) && nodes !== 7 && nodes !== 13)
+    throw usage('--quorums plane: there is one for 7 or 13 members');
   const workload = { think: flags.think ?? 'saturated', shortest: section, longest: section } as const;
   const lock = { algorithm, workload, tree, quorums, yields, onCrash, links };
   const measured = measureMutex({ lock, nodes, down, entries, delay, loss, runs, seed });

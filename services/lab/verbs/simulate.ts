@@ -1,8 +1,10 @@
 /** `lockstep simulate`: a parametrised experiment in the simulator, many runs of it, measured. */
+
 import { type Command, Option } from 'commander';
 import type { Average } from '../../../shared/clocks/agreement.ts';
 import type { Estimator } from '../../../shared/clocks/cristian/estimators.ts';
 import { type Delay, uniform } from '../../../shared/faults/delay.ts';
+import { locksOn } from '../../../shared/node/catalogue.ts';
 import type { ClockRule } from '../../../shared/node.ts';
 import { type Measured, measure } from '../../../shared/sim/measure.ts';
 import { type Duration, milliseconds, none, ppm } from '../../../shared/time.ts';
@@ -126,9 +128,9 @@ const listeners: Readonly<Record<string, readonly string[]>> = {
   entries: locks,
   think: locks,
   section: locks,
-  tree: ['raymond'],
-  quorums: ['maekawa'],
-  yields: ['maekawa'],
+  tree: locksOn('tree'),
+  quorums: locksOn('quorums'),
+  yields: locksOn('quorums'),
   links: locks,
   onCrash: locks,
   for: [...clocks, ...elections],

@@ -10,7 +10,6 @@ import type { EventOf } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
 import type { Observer } from '../observer.ts';
-import { elections } from '../rests.ts';
 import type { Rule } from '../rule.ts';
 import type { Verdict } from '../verdict.ts';
 
@@ -21,9 +20,11 @@ const minute = seconds(60);
 /** `laps`: how much longer an election takes among so many than the aftermath of a breach lasts anyway. */
 export function agreement({ algorithm, mode, begins }: ElectionConfig, observer: Observer, laps: () => Duration): Rule {
   const { cluster } = observer;
-  const agreed = observer.findings('election.agreement', elections.liveness);
-  const calmly = observer.findings('election.calm', elections.liveness);
-  const { anyLeads } = aboutElection(algorithm, mode);
+  const { anyLeads, liveness } = aboutElection(algorithm, mode);
+  /** What may put off an election that is being held. */
+  const disturbances = liveness.filter((assumption) => assumption !== 'stable-membership');
+  const agreed = observer.findings('election.agreement', liveness);
+  const calmly = observer.findings('election.calm', liveness);
   const calls = new Map<NodeId, readonly EventOf<'election.started'>[]>();
   let count = 0;
   /** Since when somebody is gone, and nobody has called; from the start on, nobody has. */
@@ -45,7 +46,7 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
     // Where nobody calls unless told to, nobody has been told since.
     const since = begins !== 'by-itself' && uncalled !== undefined ? uncalled : ((at - laps()) as TrueTime);
     // What was disturbed may have been put off before it is tried again.
-    const putOff = { at, since: (since - longestDelay) as TrueTime, rests: elections.disturbances };
+    const putOff = { at, since: (since - longestDelay) as TrueTime, rests: disturbances };
     return agreed.verdict(at, '', { at, since, or: putOff, says, proof: [] });
   }
 

@@ -133,11 +133,12 @@ export function elections({ cluster, breaches, limits }: Observer, { equalDelays
   /** Why the forms do not apply, if they do not, and which assumption was broken, if it was that. */
   function exempt({ config, began, down, last: at, isObjected, calls, present, messages }: Course): readonly [why?: string, broken?: Assumption] {
     const { algorithm, mode } = config;
-    const kinds: readonly string[] = electionKinds(algorithm, mode);
-    if ([...messages.keys()].some((kind) => !kinds.includes(kind))) return ['not everybody elected in the same way'];
+    const about = aboutElection(algorithm, mode);
+    const purposes = [...messages.keys()].map((kind) => about.purposes[kind]);
+    if (purposes.includes(undefined)) return ['not everybody elected in the same way'];
     // What was over when it began has done it no harm. A ring leaves out whom it suspects, also one that lives.
     const since = later(began, limits.aftermath);
-    const broken = breaches.before(algorithm === 'bully' ? rests : ['accurate-detector', ...rests], { since, at });
+    const broken = breaches.before(about.forwards ? ['accurate-detector', ...rests] : rests, { since, at });
     if (broken !== undefined) return [broken.says, broken.assumption];
     const unknown = down.find((id) => present.has(id));
     if (unknown !== undefined) return [`${cluster.name(unknown)} was not known to live`];
@@ -146,7 +147,7 @@ export function elections({ cluster, breaches, limits }: Observer, { equalDelays
     if (calls.some(({ number }) => number !== calls[0]?.number)) return ['elections overlapped'];
     const initiators = calls.flatMap(({ node, isDrawn }) => (isDrawn ? [] : [node]));
     if (initiators.length > new Set(initiators).size) return ['somebody called more than once'];
-    return messages.has('bully.refuse') ? ['votes were refused'] : [];
+    return mode === 'safe' && purposes.includes('refusal') ? ['votes were refused'] : [];
   }
 
   function close(held: Course): Held {

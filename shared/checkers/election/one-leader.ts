@@ -3,17 +3,17 @@
  * outside faults: otherwise two who lead are what the algorithm does.
  */
 import type { HistoryEvent } from '../../history.ts';
+import type { Assumption } from '../../model/assumptions.ts';
 import { compareTerms, formatTerm } from '../../protocol.ts';
 import { type Duration, elapsed, longest, none, type TrueTime } from '../../time.ts';
 import { ms } from '../breaches.ts';
 import type { Elected } from '../cluster.ts';
 import type { Observer } from '../observer.ts';
-import { elections } from '../rests.ts';
 import type { Rule } from '../rule.ts';
 
-export function oneLeader(observer: Observer, settle: () => Duration): Rule {
+export function oneLeader(observer: Observer, safety: readonly Assumption[], settle: () => Duration): Rule {
   const { cluster } = observer;
-  const findings = observer.findings('election.one-leader', elections.liveness);
+  const findings = observer.findings('election.one-leader', safety);
   // A process that leads when another way to elect is switched on leads on.
   const reigns = new Map([...cluster.follows].filter(([node, { leader }]) => node === leader));
   /** How long two of them led at once, at most. */

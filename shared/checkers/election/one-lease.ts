@@ -3,18 +3,18 @@
  * always; leases allow for some drift only.
  */
 import type { EventOf, HistoryEvent } from '../../history.ts';
+import type { Assumption } from '../../model/assumptions.ts';
 import { formatTerm, type NodeId, type Term } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
 import type { Observer } from '../observer.ts';
-import { elections } from '../rests.ts';
 import type { Rule } from '../rule.ts';
 import { commandOf } from './terms.ts';
 
 type Lease = EventOf<'election.lease'>;
 
-export function oneLease(observer: Observer): Rule {
+export function oneLease(observer: Observer, safety: readonly Assumption[]): Rule {
   const { cluster } = observer;
-  const findings = observer.findings('election.one-lease', elections.safety);
+  const findings = observer.findings('election.one-lease', safety);
   const leases = new Map<NodeId, Lease>();
   let count = 0;
   const told = (node: NodeId, term: Term): string => `${cluster.name(node)} (term ${formatTerm(term)})`;

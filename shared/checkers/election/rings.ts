@@ -2,7 +2,10 @@
  * What rings promise: an election has one outcome, the highest of those who took part, and no frame goes round for ever.
  * The frames are counted where they arrive, not believed.
  */
+
+import { aboutKind } from '../../elections/index.ts';
 import type { HistoryEvent } from '../../history.ts';
+import { kindFor, type Purpose } from '../../model/descriptor.ts';
 import { formatTerm, type NodeId, type Term } from '../../protocol.ts';
 import type { Observer } from '../observer.ts';
 import type { Rule } from '../rule.ts';
@@ -40,7 +43,7 @@ export function rings(observer: Observer): Rule {
   function close(event: HistoryEvent, frame: Frame, { number, node: leader }: Term): void {
     const election = `${nameOf(frame)}/${number}`;
     // Who had the list in hand: what the list itself says is not believed.
-    const hands = hopsAt.get(nameOf({ ...frame, kind: 'ring.election' }))?.keys() ?? [];
+    const hands = hopsAt.get(nameOf({ ...frame, kind: siblingOf(frame, 'request') }))?.keys() ?? [];
     const highest = Math.max(frame.initiator ?? 0, ...hands) as NodeId;
     const before = outcomes.get(election);
     if (before !== undefined && before !== leader)
@@ -56,12 +59,12 @@ export function rings(observer: Observer): Rule {
         if (!('hops' in message)) return;
         const frame: Frame = message;
         const name = nameOf(frame);
-        if (message.kind === 'ring.coordinator') close(event, frame, message.term);
+        if ('list' in message && 'term' in message) close(event, frame, message.term);
         // It begins to travel, and with a probe the reply that it asks for.
         if (ownerOf(frame) === node) {
           hopsAt.set(name, new Map());
-          if (message.kind === 'hirschberg-sinclair.probe')
-            hopsAt.set(nameOf({ ...frame, kind: 'hirschberg-sinclair.reply', way: -message.way }), new Map());
+          if ('way' in message && purposeOf(frame) === 'request')
+            hopsAt.set(nameOf({ ...frame, kind: siblingOf(frame, 'reply'), way: -message.way }), new Map());
         }
         sent.set(`${node}/${lamport}`, hopsAt.get(name)?.get(node) ?? 0);
         const [oldest] = sent.keys();
@@ -89,5 +92,9 @@ export function rings(observer: Observer): Rule {
 const nameOf = ({ kind, initiator, candidate, incarnation, incarnations, attempt, number, phase, way, term }: Frame): string =>
   [kind, initiator ?? candidate ?? (term && formatTerm(term)), incarnation ?? incarnations?.[0], attempt ?? number, phase, way].join('/');
 
-const ownerOf = ({ kind, initiator, candidate, term }: Frame): NodeId | undefined =>
-  kind === 'hirschberg-sinclair.reply' ? undefined : (initiator ?? candidate ?? term?.node);
+const purposeOf = ({ kind }: Frame): Purpose | undefined => aboutKind(kind)?.purposes[kind];
+/** The kind that the same election sends for another purpose. */
+const siblingOf = ({ kind }: Frame, purpose: Purpose): string => kindFor(aboutKind(kind) ?? { purposes: {} }, purpose) ?? '';
+
+const ownerOf = (frame: Frame): NodeId | undefined =>
+  purposeOf(frame) === 'reply' ? undefined : (frame.initiator ?? frame.candidate ?? frame.term?.node);

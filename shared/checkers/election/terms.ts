@@ -3,6 +3,9 @@
  * command of an older term than the newest that it accepted. Three-part terms make sure of that, whatever fails; so
  * these rules rest on nothing, and a violation is a bug.
  */
+
+import { clockRules } from '../../clocks/index.ts';
+import { elections } from '../../elections/index.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import { compareTerms, formatTerm, type NodeId, type Term } from '../../protocol.ts';
 import type { Elected } from '../cluster.ts';
@@ -82,7 +85,7 @@ export function terms(observer: Observer): Rule {
   };
 }
 
-const commands: readonly string[] = ['berkeley.poll', 'berkeley.adjust', 'bully.coordinator', 'cristian.reply'];
+const commands = Object.values({ ...clockRules, ...elections }).flatMap((about) => about.commands ?? []);
 /** The term in whose name a leader acts on others. A process that says that its clock may not be followed acts on nobody. */
 export function commandOf(message: EventOf<'message.sent'>['message']): Term | undefined {
   const isCommand = commands.includes(message.kind) && !('synchronized' in message && !message.synchronized);

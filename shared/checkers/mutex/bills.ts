@@ -5,6 +5,7 @@
  */
 import type { EventOf } from '../../history.ts';
 import { quorumsOf } from '../../locks/maekawa/quorums.ts';
+import type { Purpose } from '../../model/descriptor.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, seconds } from '../../time.ts';
 import type { Fold } from '../rule.ts';
@@ -25,6 +26,7 @@ interface Bill {
   over: boolean;
 }
 
+const ofSender: readonly Purpose[] = ['request', 'release', 'announcement'];
 /** Of more entries than this, what has not arrived of the first will not be told any more. */
 const mostOpen = 500;
 /** By then, a process that was asked again has answered, though the question was passed on, and everyone has heard of a new token. */
@@ -95,19 +97,21 @@ export function bills(run: LockRun, findings: Findings, tokens: Tokens | undefin
   }
 
   /** What renews a lease is no part of the forms: neither the question, nor the grant that answers it. */
-  function isRenewal({ node, to, message }: EventOf<'message.sent'>): boolean {
-    if (message.kind !== 'central-lease.renew' && message.kind !== 'central-lease.grant') return false;
-    if (message.kind === 'central-lease.grant') granted.add(to);
+  function isRenewal({ node, to, message }: EventOf<'message.sent'>, purpose: Purpose): boolean {
+    if ((purpose !== 'renewal' && purpose !== 'lease') || !('count' in message)) return false;
+    if (purpose === 'lease') granted.add(to);
     else if (granted.has(node)) renewing.set(node, message.count);
-    return message.kind === 'central-lease.renew' || renewing.get(to) === message.count;
+    return purpose === 'renewal' || renewing.get(to) === message.count;
   }
 
   /** A message serves the present request of the process that it goes to, where it is an answer, or else of its sender. */
   function send(event: EventOf<'message.sent'>): void {
     const { node, to, lamport, message } = event;
     sessions.on['message.sent'](event);
-    if (!run.isCounted(message.kind) || isRenewal(event) || (message.kind === 'suzuki-kasami.token' && isPast(message.epoch))) return;
-    const bill = current.get(about.answers.includes(message.kind) ? to : node);
+    const purpose = run.purposeOf(message.kind);
+    if (purpose === undefined || isRenewal(event, purpose)) return;
+    if (purpose === 'token' && 'epoch' in message && message.epoch !== null && isPast(message.epoch)) return;
+    const bill = current.get(ofSender.includes(purpose) ? node : to);
     if (bill === undefined) return;
     onTheWay.set(`${node}/${lamport}`, bill);
     bill.onTheWay += 1;

@@ -19,7 +19,7 @@ interface Wait {
   heard: Set<NodeId>;
 }
 
-export function bypass({ about, observer, cluster, wanting, isCounted }: LockRun) {
+export function bypass({ about, observer, cluster, wanting, isCounted, purposeOf }: LockRun) {
   const findings = observer.findings('mutex.bypass', []);
   const waits = new WeakMap<Requested, Wait>();
   /** To whom a token that goes round has come, and how often anything had happened to the cluster by then. */
@@ -61,7 +61,7 @@ export function bypass({ about, observer, cluster, wanting, isCounted }: LockRun
       'message.received': ({ node, from, message }: EventOf<'message.received'>) => {
         if (!isCounted(message.kind)) return;
         if (about.topology === 'ring') visited.set(node, observer.disturbances);
-        else if (!about.answers.includes(message.kind) && 'epoch' in message && message.epoch !== null) hear(node, from, message.epoch);
+        else if (purposeOf(message.kind) === 'request' && 'epoch' in message && message.epoch !== null) hear(node, from, message.epoch);
       },
       'mutex.entered': (event: Entered) => {
         for (const [node, wanted] of wanting) {

@@ -25,7 +25,7 @@ export function costs(run: LockRun, tokens: Tokens | undefined) {
   const { algorithm, tree } = lock;
   const findings = observer.findings('mutex.counts', []);
   const form = (): Cost => costOf({ algorithm, n: cluster.members.size, tree });
-  const { on, sum } = about.answers === 'pooled' ? pool(run, form) : bills(run, findings, tokens);
+  const { on, sum } = about.pooled ? pool(run, form) : bills(run, findings, tokens);
   return {
     on,
     verdicts(at: TrueTime) {

@@ -9,6 +9,7 @@ import type { MutexAlgorithm, MutexConfig } from '../../locks/config.ts';
 import { locks } from '../../locks/index.ts';
 import { quorumsOf } from '../../locks/maekawa/quorums.ts';
 import type { Assumption } from '../../model/assumptions.ts';
+import { kindFor } from '../../model/descriptor.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { elapsed, milliseconds, minus, type TrueTime } from '../../time.ts';
 import { type Cause, ms, pair } from '../breaches.ts';
@@ -61,7 +62,7 @@ export function exclusion(config: MutexConfig, observer: Observer, runs: (node: 
     const of = [...both, a.term.node, b.term.node];
     if (order === 0) return { ...when, of, rests: rests.filter((assumption) => withinTerm(config, algorithm).includes(assumption)) };
     const [earlier, next] = order < 0 ? [a, b.term] : [b, a.term];
-    const began = algorithm === 'central' ? led.find(({ term }) => compareTerms(term, next) === 0) : undefined;
+    const began = hasLeases(algorithm) ? undefined : led.find(({ term }) => compareTerms(term, next) === 0);
     const isUnheard = began !== undefined && earlier.entered.trueUs < began.trueUs && !hasWaited(began.trueUs, when.at);
     return isUnheard ? { ...when, rests: [] } : { ...when, of, rests };
   }
@@ -131,8 +132,10 @@ export function exclusion(config: MutexConfig, observer: Observer, runs: (node: 
   };
 }
 
+const hasLeases = (algorithm: MutexAlgorithm): boolean => kindFor(locks[algorithm], 'lease') !== undefined;
+
 /** What a coordinator may be wrong about within one term: that somebody has crashed, or that a lease is over. */
 const withinTerm = ({ onCrash }: MutexConfig, algorithm: MutexAlgorithm): readonly Assumption[] => {
-  if (algorithm === 'central-lease') return ['no-long-pause', 'bounded-drift', 'bounded-delay', 'unexpired-lease'];
+  if (hasLeases(algorithm)) return ['no-long-pause', 'bounded-drift', 'bounded-delay', 'unexpired-lease'];
   return onCrash === 'suspect' ? ['no-long-pause', 'accurate-detector'] : [];
 };

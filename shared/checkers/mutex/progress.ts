@@ -3,8 +3,9 @@
  * needed, for whom a lock waits by design as long as they are down. What sections last longer than they should, since the ledger does not answer,
  * is no fault of a lock, and is not counted.
  */
-import { locks } from '../../locks/index.ts';
+
 import { pathBetween } from '../../locks/raymond/trees.ts';
+import { kindFor } from '../../model/descriptor.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, longest as longer, microseconds, seconds, type TrueTime } from '../../time.ts';
 import { ms } from '../breaches.ts';
@@ -20,7 +21,7 @@ const missedAfter = 40;
 
 /** `heartbeat`: from one to the next. */
 export function progress(run: LockRun, tokens: Tokens | undefined, heartbeat: Duration): Rule {
-  const { lock, observer, cluster, wanting } = run;
+  const { lock, about, observer, cluster, wanting } = run;
   const slack = longer(leastSlack, microseconds(missedAfter * heartbeat));
   const findings = observer.findings('mutex.progress', restsOf(lock).liveness);
   /** What sections have lasted too long, all together, and how much of that each wait began with. */
@@ -39,13 +40,13 @@ export function progress(run: LockRun, tokens: Tokens | undefined, heartbeat: Du
    * leads, of whom there is none where too few are left to elect one.
    */
   function neededBy(node: NodeId): readonly NodeId[] {
-    const { algorithm, onCrash, tree } = lock;
+    const { onCrash, tree } = lock;
     const token = tokens?.newest();
     const isServed = cluster.leaders.length > 0 || token?.holder !== undefined;
-    if (locks[algorithm].by === 'permission' || !isServed) return cluster.ids;
-    if (algorithm === 'central' && onCrash === 'block') return [...owing];
+    if (about.by === 'permission' || !isServed) return cluster.ids;
+    if (kindFor(about, 'grant') !== undefined && onCrash === 'block') return [...owing];
     // Where the token itself is gone, there has to be a new one.
-    if (run.about.topology === 'tree' && token !== undefined) return pathBetween(tree, cluster.ids, node, token.holder ?? token.sender).slice(0, -1);
+    if (about.topology === 'tree' && token !== undefined) return pathBetween(tree, cluster.ids, node, token.holder ?? token.sender).slice(0, -1);
     return [];
   }
 
@@ -79,7 +80,7 @@ export function progress(run: LockRun, tokens: Tokens | undefined, heartbeat: Du
       'election.elected': ({ node, leader }) => {
         if (leader === node) for (const id of cluster.down) owing.delete(id);
       },
-      'message.received': ({ from, message }) => message.kind === 'central.release' && owing.delete(from),
+      'message.received': ({ from, message }) => run.purposeOf(message.kind) === 'release' && owing.delete(from),
       'mutex.requested': ({ node }) => {
         before.set(node, overtime);
         owing.add(node);

@@ -4,7 +4,7 @@
  */
 import type { EventOf } from '../../history.ts';
 import type { MutexConfig } from '../../locks/config.ts';
-import { kindsOf, locks } from '../../locks/index.ts';
+import { locks } from '../../locks/index.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds } from '../../time.ts';
 import type { Observer } from '../observer.ts';
@@ -28,7 +28,8 @@ export type LockRun = ReturnType<typeof lockRunOf>;
 export function lockRunOf(lock: MutexConfig, observer: Observer, isRunBy: (node: NodeId) => boolean) {
   const { cluster } = observer;
   const wanting = new Map<NodeId, Requested>();
-  const kinds = kindsOf(lock.algorithm);
+  const about = locks[lock.algorithm];
+  const purposes = new Map(Object.entries(about.purposes));
   const on: Fold = {
     'node.started': ({ node }) => wanting.delete(node),
     'node.stopped': ({ node }) => wanting.delete(node),
@@ -39,7 +40,7 @@ export function lockRunOf(lock: MutexConfig, observer: Observer, isRunBy: (node:
   };
   return {
     lock,
-    about: locks[lock.algorithm],
+    about,
     observer,
     cluster,
     wanting,
@@ -49,6 +50,8 @@ export function lockRunOf(lock: MutexConfig, observer: Observer, isRunBy: (node:
     /** So long may the sections take that others ahead spend inside. */
     queue: (): number => laps * cluster.members.size * lock.workload.longest,
     /** One of the lock's own messages, which are counted. */
-    isCounted: (kind: string): boolean => kinds.includes(kind),
+    isCounted: (kind: string): boolean => purposes.has(kind),
+    /** What one of those is for; `undefined` for any other, one of the lock before too. */
+    purposeOf: (kind: string) => purposes.get(kind),
   };
 }

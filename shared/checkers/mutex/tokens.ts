@@ -57,7 +57,7 @@ export function hiding({ event: { node, trueUs: at }, heard }: Made, holder: Nod
   return { at, since: at, ...(isKnown ? { of: [holder, node] } : { about: [node] }) };
 }
 
-export function trackTokens({ lock, observer, cluster }: LockRun): Tokens {
+export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): Tokens {
   const findings = observer.findings('mutex.census', []);
   const places = new Map<string, Place>();
   const renewals: string[] = [];
@@ -73,7 +73,7 @@ export function trackTokens({ lock, observer, cluster }: LockRun): Tokens {
   const broke = (event: HistoryEvent, what: string): boolean => findings.broke(event, `${cluster.name(event.node)} ${what}`);
   /** One of the lock before may still be on its way. */
   const tokenIn = ({ message }: Arrived | EventOf<'message.sent'>): Pick<Place, 'epoch' | 'hop'> | undefined => {
-    const isOwn = message.kind === `${lock.algorithm}.token`;
+    const isOwn = purposeOf(message.kind) === 'token';
     return isOwn && 'hop' in message && 'epoch' in message && message.epoch !== null ? { epoch: message.epoch, hop: message.hop } : undefined;
   };
 
@@ -82,7 +82,8 @@ export function trackTokens({ lock, observer, cluster }: LockRun): Tokens {
     for (const [node, arrival] of arrived) {
       if (node !== event.node && arrival.trueUs === event.trueUs) continue;
       arrived.delete(node);
-      const isRefused = event.kind === 'mutex.refused' && event.node === node && event.from === arrival.from && event.message.endsWith('.token');
+      const isRefused =
+        event.kind === 'mutex.refused' && event.node === node && event.from === arrival.from && event.message === arrival.message.kind;
       if (!isRefused) take(arrival);
     }
   }

@@ -18,7 +18,7 @@ import type { LockRun } from './run.ts';
 /** Circles that are younger are about to be undone. */
 const limit: Duration = seconds(1);
 
-export function votes({ lock, observer, cluster, wanting, queue }: LockRun): Rule {
+export function votes({ lock, observer, cluster, wanting, queue, purposeOf }: LockRun): Rule {
   const findings = observer.findings('mutex.votes', ['inquiry']);
   /** By arbiter, who has its grant, and which start of that one it was given to. */
   const granted = new Map<NodeId, { readonly to: NodeId; readonly start: number | undefined }>();
@@ -45,9 +45,9 @@ export function votes({ lock, observer, cluster, wanting, queue }: LockRun): Rul
   }
 
   function hear({ node: arbiter, from, message }: EventOf<'message.received' | 'mutex.recovered'>): void {
-    const isBack = message.kind === 'maekawa.yield' || message.kind === 'maekawa.release';
+    const isBack = purposeOf(message.kind) === 'release';
     if (isBack && granted.get(arbiter)?.to === from) granted.delete(arbiter);
-    if (message.kind !== 'maekawa.request') return;
+    if (purposeOf(message.kind) !== 'request' || !('time' in message)) return;
     const { time } = message;
     // By its time a request is known, also where it arrives late.
     const last = cluster.requested.get(from);
@@ -82,8 +82,8 @@ export function votes({ lock, observer, cluster, wanting, queue }: LockRun): Rul
       'node.stopped': ({ node }) => granted.delete(node),
       'message.sent': (event) => {
         const { node, to, message } = event;
-        if (message.kind === 'maekawa.grant') grant(event);
-        if (message.kind === 'maekawa.request') asked.set(node, new Set(asked.get(node)).add(to));
+        if (purposeOf(message.kind) === 'grant') grant(event);
+        if (purposeOf(message.kind) === 'request') asked.set(node, new Set(asked.get(node)).add(to));
       },
       'message.received': hear,
       'mutex.recovered': hear,

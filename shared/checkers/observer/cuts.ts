@@ -20,5 +20,9 @@ export function cutsOf({ cluster, limits }: Monitor) {
   /** The end of a sentence; empty where this link is not cut, and was not a moment ago. */
   const towards = (from: NodeId, to: NodeId, at: TrueTime): string =>
     (cuts.get(from)?.get(to) ?? -forever) >= at - limits.aftermath ? `: what ${cluster.name(from)} says to ${cluster.name(to)} is cut` : '';
-  return { on, towards, between: (a: NodeId, b: NodeId, at: TrueTime): string => towards(a, b, at) || towards(b, a, at) };
+  const between = (a: NodeId, b: NodeId, at: TrueTime): string => towards(a, b, at) || towards(b, a, at);
+  /** The same of the first link between a process and any member. */
+  const around = (node: NodeId, at: TrueTime): string =>
+    cuts.size === 0 ? '' : cluster.ids.reduce((found, peer) => found || between(peer, node, at), '');
+  return { on, towards, between, around };
 }

@@ -40,7 +40,7 @@ export function processes(monitor: Monitor, cuts: Cuts): Fold {
 
   function lead(event: EventOf<'election.elected' | 'election.stepped-down'>, leader: NodeId | undefined): void {
     const { node } = event;
-    const across = cluster.ids.reduce((found, peer) => found || cuts.between(peer, node, event.trueUs), '');
+    const across = cuts.around(node, event.trueUs);
     monitor.breaks(event, 'stable-leader', [node], `${name(node)} ${leader === undefined ? 'stepped down' : `follows ${name(leader)}`}${across}`);
     // A process keeps the newest term that it accepted through a crash.
     const newest = cluster.members.has(node) ? terms.get(node) : undefined;

@@ -1,5 +1,6 @@
 /** Who is inside the critical section by a lease that is over, or without the permission of one who lives; and what the ledger has forgotten. */
 import type { EventOf, HistoryEvent } from '../../history.ts';
+import { isLease } from '../../locks/index.ts';
 import type { NodeId } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
 import { forever } from '../breaches.ts';
@@ -57,7 +58,7 @@ export function sections(monitor: Monitor, cuts: Cuts): Fold {
       leave(event);
     },
     'mutex.unwritten': (event) => abandoned.set(event.node, event),
-    'message.sent': ({ to, trueUs, message }) => message.kind === 'central-lease.grant' && grant(to, trueUs),
+    'message.sent': ({ to, trueUs, message }) => isLease(message.kind) && grant(to, trueUs),
     'mutex.entered': enter,
     'mutex.exited': leave,
     'mutex.regenerated': (event) => monitor.disturb(event),

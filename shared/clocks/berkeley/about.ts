@@ -1,5 +1,5 @@
 /** Berkeley's algorithm: whose it is, what it rests on, and what it costs. */
-import type { About } from '../descriptor.ts';
+import { type About, remoteReading } from '../descriptor.ts';
 import { messages } from './messages.ts';
 
 export const berkeley = {
@@ -7,9 +7,10 @@ export const berkeley = {
   title: 'Berkeley',
   source: 'R. Gusella and S. Zatti 1989, IEEE TSE 15(7):847-853',
   messages,
+  purposes: { 'berkeley.poll': 'request', 'berkeley.report': 'reply', 'berkeley.adjust': 'announcement' },
   timers: ['berkeley.round', 'berkeley.probe', 'berkeley.gather', 'berkeley.silence'],
   commands: ['berkeley.poll', 'berkeley.adjust'],
-  safety: ['bounded-drift', 'continuous-clocks', 'honest-clocks'],
+  safety: remoteReading,
   liveness: ['no-loss', 'bounded-delay', 'no-crash', 'guarded-average'],
   /** Polls and reports, and one adjustment each. */
   cost: (others, probes) => 2 * others * probes + others,

@@ -1,5 +1,5 @@
 /** Cristian's algorithm: whose it is, what it rests on, and what it costs. */
-import type { About } from '../descriptor.ts';
+import { type About, remoteReading } from '../descriptor.ts';
 import { messages } from './messages.ts';
 
 export const cristian = {
@@ -7,9 +7,10 @@ export const cristian = {
   title: 'Cristian',
   source: 'F. Cristian 1989, Distributed Computing 3(3):146-158',
   messages,
+  purposes: { 'cristian.request': 'request', 'cristian.reply': 'reply' },
   timers: ['cristian.reading', 'cristian.attempt', 'cristian.silence'],
   commands: ['cristian.reply'],
-  safety: ['bounded-drift', 'continuous-clocks', 'honest-clocks', 'least-delay'],
+  safety: remoteReading,
   liveness: ['no-loss', 'bounded-delay', 'no-crash'],
   /** A request and a reply for each sample. */
   cost: (others, probes) => 2 * others * probes,

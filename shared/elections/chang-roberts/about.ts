@@ -1,7 +1,7 @@
 /** Chang and Roberts' election: whose it is, what it rests on, and what it costs. */
 import type { Duration } from '../../time.ts';
 import { above, forwarded } from '../cost.ts';
-import type { About } from '../descriptor.ts';
+import { type About, synchronous } from '../descriptor.ts';
 import { onRing } from '../on-ring.ts';
 import { planted } from '../options.ts';
 import { classic } from '../variant.ts';
@@ -13,11 +13,12 @@ export const changRoberts = {
   title: 'Chang and Roberts',
   source: 'E. Chang and R. Roberts 1979, CACM 22(5):281-283',
   messages,
+  purposes: { 'chang-roberts.election': 'request', 'chang-roberts.elected': 'announcement' },
   timers: ['chang-roberts.lap'],
   forwards: true,
   drawsIn: 'chang-roberts.election',
-  safety: ['no-loss', 'bounded-delay', 'no-long-pause', 'unique-ids'],
-  liveness: ['no-loss', 'bounded-delay', 'unique-ids'],
+  safety: synchronous,
+  liveness: synchronous,
   /** On a ring that ascends, every process above the first initiator stands, and each but the highest is swallowed at once. */
   cost({ together }, { alive, first }) {
     const n = alive.length;
@@ -25,6 +26,7 @@ export const changRoberts = {
     const least = together === false ? Math.min(n, most) : most;
     return { 'chang-roberts.election': forwarded(most, least), 'chang-roberts.elected': forwarded(n === 1 ? 0 : n) };
   },
+  worst: { calls: 'lowest', form: '3n − 1' },
   timeOuts: [
     {
       says: 'two laps are waited for longer than each message of them may take',

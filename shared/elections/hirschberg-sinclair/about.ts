@@ -1,7 +1,7 @@
 /** Hirschberg and Sinclair's election: whose it is, what it rests on, and what it costs. */
 import type { Duration } from '../../time.ts';
 import { forwarded } from '../cost.ts';
-import type { About } from '../descriptor.ts';
+import { type About, synchronous } from '../descriptor.ts';
 import { onRing } from '../on-ring.ts';
 import { planted } from '../options.ts';
 import { classic } from '../variant.ts';
@@ -13,11 +13,12 @@ export const hirschbergSinclair = {
   title: 'Hirschberg and Sinclair',
   source: 'D. Hirschberg and J. Sinclair 1980, CACM 23(11):627-628',
   messages,
+  purposes: { 'hirschberg-sinclair.probe': 'request', 'hirschberg-sinclair.reply': 'reply', 'hirschberg-sinclair.elected': 'announcement' },
   timers: ['hirschberg-sinclair.lap'],
   forwards: true,
   drawsIn: 'hirschberg-sinclair.probe',
-  safety: ['no-loss', 'bounded-delay', 'no-long-pause', 'unique-ids'],
-  liveness: ['no-loss', 'bounded-delay', 'unique-ids'],
+  safety: synchronous,
+  liveness: synchronous,
   /** Both ways and back, from the paper's O(n log n): what is swallowed early costs less. */
   cost(_circumstances, { alive }) {
     const n = alive.length;
@@ -29,6 +30,7 @@ export const hirschbergSinclair = {
       'hirschberg-sinclair.elected': forwarded(n === 1 ? 0 : n),
     };
   },
+  worst: { calls: 'all', form: '8n(1 + ⌈log₂ n⌉) + n' },
   timeOuts: [
     {
       says: 'probes and replies of all phases cover about four laps each way',

@@ -1,7 +1,7 @@
 /** The ring election with a list: whose it is, what it rests on, and what it costs. */
 import type { Duration } from '../../time.ts';
 import { exactly } from '../cost.ts';
-import type { About } from '../descriptor.ts';
+import { type About, synchronous } from '../descriptor.ts';
 import { onRing } from '../on-ring.ts';
 import { planted } from '../options.ts';
 import { classic } from '../variant.ts';
@@ -13,10 +13,11 @@ export const ring = {
   title: 'Ring',
   source: "G. Le Lann 1977, IFIP Congress, pages 155-160, in Tanenbaum's form",
   messages,
+  purposes: { 'ring.election': 'request', 'ring.coordinator': 'announcement' },
   timers: ['ring.lap'],
   forwards: true,
-  safety: ['no-loss', 'bounded-delay', 'no-long-pause', 'unique-ids'],
-  liveness: ['no-loss', 'bounded-delay', 'unique-ids'],
+  safety: synchronous,
+  liveness: synchronous,
   /** Once round for the list and once for the outcome, for each initiator, and past each crashed process on each lap. */
   cost({ down, suspected = [] }, { alive, initiators }) {
     const delivered = alive.length === 1 ? 0 : alive.length * initiators;
@@ -24,6 +25,7 @@ export const ring = {
     const lap = { attempted, delivered: exactly(delivered) };
     return { 'ring.election': lap, 'ring.coordinator': lap };
   },
+  worst: { calls: 'all', form: '2n²' },
   timeOuts: [
     {
       says: 'a lap is waited for longer than each message of it may take',

@@ -1,9 +1,9 @@
 /** Bully whose winner needs the votes of a majority: what it rests on, and what it costs. */
 import { bully as paper } from '../bully/bully.ts';
 import { cost, timeOuts, timesOf } from '../bully/cost.ts';
-import { messages as bully } from '../bully/messages.ts';
+import { messages as bully, purposes } from '../bully/messages.ts';
 import { exactly } from '../cost.ts';
-import type { About } from '../descriptor.ts';
+import { type AboutVariant, synchronous } from '../descriptor.ts';
 import { planted } from '../options.ts';
 import { messages } from './messages.ts';
 import { safe } from './safe-bully.ts';
@@ -12,10 +12,13 @@ export const safeBully = {
   title: 'Bully with votes',
   source: 'ours, after S. Stoller 1997 and the leases of C. Gray and D. Cheriton 1989, SOSP 12:202-210',
   messages: { ...bully, ...messages },
+  purposes: { ...purposes, 'bully.propose': 'request', 'bully.accept': 'reply', 'bully.refuse': 'refusal' },
+  commands: ['bully.coordinator'],
   timers: ['bully.answer', 'bully.coordinator', 'bully.votes', 'bully.propose', 'bully.lease'],
   drawsIn: 'bully.election',
-  safety: ['bounded-drift', 'stable-storage', 'unique-ids'],
-  liveness: ['no-loss', 'bounded-delay', 'unique-ids'],
+  // A lease that is over for its holder is over for no voter earlier.
+  safety: ['bounded-drift'],
+  liveness: synchronous,
   cost(circumstances, callers) {
     const { ids, confirmed } = circumstances;
     if (confirmed === true) return cost(circumstances, callers, Math.max(...callers.alive));
@@ -36,4 +39,4 @@ export const safeBully = {
   ],
   laps: 0,
   variant: (options) => planted(options, safe(paper(timesOf(options)), options)),
-} as const satisfies Omit<About, 'safe' | 'name'>;
+} as const satisfies AboutVariant;

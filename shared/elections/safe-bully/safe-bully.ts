@@ -66,7 +66,7 @@ export function safe(bully: Algorithm<Bully>, config: ElectionOptions): Variant<
     heard: (context, from, beat, now) =>
       beat.kind === 'heartbeat.beat' ? voter.renew(context, from, beat, now) : renewed(config, context, from, beat, now),
     mayElect: ({ member, suspects }) => member.members.length - suspects.size >= majority(member.members.length),
-    lapsed: isLapsed,
+    lapsed: (context, now) => (isLapsed(context, now) ? 'bully.lease' : undefined),
     resumed: (context, now) => ({ ...context, effects: leased(context, now) }),
   };
 }

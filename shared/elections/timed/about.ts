@@ -1,7 +1,7 @@
 /** The election of timed: whose it is, what it rests on, and what it costs. */
 import type { Duration } from '../../time.ts';
 import { exactly, type Limits } from '../cost.ts';
-import type { About } from '../descriptor.ts';
+import { type About, synchronous } from '../descriptor.ts';
 import { planted } from '../options.ts';
 import { classic } from '../variant.ts';
 import { messages } from './messages.ts';
@@ -12,10 +12,20 @@ export const timed = {
   title: 'Timed',
   source: 'R. Gusella and S. Zatti 1986, UCB/CSD-86-275',
   messages,
+  purposes: {
+    'timed.election': 'request',
+    'timed.accept': 'reply',
+    'timed.refuse': 'refusal',
+    'timed.quit': 'announcement',
+    'timed.masterup': 'announcement',
+    'timed.conflict': 'request',
+    'timed.resolve': 'request',
+    'timed.masterack': 'reply',
+  },
   timers: ['timed.wait'],
   anyLeads: true,
-  safety: ['no-loss', 'bounded-delay', 'no-long-pause', 'unique-ids'],
-  liveness: ['no-loss', 'bounded-delay', 'unique-ids'],
+  safety: synchronous,
+  liveness: synchronous,
   /** Three for each other process: it stands, they accept, and it says that it leads. A leader that lives tells it to quit. Several may have to stand again. */
   cost({ ids, down, confirmed }, { alive, first, initiators }) {
     const top = Math.max(...ids);
@@ -31,6 +41,7 @@ export const timed = {
       'timed.masterup': isLed ? both(0) : { attempted: of(others), delivered: of(hearing) },
     };
   },
+  worst: { calls: 'second', form: '2(n − 1)' },
   timeOuts: [
     { says: 'T_ok is longer than a message there and back', of: ({ answerWithin }) => answerWithin, longerThan: (delay) => 2 * delay },
     {

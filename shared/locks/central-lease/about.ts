@@ -14,7 +14,12 @@ export const centralLease = {
   source: 'C. G. Gray and D. R. Cheriton 1989, SOSP 12; M. Kleppmann 2016, "How to do distributed locking"',
   by: 'coordinator',
   messages,
-  answers: ['central-lease.grant'],
+  purposes: {
+    'central-lease.request': 'request',
+    'central-lease.grant': 'lease',
+    'central-lease.renew': 'renewal',
+    'central-lease.release': 'release',
+  },
   timers: ['central-lease.open', 'central-lease.reclaim', 'central-lease.renew', 'central-lease.lapse'],
   safety: ['no-long-pause', 'bounded-drift', 'bounded-delay', 'unexpired-lease', 'one-coordinator'],
   liveness: calm,

@@ -13,7 +13,7 @@ export const central = {
   source: 'M. van Steen and A. S. Tanenbaum, "Distributed Systems"',
   by: 'coordinator',
   messages,
-  answers: ['central.grant'],
+  purposes: { 'central.request': 'request', 'central.grant': 'grant', 'central.release': 'release' },
   timers: ['central.open'],
   safety: ['no-long-pause', 'accurate-detector', 'one-coordinator', 'no-loss'],
   liveness: calm,

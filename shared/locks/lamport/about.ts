@@ -11,7 +11,7 @@ export const lamport = {
   source: 'L. Lamport 1978, CACM 21(7):558-565',
   by: 'permission',
   messages,
-  answers: ['lamport.ack'],
+  purposes: { 'lamport.request': 'request', 'lamport.ack': 'reply', 'lamport.release': 'release' },
   fairness: 'request-order',
   timers: [],
   safety: ['fifo'],

@@ -23,6 +23,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'keeps-what-is-released',
+    where: { wants: 'once' },
     does: 'does not take a request off its queue when it is released',
     rule: 'mutex.progress',
     plant: ({ receive }) => ({ receive: (s, from, message, here) => (message.kind === 'lamport.release' ? [s] : receive(s, from, message, here)) }),

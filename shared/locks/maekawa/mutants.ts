@@ -21,6 +21,8 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'leaves-out-the-displaced',
+    // The third arbiter has granted the third request, the second waits, and the first displaces it.
+    where: { quorums: [[1, 2, 3], [2, 3], [3], [3, 4], [3, 5], [3, 6]] },
     does: 'is the original of 1985, without Sanders’ correction: who waits first, and then second, is not told that it failed',
     rule: 'mutex.progress',
     plant: ({ receive }) => ({

@@ -11,7 +11,7 @@ export const ricartAgrawala = {
   source: 'G. Ricart and A. K. Agrawala 1981, CACM 24(1):9-17',
   by: 'permission',
   messages,
-  answers: ['ricart-agrawala.reply'],
+  purposes: { 'ricart-agrawala.request': 'request', 'ricart-agrawala.reply': 'reply' },
   fairness: 'request-order',
   timers: [],
   safety: [],

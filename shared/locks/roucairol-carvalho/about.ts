@@ -11,7 +11,7 @@ export const roucairolCarvalho = {
   source: 'O. S. F. Carvalho and G. Roucairol 1983, CACM 26(2):146-147',
   by: 'permission',
   messages,
-  answers: ['roucairol-carvalho.reply'],
+  purposes: { 'roucairol-carvalho.request': 'request', 'roucairol-carvalho.reply': 'reply' },
   timers: [],
   safety: [],
   liveness: ['no-crash', ...calm],

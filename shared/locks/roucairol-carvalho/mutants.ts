@@ -6,6 +6,7 @@ import type { State } from './roucairol-carvalho.ts';
 export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'keeps-the-permission',
+    where: { wants: 'now-and-then' },
     does: 'gives a permission away, and keeps it',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
@@ -17,6 +18,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'does-not-ask-again',
+    where: { wants: 'now-and-then' },
     does: 'gives a permission away that it wants itself, and does not ask for it again',
     rule: 'mutex.progress',
     plant: ({ receive }) => ({

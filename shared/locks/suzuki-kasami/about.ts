@@ -13,7 +13,7 @@ export const suzukiKasami = {
   source: 'I. Suzuki and T. Kasami 1985, ACM TOCS 3(4):344-349',
   by: 'token',
   messages,
-  answers: ['suzuki-kasami.token'],
+  purposes: { 'suzuki-kasami.request': 'request', 'suzuki-kasami.token': 'token' },
   fairness: 'bounded-bypass',
   timers: ['mutex.census'],
   upkeep,

@@ -1,8 +1,10 @@
 /** Where a message is drawn: at the very part of its way, and never after it has ended. */
+
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { learn } from '../../../services/console/page/algorithms.ts';
 import { flightAt } from '../../../services/console/page/stage/flight.ts';
-import { familyOf, learnFamilies, shapeOf } from '../../../services/console/page/stage/kinds.ts';
+import { familyOf, shapeOf } from '../../../services/console/page/stage/kinds.ts';
 import { along } from '../../../services/console/page/stage/layout.ts';
 import type { Message } from '../../../services/console/page/time/messages.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
@@ -62,7 +64,7 @@ it('shows where a message ended that never arrived', () => {
 });
 
 it('knows a colour and a shape for every kind of message', () => {
-  learnFamilies(catalogue);
+  learn(catalogue);
   expect(messageKinds.filter((kind) => !isHousekeeping(kind) && familyOf(kind) === 'ledger').toSorted()).toEqual([
     'ledger.accepted',
     'ledger.refused',

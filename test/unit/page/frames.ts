@@ -1,5 +1,7 @@
 /** Frames and states for the page's tests: a cluster of two members, in step unless a test says otherwise. */
+
 import type { ClockView, HelloFrame, HistoryEvent, NodeView, StateFrame, StateView } from '../../../services/console/live-frames.ts';
+import { catalogue } from '../../../shared/node/catalogue.ts';
 
 const inStep: ClockView = {
   errorUs: 1_000,
@@ -58,7 +60,7 @@ export const hello: HelloFrame = {
   grafana: null,
   epoch: 1,
   can: null,
-  catalogue: {},
+  catalogue,
   choices: { election: ['bully', 'ring'], mode: ['classic', 'safe'], clock: ['berkeley'], discipline: ['strip', 'offset'], mutex: ['off'] },
   scenarios: [],
   structure: { quorums: {}, tree: [] },

@@ -1,9 +1,14 @@
 /** The diagram by Lamport time, the way of a token, and what two nodes were at once. */
+
 import { describe, expect, it } from 'vitest';
+import { learn } from '../../../services/console/page/algorithms.ts';
 import { logicalScene } from '../../../services/console/page/spacetime/logical.ts';
 import { Messages } from '../../../services/console/page/time/messages.ts';
 import { overlapsOf } from '../../../services/console/page/time/overlaps.ts';
 import { tokenWay } from '../../../services/console/page/time/token.ts';
+import { catalogue } from '../../../shared/node/catalogue.ts';
+
+learn(catalogue);
 
 /** Rows as the control room writes them: from, to, when it was sent and how long it took; nought where it was lost. */
 function messages(kind: string, ...sent: readonly (readonly [from: number, to: number, sentUs: number, delayUs: number])[]): Messages {

@@ -1,8 +1,13 @@
 /** Questions are answered by what the cluster did afterwards, and by the first of it. */
+
 import { describe, expect, it } from 'vitest';
 import type { StateView } from '../../../services/console/live-frames.ts';
+import { learn } from '../../../services/console/page/algorithms.ts';
 import { type Question, questions } from '../../../services/console/page/questions.ts';
+import { catalogue } from '../../../shared/node/catalogue.ts';
 import { event, nodeView, stateView } from './frames.ts';
+
+learn(catalogue);
 
 const named = (title: string): Question => questions.find((question) => question.title === title) ?? expect.fail();
 const nameOf = (id: unknown): string => (id === 1 ? 'kmc' : 'mit');

@@ -1,5 +1,7 @@
 /** What the stage draws of a lock's structure: who is asked, and along which edges. */
+
 import { describe, expect, it } from 'vitest';
+import { learn } from '../../../services/console/page/algorithms.ts';
 import { hullOf, outline } from '../../../services/console/page/stage/hull.ts';
 import { quorumOf, treeOf } from '../../../services/console/page/stage/structure.ts';
 import { mutexDefaults } from '../../../shared/locks/config.ts';
@@ -7,8 +9,10 @@ import { catalogue } from '../../../shared/node/catalogue.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { structureOf } from '../../../shared/view.ts';
 
+learn(catalogue);
+
 const members = [5, 3, 1, 2, 4].map(nodeId);
-const hello = { catalogue, structure: structureOf(mutexDefaults, members) };
+const hello = { structure: structureOf(mutexDefaults, members) };
 const runs = (mutex: 'maekawa' | 'raymond' | 'central') => ({
   setup: { number: 0, election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex } as const,
 });

@@ -22,7 +22,7 @@ export function reasonFor(event: HistoryEvent): string | undefined {
   const cause = store.messages
     .between(trueUs, trueUs)
     .findLast(({ to, sentUs, delayUs, fate }) => to === node && sentUs + delayUs === trueUs && fate === 'received');
-  return why(event, { nameOf, cause, setup: store.shown.peek()?.setup ?? null, catalogue: store.hello.peek()?.catalogue });
+  return why(event, { nameOf, cause, setup: store.shown.peek()?.setup ?? null });
 }
 
 export function Deeds() {

@@ -41,7 +41,7 @@ export function Links({ layout: { places, radius } }: { readonly layout: Layout 
     <svg class="links" aria-hidden="true" focusable="false">
       {quorum.length > 0 && <path class="quorum" d={outline(quorum)} stroke-width={2.7 * radius} />}
       {lines(everyPair(members.map(({ id }) => id)), 'mesh')}
-      {lines(structure(state, hello), 'used')}
+      {lines(structure(state), 'used')}
       {lines(treeOf(state, hello), 'tree')}
       {shaped.map((link) => {
         const drawn = ends(link.pair);

@@ -106,7 +106,7 @@ function Token({ atUs }: { readonly atUs: number }) {
 /** Whom each member asks, where Maekawa's lock runs. */
 function Quorums() {
   const { quorums = {} } = store.hello.value?.structure ?? {};
-  if (!runsOn('quorums', store.shown.value, store.hello.value)) return null;
+  if (!runsOn('quorums', store.shown.value)) return null;
   return (
     <section class="panel" aria-labelledby="quorums-title">
       <div class="panel-head">

@@ -1,24 +1,25 @@
 /** Who talks to whom by design, so that the stage can draw those links stronger than the others: a star, or a ring. */
+
 import type { HelloFrame, StateView } from '../../live-frames.ts';
+import { algorithm } from '../algorithms.ts';
 
 export type Pair = readonly [number, number];
 
 type Running = Pick<StateView, 'setup'>;
-type Known = Pick<HelloFrame, 'structure' | 'catalogue'> | undefined;
+type Known = Pick<HelloFrame, 'structure'> | undefined;
 
 /** Whether the election or the lock that runs has this topology. */
-export const runsOn = (topology: 'ring' | 'tree' | 'quorums', state: Running | undefined, hello: Known): boolean =>
-  [state?.setup?.election, state?.setup?.mutex].some((name) => hello?.catalogue[name ?? '']?.topology === topology);
+export const runsOn = (topology: 'ring' | 'tree' | 'quorums', state: Running | undefined): boolean =>
+  [state?.setup?.election, state?.setup?.mutex].some((name) => algorithm(name)?.topology === topology);
 
 export function everyPair(ids: readonly number[]): readonly Pair[] {
   return ids.flatMap((a, i) => ids.slice(i + 1).map((b): Pair => [a, b]));
 }
 
 /** The ring runs by id, and closes; the star's centre leads, and devices read its clock too. */
-export function structure({ nodes, leader, setup }: Pick<StateView, 'nodes' | 'leader' | 'setup'>, hello: Known): readonly Pair[] {
+export function structure({ nodes, leader, setup }: Pick<StateView, 'nodes' | 'leader' | 'setup'>): readonly Pair[] {
   const members = nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
-  const ring =
-    runsOn('ring', { setup }, hello) && members.length > 2 ? members.map((id, i): Pair => [id, members[(i + 1) % members.length] as number]) : [];
+  const ring = runsOn('ring', { setup }) && members.length > 2 ? members.map((id, i): Pair => [id, members[(i + 1) % members.length] as number]) : [];
   const centre = nodes.find(({ name }) => name === leader)?.id;
   const star =
     centre === undefined
@@ -28,8 +29,8 @@ export function structure({ nodes, leader, setup }: Pick<StateView, 'nodes' | 'l
 }
 
 /** The tree along which Raymond's token moves, where that lock runs. */
-export const treeOf = (state: Running, hello: Known): readonly Pair[] => (runsOn('tree', state, hello) ? (hello?.structure.tree ?? []) : []);
+export const treeOf = (state: Running, hello: Known): readonly Pair[] => (runsOn('tree', state) ? (hello?.structure.tree ?? []) : []);
 
 /** Whom a member asks before it enters, where Maekawa's lock runs: any two such sets have somebody in common, who lets one in at a time. */
 export const quorumOf = (state: Running, hello: Known, member: number | undefined): readonly number[] =>
-  runsOn('quorums', state, hello) && member !== undefined ? (hello?.structure.quorums[member] ?? []) : [];
+  runsOn('quorums', state) && member !== undefined ? (hello?.structure.quorums[member] ?? []) : [];

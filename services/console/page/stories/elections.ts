@@ -1,4 +1,5 @@
 /** Stories of leaders: one that dies, one that only stands still, two at once, and a majority that keeps that from happening. */
+import { algorithm } from '../algorithms.ts';
 import { change, kill, partition, pause, restart } from '../components/operate/deeds.ts';
 import { span } from '../format.ts';
 import { leadsOn, named } from '../questions.ts';
@@ -164,8 +165,8 @@ export const majority: Story = {
   minutes: 5,
   view: 'room',
   unfit: ({ setup, nodes }) =>
-    setup?.election !== 'bully'
-      ? 'only Bully can ask for votes'
+    !algorithm(setup?.election)?.safe
+      ? 'this election cannot ask for votes'
       : nodes.filter(({ role }) => role === 'member').length < 4
         ? 'it needs four members'
         : undefined,

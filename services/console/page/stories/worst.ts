@@ -2,33 +2,19 @@
  * The worst case of the election that runs, on a ring that ascends by id: who has to call for it, and what it costs in closed form. What it did
  * cost is counted.
  */
+import { algorithm } from '../algorithms.ts';
 import { elect } from '../components/operate/deeds.ts';
 import { allowed, span } from '../format.ts';
 import { leadsOn, named } from '../questions.ts';
 import { at, type Cast, type Story } from './story.ts';
 
-interface Worst {
-  /** The lowest draws everybody in, or everybody calls at the same moment, or one who does not lead. */
-  readonly calls: 'lowest' | 'all' | 'second';
-  readonly form: string;
-  readonly of: (n: number) => number;
-}
-
-export const worst: Readonly<Record<string, Worst>> = {
-  bully: { calls: 'lowest', form: 'n² − 1', of: (n) => n * n - 1 },
-  ring: { calls: 'all', form: '2n²', of: (n) => 2 * n * n },
-  'chang-roberts': { calls: 'lowest', form: '3n − 1', of: (n) => 3 * n - 1 },
-  timed: { calls: 'second', form: '2(n − 1)', of: (n) => 2 * (n - 1) },
-  'hirschberg-sinclair': { calls: 'all', form: '8n(1 + ⌈log₂ n⌉) + n', of: (n) => 8 * n * (1 + Math.ceil(Math.log2(n))) + n },
-};
-
 function callers({ setup, lowest, second, members }: Cast): readonly string[] {
-  const calls = worst[setup.election]?.calls;
+  const calls = algorithm(setup.election)?.worst?.calls;
   return calls === 'all' ? members : [calls === 'second' ? second : lowest];
 }
 const limit = ({ setup, members }: Cast): string => {
-  const known = worst[setup.election];
-  return known === undefined ? 'the messages of its closed form' : `${known.form} = ${known.of(members.length)} messages`;
+  const worst = algorithm(setup.election)?.worst;
+  return `${worst?.form} = ${worst?.messages[members.length - 1]} messages`;
 };
 
 export const worstCase: Story = {

@@ -8,12 +8,10 @@ const instant = ({ trueUs }: HistoryEvent): number => trueUs;
 
 export class Events {
   readonly all = new Series(instant, 500);
-  version = 0;
 
   take(event: HistoryEvent): void {
     this.all.insert(event);
     this.all.forget(0, most);
-    this.version += 1;
   }
 
   between(fromUs: number, toUs: number): readonly HistoryEvent[] {

@@ -1,4 +1,5 @@
 /** The way of a lock's token from one process to the next, as far as its messages are kept. */
+import { purposeOf } from '../algorithms.ts';
 import type { Messages } from './messages.ts';
 
 /** More than this nobody follows. */
@@ -9,7 +10,7 @@ const lookBackUs = 60_000_000;
 export function tokenWay(messages: Messages, atUs: number): readonly number[] {
   const moves = messages
     .between(atUs - lookBackUs, atUs)
-    .filter(({ kind, fate, sentUs, delayUs }) => kind.endsWith('.token') && fate === 'received' && sentUs + delayUs <= atUs);
+    .filter(({ kind, fate, sentUs, delayUs }) => purposeOf(kind) === 'token' && fate === 'received' && sentUs + delayUs <= atUs);
   const way: number[] = [];
   for (const { from, to } of moves) {
     if (way.at(-1) !== from) way.splice(0, way.length, from);

@@ -2,7 +2,9 @@
  * Guided runs: a question, the run that answers it, and where to stop and look. Answers are read off the run, and written down nowhere. Each has
  * a sheet of the same name in `docs/guide`, for a class with a real cluster.
  */
+
 import type { HistoryEvent, StateView } from '../../live-frames.ts';
+import { algorithm, senderOf } from '../algorithms.ts';
 import { span } from '../format.ts';
 import type { Outcome } from './outcome.ts';
 
@@ -36,9 +38,9 @@ const kind =
     event.kind === wanted && (of === undefined || nameOf(event.node) === of) && also(event);
 const wins = (event: HistoryEvent): boolean => event.leader === event.node;
 const clockOf = (state: StateView | undefined, name: string) => state?.nodes.find((node) => node.name === name)?.clock;
-/** Messages that arrived of those whose kind begins so. */
-const delivered = ({ outcome }: Seen, algorithm: string): number =>
-  Object.entries(outcome.figures.messages).reduce((sum, [of, count]) => sum + (of.startsWith(algorithm) ? count : 0), 0);
+/** Messages that arrived of one algorithm. */
+const delivered = ({ outcome }: Seen, name: string): number =>
+  Object.entries(outcome.figures.messages).reduce((sum, [of, count]) => sum + (senderOf(of) === algorithm(name) ? count : 0), 0);
 
 export const guides: readonly Guide[] = [
   {

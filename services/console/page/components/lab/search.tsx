@@ -1,5 +1,7 @@
 /** Search: looks at every interleaving of a small cluster, in a worker of its own, and plays the shortest way to a violation. */
+
 import { signal, useSignal } from '@preact/signals';
+import { algorithm } from '../../algorithms.ts';
 import { store } from '../../model.ts';
 import type { FromWorker } from '../../world/messages.ts';
 import type { Found, Wanted } from '../../world/search.ts';
@@ -47,16 +49,23 @@ export function Search() {
       <Field label="That run">
         <select value={wanted.value.name} onChange={({ currentTarget: { value } }) => set({ name: value as Wanted['name'] })}>
           {/* A token that goes round rests on a timer, and off is no lock. */}
-          {[...election, ...mutex].flatMap((name) => (name === 'off' || name === 'token-ring' ? [] : [<option key={name}>{name}</option>]))}
+          {[...election, ...mutex.filter((name) => name !== 'off' && algorithm(name)?.topology !== 'ring')].map((name) => (
+            <option key={name}>{name}</option>
+          ))}
         </select>
       </Field>
       <Ticked
         label="By votes"
         isOn={wanted.value.mode === 'safe'}
         set={(on) => set({ mode: on ? 'safe' : 'classic' })}
-        when={wanted.value.name === 'bully'}
+        when={algorithm(wanted.value.name)?.safe === true}
       />
-      <Ticked label="Grants asked back" isOn={wanted.value.yields} set={(on) => set({ yields: on })} when={wanted.value.name === 'maekawa'} />
+      <Ticked
+        label="Grants asked back"
+        isOn={wanted.value.yields}
+        set={(on) => set({ yields: on })}
+        when={algorithm(wanted.value.name)?.topology === 'quorums'}
+      />
       <Ticked label="A time-out too early" isOn={wanted.value.timers > 0} set={(on) => set({ timers: on ? 1 : 0 })} when />
       <button type="button" onClick={() => (now.is === 'searching' ? stop() : begin(wanted.value))}>
         {now.is === 'searching' ? 'Searching… stop' : 'Search'}

@@ -1,0 +1,48 @@
+/** What is said of every algorithm beside its paper. Checkers, routing, metrics and the page read this, and know no algorithm by its name. */
+import type { Assumption } from './assumptions.ts';
+import type { Shapes } from './schema.ts';
+
+/** What a kind of message is for. */
+export type Purpose =
+  /** Asks for an answer, a permission or a vote. */
+  | 'request'
+  /** Answers a request. */
+  | 'reply'
+  /** Answers a request with no, or with not yet. */
+  | 'refusal'
+  /** Tells an outcome, and asks for nothing. */
+  | 'announcement'
+  /** The permission of a coordinator or an arbiter, which is held until it is released. */
+  | 'grant'
+  /** A grant that ends by itself. It bears a `count`. */
+  | 'lease'
+  /** Asks for the lease of this `count` to last longer. */
+  | 'renewal'
+  /** Asks a grant back. */
+  | 'inquiry'
+  /** Gives a grant back, or withdraws a request. */
+  | 'release'
+  /** Hands the token over. It bears an `epoch` and a `hop`. */
+  | 'token';
+
+export interface Descriptor {
+  readonly name: string;
+  /** As a heading. */
+  readonly title: string;
+  /** Authors, year and place. */
+  readonly source: string;
+  /** What is counted: the schema of each kind. */
+  readonly messages: Shapes;
+  /** Of each of these kinds. */
+  readonly purposes: Readonly<Record<string, Purpose>>;
+  /** The kinds by which a leader acts on others: they count in its newest term only. */
+  readonly commands?: readonly string[];
+  readonly timers: readonly string[];
+  /** What its promises rest on. Only a breach of these excuses a violation; of several, a verdict names the first in this order. */
+  readonly safety: readonly Assumption[];
+  readonly liveness: readonly Assumption[];
+}
+
+/** The first kind that an algorithm sends for a purpose; `undefined` where it has none. */
+export const kindFor = ({ purposes }: Pick<Descriptor, 'purposes'>, purpose: Purpose): string | undefined =>
+  Object.keys(purposes).find((kind) => purposes[kind] === purpose);
