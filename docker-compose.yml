@@ -28,7 +28,7 @@ x-program: &program
   tmpfs: ["/tmp:size=16m,mode=1777,noexec,nosuid,nodev"]
   deploy: {resources: {limits: {memory: 192M, cpus: "0.50", pids: 128}}}
 
-# Whoever takes part in the cluster. It waits for the key and for nothing else: peers come and go all the time.
+# A node that takes part in the cluster. It waits for the key and for nothing else: peers come and go all the time.
 x-peer: &peer
   volumes: ["cluster-key:/run/lockstep:ro"]
   networks: [cluster]
@@ -147,7 +147,7 @@ services:
     volumes: ["cluster-key:/run/lockstep:ro", "p10-state:/var/lib/lockstep"]
     environment: {<<: [*env, *clock], NODE_ID: "10", NODE_NAME: p10, OFFSET_MS: "98", DRIFT_PPM: "39"}
 
-  # Devices follow whoever leads and have no vote.
+  # Devices follow the leader and have no vote.
   mobile:
     <<: [*hardened, *program, *peer]
     volumes: ["cluster-key:/run/lockstep:ro", "mobile-state:/var/lib/lockstep"]

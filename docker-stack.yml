@@ -71,7 +71,7 @@ services:
     volumes: [*tmp, {type: volume, source: master-state, target: /var/lib/lockstep}]
     deploy: {<<: *program, placement: {constraints: ["node.labels.lockstep == 1"]}}
 
-  # Devices follow whoever leads and have no vote.
+  # Devices follow the leader and have no vote.
   mobile:
     <<: *node
     environment: {<<: *env, NODE_ID: "101", NODE_NAME: mobile, OFFSET_MS: "-350", DRIFT_PPM: "45"}

@@ -132,7 +132,7 @@ export const metrics = {
       reason: ['outlier', 'slow', 'stale'],
     },
   ),
-  lockstep_sync_round_trip_seconds: histogram(nodes, doubling(0.001, 10), 'Round trip of clock probes, on the raw clock of whoever asked.', {
+  lockstep_sync_round_trip_seconds: histogram(nodes, doubling(0.001, 10), 'Round trip of clock probes, on the raw clock of the node that asked.', {
     algorithm: 'clock',
   }),
   lockstep_sync_root_delay_seconds: gauge(

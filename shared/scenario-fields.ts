@@ -66,7 +66,7 @@ const estimator = z.enum(['single', 'min-rtt', 'intersection']);
 /** What can be changed about the clock rules, by `time` as it is written there. */
 export function clockRules<T extends z.ZodType>(time: T) {
   const cristian = {
-    ...{ period: time, settle: time, patience: time, acceptWithin: time, leastDelay: time, voidAfter: time },
+    ...{ period: time, settle: time, answerWithin: time, acceptWithin: time, leastDelay: time, voidAfter: time },
     ...{ samples: count, attempts: count, rho, estimator, discipline },
   } satisfies Fields<Tuning['cristian']>;
   const berkeley = {

@@ -47,7 +47,7 @@ export function atPaceOf(delay: Delay, tuning: Tuning = {}): Tuning {
   const every = (defaults: { readonly period: Duration }, asked: number): Duration => longest(defaults.period, microseconds(asked * wait));
   return {
     ...tuning,
-    cristian: { patience: wait, acceptWithin: wait, period: every(cristianDefaults, cristian?.samples ?? cristianDefaults.samples), ...cristian },
+    cristian: { answerWithin: wait, acceptWithin: wait, period: every(cristianDefaults, cristian?.samples ?? cristianDefaults.samples), ...cristian },
     berkeley: { gather: wait, period: every(berkeleyDefaults, berkeley?.probes ?? berkeleyDefaults.probes), ...berkeley },
     marzullo: { gather: wait, period: every(marzulloDefaults, 2), ...marzullo },
   };

@@ -11,11 +11,11 @@ import { count, whole } from './model/schema.ts';
 import type { Node } from './node.ts';
 import type { ClockLine } from './oracle.ts';
 import type { RawTime, TrueTime } from './time.ts';
+import { vector } from './wire/event-schema.ts';
 import { knownPart } from './wire/known.ts';
 import { message, messages } from './wire/messages.ts';
 import { clockLine } from './wire/node-events.ts';
 import { beyond, furthest, type Roles, type Sender, says, stranger } from './wire/plausible.ts';
-import { vector } from './wire/told.ts';
 
 export type Frame =
   | {

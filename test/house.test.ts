@@ -417,6 +417,8 @@ describe('the house', () => {
     const sources = [...under('shared/checkers/', 'shared/metrics', 'shared/node', 'shared/host/', 'services/console/', 'services/node/')];
     expect(sources.flatMap(([path, text]) => kinds.flatMap((kind) => (text.includes(`'${kind}'`) ? [`${path}: ${kind}`] : [])))).toEqual([]);
   });
+  it('gives every pronoun of the library an owner', () =>
+    expect([...shared].flatMap(([path, text]) => (/whoever/i.test(text) ? [path] : []))).toEqual([]));
   it('says of every folder what it is for', () => expect(unnamedFolders(house, everything)).toEqual([]));
   it('opens every file of library and programs with a docstring', () => expect(withoutDocstring(programs)).toEqual([]));
   it('has no file of more than 250 lines in the library', () => expect(tooLong(shared, 250)).toEqual([]));

@@ -87,7 +87,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: '{{ $labels.node }} does not answer.'}
 
-      # Whoever stands still is asked in vain, and tells of it afterwards: it is held against what it told last.
+      # A node that stands still is asked in vain, and tells of it afterwards: it is held against what it told last.
       - alert: LockstepEventLoopStalled
         expr: lockstep_stalls_total - last_over_time(lockstep_stalls_total[10m] offset 10s) > 0
         labels: {severity: warning}

@@ -1,4 +1,4 @@
-# Nodes speak to each other and to names of the cluster; whoever scrapes them comes in on the same port, and nothing else does.
+# Nodes speak to each other and to names of the cluster; Prometheus comes in on the same port, and nothing else does.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: cluster}

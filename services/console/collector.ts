@@ -1,5 +1,5 @@
 /**
- * Keeps one line open to every node's `/history`, and dials again, with patience, whenever it is lost.
+ * Keeps one line open to every node's `/history`, and dials again, backing off, whenever it is lost.
  *
  * After the handshake the console says which event of which incarnation it heard last, so that nothing is missed while a
  * line is down and nothing is counted twice. The cap on the wait is low: there is one console, and it should see a node

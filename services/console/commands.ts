@@ -9,7 +9,7 @@ import { isSpell } from '../../shared/faults/deed-text.ts';
 import { isLinkVerb, type LinkVerb, linkVerbs } from '../../shared/faults/deeds.ts';
 import { type Duration, parseDuration } from '../../shared/time.ts';
 import { isVariant, whichIsSafe } from '../../shared/wire.ts';
-import { insideVerbs, parseOrder } from '../node/commands.ts';
+import { insideVerbs, parseNodeCommand } from '../node/commands.ts';
 import type { Way } from './live-frames.ts';
 import { type Outside, type OutsideVerb, outsideVerbs, type Result, type Tell, undone } from './outside.ts';
 import { rememberOwn } from './own-faults.ts';
@@ -121,7 +121,7 @@ function spell(verb: OutsideVerb, [asked, surplus]: Command['args']): Duration |
 
 /** Why a node would refuse what it is to be told, whatever happens to the cluster. */
 function mistaken({ nodes, picture }: ControlRoom, { name, role }: Watched, verb: string, args: Command['args']): string | undefined {
-  const parsed = parseOrder(verb, args, nodes);
+  const parsed = parseNodeCommand(verb, args, nodes);
   if (!parsed.ok) return parsed.error;
   if (parsed.order.kind !== 'command') return undefined;
   if (role !== 'member') return `${name} is a ${role}: ${verb} is for members`;

@@ -11,7 +11,7 @@ import type { Choice } from '../../shared/node.ts';
 import type { LockStructure } from '../../shared/view.ts';
 
 /** A clock that knows where it should be, and is far from there, is catching up. */
-export type Standing = Status | 'catching-up';
+export type SyncStatus = Status | 'catching-up';
 export type Role = 'member' | 'device' | 'ledger';
 export type WorldName = 'simulator' | 'processes' | 'docker' | 'browser';
 export type VerdictWord = 'holds' | 'at-risk' | 'expected-violation' | 'bug' | 'inconclusive';
@@ -28,7 +28,7 @@ export interface ClockView {
   readonly boundUs: number | null;
   /** The same on the further condition that crystals are steady; left out where the node cannot tell. */
   readonly steadyUs?: number;
-  readonly status: Standing;
+  readonly status: SyncStatus;
   /** Why the status is what it is, as the node told it; `null` where it did not. */
   readonly why: string | null;
   /** The true rate of the raw clock; positive: it runs fast. */

@@ -5,13 +5,13 @@
 import { endOf, longestSpell, type NodeDeed } from '../../shared/faults/deeds.ts';
 import { nodeDeedText } from '../../shared/faults/node-deed-text.ts';
 import { later, type TrueTime } from '../../shared/time.ts';
-import { parseOrder } from '../node/commands.ts';
+import { parseNodeCommand } from '../node/commands.ts';
 import { lingers } from '../node/own-deeds.ts';
 import type { ControlRoom } from './room/control-room.ts';
 
 /** A node has taken a command: what lasts is in force from now on, and what undoes something ends that. */
 export function rememberOwn({ inForce, nodes }: ControlRoom, node: string, verb: string, args: readonly (string | number)[], nowUs: number): void {
-  const parsed = parseOrder(verb, args, nodes);
+  const parsed = parseNodeCommand(verb, args, nodes);
   if (!parsed.ok || parsed.order.kind !== 'deed') return;
   const own = parsed.order.deed;
   const nameOf = (id: number): string => nodes.find((one) => one.id === id)?.name ?? `${id}`;

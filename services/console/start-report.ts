@@ -9,7 +9,7 @@ import type { Config } from './config.ts';
 import type { StateView } from './live-frames.ts';
 import { leaderLine, placesLines, readyLine } from './report.ts';
 
-const patienceMs = 5_000;
+const timeoutMs = 5_000;
 
 /** To be called with each picture; prints the report when its time has come. */
 export function startReport(
@@ -31,7 +31,7 @@ export function startReport(
     const places = placesLines({ consoleUrl, token: config.access.operatorToken, grafanaUrl, prometheusUrl });
     const missing = state.nodes.filter(({ up, role, clock }) => !up || (role !== 'ledger' && clock.status !== 'synchronized'));
     if (missing.length > 0) {
-      if (placed || nowMs() - began < patienceMs) return;
+      if (placed || nowMs() - began < timeoutMs) return;
       placed = true;
       for (const line of ['', `  Not ready yet: ${missing.map(({ name }) => name).join(', ')}`, ...places, '']) print(line);
       return;

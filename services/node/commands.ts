@@ -26,7 +26,7 @@ export interface ProcessDeed {
   readonly lasts?: Duration | undefined;
 }
 
-export type Order =
+export type NodeCommand =
   | { readonly kind: 'deed'; readonly deed: OwnDeed }
   | { readonly kind: 'command'; readonly command: Node['command'] }
   | { readonly kind: 'commit' }
@@ -35,10 +35,10 @@ export type Order =
   | ({ readonly kind: 'process' } & ProcessDeed)
   | { readonly kind: 'links'; readonly deed: LinkDeed<NodeId> };
 
-export type ParsedOrder = { readonly ok: true; readonly order: Order } | { readonly ok: false; readonly error: string };
+export type ParsedNodeCommand = { readonly ok: true; readonly order: NodeCommand } | { readonly ok: false; readonly error: string };
 
 /** Orders that take no arguments. */
-const plain: Readonly<Record<string, Order>> = {
+const plain: Readonly<Record<string, NodeCommand>> = {
   commit: { kind: 'commit' },
   crash: { kind: 'crash' },
   elect: { kind: 'command', command: { kind: 'election.call' } },
@@ -48,7 +48,7 @@ const fromOutside: readonly string[] = ['kill', 'wipe', 'restart', 'pause', 'res
 /** What a node understands that is done to it alone. */
 export const insideVerbs: readonly string[] = [...Object.keys(plain), 'switch', ...nodeVerbs.filter((verb) => !fromOutside.includes(verb))];
 
-export function parseOrder(verb: string, given: Arguments, cluster: Named): ParsedOrder {
+export function parseNodeCommand(verb: string, given: Arguments, cluster: Named): ParsedNodeCommand {
   const args = given.map(String);
   if (isLinkVerb(verb)) return shaping(verb, args, cluster);
   if (verb === 'switch') {
@@ -63,14 +63,14 @@ export function parseOrder(verb: string, given: Arguments, cluster: Named): Pars
   return parsed.ok ? { ok: true, order: { kind: 'deed', deed: parsed.deed as OwnDeed } } : parsed;
 }
 
-function toProcess(deed: ProcessDeed['deed'], [time, surplus]: readonly string[]): ParsedOrder {
+function toProcess(deed: ProcessDeed['deed'], [time, surplus]: readonly string[]): ParsedNodeCommand {
   const lasts = time === undefined ? undefined : parseDuration(time);
   if (surplus !== undefined || (time !== undefined && (deed === 'restart' || !isSpell(lasts))))
     return no(`${deed} takes ${deed === 'restart' ? 'no arguments' : 'how long it lasts, up to 10min, such as 30s'}`);
   return { ok: true, order: { kind: 'process', deed, lasts } };
 }
 
-const no = (error: string): ParsedOrder => ({ ok: false, error });
+const no = (error: string): ParsedNodeCommand => ({ ok: false, error });
 const idIn = (cluster: Named, text: string): NodeId | undefined =>
   cluster.find(({ id, name }) => name === text || `${id}` === text)?.id as NodeId | undefined;
 
@@ -85,7 +85,7 @@ export function parseShaping(verb: LinkVerb, args: readonly string[], cluster: N
 }
 
 /** What is done to the links of a running node ends by itself, no matter who did it. */
-function shaping(verb: LinkVerb, args: readonly string[], cluster: Named): ParsedOrder {
+function shaping(verb: LinkVerb, args: readonly string[], cluster: Named): ParsedNodeCommand {
   const parsed = parseShaping(verb, args, cluster);
   if (!parsed.ok) return parsed;
   const { deed } = parsed;

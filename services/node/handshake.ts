@@ -52,7 +52,7 @@ export interface Side {
   receive(text: string): Move;
 }
 
-const patienceMs = 3_000;
+const timeoutMs = 3_000;
 const largest = 2_048;
 
 const notAuthenticated = 4401;
@@ -166,7 +166,7 @@ export function acceptor(self: Identity, admits: (from: number, role: JoinedAs) 
  * Runs one side over a socket, which need not be open yet, and tells how it ended. On success `end` is called before
  * the next frame is read, so that it can listen to it; on refusal the socket is being closed.
  */
-export function shake(socket: WebSocket, side: Side, end: (outcome: Outcome) => void, patience = patienceMs): void {
+export function shake(socket: WebSocket, side: Side, end: (outcome: Outcome) => void, withinMs = timeoutMs): void {
   let deadline: NodeJS.Timeout | undefined;
   const hear = (data: WebSocket.RawData, binary: boolean): void => {
     const { send, outcome } = binary ? refuse('malformed', 'expected text') : side.receive(String(data));
@@ -179,7 +179,7 @@ export function shake(socket: WebSocket, side: Side, end: (outcome: Outcome) => 
     else gone();
   };
   const open = (): void => {
-    deadline = setTimeout(() => over({ ok: false, reason: 'timeout', detail: `did not finish within ${patience} ms` }), patience);
+    deadline = setTimeout(() => over({ ok: false, reason: 'timeout', detail: `did not finish within ${withinMs} ms` }), withinMs);
     if (side.opening !== undefined) socket.send(side.opening);
   };
 

@@ -20,7 +20,7 @@ export interface HostClock {
 
 const unknown: HostClock = { source: 'unknown', estimatedUs: null, maximumUs: null };
 const everyMs = 16_000;
-const patienceMs = 1_000;
+const timeoutMs = 1_000;
 
 /** Sets what this program takes for true time, and answers what is known of it from then on. */
 export function reckonBy(source: TrueTimeSource): () => HostClock {
@@ -71,4 +71,4 @@ export function byDaemon(text: string): HostClock | undefined {
 }
 
 const output = (program: string, args: readonly string[]): Promise<string> =>
-  new Promise((resolve) => execFile(program, args, { timeout: patienceMs }, (error, text) => resolve(error === null ? text : '')));
+  new Promise((resolve) => execFile(program, args, { timeout: timeoutMs }, (error, text) => resolve(error === null ? text : '')));

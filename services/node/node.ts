@@ -13,7 +13,7 @@ import { longest, milliseconds, seconds, shortest } from '../../shared/time.ts';
 import { wireVersions } from '../../shared/wire.ts';
 import { bootId, trueNow, wallNow } from './clock.ts';
 import { consoleId, fingerprint, membersOf } from './cluster.ts';
-import { type Order, parseOrder } from './commands.ts';
+import { type NodeCommand, parseNodeCommand } from './commands.ts';
 import type { Config } from './config.ts';
 import { Exclusion } from './exclusion.ts';
 import { acceptor, type Identity, type Refusal, SeenNonces, shake } from './handshake.ts';
@@ -170,7 +170,7 @@ export function startNode(
     awaits: () => exclusion.awaits(world.glance().state),
     pingMs: config.pingMs,
     obey(verb, args) {
-      const parsed = parseOrder(verb, args, cluster);
+      const parsed = parseNodeCommand(verb, args, cluster);
       if (!parsed.ok) return parsed;
       if (parsed.order.kind === 'process') return prepare(parsed.order, config.stateDir);
       const error = unable(parsed.order);
@@ -266,7 +266,7 @@ export function startNode(
   }
 
   /** Why this node cannot do what is asked of it. */
-  function unable(order: Order): string | undefined {
+  function unable(order: NodeCommand): string | undefined {
     if (order.kind !== 'command' || order.command.kind !== 'mutex.enter') return undefined;
     if (self.role !== 'member') return `${self.name} is a ${self.role}: only members take the critical section`;
     const { state } = world.glance();

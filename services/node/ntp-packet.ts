@@ -18,7 +18,7 @@ export interface Request {
 }
 
 /** What a server says of its clock. */
-export interface Claim {
+export interface ServerState {
   /** 0: no leap second is due; 3: the clock is not synchronised. */
   readonly leap: 0 | 3;
   /** 1 for a reference, 2 for a node that follows one; 0 on the wire is 16, not synchronised. */
@@ -29,7 +29,7 @@ export interface Claim {
   readonly reference: Uint8Array;
 }
 
-export interface Reply extends Claim {
+export interface Reply extends ServerState {
   /** The shortest step of the clock, in seconds, as an exponent of two. */
   readonly precision: number;
   /** In microseconds since 1970, as this clock shows them: when it was last set, when the request came, when this leaves. */
@@ -75,7 +75,13 @@ export function encodeReply({ version, poll, transmitted }: Request, reply: Repl
 }
 
 /** What is said of the clock to a client that asks too often (section 7.4): nothing but that it should ask less. */
-export const askLess: Claim = { leap: 3, stratum: 0, rootDelay: 0, rootDispersion: 0, reference: Uint8Array.from('RATE', (c) => c.charCodeAt(0)) };
+export const askLess: ServerState = {
+  leap: 3,
+  stratum: 0,
+  rootDelay: 0,
+  rootDispersion: 0,
+  reference: Uint8Array.from('RATE', (c) => c.charCodeAt(0)),
+};
 
 /** From 1900 to 1970: 70 years, of which 17 had a day more. */
 const untilUnix = 2_208_988_800n;

@@ -15,7 +15,7 @@ import { syncStateOf } from '../../shared/node.ts';
 import { elapsed, magnitude, minus, none, sum, type TrueTime } from '../../shared/time.ts';
 import { trueNow } from './clock.ts';
 import { Allowance } from './flow.ts';
-import { askLess, type Claim, encodeReply, parseRequest } from './ntp-packet.ts';
+import { askLess, encodeReply, parseRequest, type ServerState } from './ntp-packet.ts';
 import { WallAnchor } from './wall-anchor.ts';
 import type { Glance } from './world.ts';
 
@@ -114,7 +114,7 @@ export class NtpServer {
  * one may be from the other as one reads them, which is the bound of the offset and the offset itself, a slew that is not
  * finished. A node that claims nothing raises the alarm.
  */
-export function claimOf({ clock: { offsetUs, boundUs }, state }: Pick<Glance, 'clock' | 'state'>): Claim {
+export function claimOf({ clock: { offsetUs, boundUs }, state }: Pick<Glance, 'clock' | 'state'>): ServerState {
   const { status, leading, leader, errorBound } = syncStateOf(state);
   if (offsetUs === null || boundUs === null || leader === undefined)
     return { leap: 3, stratum: 0, rootDelay: 0, rootDispersion: 0, reference: ascii(status === 'disrupted' ? 'STEP' : 'INIT') };

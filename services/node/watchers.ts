@@ -62,7 +62,7 @@ interface Watcher {
 const tickMs = 100;
 const largestBatch = 60 * 1024;
 const largestQueue = 1024 * 1024;
-const patienceTicks = 30;
+const mostFullTicks = 30;
 
 export class Watchers {
   readonly #node: Watchable;
@@ -141,7 +141,7 @@ export class Watchers {
       const caughtUp = watcher.sent === this.#node.history.last;
       watcher.full = caughtUp ? 0 : watcher.full + 1;
       if (caughtUp) watcher.socket.send(text);
-      else if (watcher.sent !== undefined && watcher.full > patienceTicks) this.#leave(watcher, closeCodes.slow, 'it does not read what it is sent');
+      else if (watcher.sent !== undefined && watcher.full > mostFullTicks) this.#leave(watcher, closeCodes.slow, 'it does not read what it is sent');
     }
   }
 

@@ -22,7 +22,7 @@ import { encode, type Frame, unstamped } from '../../shared/wire.ts';
 import { Alarms } from './alarm.ts';
 import { trueNow } from './clock.ts';
 import type { Peer } from './cluster.ts';
-import type { Order } from './commands.ts';
+import type { NodeCommand } from './commands.ts';
 import { answeredMs, OwnDeeds } from './own-deeds.ts';
 
 /** What the world needs of the mesh. */
@@ -145,7 +145,7 @@ export class NodeWorld implements Ports {
   }
 
   /** Carries out what an operator ordered, at once. */
-  obey(order: Exclude<Order, { readonly kind: 'process' }>): void {
+  obey(order: Exclude<NodeCommand, { readonly kind: 'process' }>): void {
     switch (order.kind) {
       case 'command':
         this.#host.deliver(order);

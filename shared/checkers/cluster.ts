@@ -32,7 +32,7 @@ export class Cluster {
   /** Of the last start of each process: one that was only not heard for a while thinks what it thought before. */
   readonly #opinions = new Map<NodeId, { readonly start: number; readonly of: Opinions }>();
   /** Whether all know of each other: asked with nearly every entry, and worked out anew only after somebody has come, gone or changed its mind. */
-  #acquainted: boolean | undefined;
+  #allTrusted: boolean | undefined;
   readonly on: Fold = {
     'node.started': ({ node, name, role, incarnation }) => {
       this.#left(node);
@@ -92,10 +92,10 @@ export class Cluster {
     return [...this.follows.values()].flatMap(({ node, leader }) => (leader === node ? [node] : []));
   }
   /** Every live member has heard of every other, and suspects nobody of them. */
-  get acquainted(): boolean {
+  get allTrusted(): boolean {
     const { live } = this;
-    this.#acquainted ??= live.every((id) => live.every((peer) => peer === id || this.opinionsOf(id).get(peer) === 'trusted'));
-    return this.#acquainted;
+    this.#allTrusted ??= live.every((id) => live.every((peer) => peer === id || this.opinionsOf(id).get(peer) === 'trusted'));
+    return this.#allTrusted;
   }
 
   opinionsOf(id: NodeId): Opinions {
@@ -114,12 +114,12 @@ export class Cluster {
   }
 
   #think({ node, incarnation: start, peer }: EventOf<'heartbeat.suspected' | 'heartbeat.trusted'>, opinion: 'suspected' | 'trusted'): void {
-    this.#acquainted = undefined;
+    this.#allTrusted = undefined;
     this.#opinions.set(node, { start, of: new Map(this.opinionsOf(node)).set(peer, opinion) });
   }
 
   #left(node: NodeId): void {
-    this.#acquainted = undefined;
+    this.#allTrusted = undefined;
     this.follows.delete(node);
     this.inside.delete(node);
   }

@@ -50,7 +50,7 @@ export const discovery: Protocol<Discovery> = {
       case 'timer':
         return next(state);
       case 'message':
-        return told(state, input.message.term);
+        return recordLeader(state, input.message.term);
       case 'command':
         return unreachable(input.command);
       default:
@@ -59,7 +59,7 @@ export const discovery: Protocol<Discovery> = {
   },
 };
 
-function told(state: DiscoveryState, term: Term | null): Step<Discovery> {
+function recordLeader(state: DiscoveryState, term: Term | null): Step<Discovery> {
   if (term === null) return { state, effects: [] };
   const order = state.term === null ? 1 : compareTerms(term, state.term);
   if (order > 0) return believe(state, term);

@@ -68,7 +68,7 @@ export interface DetectorState {
 
 /** Nobody is given more intervals than these. */
 const mostMissed = 12;
-export const longestPatience = ({ every }: DetectorConfig): Duration => (mostMissed * every) as Duration;
+export const longestTimeout = ({ every }: DetectorConfig): Duration => (mostMissed * every) as Duration;
 
 export const watchedBy = ({ peers: all }: DetectorState, peer: NodeId): Watched | undefined => all.find((watched) => watched.peer === peer);
 
@@ -195,7 +195,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
 
   /** A peer that was not heard yet may not have started, and is given as long as anybody. */
   function allowed({ incarnation, arrivals }: Watched): Duration {
-    const most = longestPatience(config);
+    const most = longestTimeout(config);
     return incarnation === undefined ? most : adaptiveTimeout(arrivals, timeout(config), most);
   }
 

@@ -44,11 +44,11 @@ import { isLate, taken, timed } from './due.ts';
 import { aboutElection, type ElectionTimer } from './index.ts';
 import { called, delayOf, noCalls } from './may-call.ts';
 import { andThen, following, still, type Turn as TurnOf, type Variant } from './variant.ts';
-import type { Election, ElectionState, Held } from './words.ts';
+import type { AnyElection, Election, ElectionState } from './words.ts';
 
 export type { Election, ElectionState } from './words.ts';
 
-type Turn = TurnOf<Held>;
+type Turn = TurnOf<AnyElection>;
 
 /** An election, which can also name the timer by which this process, which leads, may not act any more. */
 export interface ElectionProtocol extends Protocol<Election> {
@@ -59,7 +59,7 @@ export interface ElectionProtocol extends Protocol<Election> {
 
 export function election(config: ElectionConfig): ElectionProtocol {
   const about = aboutElection(config.algorithm, config.mode);
-  const variant = about.variant(config) as unknown as Variant<Held>;
+  const variant = about.variant(config) as unknown as Variant<AnyElection>;
   const ownAccord = config.begins === 'by-itself';
   /** A minority cannot elect anybody; it tries when someone who is missing is heard again. */
   const mayElect = (leadership: Leadership): boolean => variant.mayElect?.(leadership) !== false;

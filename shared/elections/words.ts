@@ -8,7 +8,7 @@ import type { Calls } from './may-call.ts';
 import type { Context } from './variant.ts';
 
 /** The words of whichever algorithm is configured. */
-export interface Held {
+export interface AnyElection {
   readonly state: Progress;
   readonly message: ElectionMessage;
   readonly timer: ElectionTimer;
@@ -21,7 +21,7 @@ export interface Election {
   readonly event: ElectionEvent;
 }
 
-export interface ElectionState extends Context<Held> {
+export interface ElectionState extends Context<AnyElection> {
   readonly calls: Calls;
   readonly due: Due<ElectionTimer>;
   /** The leadership that this process had when it stood still, until it knows whether others have elected somebody meanwhile. */

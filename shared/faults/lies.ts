@@ -14,7 +14,7 @@ export interface Lie {
 }
 
 /** The message as `from` tells it to `to`: any clock in it is shifted by the lies in force. */
-export function told<M extends object>(lies: readonly Lie[], from: NodeId, to: NodeId, message: M): M {
+export function applyLies<M extends object>(lies: readonly Lie[], from: NodeId, to: NodeId, message: M): M {
   const by = sum(none, ...lies.filter((l) => l.from === from && (l.to?.includes(to) ?? true)).map((l) => l.by));
   return by === 0 || !('clock' in message) || typeof message.clock !== 'number' ? message : { ...message, clock: message.clock + by };
 }

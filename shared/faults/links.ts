@@ -6,7 +6,7 @@ import type { NodeId } from '../protocol.ts';
 import { type Random, stream } from '../random.ts';
 import { type Duration, later, type TrueTime } from '../time.ts';
 import { directions, type LinkDeed, rulesOfDeed } from './deeds.ts';
-import { type Lie, told } from './lies.ts';
+import { applyLies, type Lie } from './lies.ts';
 import { blank, judge, type Loss, type Memory, type Packet, type Rule } from './rules.ts';
 
 /**
@@ -69,8 +69,8 @@ export class Links {
   }
 
   /** The message as `from` tells it to `to`. */
-  told<M extends object>(from: NodeId, to: NodeId, message: M): M {
-    return this.#lies.length === 0 ? message : told(this.#lies, from, to, message);
+  applyLies<M extends object>(from: NodeId, to: NodeId, message: M): M {
+    return this.#lies.length === 0 ? message : applyLies(this.#lies, from, to, message);
   }
 
   /** When each copy of a frame that is sent at `now` arrives, or why none does. */

@@ -60,7 +60,7 @@ export class Host implements World<Node>, Sender {
   send(to: NodeId, honest: Node['message'], stamp: Stamp): void {
     const { links, counts, member } = this.#setup;
     const from = member.self;
-    const message = links.told(from, to, honest);
+    const message = links.applyLies(from, to, honest);
     const told = toldOf(message);
     if (told !== null) {
       counts.attempted(told.kind);

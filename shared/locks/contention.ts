@@ -9,7 +9,7 @@ import type { Accepted, Refused, Write } from '../register/fenced-register.ts';
 import { elapsed, type MonoTime, microseconds } from '../time.ts';
 import type { MutexConfig } from './config.ts';
 import { type Contender, informed, pauseOf } from './contender.ts';
-import { again, answered, enter, type Section, type SectionTurn, timeUp } from './critical-section.ts';
+import { answered, enter, resendWrite, type Section, type SectionTurn, timeUp } from './critical-section.ts';
 import type { MutexEvent } from './events.ts';
 import { type LockMessage, type LockTimer, locks } from './index.ts';
 import { type LinkedLock, type LockState, linkedLock, type Recovered } from './linked-lock.ts';
@@ -98,7 +98,7 @@ export function mutex(config: MutexConfig): MutexProtocol {
       case 'mutex.hold':
         return state.section === undefined ? unchanged(state) : inside(state, timeUp(state.section, resend), now);
       case 'mutex.write':
-        return state.section === undefined ? unchanged(state) : inside(state, again(state.section, resend), now);
+        return state.section === undefined ? unchanged(state) : inside(state, resendWrite(state.section, resend), now);
       default:
         return lock.expire(state, timer, now);
     }

@@ -54,7 +54,7 @@ export function timeUp(section: Section, resend: Duration): SectionTurn {
 }
 
 /** The ledger has not answered. */
-export function again(section: Section, resend: Duration): SectionTurn {
+export function resendWrite(section: Section, resend: Duration): SectionTurn {
   if (section.sent < mostSent) return { ...write(section, resend), over: false };
   return { section, effects: [{ kind: 'emit', event: { kind: 'mutex.unwritten', request: section.request } }], over: true };
 }

@@ -4,7 +4,7 @@
  * this process is told of that as well.
  */
 import { compareTerms, type FencingToken, type NodeId, type Term } from '../protocol.ts';
-import type { Lock, LockEffect, Move, Standing } from './lock.ts';
+import type { Context, Lock, LockEffect, Move } from './lock.ts';
 import { withNext } from './waiting.ts';
 
 interface Message {
@@ -25,7 +25,7 @@ type Next<S, M, T extends string> = Move<Epochs<S, M>, Dated<M>, T>;
 
 export interface EpochLock<S, M, T extends string> extends Lock<Epochs<S, M>, Dated<M>, T> {
   /** Another epoch, in which coordinator or token are at `root` at first. Nothing happens where it is no later one. */
-  begin(s: Epochs<S, M>, epoch: Term, root: NodeId, here: Standing): Next<S, M, T>;
+  begin(s: Epochs<S, M>, epoch: Term, root: NodeId, here: Context): Next<S, M, T>;
 }
 
 export function inEpochs<S, M extends Message, T extends string = never>(lock: Lock<S, M, T>): EpochLock<S, M, T> {
@@ -49,7 +49,7 @@ export function inEpochs<S, M extends Message, T extends string = never>(lock: L
     judged: (s, peer, here) => within(s, (inner) => judged?.(inner, peer, here) ?? [inner]),
   };
 
-  function begin(s: Epochs<S, M>, epoch: Term, root: NodeId, here: Standing): Next<S, M, T> {
+  function begin(s: Epochs<S, M>, epoch: Term, root: NodeId, here: Context): Next<S, M, T> {
     if (s.epoch !== undefined && compareTerms(epoch, s.epoch) <= 0) return [s];
     let next: Epochs<S, M> = { ...s, epoch, inner: lock.init(s.self, s.others, root, s.inner) };
     const effects: LockEffect<Dated<M>, T>[] = [];
@@ -67,7 +67,7 @@ export function inEpochs<S, M extends Message, T extends string = never>(lock: L
     return [next, ...effects];
   }
 
-  function receive(s: Epochs<S, M>, from: NodeId, message: Dated<M>, here: Standing): Next<S, M, T> {
+  function receive(s: Epochs<S, M>, from: NodeId, message: Dated<M>, here: Context): Next<S, M, T> {
     const order = s.epoch === undefined ? 1 : compareTerms(message.epoch, s.epoch);
     if (order > 0) return [{ ...s, early: withNext(s.early, { from, message }, (one) => one.from) }];
     if (order < 0) return [s, { tell: { kind: 'mutex.refused', message: message.kind, from, why: 'stale-term' } }];

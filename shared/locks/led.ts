@@ -5,7 +5,7 @@
  */
 import { compareTerms, type NodeId } from '../protocol.ts';
 import { type Dated, type Epochs, inEpochs } from './epochs.ts';
-import type { Lock, Meeting, Move, Standing } from './lock.ts';
+import type { Context, Lock, Meeting, Move } from './lock.ts';
 import { withNext } from './waiting.ts';
 
 interface Message {
@@ -35,7 +35,7 @@ export function ledBy<S, M extends Message, T extends string>(lock: Lock<S, M, T
   const still = (s: Led<S, M>, [runs, ...effects]: Move<Epochs<S, M>, Dated<M>, T>): Next => [{ ...s, runs }, ...effects];
   const leaderless = ({ runs }: Led<S, M>): Epochs<S, M> => ({ ...runs, inner: undefined });
 
-  function happened(runs: Epochs<S, M>, what: Happening<M>, here: Standing): Move<Epochs<S, M>, Dated<M>, T> {
+  function happened(runs: Epochs<S, M>, what: Happening<M>, here: Context): Move<Epochs<S, M>, Dated<M>, T> {
     switch (what.kind) {
       case 'request':
         return epochs.request(runs, what.time, here);
@@ -52,10 +52,10 @@ export function ledBy<S, M extends Message, T extends string>(lock: Lock<S, M, T
     }
   }
 
-  const take = (s: Led<S, M>, what: Happening<M>, here: Standing): Next =>
+  const take = (s: Led<S, M>, what: Happening<M>, here: Context): Next =>
     s.missed === undefined ? still(s, happened(s.runs, what, here)) : [{ ...s, missed: withNext(s.missed, what, concerned) }];
 
-  function led(s: Led<S, M>, here: Standing): Next {
+  function led(s: Led<S, M>, here: Context): Next {
     const { leader } = here;
     if (leader === undefined) return [{ ...s, missed: s.missed ?? [] }];
     const missed = s.missed ?? [];

@@ -23,7 +23,7 @@ import type { MutexConfig } from './config.ts';
 import type { Contender } from './contender.ts';
 import type { MutexEvent } from './events.ts';
 import { type LockMessage, type LockTimer, locks } from './index.ts';
-import type { Lock, Move, Standing } from './lock.ts';
+import type { Context, Lock, Move } from './lock.ts';
 
 /** The frame of a message was lost, and it has come in another. */
 export interface Recovered {
@@ -50,7 +50,7 @@ interface Entry<S> {
   readonly token: FencingToken | null;
   readonly without: readonly NodeId[];
 }
-type Ask = (lock: Lock<unknown, LockMessage, LockTimer>, own: unknown, here: Standing) => Move<unknown, LockMessage, LockTimer> | undefined;
+type Ask = (lock: Lock<unknown, LockMessage, LockTimer>, own: unknown, here: Context) => Move<unknown, LockMessage, LockTimer> | undefined;
 
 export interface LinkedLock {
   init(member: Member): Pick<LockState, 'lock' | 'sessions'>;
@@ -80,17 +80,17 @@ export function linkedLock(config: MutexConfig): LinkedLock {
       lock: lock.init(member.self, peers(member), member.members.at(-1) ?? member.self),
       sessions: noSessions(member.incarnation),
     }),
-    ask: (state, now, what) => moved(state, what(lock, state.lock, standingOf(state, now)), now),
+    ask: (state, now, what) => moved(state, what(lock, state.lock, contextOf(state, now)), now),
     receive,
     expire: (state, timer, now) =>
       timer === 'session.resend' || timer === 'session.acknowledge'
         ? linked(state, links.expire(state.sessions, timer, now.mono))
-        : moved(state, lock.expire?.(state.lock, timer, standingOf(state, now)), now),
+        : moved(state, lock.expire?.(state.lock, timer, contextOf(state, now)), now),
     signal,
     term: ({ contender, lock: own }) => (lock.term === undefined ? contender.leader?.term : lock.term(own)),
-    awaits: (state) => lock.awaits(state.lock, standingOf(state, { mono: 0 as MonoTime, lamport: 0 })),
+    awaits: (state) => lock.awaits(state.lock, contextOf(state, { mono: 0 as MonoTime, lamport: 0 })),
     enter(state, now, mayPass) {
-      const here = standingOf(state, now);
+      const here = contextOf(state, now);
       if (lock.enter !== undefined) {
         const [own, token] = lock.enter(state.lock, here) ?? [];
         return token === undefined ? undefined : { state: { ...state, lock: own }, token, without: [] };
@@ -120,10 +120,10 @@ export function linkedLock(config: MutexConfig): LinkedLock {
     let turn: LockTurn<S> = unchanged(state);
     for (const item of news) {
       turn = then(turn, (next) => {
-        if ('met' in item) return moved(next, lock.met(next.lock, from, item.met, standingOf(next, now)), now);
+        if ('met' in item) return moved(next, lock.met(next.lock, from, item.met, contextOf(next, now)), now);
         const { message, late, resent } = item;
         const recovered: LockTurn<S>['effects'] = resent ? [{ kind: 'emit', event: { kind: 'mutex.recovered', from, message } }] : [];
-        const received = moved(next, lock.receive(next.lock, from, message, standingOf(next, now, late)), now);
+        const received = moved(next, lock.receive(next.lock, from, message, contextOf(next, now, late)), now);
         return { state: received.state, effects: [...recovered, ...received.effects] };
       });
     }
@@ -131,7 +131,7 @@ export function linkedLock(config: MutexConfig): LinkedLock {
   }
 
   function signal<S extends LockState>(state: S, heard: Signal, now: Reading): LockTurn<S> {
-    const here = standingOf(state, now);
+    const here = contextOf(state, now);
     switch (heard.kind) {
       case 'leader':
       case 'deposed':
@@ -143,7 +143,7 @@ export function linkedLock(config: MutexConfig): LinkedLock {
       case 'trusted': {
         const greeted = links.trusted(state.sessions, heard.peer, heard.incarnation, now.mono);
         const met = then(linked(state, greeted), (next) => hear(next, heard.peer, greeted.news, now));
-        return then(met, (next) => moved(next, lock.judged?.(next.lock, heard.peer, standingOf(next, now)), now));
+        return then(met, (next) => moved(next, lock.judged?.(next.lock, heard.peer, contextOf(next, now)), now));
       }
       default:
         return unchanged(state);
@@ -152,7 +152,7 @@ export function linkedLock(config: MutexConfig): LinkedLock {
 
   /** A process that is suspected is taken for crashed; if it lives, the two meet again. */
   function giveUp<S extends LockState>(state: S, peer: NodeId, now: Reading): LockTurn<S> {
-    const turn = moved(state, lock.crashed?.(state.lock, peer, standingOf(state, now)), now);
+    const turn = moved(state, lock.crashed?.(state.lock, peer, contextOf(state, now)), now);
     return then(turn, (next) => linked(next, links.end(next.sessions, peer, now.mono)));
   }
 
@@ -167,7 +167,7 @@ export function linkedLock(config: MutexConfig): LinkedLock {
         if ('clear' in effect) return { state: next, effects: [{ kind: 'clear-timer', timer: effect.clear }] };
         if ('tell' in effect) return { state: next, effects: [{ kind: 'emit', event: effect.tell }] };
         const { to, message } = effect;
-        if (to === member.self) return moved(next, lock.receive(next.lock, to, message, standingOf(next, now)), now);
+        if (to === member.self) return moved(next, lock.receive(next.lock, to, message, contextOf(next, now)), now);
         return linked(next, links.send(next.sessions, to, message, now.mono, suspects.has(to)));
       });
     }
@@ -176,11 +176,7 @@ export function linkedLock(config: MutexConfig): LinkedLock {
 }
 
 /** What the lock may look at. */
-function standingOf(
-  { contender, sessions: met }: LockState,
-  { mono: now, lamport: time }: Pick<Reading, 'mono' | 'lamport'>,
-  late = false,
-): Standing {
+function contextOf({ contender, sessions: met }: LockState, { mono: now, lamport: time }: Pick<Reading, 'mono' | 'lamport'>, late = false): Context {
   const { phase, request, leader, suspects } = contender;
   const reaches = (peer: NodeId): boolean => sessionWith(met, peer)?.begun === true && !suspects.has(peer);
   return { phase, request, leader, suspects, now, time, late, reaches };

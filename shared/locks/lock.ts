@@ -32,7 +32,7 @@ export type Move<S, M, T extends string = string> = readonly [state: S, ...effec
 export type Meeting = 'first' | 'survivor' | 'newcomer';
 
 /** Where the process stands, whichever the lock: read only. */
-export interface Standing {
+export interface Context {
   readonly phase: 'idle' | 'wanted' | 'held';
   /** Numbers the requests of this start of the process, from 1. */
   readonly request: number;
@@ -53,27 +53,27 @@ export interface Lock<S, M, T extends string = string> {
   /** `root` is where a coordinator or a token is at first; locks without one do not look at it. `before` is what an earlier epoch left. */
   init(self: NodeId, others: readonly NodeId[], root: NodeId, before?: S): S;
   /** The process wants to enter; `time` is its Lamport time. */
-  request(state: S, time: number, here: Standing): Move<S, M, T>;
-  receive(state: S, from: NodeId, message: M, here: Standing): Move<S, M, T>;
+  request(state: S, time: number, here: Context): Move<S, M, T>;
+  receive(state: S, from: NodeId, message: M, here: Context): Move<S, M, T>;
   /** The process has left. */
-  release(state: S, here: Standing): Move<S, M, T>;
+  release(state: S, here: Context): Move<S, M, T>;
   /** Whose word is missing. Unless the lock has a method `enter`, the process enters once that is nobody's. */
-  awaits(state: S, here: Standing): readonly NodeId[];
+  awaits(state: S, here: Context): readonly NodeId[];
   /** Beside the paper: a session with this peer begins, and nothing that was said before it counts. */
-  met(state: S, peer: NodeId, how: Meeting, here: Standing): Move<S, M, T>;
+  met(state: S, peer: NodeId, how: Meeting, here: Context): Move<S, M, T>;
   /** The process goes in, with this fencing token, if it may. */
-  enter?(state: S, here: Standing): readonly [state: S, token: FencingToken | null] | undefined;
+  enter?(state: S, here: Context): readonly [state: S, token: FencingToken | null] | undefined;
   /** Of which term the fencing tokens are that it gives now, as far as this process knows; that of the leader where the method is left out. */
   term?(state: S): Term | undefined;
   /** Beside the paper: whatever must be done as the process starts. */
   start?(state: S): Move<S, M, T>;
-  expire?(state: S, timer: T, here: Standing): Move<S, M, T>;
+  expire?(state: S, timer: T, here: Context): Move<S, M, T>;
   /** Who leads has changed: `here` says who does, if anybody. */
-  led?(state: S, here: Standing): Move<S, M, T>;
+  led?(state: S, here: Context): Move<S, M, T>;
   /** The failure detector has changed its mind about a peer: `here` says to what. */
-  judged?(state: S, peer: NodeId, here: Standing): Move<S, M, T>;
+  judged?(state: S, peer: NodeId, here: Context): Move<S, M, T>;
   /** A peer that is suspected is taken for crashed, where the configuration says so. */
-  crashed?(state: S, peer: NodeId, here: Standing): Move<S, M, T>;
+  crashed?(state: S, peer: NodeId, here: Context): Move<S, M, T>;
 }
 
 export const nobody: ReadonlySet<NodeId> = new Set();

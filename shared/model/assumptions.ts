@@ -20,7 +20,7 @@ export const assumptions = {
   'stable-storage': 'what a process has written to its disk is there when it starts again',
   'unique-ids': 'no two processes that run have the same id',
   'all-permissions': 'nobody enters without the permission of one who lives',
-  'unexpired-lease': 'whoever is inside by a lease renews it or leaves before it ends',
+  'unexpired-lease': 'a process that is inside by a lease renews it or leaves before it ends',
   'bounded-drift': 'no raw clock drifts by more than rho',
   'steady-rates': 'the rate of a raw clock wanders, and does not jump',
   'continuous-clocks': 'no raw clock jumps',

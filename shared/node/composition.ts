@@ -22,7 +22,7 @@ export const foreign = <S extends State>(state: S, input: Input<Node>): Turn<S> 
 export const andThen: <S extends State>(turn: Turn<S>, next: (state: S) => Turn<S>) => Turn<S> = inTurn;
 
 /** What one part says, `tell` lets the others hear in the same step. */
-export function told<S extends State>(first: Turn<S>, now: Reading, tell: (state: S, event: Node['event'], now: Reading) => Turn<S>): Turn<S> {
+export function relayEvents<S extends State>(first: Turn<S>, now: Reading, tell: (state: S, event: Node['event'], now: Reading) => Turn<S>): Turn<S> {
   let turn = first;
   for (const effect of first.effects) if (effect.kind === 'emit') turn = andThen(turn, (next) => tell(next, effect.event, now));
   return turn;

@@ -2,7 +2,7 @@
 import { type Discovery, discovery } from '../detector/discovery.ts';
 import { type Input, type Member, type Reading, unchanged } from '../protocol.ts';
 import { timekeeping } from './clocks.ts';
-import { andThen, foreign, type Message, type Turn, told } from './composition.ts';
+import { andThen, foreign, type Message, relayEvents, type Turn } from './composition.ts';
 import { numbered } from './marks.ts';
 import { partOf, switchedPartOf } from './routing.ts';
 import type { Clock, DeviceState, Node, NodeConfig } from './words.ts';
@@ -23,7 +23,7 @@ export function device(config: NodeConfig): Device {
     start(member, now) {
       const running = clocks(discipline).start(rule, member, now);
       const { state, effects } = discovery.start(member, now);
-      return told(
+      return relayEvents(
         { state: { role: 'device', clockSince: 0, discipline, discovery: state, clock: running.state }, effects: [...running.effects, ...effects] },
         now,
         tell,
@@ -76,7 +76,7 @@ export function device(config: NodeConfig): Device {
 
   function inDiscovery(state: DeviceState, input: Input<Node>, now: Reading): DeviceTurn {
     const { state: next, effects } = discovery.step(state.discovery, input as Input<Discovery>, now);
-    return told({ state: { ...state, discovery: next }, effects }, now, tell);
+    return relayEvents({ state: { ...state, discovery: next }, effects }, now, tell);
   }
 
   function inClock(state: DeviceState, input: Input<Node>, now: Reading): DeviceTurn {

@@ -12,7 +12,7 @@ import { mutexDefaults } from '../locks/config.ts';
 import { type Mutex, type MutexProtocol, mutex } from '../locks/contention.ts';
 import { type Input, type Reading, type Signal, unchanged } from '../protocol.ts';
 import { timekeeping } from './clocks.ts';
-import { andThen, foreign, type Turn, told } from './composition.ts';
+import { andThen, foreign, relayEvents, type Turn } from './composition.ts';
 import type { Choice, Setup } from './setup.ts';
 import type { MemberState, Node, NodeConfig } from './words.ts';
 
@@ -53,7 +53,7 @@ export function partsOf(config: NodeConfig) {
   }
 
   function tellAll(turn: MemberTurn, now: Reading): MemberTurn {
-    return told(turn, now, tell);
+    return relayEvents(turn, now, tell);
   }
 
   function tell(state: MemberState, event: Node['event'], now: Reading): MemberTurn {

@@ -81,7 +81,7 @@ export function switchable(inner: Exchangeable): MemberNode {
     if (input.kind === 'timer' && input.timer === 'node.switch') return remind(state, now);
     if (input.kind !== 'message') return run(state, input, now);
     const { from, message } = input;
-    if (message.kind === 'node.switch') return told(state, from, message, now);
+    if (message.kind === 'node.switch') return receiveSwitch(state, from, message, now);
     if (message.kind === 'node.switched') return ready(state, from, message, now);
     if (message.kind === 'node.outrun') return outrun(state, message, now);
     if (message.kind === 'ledger.refused') return andThen(run(state, input, now), (next) => outrun(next, message, now));
@@ -169,7 +169,12 @@ export function switchable(inner: Exchangeable): MemberNode {
     return open ? exchanged : andThen(exchanged, (next) => remind(next, now));
   }
 
-  function told(state: MemberState, from: NodeId, { kind: _, opens, setup: __, ...setup }: Node['message'] & Switch, now: Reading): MemberTurn {
+  function receiveSwitch(
+    state: MemberState,
+    from: NodeId,
+    { kind: _, opens, setup: __, ...setup }: Node['message'] & Switch,
+    now: Reading,
+  ): MemberTurn {
     const order = compareOrders(setup, newest(state));
     if (order < 0) return unchanged(state);
     const begun = order > 0 ? begin(state, setup, now) : unchanged(state);

@@ -7,7 +7,7 @@ import { apartAtFirst, happened, inStep } from './expectations.ts';
 const { labSheet, ...four } = berkeleyFour;
 
 /** What happened between the end of the named node and its next start. */
-function without({ history, scenario }: Run, name: string): Run['history'] {
+function duringAbsence({ history, scenario }: Run, name: string): Run['history'] {
   const node = scenario.nodes.find((n) => n.name === name)?.id;
   const gone = history.slice(history.findIndex((e) => e.kind === 'node.stopped' && e.node === node) + 1);
   return gone.slice(
@@ -31,7 +31,7 @@ export const memberReturns: Scenario = {
   expectations: [
     apartAtFirst,
     { says: 'mit starts twice', met: (run) => happened(run, 'node.started', 'mit') === 2 },
-    { says: 'rounds go on without mit', met: (run) => happened({ ...run, history: without(run, 'mit') }, 'berkeley.round-finished') > 0 },
+    { says: 'rounds go on without mit', met: (run) => happened({ ...run, history: duringAbsence(run, 'mit') }, 'berkeley.round-finished') > 0 },
     inStep,
   ],
 };

@@ -9,7 +9,7 @@ import { type Election, type ElectionState, election } from '../elections/electi
 import { isPassedOn } from '../elections/index.ts';
 import { type ClockReadings, type Input, incarnation, type NodeId, nodeId, type PersistentState, type Reading, type Step } from '../protocol.ts';
 import { none, ppm, type RawTime } from '../time.ts';
-import { endsOf, explore, linkOf, type Model, type OnTheWay, type Reached, type Searched, sent, without } from './explore.ts';
+import { endsOf, explore, linkOf, type Model, type OnTheWay, type Reached, removeMessage, type Searched, sent } from './explore.ts';
 import { timelineOf } from './replay.ts';
 
 type Timer = { readonly timer: Election['timer']; readonly after: number };
@@ -109,7 +109,7 @@ export function searchElection(
     return Object.entries(world.links).flatMap(([link, [message]]): readonly Reached<World>[] => {
       if (message === undefined) return [];
       const [from, to] = endsOf(link).map(nodeId) as [NodeId, NodeId];
-      const rest = { ...world, links: without(world.links, link, 0) };
+      const rest = { ...world, links: removeMessage(world.links, link, 0) };
       const input: Input<Election> = { kind: 'message', from, message, departed: 0 as RawTime };
       const arrives: Reached<World> = [{ says: `${to} hears ${message.kind} of ${from}`, arrives: { link, place: 0 } }, take(rest, to, input)];
       const lost: Reached<World> = [

@@ -79,7 +79,7 @@ export const endsOf = (link: string): readonly [from: number, to: number] => lin
 
 export const sent = <M>(links: OnTheWay<M>, link: string, message: M): OnTheWay<M> => sorted({ ...links, [link]: [...(links[link] ?? []), message] });
 
-export const without = <M>(links: OnTheWay<M>, link: string, place: number): OnTheWay<M> =>
+export const removeMessage = <M>(links: OnTheWay<M>, link: string, place: number): OnTheWay<M> =>
   sorted({ ...links, [link]: (links[link] ?? []).toSpliced(place, 1) });
 
 /** Two worlds in which the same is on its way are the same. */

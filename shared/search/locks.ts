@@ -5,12 +5,12 @@
  */
 import { type MutexAlgorithm, mutexDefaults } from '../locks/config.ts';
 import { locks } from '../locks/index.ts';
-import type { Lock, LockEffect, Meeting, Move, Standing } from '../locks/lock.ts';
+import type { Context, Lock, LockEffect, Meeting, Move } from '../locks/lock.ts';
 import { type QuorumChoice, quorumsOf } from '../locks/maekawa/quorums.ts';
 import { asItIs, type Plant } from '../locks/options.ts';
 import { incarnation, type NodeId, nodeId } from '../protocol.ts';
 import type { MonoTime } from '../time.ts';
-import { endsOf, explore, linkOf, type OnTheWay, type Reached, type Searched, sent, without } from './explore.ts';
+import { endsOf, explore, linkOf, type OnTheWay, type Reached, removeMessage, type Searched, sent } from './explore.ts';
 import { timelineOf } from './replay.ts';
 
 export { quorumsOf };
@@ -121,7 +121,7 @@ function search(
     return Object.entries(world.links).flatMap(([link, messages]) =>
       messages.slice(0, reorder ? messages.length : 1).flatMap(({ at, message }, place): readonly Reached<World>[] => {
         const [from, to] = endsOf(link).map(nodeId) as [NodeId, NodeId];
-        const rest = { ...world, links: without(world.links, link, place) };
+        const rest = { ...world, links: removeMessage(world.links, link, place) };
         const site = { ...siteOf(world, to), clock: Math.max(siteOf(world, to).clock, at) + 1 };
         const overtaken = messages[place - 1]?.message.kind;
         const says = `${to} hears ${message.kind} of ${from}${overtaken === undefined ? '' : `, which has overtaken ${overtaken}`}`;
@@ -173,7 +173,7 @@ function search(
     return { ...world, links, sites: world.sites.with(id - 1, site) };
   }
 
-  function here({ phase, clock }: Site): Standing {
+  function here({ phase, clock }: Site): Context {
     const leader = { id: root, term: { number: 1, node: root, incarnation: incarnation(1) } };
     return { phase, request: 1, leader, suspects: new Set(), now: 0 as MonoTime, time: clock, late: false, reaches: () => true };
   }

@@ -5,7 +5,7 @@
  */
 import { incarnation, type NodeId, nodeId, type PersistentState, type Reading } from '../protocol.ts';
 import { type Accepted, type LedgerState, ledger, type Refused, type Write } from '../register/fenced-register.ts';
-import { type Explored, endsOf, explore, linkOf, type OnTheWay, type Reached, sent, without } from './explore.ts';
+import { type Explored, endsOf, explore, linkOf, type OnTheWay, type Reached, removeMessage, sent } from './explore.ts';
 
 interface Writer {
   readonly phase: 'outside' | 'opening' | 'inside' | 'closing' | 'written' | 'refused';
@@ -71,9 +71,9 @@ export function searchRegister({ nodes, crashes, fencing, mostStates }: Register
   function arrivals(world: World): readonly Reached<World>[] {
     return Object.entries(world.links).flatMap(([link, [message]]): readonly Reached<World>[] => {
       const [from, to] = endsOf(link);
-      const rest = { ...world, links: without(world.links, link, 0) };
+      const rest = { ...world, links: removeMessage(world.links, link, 0) };
       if (message?.kind === 'ledger.write') return [[{ says: `the register hears ${from} (${message.part})` }, taken(rest, nodeId(from), message)]];
-      return message === undefined ? [] : [[{ says: `${to} is told: ${message.kind}` }, told(rest, nodeId(to), message)]];
+      return message === undefined ? [] : [[{ says: `${to} is told: ${message.kind}` }, receiveAnswer(rest, nodeId(to), message)]];
     });
   }
 
@@ -87,7 +87,7 @@ export function searchRegister({ nodes, crashes, fencing, mostStates }: Register
     return { ...world, register: state, stored, links };
   }
 
-  function told(world: World, id: NodeId, answer: Accepted | Refused): World {
+  function receiveAnswer(world: World, id: NodeId, answer: Accepted | Refused): World {
     const writer = world.writers[id - 1] as Writer;
     const phase = answer.kind === 'ledger.refused' ? 'refused' : answer.part === 'open' ? 'inside' : 'written';
     const read = answer.kind === 'ledger.accepted' && answer.part === 'open' ? answer.value : writer.read;

@@ -168,18 +168,18 @@ function configOf(experiment: Experiment): NodeConfig {
   return {
     role: 'member',
     clock,
-    cristian: { ...cristianDefaults, discipline: 'offset', rho, samples, attempts, acceptWithin, leastDelay, estimator, patience, period },
+    cristian: { ...cristianDefaults, discipline: 'offset', rho, samples, attempts, acceptWithin, leastDelay, estimator, answerWithin, period },
     berkeley: { ...berkeleyDefaults, rho, average, gamma, period: berkeleyPeriod },
   };
 }
 
-const patience = milliseconds(200);
+const answerWithin = milliseconds(200);
 const berkeleyPeriod = seconds(10);
 
 /** A bound must allow for the drift that is asked for. */
 const rhoOf = ({ drift }: Experiment): Ppm => ppm(Math.max(50, Math.abs(drift)));
 
-const longestReading = ({ attempts }: Experiment): Duration => (attempts * patience) as Duration;
+const longestReading = ({ attempts }: Experiment): Duration => (attempts * answerWithin) as Duration;
 
 const spanOf = (e: Experiment): Duration => e.span ?? (e.clock === 'cristian' ? sum(cristianDefaults.settle, longestReading(e)) : seconds(60));
 

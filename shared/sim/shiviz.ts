@@ -7,7 +7,7 @@
 import type { HistoryEvent } from '../history.ts';
 import { elapsed, type TrueTime } from '../time.ts';
 import { counted, hosts } from './causality.ts';
-import { type Names, told } from './transcript.ts';
+import { describeEvent, type Names } from './transcript.ts';
 
 /** How a line is read: the tools take it from the first line of a file, and what separates several runs from the second. */
 const parser = (time: string): string => String.raw`(?<${time}>\S+) (?<event>.*)\n(?<host>\S+) (?<clock>\{.*\})`;
@@ -18,7 +18,7 @@ function log(history: readonly HistoryEvent[], names: Names, time: string, at: (
   const hostOf = hosts(events, names);
   const vectors = counted(events, hostOf);
   const lines = events.flatMap((event) => [
-    `${at(elapsed(from, event.trueUs))} ${told(event, names).trim()}`,
+    `${at(elapsed(from, event.trueUs))} ${describeEvent(event, names).trim()}`,
     `${hostOf(event)} ${JSON.stringify(vectors.get(event))}`,
   ]);
   return [parser(time), '', ...lines];

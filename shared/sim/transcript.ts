@@ -16,7 +16,7 @@ export function transcript(history: readonly HistoryEvent[], names: Names, from:
   const width = Math.max(...[...names.values()].map((n) => n.length));
   return history.map((event) => {
     const stamp = stamps ? `  ${stampOf(event, names, from)}` : '';
-    return `${since(from, event.trueUs)} ${nameOf(names, event.node).padEnd(width)} ${told(event, names)}${stamp}`;
+    return `${since(from, event.trueUs)} ${nameOf(names, event.node).padEnd(width)} ${describeEvent(event, names)}${stamp}`;
   });
 }
 
@@ -30,7 +30,7 @@ export const nameOf = (names: Names, id: NodeId): string => names.get(id) ?? `no
 const since = (from: TrueTime, at: TrueTime): string => (elapsed(from, at) / 1e6).toFixed(6).padStart(11);
 
 /** What happened, without when and where. */
-export function told(event: HistoryEvent, names: Names): string {
+export function describeEvent(event: HistoryEvent, names: Names): string {
   switch (event.kind) {
     case 'message.sent':
       return `-> ${nameOf(names, event.to)} ${fields(event.message, names)}`;

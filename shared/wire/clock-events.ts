@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { averages } from '../clocks/agreement.ts';
 import { anyone, count, id, mostMembers, rate, whole } from '../model/schema.ts';
-import { text, told } from './told.ts';
+import { eventSchema, text } from './event-schema.ts';
 
 /** Since the last line was laid: as many as are kept at most. */
 const mostExchanges = 256;
@@ -12,8 +12,8 @@ const status = z.enum(['unknown', 'synchronized', 'free-running', 'disrupted']);
 const reading = { of: id, offset: whole, error: whole, roundTrip: whole };
 
 export const clockEvents = {
-  'clock.status': told('clock.status', { status, why: text }),
-  'clock.fitted': told('clock.fitted', {
+  'clock.status': eventSchema('clock.status', { status, why: text }),
+  'clock.fitted': eventSchema('clock.fitted', {
     of: id,
     at: whole,
     ahead: whole,
@@ -22,11 +22,11 @@ export const clockEvents = {
     exchanges: count,
     heard: z.array(z.strictObject({ at: whole, high: whole, low: whole })).max(mostExchanges),
   }),
-  'cristian.sampled': told('cristian.sampled', { of: id, server: whole, roundTrip: whole }),
-  'cristian.read': told('cristian.read', { of: id, by: whole, how, error: whole, roundTrip: whole, samples: count, attempts: count }),
-  'cristian.failed': told('cristian.failed', { reason: z.enum(['timeout', 'contradiction', 'panic', 'server-not-synchronized']), of: id }),
-  'cristian.ignored': told('cristian.ignored', { reason: z.enum(['stale-term', 'not-leader', 'unasked', 'slow']), from: anyone }),
-  'cristian.compared': told('cristian.compared', {
+  'cristian.sampled': eventSchema('cristian.sampled', { of: id, server: whole, roundTrip: whole }),
+  'cristian.read': eventSchema('cristian.read', { of: id, by: whole, how, error: whole, roundTrip: whole, samples: count, attempts: count }),
+  'cristian.failed': eventSchema('cristian.failed', { reason: z.enum(['timeout', 'contradiction', 'panic', 'server-not-synchronized']), of: id }),
+  'cristian.ignored': eventSchema('cristian.ignored', { reason: z.enum(['stale-term', 'not-leader', 'unasked', 'slow']), from: anyone }),
+  'cristian.compared': eventSchema('cristian.compared', {
     single: whole,
     singleError: whole,
     minRtt: whole,
@@ -34,10 +34,10 @@ export const clockEvents = {
     intersection: whole,
     intersectionError: whole,
   }),
-  'cristian.disproved': told('cristian.disproved', { leastDelay: whole, roundTrip: whole }),
-  'berkeley.round-started': told('berkeley.round-started', { round: count, polled: count }),
-  'berkeley.sampled': told('berkeley.sampled', reading),
-  'berkeley.round-finished': told('berkeley.round-finished', {
+  'cristian.disproved': eventSchema('cristian.disproved', { leastDelay: whole, roundTrip: whole }),
+  'berkeley.round-started': eventSchema('berkeley.round-started', { round: count, polled: count }),
+  'berkeley.sampled': eventSchema('berkeley.sampled', reading),
+  'berkeley.round-finished': eventSchema('berkeley.round-finished', {
     round: count,
     average: whole,
     agreeing: count,
@@ -45,13 +45,16 @@ export const clockEvents = {
     averaged: ids,
     rule: z.enum(averages),
   }),
-  'berkeley.round-refused': told('berkeley.round-refused', { round: count, reason: text }),
-  'berkeley.adjusted': told('berkeley.adjusted', { round: count, by: whole, how }),
-  'berkeley.ignored': told('berkeley.ignored', { reason: z.enum(['stale-term', 'stale-round', 'not-leader', 'unasked', 'panic']), from: anyone }),
-  'berkeley.excluded': told('berkeley.excluded', { of: id, offset: whole, why: z.enum(['beyond-gamma', 'frozen']) }),
-  'berkeley.readmitted': told('berkeley.readmitted', { of: id, offset: whole }),
-  'marzullo.sampled': told('marzullo.sampled', reading),
-  'marzullo.selected': told('marzullo.selected', { by: whole, how, error: whole, truechimers: ids, falsetickers: ids }),
-  'marzullo.refused': told('marzullo.refused', { reason: text }),
-  'marzullo.ignored': told('marzullo.ignored', { reason: z.enum(['unasked', 'stale-term', 'not-synchronized']), from: anyone }),
+  'berkeley.round-refused': eventSchema('berkeley.round-refused', { round: count, reason: text }),
+  'berkeley.adjusted': eventSchema('berkeley.adjusted', { round: count, by: whole, how }),
+  'berkeley.ignored': eventSchema('berkeley.ignored', {
+    reason: z.enum(['stale-term', 'stale-round', 'not-leader', 'unasked', 'panic']),
+    from: anyone,
+  }),
+  'berkeley.excluded': eventSchema('berkeley.excluded', { of: id, offset: whole, why: z.enum(['beyond-gamma', 'frozen']) }),
+  'berkeley.readmitted': eventSchema('berkeley.readmitted', { of: id, offset: whole }),
+  'marzullo.sampled': eventSchema('marzullo.sampled', reading),
+  'marzullo.selected': eventSchema('marzullo.selected', { by: whole, how, error: whole, truechimers: ids, falsetickers: ids }),
+  'marzullo.refused': eventSchema('marzullo.refused', { reason: text }),
+  'marzullo.ignored': eventSchema('marzullo.ignored', { reason: z.enum(['unasked', 'stale-term', 'not-synchronized']), from: anyone }),
 };

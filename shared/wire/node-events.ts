@@ -3,8 +3,8 @@ import { z } from 'zod';
 import { linkVerbs } from '../faults/deeds.ts';
 import { anyone, count, id, mostMembers, nullable, rate, whole } from '../model/schema.ts';
 import { choices } from '../node/switching.ts';
+import { eventSchema, kindName, termText, text } from './event-schema.ts';
 import { message } from './messages.ts';
-import { kindName, termText, text, told } from './told.ts';
 
 /** Where a clock is, and what its node claims of it. */
 export const clockLine = {
@@ -33,17 +33,18 @@ export const setup = {
   discipline: z.enum(choices.discipline),
   mutex: nullable(z.enum(choices.mutex)),
 };
-const fault = <F extends string, S extends z.core.$ZodLooseShape>(name: F, shape: S) => told('clock.fault', { fault: z.literal(name), ...shape });
+const fault = <F extends string, S extends z.core.$ZodLooseShape>(name: F, shape: S) =>
+  eventSchema('clock.fault', { fault: z.literal(name), ...shape });
 
 export const nodeEvents = {
-  'node.started': told('node.started', { name: text, role: text }),
-  'node.stopped': told('node.stopped', { how: z.enum(['left', 'crashed']) }),
-  'node.ignored': told('node.ignored', { message: kindName, from: anyone }),
-  'node.switched': told('node.switched', { number: count, generation: count, ...setup }),
-  'node.opened': told('node.opened', { number: count }),
-  'node.unswitched': told('node.unswitched', { why: text }),
-  'node.lies': told('node.lies', { by: whole, to: z.array(anyone).max(mostMembers) }),
-  'clock.line': told('clock.line', clockLine),
+  'node.started': eventSchema('node.started', { name: text, role: text }),
+  'node.stopped': eventSchema('node.stopped', { how: z.enum(['left', 'crashed']) }),
+  'node.ignored': eventSchema('node.ignored', { message: kindName, from: anyone }),
+  'node.switched': eventSchema('node.switched', { number: count, generation: count, ...setup }),
+  'node.opened': eventSchema('node.opened', { number: count }),
+  'node.unswitched': eventSchema('node.unswitched', { why: text }),
+  'node.lies': eventSchema('node.lies', { by: whole, to: z.array(anyone).max(mostMembers) }),
+  'clock.line': eventSchema('clock.line', clockLine),
   'clock.fault': z.discriminatedUnion('fault', [
     fault('step', { by: whole }),
     fault('drift', { rate }),
@@ -55,11 +56,11 @@ export const nodeEvents = {
     fault('flip', { bit: count }),
     fault('steady', {}),
   ]),
-  'link.shaped': told('link.shaped', { verb: z.enum(linkVerbs), to: z.array(anyone).max(mostMembers), how: text, lasts: nullable(count) }),
-  'transaction.stamped': told('transaction.stamped', { timestamp: whole, bound: whole }),
-  'transaction.committed': told('transaction.committed', { timestamp: whole, waited: whole }),
-  'message.sent': told('message.sent', { to: anyone, message }),
-  'message.received': told('message.received', { from: anyone, message, delayUs: whole, sentLamport: count }),
-  'message.dropped': told('message.dropped', { to: anyone, message, why: z.enum(['lost', 'cut', 'corrupted']) }),
-  'message.unanswered': told('message.unanswered', { to: anyone, message }),
+  'link.shaped': eventSchema('link.shaped', { verb: z.enum(linkVerbs), to: z.array(anyone).max(mostMembers), how: text, lasts: nullable(count) }),
+  'transaction.stamped': eventSchema('transaction.stamped', { timestamp: whole, bound: whole }),
+  'transaction.committed': eventSchema('transaction.committed', { timestamp: whole, waited: whole }),
+  'message.sent': eventSchema('message.sent', { to: anyone, message }),
+  'message.received': eventSchema('message.received', { from: anyone, message, delayUs: whole, sentLamport: count }),
+  'message.dropped': eventSchema('message.dropped', { to: anyone, message, why: z.enum(['lost', 'cut', 'corrupted']) }),
+  'message.unanswered': eventSchema('message.unanswered', { to: anyone, message }),
 };

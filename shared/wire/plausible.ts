@@ -8,7 +8,7 @@
  */
 import { z } from 'zod';
 import { anyone, id, own, ownTerm, term } from '../model/schema.ts';
-import { vector } from './told.ts';
+import { vector } from './event-schema.ts';
 
 /** The nodes of CLUSTER, by id. */
 export type Roles = ReadonlyMap<number, 'member' | 'device' | 'ledger'>;

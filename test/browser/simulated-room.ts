@@ -6,7 +6,7 @@ import { outside, type Tell, undone } from '../../services/console/outside.ts';
 import { ControlRoom } from '../../services/console/room/control-room.ts';
 import { playable } from '../../services/console/timelines.ts';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
-import { parseOrder } from '../../services/node/commands.ts';
+import { parseNodeCommand } from '../../services/node/commands.ts';
 import { electionDefaults } from '../../shared/elections/config.ts';
 import { uniform } from '../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
@@ -94,7 +94,7 @@ export function simulatedRoom({ members, ...other }: Other = {}): SimulatedRoom 
   }
 
   const order: Tell = async ({ id }, verb, args) => {
-    const parsed = parseOrder(verb, args, cluster);
+    const parsed = parseNodeCommand(verb, args, cluster);
     if (!parsed.ok) return parsed;
     if (parsed.order.kind === 'command') sim.process(id).deliver(parsed.order);
     else if (parsed.order.kind === 'deed') perform(sim, { ...parsed.order.deed, node: id });

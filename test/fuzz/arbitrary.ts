@@ -5,8 +5,8 @@
 import fc from 'fast-check';
 import { z } from 'zod';
 import { anyone, id, own, ownTerm } from '../../shared/model/schema.ts';
+import { termText, vector } from '../../shared/wire/event-schema.ts';
 import type { Roles, Sender } from '../../shared/wire/plausible.ts';
-import { termText, vector } from '../../shared/wire/told.ts';
 
 /** Who there is, and who speaks; by default ids and starts are any that fit the schema. */
 export interface Named {

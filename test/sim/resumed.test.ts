@@ -1,6 +1,6 @@
 /** A leader stands still, is not succeeded, and goes on in its own term: everything that it does for others goes on too. */
 import { expect, it } from 'vitest';
-import { electorate, everyday } from '../../services/lab/mutants/clusters.ts';
+import { electing, everyday } from '../../services/lab/mutants/clusters.ts';
 import { uniform } from '../../shared/faults/delay.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import { judge } from '../../shared/scenario.ts';
@@ -33,7 +33,7 @@ it('in keeping time: its next round is later than all that its peers have heard 
     { at: seconds(at), verb: 'pause', node: 'p5' } as const,
     { at: seconds(at + 0.9), verb: 'resume', node: 'p5' } as const,
   ]);
-  const run = play({ ...electorate(5), delay: uniform(milliseconds(5), milliseconds(250)), timeline: pauses, span: seconds(36) });
+  const run = play({ ...electing(5), delay: uniform(milliseconds(5), milliseconds(250)), timeline: pauses, span: seconds(36) });
   expect(run.history.filter((e) => e.kind === 'election.elected' && e.node === 5 && e.trueUs > 30e6)).toHaveLength(1);
   const adjusted = run.history.flatMap((e) => (e.kind === 'berkeley.adjusted' && e.trueUs > 31e6 ? [e.node] : []));
   expect(new Set(adjusted).size).toBe(5);

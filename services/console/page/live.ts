@@ -51,13 +51,13 @@ export function keepLive(store: Store, token: string | undefined, { dial, nowMs,
       say({ type: 'resume', seq, ...(epoch === undefined ? {} : { epoch }) });
     };
     let open = true;
-    let patienceMs = openingMs;
+    let timeoutMs = openingMs;
     let firstHeard: number | undefined;
     let stopAsking: (() => void) | undefined;
     heardMs = nowMs();
 
     socket.onopen = () => {
-      patienceMs = silenceMs;
+      timeoutMs = silenceMs;
       heardMs = nowMs();
       say(token === undefined ? { type: 'auth' } : { type: 'auth', token });
       if (store.seen() > 0) resume(store.seen());
@@ -97,7 +97,7 @@ export function keepLive(store: Store, token: string | undefined, { dial, nowMs,
 
     function watch(): void {
       if (!open) return;
-      if (nowMs() - heardMs < patienceMs) {
+      if (nowMs() - heardMs < timeoutMs) {
         after(silenceMs / 4, watch);
         return;
       }

@@ -22,7 +22,7 @@ import { lineOf } from './told.ts';
 import { lineAt, type Watched } from './watched.ts';
 
 /** For so long we wait at first for nodes that do not answer. */
-const patienceUs = 5_000_000;
+const longestWaitUs = 5_000_000;
 /** Longer than a node that starts anew, on a machine that is busy, goes unheard. */
 const behindUs = 2_000_000;
 
@@ -107,7 +107,7 @@ export class InOrder {
   #begins(members: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>, all: boolean): boolean {
     if (up.size === 0) return false;
     this.#first ??= at;
-    if (!all && at - this.#first < patienceUs) return false;
+    if (!all && at - this.#first < longestWaitUs) return false;
     this.#begun = true;
     this.#beganAt = at;
     const told = ordered(this.#waiting);

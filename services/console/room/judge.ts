@@ -25,7 +25,7 @@ import { lineEvent, type Watched } from './watched.ts';
 
 const forever = Number.POSITIVE_INFINITY as TrueTime;
 /** After it stood still, the control room waits so long for nodes that have let go of it meanwhile. */
-const patienceUs = 5_000_000;
+const longestWaitUs = 5_000_000;
 const untilGoneUs = 500_000;
 
 export class Judge {
@@ -128,7 +128,7 @@ export class Judge {
   #isBack(nodes: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>): boolean {
     const since = this.#woke ?? at;
     const isHeard = nodes.every(({ id }) => !this.#up.has(id) || up.has(id));
-    if (!isHeard && at - since < patienceUs) return false;
+    if (!isHeard && at - since < longestWaitUs) return false;
     for (const { breaches } of this.#observers) breaches.end('awake-observer', [], at);
     this.#woke = undefined;
     return true;

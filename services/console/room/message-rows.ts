@@ -28,7 +28,7 @@ interface Batch {
 }
 
 /** Without a fate for so long, a message counts as flying. */
-const patienceUs = 200_000;
+const longestWaitUs = 200_000;
 /** A token bucket that holds a second's worth: an election is told of whole, although all of it falls into one tick. */
 const mostInSecond = 400;
 const keptUs = 60_000_000;
@@ -79,7 +79,7 @@ export class MessageRows {
   /** Closes a batch: everybody has told everything up to `atUs`. */
   tick(atUs: number): void {
     for (const [key, message] of this.#open) {
-      if (message.sentUs > atUs - patienceUs) break;
+      if (message.sentUs > atUs - longestWaitUs) break;
       this.#open.delete(key);
       this.#told.push({ ...message, delayUs: 0, fate: 'flying' });
     }

@@ -7,14 +7,14 @@
 import type { TrueTime } from '../../../shared/time.ts';
 import type { HistoryEvent, LedgerView, MutexView } from '../live-frames.ts';
 
-export type Standing = Pick<MutexView, 'state' | 'token' | 'entries'>;
+export type SectionState = Pick<MutexView, 'state' | 'token' | 'entries'>;
 
 /** In the order of true time; mutable, since a cluster at work tells of hundreds in a second. */
 export interface Sections {
-  readonly told: { readonly atUs: number; readonly standing: Standing }[];
+  readonly told: { readonly atUs: number; readonly standing: SectionState }[];
 }
 
-const outside: Standing = { state: 'idle', token: null, entries: 0 };
+const outside: SectionState = { state: 'idle', token: null, entries: 0 };
 
 export const noSections = (): Sections => ({ told: [] });
 
@@ -46,7 +46,7 @@ export function took({ told }: Sections, { kind, trueUs, token, number, generati
   }
 }
 
-export const standingAt = ({ told }: Sections, at: TrueTime): Standing => told.findLast(({ atUs }) => atUs <= at)?.standing ?? outside;
+export const standingAt = ({ told }: Sections, at: TrueTime): SectionState => told.findLast(({ atUs }) => atUs <= at)?.standing ?? outside;
 
 /** Keeps what was in force at `since`, and what came after it. */
 export function forget({ told }: Sections, since: number): void {

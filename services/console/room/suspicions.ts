@@ -23,7 +23,7 @@ interface Suspicion {
 /** Five signs of life missed. Any failure detector waits longer. */
 const gapUs = 500_000;
 /** By then whatever a node has said by an instant has arrived. */
-const patienceUs = 1_000_000;
+const longestWaitUs = 1_000_000;
 /** Of each node; what is older has been judged. */
 const keptRuns = 8;
 
@@ -52,8 +52,8 @@ export class Suspicions {
 
   /** Judges what is old enough at `at`. */
   judge(at: number): void {
-    const due = this.#pending.filter((suspicion) => suspicion.at + patienceUs <= at);
-    this.#pending = this.#pending.filter((suspicion) => suspicion.at + patienceUs > at);
+    const due = this.#pending.filter((suspicion) => suspicion.at + longestWaitUs <= at);
+    this.#pending = this.#pending.filter((suspicion) => suspicion.at + longestWaitUs > at);
     for (const suspicion of due) this.#find(suspicion);
   }
 

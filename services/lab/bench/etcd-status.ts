@@ -11,7 +11,7 @@ export interface Status {
 }
 
 /** Since when a member has named this leader: at some instant later than `after`, and not later than `heard`. */
-export interface Sighting {
+export interface LeaderReport {
   readonly leader: string | undefined;
   readonly after: number;
   readonly heard: number;
@@ -56,7 +56,7 @@ export function parseStatus(text: string): Status | undefined {
   }
 }
 
-export function sighted(before: Sighting | undefined, { leader, asked, heard }: Omit<Sighting, 'after'>): Sighting {
+export function sighted(before: LeaderReport | undefined, { leader, asked, heard }: Omit<LeaderReport, 'after'>): LeaderReport {
   if (before === undefined) return { leader, after: asked, heard, asked };
   return leader === before.leader ? { ...before, asked } : { leader, after: before.asked, heard, asked };
 }

@@ -13,7 +13,7 @@ import { setTimeout as passed } from 'node:timers/promises';
 import { Failure } from '../failure.ts';
 import { anyFree, loopback } from '../launcher/ports.ts';
 import { privateFolder } from '../running/run-file.ts';
-import { type Sighting, type Status, sighted, statusOf } from './etcd-status.ts';
+import { type LeaderReport, type Status, sighted, statusOf } from './etcd-status.ts';
 import { type Fault, found, type Subject, type Trial, trueNow } from './subject.ts';
 
 interface Member {
@@ -94,17 +94,17 @@ export async function etcd(version: string): Promise<Etcd> {
     const others = members.filter((member) => member !== leader);
     const began = trueNow();
     leader.child?.kill(fault === 'kill' ? 'SIGKILL' : 'SIGSTOP');
-    const sightings = await changed(others, old);
-    coarsest = Math.max(coarsest, ...sightings.map(({ after, heard }) => heard - after));
+    const reports = await changed(others, old);
+    coarsest = Math.max(coarsest, ...reports.map(({ after, heard }) => heard - after));
     if (fault === 'pause') leader.child?.kill('SIGCONT');
     else {
       if (leader.child?.exitCode === null && leader.child.signalCode === null) await once(leader.child, 'exit');
       begin(leader);
     }
-    const { leader: next } = sightings[0] as Sighting;
+    const { leader: next } = reports[0] as LeaderReport;
     const after = statuses.find(({ status }) => status?.self === next)?.member.name ?? 'unknown';
     await whole();
-    return { ms: (Math.max(...sightings.map((s) => s.after)) - began) / 1_000, before: leader.name, after };
+    return { ms: (Math.max(...reports.map((s) => s.after)) - began) / 1_000, before: leader.name, after };
   }
 
   for (const member of members) begin(member);
@@ -127,8 +127,8 @@ export async function etcd(version: string): Promise<Etcd> {
 }
 
 /** Asks each of them on and on, until all name the same leader, and another than `old`. */
-async function changed(members: readonly Member[], old: string | undefined): Promise<readonly Sighting[]> {
-  const latest = new Map<Member, Sighting>();
+async function changed(members: readonly Member[], old: string | undefined): Promise<readonly LeaderReport[]> {
+  const latest = new Map<Member, LeaderReport>();
   const deadline = performance.now() + limitMs;
   const agreed = (): boolean => {
     const leaders = new Set(members.map((member) => latest.get(member)?.leader));

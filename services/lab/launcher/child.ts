@@ -30,8 +30,8 @@ export interface Child {
   alive(): boolean;
   paused(): boolean;
   signal(signal: NodeJS.Signals): void;
-  /** Asks the program to end, and after `patienceMs` no longer asks. */
-  end(patienceMs: number): Promise<Ended>;
+  /** Asks the program to end, and after `graceMs` no longer asks. */
+  end(graceMs: number): Promise<Ended>;
   say(message: object): void;
 }
 
@@ -81,11 +81,11 @@ export function start({ name, script, env, logFile }: Program, hear: (message: u
     alive: () => over === undefined,
     paused: () => over === undefined && stopped,
     signal,
-    end(patienceMs) {
+    end(graceMs) {
       // A stopped process hears nothing until it goes on.
       signal('SIGCONT');
       signal('SIGTERM');
-      const late = setTimeout(() => signal('SIGKILL'), patienceMs);
+      const late = setTimeout(() => signal('SIGKILL'), graceMs);
       return ended.finally(() => clearTimeout(late));
     },
     say(message) {

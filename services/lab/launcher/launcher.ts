@@ -43,7 +43,7 @@ export interface Death extends Ended {
   readonly lastLines: readonly string[];
 }
 
-const patienceMs = 3_000;
+const graceMs = 3_000;
 const readyWithinMs = 60_000;
 const rotateEveryMs = 10_000;
 const consoleName = 'console';
@@ -162,7 +162,7 @@ export class Launcher {
     this.#stopping = true;
     clearInterval(this.#looking);
     this.#line?.close();
-    const ends = [...this.#programs.values()].map(({ child }) => child.end(atOnce ? 0 : patienceMs));
+    const ends = [...this.#programs.values()].map(({ child }) => child.end(atOnce ? 0 : graceMs));
     await Promise.all(ends);
     process.off('exit', this.#leaveNothing);
     this.#leaveNothing();
@@ -199,14 +199,14 @@ export class Launcher {
     if (verb === 'stop' && !child.alive()) return refused(`${name} is not running`);
     if (verb === 'wipe' && name === consoleName) return refused('the control room keeps nothing on a disk');
     program.expected = true;
-    await child.end(verb === 'stop' ? patienceMs : 0);
+    await child.end(verb === 'stop' ? graceMs : 0);
     if (verb === 'wipe') rmSync(stateDirIn(this.place.folder, name), { recursive: true, force: true });
     return { ok: true };
   }
 
   async #restart(program: Program): Promise<Result> {
     program.expected = true;
-    await program.child.end(patienceMs);
+    await program.child.end(graceMs);
     this.#furnish();
     program.child = program.start();
     program.expected = false;

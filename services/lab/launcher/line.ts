@@ -10,7 +10,7 @@ import { type Act, type OutsideVerb, outsideVerbs, type Result } from '../../con
 import { openPort, prove } from '../../node/port.ts';
 import { loopback } from './ports.ts';
 
-export interface Order {
+export interface LauncherRequest {
   readonly verb: OutsideVerb;
   readonly node: string;
 }
@@ -55,7 +55,7 @@ const listening = (server: Server): Promise<void> =>
     server.listen(0, loopback, resolve);
   });
 
-const isOrder = (body: unknown): body is Order =>
+const isOrder = (body: unknown): body is LauncherRequest =>
   typeof body === 'object' &&
   body !== null &&
   'verb' in body &&

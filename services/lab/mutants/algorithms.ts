@@ -13,7 +13,7 @@ import { nodeId } from '../../../shared/protocol.ts';
 import type { Deed, Scenario } from '../../../shared/scenario.ts';
 import { milliseconds, none, ppm, seconds } from '../../../shared/time.ts';
 import type { Tuning } from '../../../shared/tuning.ts';
-import { clocks, crowd, device, electorate, member, noticed, nowAndThen, onDemand } from './clusters.ts';
+import { clocks, crowd, device, electing, member, noticed, nowAndThen, onDemand } from './clusters.ts';
 import type { Mutant } from './mutant.ts';
 
 const tuned = (scenario: Scenario, tuning: Tuning): Scenario => ({
@@ -99,7 +99,7 @@ const ofElections: readonly Mutant[] = electionNames.flatMap((algorithm) =>
 
 /** 2 and 3 cannot hear each other; 1 hears both, lets one of them act, and starts anew again and again. */
 const torn: Scenario = {
-  ...electorate(3),
+  ...electing(3),
   links: [{ verb: 'lose', links: { from: ['p2'], to: ['p3'], both: true }, probability: 1 }],
   timeline: Array.from({ length: 225 }, (_, i) => seconds(3 + i / 25)).flatMap((at): readonly Deed[] => [
     { at, verb: 'kill', node: 'p1' },
@@ -108,7 +108,7 @@ const torn: Scenario = {
 };
 /** The leader is cut off from everybody. */
 const alone: Scenario = {
-  ...electorate(5),
+  ...electing(5),
   timeline: [{ at: seconds(5), verb: 'partition', sides: [['p5'], ['p1', 'p2', 'p3', 'p4']] }],
 };
 const ofVotes: readonly Mutant[] = ofSafeBully.map(({ plant, ...bug }) => {

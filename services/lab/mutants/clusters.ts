@@ -51,7 +51,13 @@ export function noticed(config: Partial<ElectionConfig>, size = 10, down: readon
 }
 
 /** Members that elect by themselves. */
-export const electorate = (size: number): Scenario => ({ ...base, ...named('an electorate'), nodes: members(size), election: {}, span: seconds(15) });
+export const electing = (size: number): Scenario => ({
+  ...base,
+  ...named('members that elect'),
+  nodes: members(size),
+  election: {},
+  span: seconds(15),
+});
 
 const always: Workload = { think: 'saturated', shortest: milliseconds(40), longest: milliseconds(40) };
 export const nowAndThen: Workload = { think: milliseconds(400), shortest: milliseconds(5), longest: milliseconds(40) };

@@ -5,13 +5,13 @@
 import { type Incarnation, incarnation, type NodeId } from '../../../shared/protocol.ts';
 import type { Scenario } from '../../../shared/scenario.ts';
 import { seconds } from '../../../shared/time.ts';
-import { electorate } from './clusters.ts';
+import { electing } from './clusters.ts';
 import type { Mutant } from './mutant.ts';
 import { doing, isBeat, type Mutation, taking } from './mutations.ts';
 
 /** It is back before anybody has missed it. */
 const leaderRestarts: Scenario = {
-  ...electorate(5),
+  ...electing(5),
   timeline: [
     { at: seconds(5), verb: 'kill', node: 'p5' },
     { at: seconds(5.2), verb: 'restart', node: 'p5' },
@@ -44,7 +44,7 @@ export const hazardMutants: readonly Mutant[] = [
     says: 'bears the same incarnation after each start, so that one without its disk leads in a term that there was',
     rule: 'election.one-per-term',
     sound: {
-      ...electorate(3),
+      ...electing(3),
       timeline: [
         { at: seconds(4), verb: 'kill', node: 'p1' },
         { at: seconds(4), verb: 'kill', node: 'p2' },

@@ -10,12 +10,12 @@ import { type Input, nodeId, type Reading } from '../../../shared/protocol.ts';
 import type { Scenario } from '../../../shared/scenario.ts';
 import { holderPaused } from '../../../shared/scenarios/mutex/lease.ts';
 import { type MonoTime, milliseconds, seconds } from '../../../shared/time.ts';
-import { clocks, electorate, everyday, noticed } from './clusters.ts';
+import { clocks, electing, everyday, noticed } from './clusters.ts';
 import type { Mutant } from './mutant.ts';
 import { asMember, doing, isBeat, isTimer, reading, remembering, type State, taking } from './mutations.ts';
 
 /** The leader is killed. */
-const orphaned: Scenario = { ...electorate(5), timeline: [{ at: seconds(4), verb: 'kill', node: 'p5' }] };
+const orphaned: Scenario = { ...electing(5), timeline: [{ at: seconds(4), verb: 'kill', node: 'p5' }] };
 
 const ofDetector: readonly Mutant[] = [
   {
@@ -30,7 +30,7 @@ const ofDetector: readonly Mutant[] = [
     says: 'hears nobody any more whom it has suspected once',
     rule: 'detector.suspicions',
     sound: {
-      ...electorate(5),
+      ...electing(5),
       timeline: [
         { at: seconds(4), verb: 'pause', node: 'p2' },
         { at: seconds(7), verb: 'resume', node: 'p2' },
@@ -112,7 +112,7 @@ const ofNode: readonly Mutant[] = [
     says: 'looks at the time only after it has acted, so that none has passed while it stood still',
     rule: 'election.one-lease',
     sound: {
-      ...electorate(5),
+      ...electing(5),
       election: { mode: 'safe' },
       timeline: [
         { at: seconds(7.9), verb: 'pause', node: 'p5' },

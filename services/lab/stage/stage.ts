@@ -27,7 +27,7 @@ const slowUs = 50_000;
 const calmUs = 1_000_000;
 const calmWithinMs = 20_000;
 /** How long everybody is waited for before the first correction of a clock; longer, where that was too short. */
-const patience: Readonly<Record<StageName, readonly Duration[]>> = {
+const startUpWaits: Readonly<Record<StageName, readonly Duration[]>> = {
   processes: [seconds(4), seconds(12), seconds(30)],
   docker: [seconds(12), seconds(30), seconds(50)],
 };
@@ -40,7 +40,7 @@ const usualJitter = milliseconds(2);
 export async function perform(scenario: Scenario, on: StageName, seed: number): Promise<Run> {
   const unknown = untold(scenario);
   if (unknown.length > 0) throw cannotStart(`${scenario.name} needs what only the simulator has (${unknown.join(', ')}): run it --on simulator`);
-  for (const waits of patience[on]) {
+  for (const waits of startUpWaits[on]) {
     const run = await attempt(scenario, on, seed, scenario.election === undefined ? waits : milliseconds(0));
     if (run !== undefined) return run;
   }
@@ -53,7 +53,7 @@ async function attempt(scenario: Scenario, on: StageName, seed: number, waits: D
   try {
     await allUp(stage.console);
     const elects = scenario.election !== undefined;
-    const from = elects ? await allAcquainted(scenario, stage.console) : later(await started(scenario, stage.console), waits);
+    const from = elects ? await untilAllTrusted(scenario, stage.console) : later(await started(scenario, stage.console), waits);
     if (!elects && trueNow() > from) return undefined;
     const done = (deed: Deed, error: string | undefined): void => {
       if (error === undefined) return;
@@ -98,9 +98,9 @@ async function started({ nodes }: Scenario, place: Place): Promise<TrueTime> {
  * unanswered, and until programs that are still busy with their own start have calmed down, or for so long at most. Tells
  * when the stage was set.
  */
-async function allAcquainted({ nodes }: Scenario, place: Place): Promise<TrueTime> {
+async function untilAllTrusted({ nodes }: Scenario, place: Place): Promise<TrueTime> {
   const members = nodes.filter(({ role }) => role === 'member').length;
-  const patient = performance.now() + calmWithinMs;
+  const deadline = performance.now() + calmWithinMs;
   let set = 0 as TrueTime;
   await eventually(settledWithinMs, 'not every member heard every other', async () => {
     const heard = new Map<string, HistoryEvent>();
@@ -109,8 +109,8 @@ async function allAcquainted({ nodes }: Scenario, place: Place): Promise<TrueTim
     const slow = history.findLast((e) => e.kind === 'message.received' && e.delayUs > slowUs)?.trueUs ?? 0;
     const unquiet = Math.max(slow, ...[...heard.values()].map(({ trueUs }) => trueUs));
     set = Math.max(0, ...history.map(({ trueUs }) => trueUs)) as TrueTime;
-    const acquainted = [...heard.values()].filter(({ kind }) => kind === 'heartbeat.trusted').length === members * (members - 1);
-    return acquainted && (set - unquiet > calmUs || performance.now() > patient);
+    const allTrusted = [...heard.values()].filter(({ kind }) => kind === 'heartbeat.trusted').length === members * (members - 1);
+    return allTrusted && (set - unquiet > calmUs || performance.now() > deadline);
   });
   return set;
 }

@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import type { NodeDeed } from '../../../shared/faults/deeds.ts';
 import { nodeSentence } from '../../../shared/faults/sentences.ts';
-import { parseOrder } from '../../node/commands.ts';
+import { parseNodeCommand } from '../../node/commands.ts';
 import type { OwnDeed } from '../../node/own-deeds.ts';
 import { misused } from '../failure.ts';
 import { fetchState, type Place } from '../running/console-client.ts';
@@ -81,7 +81,7 @@ async function disturb(console: Place, verb: string, asked: string, values: read
   const state = await fetchState(console);
   const { name } = nodeNamed(state, asked);
   // The node would refuse it in the same words, but nobody could tell a mistake of the asker's from one that happened there.
-  const parsed = parseOrder(verb, values, state.nodes);
+  const parsed = parseNodeCommand(verb, values, state.nodes);
   if (!parsed.ok) throw misused(parsed.error);
   await order(console, verb, [name, ...values]);
   const nameOf = (id: number): string => state.nodes.find((node) => node.id === id)?.name ?? `${id}`;

@@ -38,14 +38,14 @@ export function judgeCounts(
     (['attempted', 'delivered'] as const).flatMap((fate) => outside(`${kind} ${fate}`, measured[kind]?.[fate] ?? 0, limits[fate], runs)),
   );
   const sum = total(kinds.map(([kind]) => measured[kind]?.delivered ?? 0));
-  const detail = [`${sum} delivered, expected ${told(delivered(expected), runs)}`, ...wrong, ...(why === undefined ? [] : [why])];
+  const detail = [`${sum} delivered, expected ${formatLimits(delivered(expected), runs)}`, ...wrong, ...(why === undefined ? [] : [why])];
   return { rule: 'election.counts', verdict: finding(wrong.length > 0, broken), detail: detail.join('; ') };
 }
 
 const outside = (what: string, n: number, limits: Limits, runs: number): readonly string[] =>
-  n >= limits.least * runs && n <= limits.most * runs ? [] : [`${what}: ${n}, expected ${told(limits, runs)}`];
+  n >= limits.least * runs && n <= limits.most * runs ? [] : [`${what}: ${n}, expected ${formatLimits(limits, runs)}`];
 
-const told = ({ least, most }: Limits, runs: number): string =>
+const formatLimits = ({ least, most }: Limits, runs: number): string =>
   least === most
     ? `${least * runs}`
     : most === Number.POSITIVE_INFINITY

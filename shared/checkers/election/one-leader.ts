@@ -25,9 +25,9 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
     if (first === undefined || second === undefined) return;
     together = longest(together, elapsed(second.trueUs, at));
     if (elapsed(second.trueUs, at) <= settle()) return;
-    const told = ({ node, term }: Elected): string => `${cluster.name(node)} (term ${formatTerm(term)})`;
+    const nameLeader = ({ node, term }: Elected): string => `${cluster.name(node)} (term ${formatTerm(term)})`;
     // Told once for each two reigns: what they lasted in the end may still grow.
-    const says = `${told(first)} and ${told(second)} both led for more than ${ms(settle())}`;
+    const says = `${nameLeader(first)} and ${nameLeader(second)} both led for more than ${ms(settle())}`;
     const when = { at, since: second.trueUs };
     // What hid the two from each other is to blame, if anything did; on a ring also what hid others.
     findings.violated({ ...when, of: [first.node, second.node], or: when, says, proof: [first, second] });

@@ -17,7 +17,7 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Rul
   const findings = observer.findings('election.one-lease', safety);
   const leases = new Map<NodeId, Lease>();
   let count = 0;
-  const told = (node: NodeId, term: Term): string => `${cluster.name(node)} (term ${formatTerm(term)})`;
+  const nameLeader = (node: NodeId, term: Term): string => `${cluster.name(node)} (term ${formatTerm(term)})`;
   const end = ({ node }: HistoryEvent): boolean => leases.delete(node);
   return {
     on: {
@@ -29,14 +29,16 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Rul
         leases.set(event.node, event);
         for (const other of leases.values())
           if (other.node !== event.node && endOf(other) > event.trueUs)
-            findings.broke(event, `${told(other.node, other.term)} and ${told(event.node, event.term)} both hold a lease`, { after: other });
+            findings.broke(event, `${nameLeader(other.node, other.term)} and ${nameLeader(event.node, event.term)} both hold a lease`, {
+              after: other,
+            });
       },
       'message.sent': (event) => {
         const term = commandOf(event.message);
         if (term?.node !== event.node || cluster.members.size === 1) return;
         const lease = leases.get(event.node);
         if (lease === undefined || endOf(lease) < event.trueUs)
-          findings.broke(event, `${told(event.node, term)} sent ${event.message.kind} without a lease`, { after: lease });
+          findings.broke(event, `${nameLeader(event.node, term)} sent ${event.message.kind} without a lease`, { after: lease });
       },
     },
     verdicts: (at) => [findings.verdict(at, `leases: ${count}${findings.unless(', one holder at a time')}`)],

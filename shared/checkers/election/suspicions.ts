@@ -2,7 +2,7 @@
  * What a failure detector promises once all has been quiet for a while (Chandra and Toueg 1996, section 2.2): a process that has crashed is
  * suspected by everybody who lives (strong completeness), and nobody who lives is (eventual strong accuracy).
  */
-import { type DetectorConfig, longestPatience } from '../../detector/heartbeat.ts';
+import { type DetectorConfig, longestTimeout } from '../../detector/heartbeat.ts';
 import type { TrueTime } from '../../time.ts';
 import type { Observer } from '../observer.ts';
 import { detectors } from '../rests.ts';
@@ -11,7 +11,7 @@ import type { Rule } from '../rule.ts';
 export function suspicions(observer: Observer, detector: DetectorConfig): Rule {
   const { cluster, breaches } = observer;
   const findings = observer.findings('detector.suspicions', detectors);
-  const limit = 2 * longestPatience(detector);
+  const limit = 2 * longestTimeout(detector);
 
   function wrong(): readonly string[] {
     const { live, members, up } = cluster;
@@ -28,7 +28,7 @@ export function suspicions(observer: Observer, detector: DetectorConfig): Rule {
     on: {},
     verdicts(at) {
       const says = wrong().join('; ');
-      if (says === '') return [findings.verdict(at, 'whoever is down is suspected, and nobody else')];
+      if (says === '') return [findings.verdict(at, 'every process that is down is suspected, and no other')];
       const since = (at - limit) as TrueTime;
       // A process that has crashed or stood still a moment ago is still to be noticed, or to be heard again. And where a link loses anything, it may lose
       // heartbeats, of which histories do not tell.

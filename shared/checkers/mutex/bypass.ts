@@ -44,7 +44,7 @@ export function bypass({ about, observer, cluster, wanting, isCounted, purposeOf
 
   function pass(node: NodeId, wait: Wait, by: Entered): void {
     const { disturbances } = observer;
-    if (disturbances !== wait.disturbances || !cluster.acquainted) {
+    if (disturbances !== wait.disturbances || !cluster.allTrusted) {
       Object.assign(wait, { disturbances, passed: 0, counted: 0 });
       return;
     }

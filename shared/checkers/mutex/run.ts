@@ -46,7 +46,7 @@ export function lockRunOf(lock: MutexConfig, observer: Observer, isRunBy: (node:
     wanting,
     on,
     /** Everyone lives, has heard of everyone, and runs this lock: a process that asks everyone finds everyone. */
-    isWhole: (): boolean => cluster.down.length === 0 && cluster.acquainted && cluster.live.every(isRunBy),
+    isWhole: (): boolean => cluster.down.length === 0 && cluster.allTrusted && cluster.live.every(isRunBy),
     /** So long may the sections take that others ahead spend inside. */
     queue: (): number => laps * cluster.members.size * lock.workload.longest,
     /** One of the lock's own messages, which are counted. */

@@ -8,7 +8,7 @@ import { median } from '../agreement.ts';
 import { correction, steered } from '../correction.ts';
 import { fitted } from '../disciplines/index.ts';
 import { correctedBy, isNewer, isStale, reference, statusChange, targetOf } from '../sync-state.ts';
-import { average, electorate } from './eligible.ts';
+import { average, eligibleClocks } from './eligible.ts';
 import type { Report, Unfinished } from './messages.ts';
 import { changes, judged, type Trusts } from './outliers.ts';
 import { type PeerReading, peerReading, probed } from './probes.ts';
@@ -89,7 +89,7 @@ function finish(config: Config, state: State, now: Reading): Step<Berkeley> {
       ? [...gathering.probed].map(([of, p]) => peerReading(of, p, span, config.rho)).filter((r) => r.error > 0)
       : lines.map(({ reading }) => reading);
   if (readings.length === 0 && peers(state.member).length > 0) return refuse(idle, 'no peer answered');
-  const { voters, atFirst } = electorate(config, state, readings);
+  const { voters, atFirst } = eligibleClocks(config, state, readings);
   const { rule, agreement } = average(config, voters, readings.length + 1, atFirst);
   if (agreement.kind === 'refused') return refuse(idle, agreement.reason);
   const frequency = steady.commonRate(
@@ -106,7 +106,7 @@ function finish(config: Config, state: State, now: Reading): Step<Berkeley> {
   const error = readings.length > 0 ? median(readings.map((r) => r.error)) : none;
   const corrected = reference(correctedBy(sync, { error, asOf: now.raw }, round));
   const unfinished = afterwards(config, own, now);
-  const told = (r: PeerReading): Effect<Berkeley> => adjust(config, state, r, agreement.average, frequency, unfinished);
+  const adjustPeer = (r: PeerReading): Effect<Berkeley> => adjust(config, state, r, agreement.average, frequency, unfinished);
   const trusts = trusted(config, state, readings, agreement.average, now);
   return {
     state: { ...idle, sync: corrected, trusts, completed: now.raw, followed: steady.laid(state.followed, lines) },
@@ -127,7 +127,7 @@ function finish(config: Config, state: State, now: Reading): Step<Berkeley> {
         },
       },
       ...changes(state.trusts, trusts, readings).map((event) => ({ kind: 'emit', event }) as const),
-      ...readings.map(told),
+      ...readings.map(adjustPeer),
       { kind: 'emit', event: { kind: 'berkeley.adjusted', round, by: own.by, how: own.how } },
       { kind: 'adjust-clock', adjustment: steered(own, frequency, now) },
       ...statusChange(sync, corrected),

@@ -42,7 +42,7 @@ const compareRounds = (a: Round, b: Round): number => compareTerms(a.term, b.ter
  * A coordinator that is not in step with the round that it has completed itself could not read most of the group. The few that it could read do
  * not speak for the others: one may be a clock that stands still, which is read better the longer it does.
  */
-export function electorate(
+export function eligibleClocks(
   config: Config,
   state: State,
   readings: readonly PeerReading[],

@@ -9,9 +9,9 @@ import { type Duration, elapsed, microseconds, minus, none, type Ppm, ppm, type 
 import { readAlong } from '../along.ts';
 import type { Line } from '../disciplines/descriptor.ts';
 import type { Exchange } from '../exchange.ts';
+import { exchangeOf, farthest, growthOf, keepingUp, targetAt, toldBy } from '../remote-target.ts';
 import { ratesOf, steadilyAged } from '../steady-rates.ts';
 import { type SteadyBound, targetOf } from '../sync-state.ts';
-import { exchangeOf, farthest, growthOf, keepingUp, targetAt, toldBy } from '../told.ts';
 import { begun, heard } from '../track.ts';
 import type { Report } from './messages.ts';
 import type { PeerReading, SteadyReading } from './probes.ts';

@@ -6,8 +6,8 @@ import { type Duration, milliseconds, type Ppm, ppm, type RawTime, seconds } fro
 import type { Average } from '../agreement.ts';
 import { type CorrectionPolicy, defaultPolicy } from '../correction.ts';
 import type { Discipline, Fitted } from '../disciplines/index.ts';
+import type { Told } from '../remote-target.ts';
 import type { Round, StatusChanged, SyncState } from '../sync-state.ts';
-import type { Told } from '../told.ts';
 import type { Track } from '../track.ts';
 import type { Message } from './messages.ts';
 import type { Change, Trusts } from './outliers.ts';

@@ -6,10 +6,10 @@
 import type { Reading } from '../../protocol.ts';
 import { atMost, type Duration, elapsed, microseconds, type Ppm, ppm, type RawTime, sum } from '../../time.ts';
 import { readAlong } from '../along.ts';
+import { exchangeOf, farthest, growthOf, keepingUp, steadyBound, targetAt, toldBy } from '../remote-target.ts';
 import type { Steady } from '../steady-rates.ts';
 import type { Sure } from '../sure.ts';
 import { apart, disrupted, type ErrorBound, type SyncState, targetOf } from '../sync-state.ts';
-import { exchangeOf, farthest, growthOf, keepingUp, steadyBound, targetAt, toldBy } from '../told.ts';
 import { begun, heard, type Track } from '../track.ts';
 import type { Sample } from './estimators.ts';
 import type { Reply } from './messages.ts';

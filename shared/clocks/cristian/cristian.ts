@@ -41,7 +41,7 @@ export function cristian(config: Config = defaults): Protocol<Cristian> {
       state: { ...state, attempt, exchanges: { ...exchanges, awaited: attempt, attempts: exchanges.attempts + 1 } },
       effects: [
         { kind: 'send', to: sync.leader, message: { kind: 'cristian.request', attempt, incarnation: state.member.incarnation } },
-        { kind: 'set-timer', timer: 'cristian.attempt', after: isEven(state) ? ((config.period / config.samples) as Duration) : config.patience },
+        { kind: 'set-timer', timer: 'cristian.attempt', after: isEven(state) ? ((config.period / config.samples) as Duration) : config.answerWithin },
       ],
     };
   }

@@ -22,7 +22,7 @@ export interface Config extends Assumptions {
   readonly discipline: Discipline;
   readonly estimator: Estimator;
   /** How long to wait for each reply. */
-  readonly patience: Duration;
+  readonly answerWithin: Duration;
   /** How many exchanges are tried for a reading; those that fail or take too long are not samples. */
   readonly attempts: number;
   /** Samples with a longer round trip are not used (Cristian's 2U). */
@@ -40,7 +40,7 @@ export const defaults: Config = {
   samples: 8,
   discipline: 'strip',
   estimator: 'min-rtt',
-  patience: milliseconds(200),
+  answerWithin: milliseconds(200),
   attempts: 8,
   acceptWithin: milliseconds(200),
   rho: ppm(200),

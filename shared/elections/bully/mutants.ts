@@ -34,7 +34,7 @@ export const mutants: readonly Mutant<Algorithm<Bully>>[] = [
   },
   {
     name: 'bully/asks-nobody',
-    says: 'whoever notices that the leader is gone announces itself at once',
+    says: 'a process that notices that the leader is gone announces itself at once',
     rule: 'election.counts',
     plant: (page) => ({
       ...page,
@@ -55,7 +55,7 @@ export const mutants: readonly Mutant<Algorithm<Bully>>[] = [
   },
   {
     name: 'bully/ignores-ok',
-    says: 'whoever called announces itself, though somebody above has answered',
+    says: 'a process that called announces itself, though somebody above has answered',
     rule: 'election.counts',
     plant: (page) => ({ ...page, receive: (s, from, message, view) => (message.kind === 'bully.ok' ? [s] : page.receive(s, from, message, view)) }),
   },

@@ -22,7 +22,7 @@ export const mutants: readonly Mutant<RingAlgorithm<ChangRoberts>>[] = [
   },
   {
     name: 'chang-roberts/stands-again',
-    says: 'whoever swallows an id sends its own, also where that is on its way',
+    says: 'a process that swallows an id sends its own, also where that is on its way',
     rule: 'election.counts',
     plant: (page) => ({
       ...page,

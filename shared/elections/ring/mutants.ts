@@ -26,7 +26,7 @@ export const mutants: readonly Mutant<RingAlgorithm<Ring>>[] = [
   },
   {
     name: 'ring/appends-nobody',
-    says: 'who gets a list passes it on without itself: the initiator leads, whoever is above it',
+    says: 'who gets a list passes it on without itself: the initiator leads, although others are above it',
     rule: 'ring.winner',
     plant: (page) => ({
       ...page,

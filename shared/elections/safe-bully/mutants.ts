@@ -12,7 +12,7 @@ export const mutants: readonly Mutant<Variant<SafeBully>>[] = [
   },
   {
     name: 'safe-bully/votes-for-everybody',
-    says: 'a voter lets each act who asks, whoever acts already',
+    says: 'a voter lets each act who asks, although another acts already',
     rule: 'election.one-lease',
     plant: (variant) => ({
       ...variant,

@@ -16,7 +16,7 @@ export const mutants: readonly Mutant<Algorithm<Timed>>[] = [
   },
   {
     name: 'timed/refuses-the-first',
-    says: 'whoever has accepted nobody yet refuses: nobody ever leads',
+    says: 'a process that has accepted nobody yet refuses: nobody ever leads',
     rule: 'election.agreement',
     plant: (page) => ({
       ...page,

@@ -1,6 +1,6 @@
 /** The holder's side of a lease: from its grant until it is over. */
 import { atMost, half, later, minus, ppm } from '../../time.ts';
-import type { LockEffect, Standing } from '../lock.ts';
+import type { Context, LockEffect } from '../lock.ts';
 import type { Message } from './messages.ts';
 import type { Lengths, Next, State, Timer } from './words.ts';
 
@@ -9,7 +9,7 @@ export const toCoordinator = (s: State, kind: 'central-lease.request' | 'central
   message: { kind },
 });
 
-export function granted({ lease: length, leaseRho }: Lengths, s: State, count: number, here: Standing): Next {
+export function granted({ lease: length, leaseRho }: Lengths, s: State, count: number, here: Context): Next {
   const { phase, leader, now, late } = here;
   if (leader === undefined || (phase === 'wanted' && count <= s.used)) return [s];
   // Nobody knows how old a grant is that was held up: it is given back, and another asked for.
@@ -27,7 +27,7 @@ export function granted({ lease: length, leaseRho }: Lengths, s: State, count: n
 }
 
 /** Its lease is over. It goes on to its write all the same: the ledger is the one to refuse it. */
-export function lapsed(s: State, { phase, request }: Standing): Next {
+export function lapsed(s: State, { phase, request }: Context): Next {
   if (phase !== 'held' || s.lease === undefined || s.lease.lapsed) return [s];
   return [
     { ...s, lease: { ...s.lease, lapsed: true } },

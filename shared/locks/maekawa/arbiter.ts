@@ -19,7 +19,7 @@ export interface Arbiter {
   /** Those in the queue who know that they cannot count on this grant soon. */
   readonly failed: ReadonlySet<NodeId>;
 }
-export type Ruling = readonly [Arbiter, ...sends: readonly Send<Message>[]];
+export type ArbiterMove = readonly [Arbiter, ...sends: readonly Send<Message>[]];
 type Answer = 'maekawa.grant' | 'maekawa.inquire' | 'maekawa.failed';
 
 export const free: Arbiter = { granted: undefined, inside: [], inquired: false, queue: [], failed: nobody };
@@ -29,7 +29,7 @@ const say = (kind: Answer, { node: to }: Stamp): Send<Message> => ({ to, message
 const queued = (queue: Arbiter['queue'], stamp: Stamp): Arbiter['queue'] =>
   [...queue.filter(({ node }) => node !== stamp.node), stamp].toSorted((a, b) => (precedes(a, b) ? -1 : 1));
 
-export function requested(a: Arbiter, stamp: Stamp, yields: boolean): Ruling {
+export function requested(a: Arbiter, stamp: Stamp, yields: boolean): ArbiterMove {
   const { granted, queue } = a;
   const waiting = { ...a, queue: queued(queue, stamp) };
   if (granted === undefined) return next(waiting);
@@ -44,24 +44,24 @@ export function requested(a: Arbiter, stamp: Stamp, yields: boolean): Ruling {
 }
 
 /** Beside the paper: the process is inside with the grant of an earlier start of this arbiter. */
-export const claimed = (a: Arbiter, stamp: Stamp): Ruling => [
+export const claimed = (a: Arbiter, stamp: Stamp): ArbiterMove => [
   a.granted === undefined ? { ...a, granted: stamp } : { ...a, inside: queued(a.inside, stamp) },
 ];
 
 /** The holder gives the grant back, and stays in the queue. */
-export const yielded = (a: Arbiter, from: NodeId): Ruling =>
+export const yielded = (a: Arbiter, from: NodeId): ArbiterMove =>
   a.granted?.node === from
     ? next({ ...a, granted: undefined, inquired: false, queue: queued(a.queue, a.granted), failed: including(a.failed, from) })
     : [a];
 
 /** The process has left the critical section; or it is gone, and all that it asked for. */
-export function released(a: Arbiter, from: NodeId): Ruling {
+export function released(a: Arbiter, from: NodeId): ArbiterMove {
   const others = (stamps: readonly Stamp[]): readonly Stamp[] => stamps.filter(({ node }) => node !== from);
   const left = { ...a, inside: others(a.inside), queue: others(a.queue), failed: excluding(a.failed, from) };
   return a.granted?.node === from ? next({ ...left, granted: undefined, inquired: false }) : [left];
 }
 
-function next(a: Arbiter): Ruling {
+function next(a: Arbiter): ArbiterMove {
   const [other, ...inside] = a.inside;
   if (other !== undefined) return [{ ...a, granted: other, inside }];
   const [granted, ...queue] = a.queue;

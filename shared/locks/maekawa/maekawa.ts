@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../../protocol.ts';
 import { excluding, including, type Lock, type Move, nobody, type Send, type Stamp } from '../lock.ts';
-import { type Arbiter, claimed, free, type Ruling, released, requested, yielded } from './arbiter.ts';
+import { type Arbiter, type ArbiterMove, claimed, free, released, requested, yielded } from './arbiter.ts';
 import type { Message } from './messages.ts';
 
 export interface State {
@@ -23,7 +23,7 @@ export interface State {
 
 const content = { own: undefined, granted: nobody, failed: nobody, inquired: nobody };
 const ask = (to: NodeId, { time }: Stamp, inside = false): Send<Message> => ({ to, message: { kind: 'maekawa.request', time, inside } });
-const ruled = (s: State, [arbiter, ...sends]: Ruling): Move<State, Message> => [{ ...s, arbiter }, ...sends];
+const asArbiter = (s: State, [arbiter, ...sends]: ArbiterMove): Move<State, Message> => [{ ...s, arbiter }, ...sends];
 
 /** Gives back what arbiters want back, unless it may yet be enough to enter with. */
 function spare(s: State): Move<State, Message> {
@@ -45,12 +45,12 @@ export const maekawa = (quorumOf: (self: NodeId, others: readonly NodeId[]) => r
     switch (message.kind) {
       case 'maekawa.request': {
         const stamp = { time: message.time, node: from };
-        return ruled(s, message.inside ? claimed(s.arbiter, stamp) : requested(s.arbiter, stamp, yields));
+        return asArbiter(s, message.inside ? claimed(s.arbiter, stamp) : requested(s.arbiter, stamp, yields));
       }
       case 'maekawa.yield':
-        return ruled(s, yielded(s.arbiter, from));
+        return asArbiter(s, yielded(s.arbiter, from));
       case 'maekawa.release':
-        return ruled(s, released(s.arbiter, from));
+        return asArbiter(s, released(s.arbiter, from));
       case 'maekawa.grant':
         return [{ ...s, granted: including(s.granted, from), failed: excluding(s.failed, from) }];
       case 'maekawa.failed':
@@ -67,7 +67,7 @@ export const maekawa = (quorumOf: (self: NodeId, others: readonly NodeId[]) => r
 
   // Beside the paper: an earlier start has neither asked nor granted anything that counts.
   met(s, peer, _, { phase }) {
-    const [forgotten, ...sends] = ruled(s, released(s.arbiter, peer));
+    const [forgotten, ...sends] = asArbiter(s, released(s.arbiter, peer));
     if (s.own === undefined || !s.quorum.includes(peer)) return [forgotten, ...sends];
     if (phase === 'held') return [forgotten, ...sends, ask(peer, s.own, true)];
     const unheard = { granted: excluding(s.granted, peer), failed: excluding(s.failed, peer), inquired: excluding(s.inquired, peer) };

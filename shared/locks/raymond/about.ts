@@ -17,7 +17,7 @@ export const raymond = {
   messages,
   purposes: { 'raymond.request': 'request', 'raymond.token': 'token' },
   pooled: true,
-  timers: ['mutex.census'],
+  timers: ['mutex.locate'],
   upkeep,
   safety: ['accurate-detector', 'one-coordinator'],
   liveness: calm,

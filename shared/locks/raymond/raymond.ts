@@ -6,7 +6,7 @@
  * A crashed process cuts the tree: those beyond it wait until it is back, or until the token was lost with it and there is a new one.
  */
 import type { NodeId } from '../../protocol.ts';
-import type { Lock, LockEffect, Move, Standing } from '../lock.ts';
+import type { Context, Lock, LockEffect, Move } from '../lock.ts';
 import type { Message } from './messages.ts';
 import { type Shape, towards } from './trees.ts';
 
@@ -21,19 +21,19 @@ export interface State {
 }
 
 /** A neighbour that cannot be reached yet stays in the queue: the token would be lost on the way. */
-const first = ({ self, queue }: State, { reaches }: Standing): NodeId | undefined => queue.find((id) => id === self || reaches(id));
+const first = ({ self, queue }: State, { reaches }: Context): NodeId | undefined => queue.find((id) => id === self || reaches(id));
 const joined = (s: State, node: NodeId): State => (s.queue.includes(node) ? s : { ...s, queue: [...s.queue, node] });
 const left = (s: State, node: NodeId): State => ({ ...s, queue: s.queue.filter((id) => id !== node) });
 
 /** ASSIGN_PRIVILEGE, then MAKE_REQUEST. */
-function serve(s: State, here: Standing): Move<State, Message> {
+function serve(s: State, here: Context): Move<State, Message> {
   const to = first(s, here);
   if (s.holder !== s.self || to === undefined || to === s.self || here.phase === 'held') return ask(s, here);
   const [next, ...asks] = ask({ ...left(s, to), holder: to, asked: false }, here);
   return [next, { to, message: { kind: 'raymond.token' } }, ...asks];
 }
 
-function ask(s: State, here: Standing): Move<State, Message> {
+function ask(s: State, here: Context): Move<State, Message> {
   const isWorth = s.holder !== s.self && !s.asked && first(s, here) !== undefined;
   const request: LockEffect<Message> = { to: s.holder, message: { kind: 'raymond.request' } };
   return isWorth ? [{ ...s, asked: true }, request] : [s];

@@ -7,7 +7,7 @@
  * Requests are numbered by Lamport time, which goes on where a process starts anew, as a count of its own would not.
  */
 import type { NodeId } from '../../protocol.ts';
-import type { Lock, Move, Send, Standing } from '../lock.ts';
+import type { Context, Lock, Move, Send } from '../lock.ts';
 import type { Message, Numbered } from './messages.ts';
 
 export interface State {
@@ -21,7 +21,7 @@ export interface State {
 const request = (to: NodeId, time: number): Send<Message> => ({ to, message: { kind: 'suzuki-kasami.request', time } });
 
 /** What is asked for joins the queue at its end, and the first in it gets the token. One that cannot be reached yet stays in the queue. */
-function serve(s: State, { phase, reaches }: Standing): Move<State, Message> {
+function serve(s: State, { phase, reaches }: Context): Move<State, Message> {
   if (s.token === undefined || phase !== 'idle') return [s];
   const { served, queue } = s.token;
   const last = (id: NodeId): number => served.find(({ node }) => node === id)?.time ?? -1;

@@ -17,7 +17,7 @@ export const tokenRing = {
   purposes: { 'token-ring.token': 'token' },
   pooled: true,
   fairness: 'bounded-bypass',
-  timers: ['token-ring.rest', 'mutex.census'],
+  timers: ['token-ring.rest', 'mutex.locate'],
   upkeep,
   safety: ['accurate-detector', 'one-coordinator'],
   liveness: calm,

@@ -17,7 +17,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'enters-without-it',
-    does: 'enters whoever has the token',
+    does: 'enters wherever the token is',
     rule: 'mutex.exclusion',
     plant: () => ({ awaits: () => [] }),
   },

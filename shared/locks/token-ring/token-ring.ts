@@ -7,7 +7,7 @@
  */
 import type { NodeId } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
-import type { Lock, Move, Standing } from '../lock.ts';
+import type { Context, Lock, Move } from '../lock.ts';
 import type { Message } from './messages.ts';
 
 export interface State {
@@ -19,7 +19,7 @@ type Timer = 'token-ring.rest';
 
 export const tokenRing = (rest: Duration): Lock<State, Message, Timer> => {
   /** To the next that can be reached; a token that nobody else can have stays here. */
-  function pass(s: State, { reaches }: Standing): Move<State, Message, Timer> {
+  function pass(s: State, { reaches }: Context): Move<State, Message, Timer> {
     const to = s.ring.find(reaches);
     if (!s.token) return [s];
     return to === undefined

@@ -7,7 +7,7 @@ export const tokenFields = { hop: count, count };
 
 export const upkeep = {
   /** The leader asks everyone what they know of the token. */
-  'mutex.census': { term: ownTerm, number: count },
+  'mutex.locate': { term: ownTerm, number: count },
   /** The newest that a process knows: at which hop the token was at whom, and whether the session in which it went there has ended since. */
   'mutex.report': { number: count, epoch: nullable(term), hop: count, at: nullable(id), ended: z.boolean() },
   /** Where the token of the newest epoch is. Those of earlier epochs are void. */

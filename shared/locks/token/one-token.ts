@@ -8,7 +8,7 @@
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, sum } from '../../time.ts';
 import { type Dated, type Epochs, inEpochs } from '../epochs.ts';
-import type { Lock, LockEffect, Move, Standing } from '../lock.ts';
+import type { Context, Lock, LockEffect, Move } from '../lock.ts';
 import type { Report, Upkeep } from './messages.ts';
 import { compareReports, findingOf } from './token-loss.ts';
 
@@ -30,21 +30,21 @@ interface Place extends Transfer {
 export interface HandOver<S, M> {
   readonly runs: Epochs<S, M>;
   readonly place: Place;
-  /** How many censuses were begun; and what was answered to the last, where it is not over. */
-  readonly censuses: number;
+  /** How many searches were begun; and what was answered to the last, where it is not over. */
+  readonly searches: number;
   readonly reports: ReadonlyMap<NodeId, Report> | undefined;
   readonly doubt: string | undefined;
 }
 
-/** `transfer` is the kind of the message that hands the token over; a census that is not over is repeated after `again`. */
+/** `transfer` is the kind of the message that hands the token over; a search that is not over is repeated after `again`. */
 export function oneToken<S, M extends Message, T extends string>(
   lock: Lock<S, M, T>,
   transfer: M['kind'],
   again: Duration,
-): Lock<HandOver<S, M>, Said<M>, T | 'mutex.census'> {
+): Lock<HandOver<S, M>, Said<M>, T | 'mutex.locate'> {
   type State = HandOver<S, M>;
-  type Next = Move<State, Said<M>, T | 'mutex.census'>;
-  type Effects = readonly LockEffect<Said<M>, T | 'mutex.census'>[];
+  type Next = Move<State, Said<M>, T | 'mutex.locate'>;
+  type Effects = readonly LockEffect<Said<M>, T | 'mutex.locate'>[];
   const epochs = inEpochs(lock);
   const selfOf = ({ runs }: State): NodeId => runs.self;
   const isTransfer = (message: Said<M>): message is Dated<M> & Transfer => message.kind === transfer;
@@ -53,7 +53,7 @@ export function oneToken<S, M extends Message, T extends string>(
     init: (self, others, root) => ({
       runs: epochs.init(self, others, root),
       place: { hop: 0, count: 0, at: undefined, ended: false },
-      censuses: 0,
+      searches: 0,
       reports: undefined,
       doubt: undefined,
     }),
@@ -74,9 +74,9 @@ export function oneToken<S, M extends Message, T extends string>(
         { term: epoch, count },
       ];
     },
-    // While a census is not over, there may be a token of a later epoch.
+    // While a search is not over, there may be a token of a later epoch.
     term: ({ runs, reports }) => (reports === undefined ? runs.epoch : undefined),
-    expire: (s, timer, here) => (timer === 'mutex.census' ? repeat(s, here) : handed(s, epochs.expire?.(s.runs, timer as T, here) ?? [s.runs])),
+    expire: (s, timer, here) => (timer === 'mutex.locate' ? repeat(s, here) : handed(s, epochs.expire?.(s.runs, timer as T, here) ?? [s.runs])),
     met(s, peer, how, here) {
       const place = s.place.at === peer ? { ...s.place, ended: true } : s.place;
       return and(handed({ ...s, place }, epochs.met(s.runs, peer, how, here)), (next) => take(next, here));
@@ -85,13 +85,13 @@ export function oneToken<S, M extends Message, T extends string>(
     judged: (s, peer, here) => and(handed(s, epochs.judged?.(s.runs, peer, here) ?? [s.runs]), (next) => take(next, here)),
   };
 
-  function receive(s: State, from: NodeId, message: Said<M>, here: Standing): Next {
+  function receive(s: State, from: NodeId, message: Said<M>, here: Context): Next {
     switch (message.kind) {
-      case 'mutex.census':
-        return answer(s, from, message as Extract<Upkeep, { kind: 'mutex.census' }>, here);
+      case 'mutex.locate':
+        return answer(s, from, message as Extract<Upkeep, { kind: 'mutex.locate' }>, here);
       case 'mutex.report': {
         const report = message as Report;
-        if (s.reports === undefined || report.number !== s.censuses) return [s];
+        if (s.reports === undefined || report.number !== s.searches) return [s];
         return conclude({ ...s, reports: new Map(s.reports).set(from, report) }, here);
       }
       case 'mutex.renewed': {
@@ -122,7 +122,7 @@ export function oneToken<S, M extends Message, T extends string>(
   }
 
   /** The lock begins anew with the token of a later epoch, which may have come before the news of it. */
-  function begin(s: State, epoch: Term, place: Place, here: Standing): Next {
+  function begin(s: State, epoch: Term, place: Place, here: Context): Next {
     const runs = epochs.begin(s.runs, epoch, place.at ?? epoch.node, here);
     if (runs[0] === s.runs) return [s];
     const came = s.runs.early.findLast(({ message }) => isTransfer(message) && compareTerms(message.epoch, epoch) === 0);
@@ -131,40 +131,40 @@ export function oneToken<S, M extends Message, T extends string>(
   }
 
   /** A process that follows a later leader has nothing to say to an earlier one, which might make a token of it. */
-  function answer(s: State, to: NodeId, { term, number }: Extract<Upkeep, { kind: 'mutex.census' }>, { leader }: Standing): Next {
+  function answer(s: State, to: NodeId, { term, number }: Extract<Upkeep, { kind: 'mutex.locate' }>, { leader }: Context): Next {
     const isPast = leader !== undefined && compareTerms(term, leader.term) < 0;
     return isPast ? [s] : [s, { to, message: reportOf(s, number) }];
   }
 
   /** The leader asks everyone who is not suspected. */
-  function take(s: State, here: Standing): Next {
+  function take(s: State, here: Context): Next {
     const { leader, suspects } = here;
     if (leader?.id !== selfOf(s)) return [{ ...s, reports: undefined }];
-    const number = s.censuses + 1;
-    const message = { kind: 'mutex.census', term: leader.term, number } as const;
+    const number = s.searches + 1;
+    const message = { kind: 'mutex.locate', term: leader.term, number } as const;
     const asked: Effects = s.runs.others.filter((id) => !suspects.has(id)).map((to) => ({ to, message }));
-    const [next, ...effects] = conclude({ ...s, censuses: number, reports: new Map() }, here);
-    return [next, ...asked, ...(next.reports === undefined ? [] : ([{ set: 'mutex.census', after: again }] as const)), ...effects];
+    const [next, ...effects] = conclude({ ...s, searches: number, reports: new Map() }, here);
+    return [next, ...asked, ...(next.reports === undefined ? [] : ([{ set: 'mutex.locate', after: again }] as const)), ...effects];
   }
 
-  /** Answers that are late count all the same: a census that began anew each time would never end over links that lose much. */
-  function repeat(s: State, here: Standing): Next {
+  /** Answers that are late count all the same: a search that began anew each time would never end over links that lose much. */
+  function repeat(s: State, here: Context): Next {
     const { leader, suspects } = here;
     const missing = s.runs.others.filter((id) => !suspects.has(id) && s.reports?.has(id) === false);
     if (leader?.id !== selfOf(s) || missing.length === 0) return take(s, here);
-    const message = { kind: 'mutex.census', term: leader.term, number: s.censuses } as const;
-    return [s, ...missing.map((to) => ({ to, message })), { set: 'mutex.census', after: sum(again, again, again, again) }];
+    const message = { kind: 'mutex.locate', term: leader.term, number: s.searches } as const;
+    return [s, ...missing.map((to) => ({ to, message })), { set: 'mutex.locate', after: sum(again, again, again, again) }];
   }
 
   /** Once everyone has answered: what this process itself knows counts as of now. */
-  function conclude(s: State, here: Standing): Next {
+  function conclude(s: State, here: Context): Next {
     const { reports } = s;
     const { leader, suspects } = here;
     if (reports === undefined || leader === undefined || s.runs.others.some((id) => !suspects.has(id) && !reports.has(id))) return [s];
-    const all = new Map(reports).set(selfOf(s), reportOf(s, s.censuses));
+    const all = new Map(reports).set(selfOf(s), reportOf(s, s.searches));
     const { kind, last, by, doubt } = findingOf(all, suspects, s.doubt);
     const open = kind === 'open';
-    const concluded: Next = open ? [{ ...s, doubt }] : [{ ...s, reports: undefined, doubt: undefined }, { clear: 'mutex.census' }];
+    const concluded: Next = open ? [{ ...s, doubt }] : [{ ...s, reports: undefined, doubt: undefined }, { clear: 'mutex.locate' }];
     if (kind === 'lost' || last === undefined || by === undefined)
       return and(concluded, (next) => regenerate(next, last?.epoch ?? null, leader.term, here));
     if (doubt !== undefined) return concluded;
@@ -172,7 +172,7 @@ export function oneToken<S, M extends Message, T extends string>(
     return and(concluded, (next) => announce(next, { ...last, at: by, hop: last.hop - (open ? 1 : 0) }, all, here));
   }
 
-  function regenerate(s: State, instead: Term | null, { incarnation }: Term, here: Standing): Next {
+  function regenerate(s: State, instead: Term | null, { incarnation }: Term, here: Context): Next {
     const at = selfOf(s);
     const epoch: Term = { number: (instead?.number ?? 0) + 1, node: at, incarnation };
     const news: Effects = s.runs.others.map((to) => ({ to, message: { kind: 'mutex.renewed', epoch, hop: 0, at } }));
@@ -181,7 +181,7 @@ export function oneToken<S, M extends Message, T extends string>(
   }
 
   /** Those who know of no token, or of an earlier one, are told where it is. */
-  function announce(s: State, last: Report, all: ReadonlyMap<NodeId, Report>, here: Standing): Next {
+  function announce(s: State, last: Report, all: ReadonlyMap<NodeId, Report>, here: Context): Next {
     const { epoch, hop, at } = last;
     if (epoch === null || at === null) return [s];
     const behind = [...all].filter(([, report]) => compareReports({ ...report, hop: 0 }, { ...last, hop: 0 }) < 0).map(([id]) => id);

@@ -1,7 +1,7 @@
 /**
- * What the answers to a census say: who has the token, or that it is lost, or that it is on its way. The process that had to do with the token last is
+ * What the answers to a search for the token say: who has the token, or that it is lost, or that it is on its way. The process that had to do with the token last is
  * right about it, and a transfer over a running session arrives. Frames of a process that has crashed may still be on their way, though: a
- * token that was with one which has started anew since is lost only where the next census says the same.
+ * token that was with one which has started anew since is lost only where the next search says the same.
  */
 import { compareTerms, formatTerm, type NodeId } from '../../protocol.ts';
 import type { Report } from './messages.ts';
@@ -12,7 +12,7 @@ export interface Finding {
   /** The newest that is known, and who says so; nothing where nobody knows of any token. */
   readonly last: Report | undefined;
   readonly by: NodeId | undefined;
-  /** Names the loss that the next census may confirm. */
+  /** Names the loss that the next search may confirm. */
   readonly doubt: string | undefined;
 }
 

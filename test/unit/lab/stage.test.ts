@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { outsideVerbs } from '../../../services/console/outside.ts';
 import { nodesEnvironment, untold } from '../../../services/lab/stage/environment.ts';
 import { type Cluster, parseCluster } from '../../../services/node/cluster.ts';
-import { parseOrder } from '../../../services/node/commands.ts';
+import { parseNodeCommand } from '../../../services/node/commands.ts';
 import { readConfig } from '../../../services/node/config.ts';
 import { renamed, rulesOfDeed } from '../../../shared/faults/deeds.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
@@ -49,7 +49,7 @@ describe.each(scenarios)('$name', (scenario) => {
     for (const deed of scenario.timeline) {
       const { verb, args } = commandOf(deed);
       if ((outsideVerbs as readonly string[]).includes(verb)) continue;
-      const order = parseOrder(verb, 'node' in deed ? args.slice(1) : args, cluster);
+      const order = parseNodeCommand(verb, 'node' in deed ? args.slice(1) : args, cluster);
       expect(order).toMatchObject({ ok: true });
     }
   });

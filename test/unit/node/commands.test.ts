@@ -1,10 +1,11 @@
 /** What operators may order of a node's protocol, and what is refused, in words that say what would do. */
 import { describe, expect, it } from 'vitest';
 import { parseCluster } from '../../../services/node/cluster.ts';
-import { parseOrder } from '../../../services/node/commands.ts';
+import { parseNodeCommand } from '../../../services/node/commands.ts';
 
 const parsed = parseCluster('1=kmc@kmc:4100,2=mit@mit:4100');
-const order = (verb: string, ...args: readonly string[]) => parseOrder(verb, args, parsed.ok ? parsed.cluster : expect.fail(parsed.errors.join()));
+const order = (verb: string, ...args: readonly string[]) =>
+  parseNodeCommand(verb, args, parsed.ok ? parsed.cluster : expect.fail(parsed.errors.join()));
 const commanded = (command: object) => ({ ok: true, order: { kind: 'command', command } });
 
 it('enter is given to the lock', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { arrange, type Standing } from '../../../services/console/page/stage/layout.ts';
+import { arrange, type Placeable } from '../../../services/console/page/stage/layout.ts';
 
-const cluster = (members: number): readonly Standing[] => [
+const cluster = (members: number): readonly Placeable[] => [
   ...Array.from({ length: members }, (_, i) => ({ id: i + 1, name: `p${i + 1}`, role: 'member' as const })),
   { id: 101, name: 'mobile', role: 'device' },
   { id: 102, name: 'laptop', role: 'device' },

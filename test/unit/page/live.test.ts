@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { backoff, patience } from '../../../services/console/page/backoff.ts';
+import { backoff, backoffLimits } from '../../../services/console/page/backoff.ts';
 import { keepLive, type Socket } from '../../../services/console/page/live.ts';
 import { createStore, type Store } from '../../../services/console/page/store.ts';
 import { event, hello, stateView, tick } from './frames.ts';
@@ -173,7 +173,7 @@ describe('the line to the control room', () => {
     line.hear(tick(1));
     line.onclose?.({ code: 1006 });
     expect(store.shown.value).toBeUndefined();
-    expect(timers.filter((t) => t.atMs <= patience.mostMs)).toHaveLength(2);
+    expect(timers.filter((t) => t.atMs <= backoffLimits.mostMs)).toHaveLength(2);
   });
 
   it('is not tried again where the page is not admitted', () => {
@@ -199,7 +199,7 @@ describe('the wait before dialling again', () => {
   it('grows to a limit, and is spread over all of it', () => {
     const longestWaits = [1, 2, 3, 4, 5, 6, 7, 99].map((attempt) => backoff(attempt, 0.999_999));
     expect(longestWaits).toEqual([...longestWaits].sort((a, b) => a - b));
-    expect(longestWaits.at(-1)).toBeCloseTo(patience.mostMs, 0);
-    expect(backoff(99, 0)).toBe(patience.leastMs);
+    expect(longestWaits.at(-1)).toBeCloseTo(backoffLimits.mostMs, 0);
+    expect(backoff(99, 0)).toBe(backoffLimits.leastMs);
   });
 });

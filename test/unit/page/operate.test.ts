@@ -4,7 +4,7 @@ import * as deeds from '../../../services/console/page/components/operate/deeds.
 import { firstSplit, linksBetween } from '../../../services/console/page/components/operate/sides.ts';
 import { meaningOf } from '../../../services/console/page/components/operate/stroke.ts';
 import { parseCluster } from '../../../services/node/cluster.ts';
-import { parseOrder } from '../../../services/node/commands.ts';
+import { parseNodeCommand } from '../../../services/node/commands.ts';
 import { nodeView, stateView } from './frames.ts';
 
 const parsed = parseCluster('1=kmc@kmc:4100,2=mit@mit:4100,101=mobile:device@mobile:4100');
@@ -32,7 +32,7 @@ it.each(all.flatMap((deed) => [deed, ...(deed.undo === undefined ? [] : [deed.un
   (_, { verb, args }) => {
     if (verb === 'resume') return;
     const own = ['partition', 'delay', 'lose', 'duplicate', 'heal', 'switch'].includes(verb) ? args : args.slice(1);
-    expect(parseOrder(verb, own, cluster)).toMatchObject({ ok: true });
+    expect(parseNodeCommand(verb, own, cluster)).toMatchObject({ ok: true });
   },
 );
 

@@ -1,7 +1,7 @@
 /** Locks, rule by rule, as their papers state them. */
 import { describe, expect, it } from 'vitest';
 import { lamport } from '../../../shared/locks/lamport/lamport.ts';
-import { nobody, type Standing } from '../../../shared/locks/lock.ts';
+import { type Context, nobody } from '../../../shared/locks/lock.ts';
 import { free, requested } from '../../../shared/locks/maekawa/arbiter.ts';
 import { maekawa } from '../../../shared/locks/maekawa/maekawa.ts';
 import { ricartAgrawala } from '../../../shared/locks/ricart-agrawala/ricart-agrawala.ts';
@@ -12,7 +12,7 @@ import type { NodeId } from '../../../shared/protocol.ts';
 import { type MonoTime, milliseconds } from '../../../shared/time.ts';
 import { one, three, two } from '../shared/given.ts';
 
-const here = (phase: Standing['phase']): Standing => ({
+const here = (phase: Context['phase']): Context => ({
   phase,
   request: 1,
   leader: undefined,
@@ -47,7 +47,7 @@ describe('the lock of Ricart and Agrawala', () => {
   const [asked] = ricartAgrawala.request(ricartAgrawala.init(one, [two, three], one), 5, wanted);
 
   it('section 2.1: defers its reply to a later request, and inside to any, until it leaves', () => {
-    const replies = (time: number, phase: Standing['phase']) => ricartAgrawala.receive(asked, two, request(time), here(phase)).length - 1;
+    const replies = (time: number, phase: Context['phase']) => ricartAgrawala.receive(asked, two, request(time), here(phase)).length - 1;
     expect([replies(4, 'wanted'), replies(6, 'wanted'), replies(4, 'held')]).toEqual([1, 0, 0]);
     const [deferred] = ricartAgrawala.receive(asked, two, request(6), wanted);
     expect(ricartAgrawala.release(deferred, here('idle')).slice(1)).toEqual([{ to: two, message: reply }]);

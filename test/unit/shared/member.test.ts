@@ -108,7 +108,7 @@ describe('any frame is survived', () => {
 });
 
 describe('a message of another lock', () => {
-  it.each(['mutex.census', 'raymond.token', 'maekawa.inquire'] as const)('%s is not used', (kind) => {
+  it.each(['mutex.locate', 'raymond.token', 'maekawa.inquire'] as const)('%s is not used', (kind) => {
     const protocol = node(config('member'));
     const { state } = protocol.start(member(self, members), reading(0));
     const [sample] = fc.sample(arbitrary(messages[kind]), { numRuns: 1, seed: 1 }) as Node['message'][];

@@ -43,8 +43,8 @@ it.each<[string, Partial<Scenario>]>([
 it('nothing changes where links are fast, and what is said stays as it is', () => {
   expect(usualOf(uniform(milliseconds(2), milliseconds(8)))).toBe(milliseconds(7.4));
   expect(atPaceOf(uniform(milliseconds(2), milliseconds(8)), { servers: 'all' })).toEqual({ servers: 'all' });
-  expect(atPaceOf(constant(milliseconds(400)), { cristian: { patience: milliseconds(50) } })).toMatchObject({
-    cristian: { patience: milliseconds(50), acceptWithin: seconds(1) },
+  expect(atPaceOf(constant(milliseconds(400)), { cristian: { answerWithin: milliseconds(50) } })).toMatchObject({
+    cristian: { answerWithin: milliseconds(50), acceptWithin: seconds(1) },
     berkeley: { gather: seconds(1) },
   });
 });

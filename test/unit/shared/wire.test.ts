@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { count, whole } from '../../../shared/model/schema.ts';
+import { vector } from '../../../shared/wire/event-schema.ts';
 import { messages } from '../../../shared/wire/messages.ts';
 import { clockLine } from '../../../shared/wire/node-events.ts';
-import { vector } from '../../../shared/wire/told.ts';
 import { decode, encode, type Frame, messageKinds } from '../../../shared/wire.ts';
 import { arbitrary } from '../../fuzz/arbitrary.ts';
 

@@ -56,7 +56,7 @@ export function ClockCard({ node, digit }: { readonly node: Known; readonly digi
       </div>
       <p class="reading">{view === undefined || !up ? '–' : reading(view)}</p>
       <ClockFacts view={view} />
-      <Standing view={view} up={up} />
+      <SyncBadge view={view} up={up} />
     </article>
   );
 }
@@ -67,7 +67,7 @@ function reading({ clock }: NodeView): string {
   return clock.clockUs === null || wallUs === undefined ? '–' : format.timeOfDay(wallUs + clock.clockUs, east());
 }
 
-function Standing({ view, up }: { readonly view: NodeView | undefined; readonly up: boolean }) {
+function SyncBadge({ view, up }: { readonly view: NodeView | undefined; readonly up: boolean }) {
   if (view !== undefined && !up)
     return (
       <p class="standing gone">

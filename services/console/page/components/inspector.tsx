@@ -19,13 +19,13 @@ export function Inspector() {
           {selected ?? 'No node'} <span class="soft">{view?.up === false ? 'down' : (view?.clock.status ?? '')}</span>
         </h2>
       </div>
-      <ClockFacts view={view}>{view?.up && <Standing view={view} />}</ClockFacts>
+      <ClockFacts view={view}>{view?.up && <RoleFacts view={view} />}</ClockFacts>
       <Deeds />
     </section>
   );
 }
 
-function Standing({ view: { id, leader, term: led, mutex } }: { readonly view: NodeView }) {
+function RoleFacts({ view: { id, leader, term: led, mutex } }: { readonly view: NodeView }) {
   const state = store.shown.value;
   const quorum = state === undefined ? [] : quorumOf(state, store.hello.value, id);
   return (

@@ -8,7 +8,7 @@
 import type { Role } from '../../live-frames.ts';
 import { fromSegment } from '../spacetime/hit.ts';
 
-export interface Standing {
+export interface Placeable {
   readonly id: number;
   readonly name: string;
   readonly role: Role;
@@ -39,7 +39,7 @@ const fewDevices = 2;
 const book = 0.9;
 
 /** As large as there is room for. `text` is the height of a letter in pixels. */
-export function arrange(cluster: readonly Standing[], width: number, height: number, text = 14): Layout {
+export function arrange(cluster: readonly Placeable[], width: number, height: number, text = 14): Layout {
   const label = Math.round(lines * text) + 2;
   let radius = Math.max(smallest, Math.round(Math.min(64, height * 0.108, width * 0.064)));
   let places = placed(cluster, width, height, radius, label);
@@ -56,11 +56,11 @@ export function arrange(cluster: readonly Standing[], width: number, height: num
 const isCrowded = (all: readonly Point[], radius: number, label: number, half: number): boolean =>
   all.some((upper) => all.some(({ x, y }) => y > upper.y + radius && Math.abs(x - upper.x) < radius + half && y - upper.y < 2 * radius + label));
 
-const areFew = (cluster: readonly Standing[]): boolean =>
+const areFew = (cluster: readonly Placeable[]): boolean =>
   cluster.filter(({ role }) => role === 'member').length <= fewMembers && cluster.filter(({ role }) => role === 'device').length <= fewDevices;
 
 /** Whether the way between a member and any other leads through the face of a third. */
-function isCrossed(cluster: readonly Standing[], places: ReadonlyMap<number, Point>, radius: number): boolean {
+function isCrossed(cluster: readonly Placeable[], places: ReadonlyMap<number, Point>, radius: number): boolean {
   const faces = cluster.map(({ id, role }) => ({ id, role, ...(places.get(id) as Point) }));
   return faces.some(
     (a) =>
@@ -75,7 +75,7 @@ function isCrossed(cluster: readonly Standing[], places: ReadonlyMap<number, Poi
 }
 
 /** `label` is the height of what is written beneath a face. */
-function placed(cluster: readonly Standing[], width: number, height: number, radius: number, label: number): ReadonlyMap<number, Point> {
+function placed(cluster: readonly Placeable[], width: number, height: number, radius: number, label: number): ReadonlyMap<number, Point> {
   const members = cluster.filter(({ role }) => role === 'member').toSorted((a, b) => a.id - b.id);
   const devices = cluster.filter(({ role }) => role === 'device').toSorted((a, b) => a.id - b.id);
   const top = radius + crown + 6;

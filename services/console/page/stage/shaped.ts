@@ -1,6 +1,6 @@
 /** Which links are cut, and which are made slow, lossy or otherwise worse, by what is in force. */
 import type { FaultView } from '../../live-frames.ts';
-import type { Standing } from './layout.ts';
+import type { Placeable } from './layout.ts';
 import type { Pair } from './structure.ts';
 
 export interface ShapedLink {
@@ -21,7 +21,7 @@ const sidesOf = (where: unknown): readonly (readonly string[])[] =>
 const isEnd = (side: readonly string[] | undefined, name: string): boolean => side === undefined || side.includes('all') || side.includes(name);
 
 /** Of each link between two of `nodes` the worst that is done to it, in either direction. */
-export function shapedLinks(faults: readonly Pick<FaultView, 'verb' | 'args'>[], nodes: readonly Standing[]): readonly ShapedLink[] {
+export function shapedLinks(faults: readonly Pick<FaultView, 'verb' | 'args'>[], nodes: readonly Placeable[]): readonly ShapedLink[] {
   return nodes.flatMap((a, i) =>
     nodes.slice(i + 1).flatMap((b): readonly ShapedLink[] => {
       const pair: Pair = [a.id, b.id];
@@ -29,7 +29,7 @@ export function shapedLinks(faults: readonly Pick<FaultView, 'verb' | 'args'>[],
       for (const { verb, args } of faults) {
         const sides = sidesOf(args[0]);
         if (verb === 'partition') {
-          const of = ({ name }: Standing): number => sides.findIndex((side) => side.includes(name));
+          const of = ({ name }: Placeable): number => sides.findIndex((side) => side.includes(name));
           if (of(a) !== -1 && of(b) !== -1 && of(a) !== of(b)) return [{ pair, is: 'cut', text: '' }];
         }
         const [one, other] = sides;

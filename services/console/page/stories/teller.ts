@@ -20,7 +20,7 @@ const [brief, shown] = [3_000_000, 4_000_000];
 const lookMs = 150;
 let waiting = 0;
 /** A viewer who presses the key again at once does not mean to miss what comes, in milliseconds. */
-const patienceMs = 4_000;
+const timeoutMs = 4_000;
 let askedMs = 0;
 
 /** Whatever is done now happens after this instant. */
@@ -56,7 +56,7 @@ export function forward(): void {
   else if (station === undefined) end();
   // A viewer who does not want to wait any longer goes on.
   else if (told.phase === 'awaited') {
-    if (now() - askedMs > patienceMs) arrive(told, { atUs: playback.live(now()), says: `Not seen: ${station.ahead(told.cast)}` }, true);
+    if (now() - askedMs > timeoutMs) arrive(told, { atUs: playback.live(now()), says: `Not seen: ${station.ahead(told.cast)}` }, true);
   } else {
     const asks = told.phase === 'seen' && moments.last !== undefined && station.question?.ask(moments.last.state) !== undefined;
     telling.value = { ...told, phase: asks ? 'asks' : 'awaited', guess: asks || isAnswered(told.guess) ? undefined : told.guess };

@@ -24,7 +24,7 @@ export interface Experiment {
 }
 
 /** A command for the node that leads at that instant. */
-export interface Order {
+export interface LeaderCommand {
   readonly at: TrueTime;
   readonly command: Node['command'];
 }
@@ -93,7 +93,7 @@ export interface Frame {
   /** How much later it arrives, or its copy. */
   readonly by: Duration;
 }
-export type Edit = { readonly frame: Frame } | { readonly deeds: readonly Deed[] } | { readonly order: Order };
+export type Edit = { readonly frame: Frame } | { readonly deeds: readonly Deed[] } | { readonly order: LeaderCommand };
 
 const single = /^(\S+) (drop|delay|duplicate) ([\w-]+\.[\w-]+) ([\w-]+):([\w-]+) (\S+)(?: (\S+))?$/;
 const usualDelay = '100ms';

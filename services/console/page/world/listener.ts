@@ -44,7 +44,7 @@ const whole = 10;
  * The live control room waits for this long until it gives up who says nothing. Here it is known that a process stands still, and so it is
  * heard as if nearly all of that had passed.
  */
-const patienceUs = 1_450_000;
+const longestWaitUs = 1_450_000;
 const mostEvents = 10_000;
 /** Times of day begin at midnight, wherever the viewer is. */
 const midnight = 86_400_000_000;
@@ -92,7 +92,7 @@ export class Listener {
 
   /** The node has told everything up to this instant, and waits for the word of these. */
   vouch(node: Watched, trueUs: TrueTime, awaits: readonly number[] = []): void {
-    this.room.hear(node, { type: 'upto', trueUs, messages: {}, awaits }, trueUs - patienceUs);
+    this.room.hear(node, { type: 'upto', trueUs, messages: {}, awaits }, trueUs - longestWaitUs);
   }
 
   hello(epoch: number, eastMinutes: number, can: HelloFrame['can']): ServerFrame {

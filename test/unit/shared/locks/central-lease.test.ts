@@ -1,14 +1,14 @@
 /** The central lock with leases, one method call at a time: what a holder makes of a grant. */
 import { expect, it } from 'vitest';
 import { centralLease } from '../../../../shared/locks/central-lease/central-lease.ts';
-import { nobody, type Standing } from '../../../../shared/locks/lock.ts';
+import { type Context, nobody } from '../../../../shared/locks/lock.ts';
 import { defaultOptions } from '../../../../shared/locks/options.ts';
 import { incarnation, nodeId } from '../../../../shared/protocol.ts';
 import type { MonoTime } from '../../../../shared/time.ts';
 
 const [self, coordinator] = [nodeId(1), nodeId(2)];
 const lock = centralLease(defaultOptions);
-const here = (phase: Standing['phase']): Standing => ({
+const here = (phase: Context['phase']): Context => ({
   phase,
   request: 1,
   leader: { id: coordinator, term: { number: 1, node: coordinator, incarnation: incarnation(1) } },

@@ -1,13 +1,13 @@
 /** What an earlier start of a process asked for is void: whoever puts requests off answers none of them to the next start. */
 import { expect, it } from 'vitest';
-import { type Lock, nobody, type Standing } from '../../../../shared/locks/lock.ts';
+import { type Context, type Lock, nobody } from '../../../../shared/locks/lock.ts';
 import { ricartAgrawala } from '../../../../shared/locks/ricart-agrawala/ricart-agrawala.ts';
 import { roucairolCarvalho } from '../../../../shared/locks/roucairol-carvalho/roucairol-carvalho.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import type { MonoTime } from '../../../../shared/time.ts';
 
 const [self, peer] = [nodeId(1), nodeId(2)];
-const here = (phase: Standing['phase']): Standing => ({
+const here = (phase: Context['phase']): Context => ({
   phase,
   request: 1,
   leader: undefined,

@@ -3,11 +3,11 @@ import { expect, it } from 'vitest';
 import { central } from '../../../../shared/locks/central/central.ts';
 import { inEpochs } from '../../../../shared/locks/epochs.ts';
 import { afterGrace } from '../../../../shared/locks/grace.ts';
-import { nobody, type Standing } from '../../../../shared/locks/lock.ts';
+import { type Context, nobody } from '../../../../shared/locks/lock.ts';
 import { type MonoTime, milliseconds } from '../../../../shared/time.ts';
 import { one, term, two } from '../given.ts';
 
-const here: Standing = {
+const here: Context = {
   phase: 'idle',
   request: 1,
   leader: undefined,

@@ -1,13 +1,13 @@
 /** Whoever grants since a moment ago lets nobody in before all have left who said that they are inside: two may be, by the word of others. */
 import { expect, it } from 'vitest';
 import { central } from '../../../../shared/locks/central/central.ts';
-import { type Lock, nobody, type Standing } from '../../../../shared/locks/lock.ts';
+import { type Context, type Lock, nobody } from '../../../../shared/locks/lock.ts';
 import { maekawa } from '../../../../shared/locks/maekawa/maekawa.ts';
 import { type NodeId, nodeId } from '../../../../shared/protocol.ts';
 import type { MonoTime } from '../../../../shared/time.ts';
 
 const [self, two, three, four] = [1, 2, 3, 4].map(nodeId) as [NodeId, NodeId, NodeId, NodeId];
-const here: Standing = {
+const here: Context = {
   phase: 'idle',
   request: 1,
   leader: undefined,

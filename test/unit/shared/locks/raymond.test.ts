@@ -1,12 +1,12 @@
 /** When Raymond's token is handed over: to a neighbour that asked and can be reached, and by a process that is not inside. */
 import { expect, it } from 'vitest';
-import { nobody, type Standing } from '../../../../shared/locks/lock.ts';
+import { type Context, nobody } from '../../../../shared/locks/lock.ts';
 import { raymond } from '../../../../shared/locks/raymond/raymond.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import type { MonoTime } from '../../../../shared/time.ts';
 
 const [self, neighbour] = [nodeId(1), nodeId(2)];
-const here = (phase: Standing['phase'], isReached: boolean): Standing => ({
+const here = (phase: Context['phase'], isReached: boolean): Context => ({
   phase,
   request: 1,
   leader: undefined,

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { mutexDefaults } from '../../../../shared/locks/config.ts';
 import { type LockMessage, lockNames, locks } from '../../../../shared/locks/index.ts';
-import { nobody, type Standing } from '../../../../shared/locks/lock.ts';
+import { type Context, nobody } from '../../../../shared/locks/lock.ts';
 import { mostWaiting } from '../../../../shared/locks/waiting.ts';
 import { incarnation, nodeId, type Term } from '../../../../shared/protocol.ts';
 import type { MonoTime } from '../../../../shared/time.ts';
@@ -13,7 +13,7 @@ import { arbitrary } from '../../../fuzz/arbitrary.ts';
 const [self, peer, third] = [nodeId(3), nodeId(1), nodeId(2)];
 const term: Term = { number: 1, node: self, incarnation: incarnation(1) };
 const named = { cluster: new Map([self, third, peer].map((id) => [id as number, 'member' as const])), from: { id: peer, incarnation: 1 } };
-const here = (leader: Standing['leader']): Standing => ({
+const here = (leader: Context['leader']): Context => ({
   phase: 'held',
   request: 1,
   leader,

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { mutexDefaults } from '../../../../shared/locks/config.ts';
 import { type Mutex, mutex } from '../../../../shared/locks/contention.ts';
-import { again, answered, enter, type SectionTurn, timeUp } from '../../../../shared/locks/critical-section.ts';
+import { answered, enter, resendWrite, type SectionTurn, timeUp } from '../../../../shared/locks/critical-section.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { milliseconds } from '../../../../shared/time.ts';
 import { Bench, member, one, three, two } from '../given.ts';
@@ -25,7 +25,7 @@ describe('a critical section', () => {
   });
   it('gives its ledger up after eight writes', () => {
     let [turn, writes] = [opened(), 0];
-    for (; !turn.over; turn = again(turn.section, resend)) writes += 1;
+    for (; !turn.over; turn = resendWrite(turn.section, resend)) writes += 1;
     expect(writes).toBe(8);
   });
 });

@@ -24,5 +24,5 @@ const header = {
 };
 
 /** An event of this kind. What a later version tells beside it is left out. */
-export const told = <K extends string, S extends z.core.$ZodLooseShape>(kind: K, shape: S) =>
+export const eventSchema = <K extends string, S extends z.core.$ZodLooseShape>(kind: K, shape: S) =>
   z.object({ ...header, kind: z.literal(kind), ...shape });
