@@ -24,20 +24,22 @@ function slewed(run: Run): Duration {
   return first === undefined || end === undefined ? none : elapsed(first.trueUs, end.trueUs);
 }
 
-const takesTwoSeconds = { says: 'the slew takes two seconds', met: (run: Run) => Math.abs(slewed(run) - seconds(2)) < milliseconds(100) };
+/** Well below the 100 ms from which on a first correction is a step: a reading over real links is off to either side. */
+const offMs = 80;
+const takesItsTime = { says: 'the slew takes 1.6 seconds', met: (run: Run) => Math.abs(slewed(run) - seconds(1.6)) < milliseconds(80) };
 
 export const slewForward: Scenario = {
   ...base,
   name: 'slew-forward',
-  title: 'A clock that is 100 ms behind runs 5 % fast for two seconds.',
-  nodes: pair(-100, 0),
-  expectations: [takesTwoSeconds],
+  title: 'A clock that is 80 ms behind runs 5 % fast for 1.6 seconds.',
+  nodes: pair(-offMs, 0),
+  expectations: [takesItsTime],
 };
 
 export const slewBackward: Scenario = {
   ...base,
   name: 'slew-backward',
-  title: 'A clock that is 100 ms ahead runs 5 % slow for two seconds, and never backwards.',
-  nodes: pair(100, 0),
-  expectations: [takesTwoSeconds],
+  title: 'A clock that is 80 ms ahead runs 5 % slow for 1.6 seconds, and never backwards.',
+  nodes: pair(offMs, 0),
+  expectations: [takesItsTime],
 };

@@ -3,8 +3,9 @@ import { uniform } from '../../faults/delay.ts';
 import type { HistoryEvent } from '../../history.ts';
 import type { Run, Scenario } from '../../scenario.ts';
 import { milliseconds, ppm, seconds } from '../../time.ts';
-import { happened, linesOf } from '../expectations.ts';
+import { happened } from '../expectations.ts';
 import { pair } from './nodes.ts';
+import { apart, mean } from './rates.ts';
 
 const base = { seed: 1, clock: 'cristian', delay: uniform(milliseconds(5), milliseconds(25)), loss: 0, timeline: [] } as const;
 /** What is made of one reading alone. */
@@ -50,8 +51,7 @@ export const intersections: Scenario = {
       says: 'the intersection is surer than the smallest round trip, on the same frames',
       met: (run) => {
         const pairs = run.history.filter((e) => e.kind === 'cristian.compared');
-        const mean = (of: 'intersectionError' | 'minRttError'): number => pairs.reduce((a, e) => a + e[of], 0) / pairs.length;
-        return pairs.length > 5 && mean('intersectionError') < mean('minRttError');
+        return pairs.length > 5 && mean(pairs.map((e) => e.intersectionError)) < mean(pairs.map((e) => e.minRttError));
       },
     },
   ],
@@ -81,7 +81,8 @@ export const asymmetry: Scenario = {
   tuning: { cristian: { discipline, rho } },
   span: seconds(11),
   expectations: [
-    { says: 'the device ends about 10 ms off', met: (run) => Math.abs(Math.abs(linesOf(run, 'mobile').at(-1)?.errorUs ?? 0) - 10_000) < 6_000 },
+    // A single reading scatters by 2.7 ms around the bias.
+    { says: 'the device is about 10 ms off in the mean', met: (run) => Math.abs(mean(apart(run, 'master', 'mobile', seconds(2))) - 10_000) < 6_000 },
   ],
 };
 

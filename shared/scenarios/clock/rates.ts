@@ -20,7 +20,7 @@ export function apart(run: Run, one: string, other: string, from = settled): rea
     return a === undefined || b === undefined ? [] : [Math.abs(minus(errorAt(a, at), errorAt(b, at)))];
   });
 }
-const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
+export const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 /** On a busy machine messages wait, and as long may clocks be off. */
 export const isNear = (most: Duration, from = settled): Expectation => ({

@@ -1,0 +1,25 @@
+/** Real processes draw other delays than the simulator, and add some of their own: no scenario may rest on its seed, or on delays that are exact. */
+import { expect, it } from 'vitest';
+import { longestOf, uniform } from '../../shared/faults/delay.ts';
+import { judge, type Scenario } from '../../shared/scenario.ts';
+import { scenarios } from '../../shared/scenarios/index.ts';
+import { play } from '../../shared/sim/play.ts';
+import { milliseconds, sum } from '../../shared/time.ts';
+import { swarm } from './swarm.ts';
+
+const jitter = milliseconds(2);
+
+function missed(scenario: Scenario, seed: number): readonly string[] {
+  const exact = longestOf(scenario.delay);
+  const delay = scenario.delay.distribution === 'constant' ? uniform(sum(exact, milliseconds(0.2)), sum(exact, jitter)) : scenario.delay;
+  const { expectations, unexpected } = judge({ ...play({ ...scenario, delay, seed }), jitter });
+  return [...unexpected, ...expectations.flatMap(({ says, met }) => (met ? [] : [says]))].map((what) => `${scenario.name}: ${what}`);
+}
+
+it('every scenario teaches its lesson with any seed', () => {
+  swarm(4, (seed) => expect(scenarios.flatMap((scenario) => missed(scenario, seed))).toEqual([]));
+});
+
+it('a biased path shows although the last reading is far from the bias: seed 79', () => {
+  expect(scenarios.filter(({ name }) => name === 'asymmetry').map((scenario) => missed(scenario, 79))).toEqual([[]]);
+});
