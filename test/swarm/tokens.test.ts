@@ -34,6 +34,11 @@ const troubles: Readonly<Record<string, Misfortunes>> = {
   'all of these, and lost transfers': { crashes: 5, pauses: 5, splits: 1, loss: 0.1 },
 };
 
+it('no two neighbours point at each other after one passed the token on and started anew: Raymond, seed 3669', () => {
+  const { locks } = new Troubled({ algorithm: 'raymond' }, 5, 3669, 0.1).suffer({ crashes: 5, pauses: 5, splits: 1 });
+  expect(new Set(locks.run(32_000).entries.flatMap(({ entered, node }) => (entered > 20_000 ? [node] : []))).size).toBe(5);
+});
+
 for (const config of algorithms) {
   describe(`${config.algorithm} ${config.tree ?? ''}`, () => {
     for (const [name, misfortunes] of Object.entries(troubles)) {

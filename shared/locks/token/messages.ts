@@ -10,7 +10,7 @@ export const upkeep = {
   'mutex.locate': { term: ownTerm, number: count },
   /** The newest that a process knows: at which hop the token was at whom, and whether the session in which it went there has ended since. */
   'mutex.report': { number: count, epoch: nullable(term), hop: count, at: nullable(id), ended: z.boolean() },
-  /** Where the token of the newest epoch is. Those of earlier epochs are void. */
+  /** Where the token of the newest epoch is, or that it was handed to the receiver. Those of earlier epochs are void. */
   'mutex.renewed': { epoch: term, hop: count, at: id },
 };
 export type Upkeep = MessageOf<typeof upkeep>;

@@ -19,6 +19,7 @@ interface Transfer {
   readonly hop: number;
   readonly count: number;
 }
+type Renewed = Extract<Upkeep, { kind: 'mutex.renewed' }>;
 type Said<M> = Dated<M> | Upkeep;
 
 /** The last that is known of the token of this epoch: at which hop it was at whom. */
@@ -48,6 +49,8 @@ export function oneToken<S, M extends Message, T extends string>(
   const epochs = inEpochs(lock);
   const selfOf = ({ runs }: State): NodeId => runs.self;
   const isTransfer = (message: Said<M>): message is Dated<M> & Transfer => message.kind === transfer;
+  const earlyTransfer = ({ runs }: State, epoch: Term) =>
+    runs.early.findLast(({ message }) => isTransfer(message) && compareTerms(message.epoch, epoch) === 0);
 
   return {
     init: (self, others, root) => ({
@@ -94,10 +97,8 @@ export function oneToken<S, M extends Message, T extends string>(
         if (s.reports === undefined || report.number !== s.searches) return [s];
         return conclude({ ...s, reports: new Map(s.reports).set(from, report) }, here);
       }
-      case 'mutex.renewed': {
-        const { epoch, hop, at } = message as Extract<Upkeep, { kind: 'mutex.renewed' }>;
-        return begin(s, epoch, { hop, at, count: 0, ended: true }, here);
-      }
+      case 'mutex.renewed':
+        return learnPlace(s, message as Renewed, here);
       default:
         return handed(arrived(s, message as Dated<M>), epochs.receive(s.runs, from, message as Dated<M>, here));
     }
@@ -121,11 +122,17 @@ export function oneToken<S, M extends Message, T extends string>(
     return [{ ...s, runs, place }, ...said];
   }
 
+  /** A process that is told that the token was handed to itself begins only if it has come: it may have gone to an earlier start. */
+  function learnPlace(s: State, { epoch, hop, at }: Renewed, here: Context): Next {
+    const root = at === selfOf(s) ? earlyTransfer(s, epoch)?.from : at;
+    return root === undefined ? [s] : begin(s, epoch, { hop, at: root, count: 0, ended: true }, here);
+  }
+
   /** The lock begins anew with the token of a later epoch, which may have come before the news of it. */
   function begin(s: State, epoch: Term, place: Place, here: Context): Next {
     const runs = epochs.begin(s.runs, epoch, place.at ?? epoch.node, here);
     if (runs[0] === s.runs) return [s];
-    const came = s.runs.early.findLast(({ message }) => isTransfer(message) && compareTerms(message.epoch, epoch) === 0);
+    const came = earlyTransfer(s, epoch);
     const next: State = { ...s, runs: { ...s.runs, epoch }, place };
     return handed(came === undefined ? next : arrived(next, came.message), runs);
   }
@@ -168,8 +175,7 @@ export function oneToken<S, M extends Message, T extends string>(
     if (kind === 'lost' || last === undefined || by === undefined)
       return and(concluded, (next) => regenerate(next, last?.epoch ?? null, leader.term, here));
     if (doubt !== undefined) return concluded;
-    // A token that is on its way was with its sender one hop before.
-    return and(concluded, (next) => announce(next, { ...last, at: by, hop: last.hop - (open ? 1 : 0) }, all, here));
+    return and(concluded, (next) => announce(next, last, by, all, here));
   }
 
   function regenerate(s: State, instead: Term | null, { incarnation }: Term, here: Context): Next {
@@ -180,13 +186,19 @@ export function oneToken<S, M extends Message, T extends string>(
     return and([s, made, ...news], (next) => begin(next, epoch, { hop: 0, count: 0, at, ended: false }, here));
   }
 
-  /** Those who know of no token, or of an earlier one, are told where it is. */
-  function announce(s: State, last: Report, all: ReadonlyMap<NodeId, Report>, here: Context): Next {
+  /**
+   * Those who know of no token, or of an earlier one, are told where it is; one that is on its way was with its sender one hop before. Where it was
+   * handed to one of them, only that one is told: an earlier start of it may have passed the token on, and pointers to the sender would form a circle.
+   */
+  function announce(s: State, last: Report, by: NodeId, all: ReadonlyMap<NodeId, Report>, here: Context): Next {
     const { epoch, hop, at } = last;
     if (epoch === null || at === null) return [s];
     const behind = [...all].filter(([, report]) => compareReports({ ...report, hop: 0 }, { ...last, hop: 0 }) < 0).map(([id]) => id);
-    const news: Effects = behind.filter((id) => id !== selfOf(s)).map((to) => ({ to, message: { kind: 'mutex.renewed', epoch, hop, at } }));
-    return and([s, ...news], (next) => begin(next, epoch, { hop, count: 0, at, ended: true }, here));
+    const isUnsure = behind.includes(at);
+    const message: Renewed = { kind: 'mutex.renewed', epoch, ...(isUnsure || at === by ? { hop, at } : { hop: hop - 1, at: by }) };
+    const told = isUnsure ? [at] : behind;
+    const news: Effects = told.filter((id) => id !== selfOf(s)).map((to) => ({ to, message }));
+    return and([s, ...news], (next) => (told.includes(selfOf(s)) ? learnPlace(next, message, here) : [next]));
   }
 
   function and([s, ...effects]: Next, next: (s: State) => Next): Next {

@@ -1,8 +1,10 @@
 /** A leader looks for the token: who is late with an answer answers nothing, and the token that makes up for a lost one is of a later epoch. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Context } from '../../../../shared/locks/lock.ts';
+import { raymond } from '../../../../shared/locks/raymond/raymond.ts';
 import { suzukiKasami } from '../../../../shared/locks/suzuki-kasami/suzuki-kasami.ts';
 import { oneToken } from '../../../../shared/locks/token/one-token.ts';
+import { type NodeId, nodeId } from '../../../../shared/protocol.ts';
 import { type MonoTime, milliseconds } from '../../../../shared/time.ts';
 import { one, term, three, two } from '../given.ts';
 
@@ -27,4 +29,36 @@ it('answers to an earlier search are no answers to this one', () => {
   expect(lock.receive(asked, two, report(1), here)).toEqual([asked]);
   const [, ...done] = lock.receive(asked, two, report(2), here);
   expect(done).toContainEqual({ tell: { kind: 'mutex.regenerated', term: term(one, 1, 5), instead: lost } });
+});
+
+describe('a token on its way from two, while three and four have started anew', () => {
+  const tree = oneToken(raymond('line'), 'raymond.token', milliseconds(200));
+  const [four, epoch] = [nodeId(4), term(one, 1, 4)];
+  const calm: Context = { ...here, suspects: new Set() };
+  const news = (hop: number, at: NodeId) => ({ kind: 'mutex.renewed', epoch, hop, at }) as const;
+
+  /** What the leader says once all have answered. */
+  function announced(handedTo: NodeId) {
+    const [knowing] = tree.receive(tree.init(one, [two, three, four], one), two, news(1, two), calm);
+    const [asked] = tree.led?.(knowing, calm) ?? [knowing];
+    const nothing = { kind: 'mutex.report', number: 1, epoch: null, hop: 0, at: null, ended: false } as const;
+    const waiting = [three, four].reduce((s, id) => tree.receive(s, id, nothing, calm)[0], asked);
+    return tree.receive(waiting, two, { ...nothing, epoch, hop: 7, at: handedTo }, calm).slice(1);
+  }
+
+  it('is said to be with its sender, where it goes to a process that knows of it', () => {
+    expect(announced(one)).toEqual([three, four].map((to) => ({ to, message: news(6, two) })));
+  });
+
+  it('is not, where it goes to three, whose earlier start may have passed it on', () => {
+    expect(announced(three)).toEqual([{ to: three, message: news(7, three) }]);
+  });
+
+  it('is taken by three if it has come, and otherwise three points nowhere yet', () => {
+    const fresh = tree.init(three, [one, two, four], one);
+    expect(tree.receive(fresh, one, news(7, three), calm)).toEqual([fresh]);
+    const token = { kind: 'raymond.token', epoch, hop: 7, count: 5 } as const;
+    const [taken] = tree.receive(tree.receive(fresh, two, token, calm)[0], one, news(7, three), calm);
+    expect(taken).toMatchObject({ runs: { epoch, inner: { holder: three } }, place: { hop: 7, count: 5, at: three } });
+  });
 });
