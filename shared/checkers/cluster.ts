@@ -97,6 +97,10 @@ export class Cluster {
     this.#allTrusted ??= live.every((id) => live.every((peer) => peer === id || this.opinionsOf(id).get(peer) === 'trusted'));
     return this.#allTrusted;
   }
+  /** A process that lives and is suspected, as one is that has started again and was not heard yet. */
+  get misjudged(): NodeId | undefined {
+    return this.live.flatMap((id) => [...this.opinionsOf(id)]).find(([peer, opinion]) => opinion === 'suspected' && this.up.has(peer))?.[0];
+  }
 
   opinionsOf(id: NodeId): Opinions {
     const known = this.#opinions.get(id);

@@ -86,14 +86,13 @@ it('a tenth lock is there wherever the nine are', () => {
   expect(lockstep('up', '--help')).toContain('"tenth"');
 });
 
-/** Runs in the copy: verdicts and counts of each algorithm in random clusters under a nemesis, which switches nothing. */
+/** Runs in the copy: verdicts and counts of each algorithm in random clusters under a nemesis. */
 const verdictsOf = `
   const { Judges } = require('./shared/scenario.ts');
   const { anyCluster } = require('./shared/sim/any-cluster.ts');
   const { staged } = require('./shared/sim/play.ts');
   JSON.stringify(JSON.parse(process.argv[1]).map(([seed, mutex, election]) => {
-    const drawn = anyCluster(seed, { mutex, election: [election, 'classic'] });
-    const scenario = { ...drawn, timeline: drawn.timeline.filter(({ verb }) => verb !== 'switch') };
+    const scenario = anyCluster(seed, { mutex, election: [election, 'classic'] });
     const judges = new Judges(scenario);
     const sim = staged(scenario, { seed, vectors: false, observe: (event) => judges.observe(event) });
     sim.run(scenario.span);

@@ -6,7 +6,9 @@ import { describe, expect, it } from 'vitest';
 import type { Held } from '../../shared/checkers/election/held.ts';
 import { ElectionJudge } from '../../shared/checkers/election.ts';
 import { electionDefaults } from '../../shared/elections/config.ts';
+import { electionNames } from '../../shared/elections/index.ts';
 import { seconds } from '../../shared/time.ts';
+import { aBug, costsIn } from '../sim/election-cost.ts';
 import { algorithms, Electorate } from '../sim/electorate.ts';
 import { isReplay, swarm } from './swarm.ts';
 
@@ -55,5 +57,9 @@ describe.each([...algorithms.map((algorithm) => [algorithm, 'classic'] as const)
 });
 
 const excuse: unknown = expect.stringMatching(
-  /; (?:votes were refused|elections overlapped|somebody called more than once|p\d suspected p\d, which lives)$/,
+  /; (?:votes were refused|elections overlapped|somebody called more than once|p\d suspected p\d, which lives|p5 was not known to live)$/,
 );
+
+it.each(electionNames)('under a nemesis no election by %s costs what nothing explains', (algorithm) => {
+  swarm(4, (seed) => expect(costsIn(algorithm, seed).filter((cost) => aBug.test(cost))).toEqual([]));
+});

@@ -7,7 +7,7 @@
  */
 
 import { objectingTo } from '../../detector/events.ts';
-import { timeout } from '../../detector/heartbeat.ts';
+import { longestTimeout, timeout } from '../../detector/heartbeat.ts';
 import type { Algorithm, ElectionConfig, Mode } from '../../elections/config.ts';
 import { aboutElection, electionKinds, isDrawingIn, isElectionKind } from '../../elections/index.ts';
 import type { EventOf, MessageCount } from '../../history.ts';
@@ -54,6 +54,8 @@ interface Course {
   readonly began: TrueTime;
   /** Who was down then. */
   readonly down: readonly NodeId[];
+  /** A process that lived then, and that another took for crashed: a ring leaves it out. */
+  readonly skipped: NodeId | undefined;
   last: TrueTime;
   followed: TrueTime | undefined;
   /** Somebody followed a leadership that had not been there before. */
@@ -65,6 +67,8 @@ interface Course {
   /** Who took part, whether or not its start was told. */
   readonly present: Set<NodeId>;
   readonly messages: Map<string, MessageCount>;
+  /** How many more were sent to processes that lived than have arrived; below nought where links doubled some. */
+  outstanding: number;
 }
 
 /** Where elections are held in another way from some moment on, `configOf` says so. */
@@ -77,13 +81,19 @@ export function elections({ cluster, breaches, limits }: Observer, { equalDelays
 
   /** The last election that is over, as of `at`. */
   function last(at: TrueTime): Held | undefined {
-    if (course !== undefined && elapsed(course.last, at) >= (quiet ?? silence(course.config))) {
+    if (course !== undefined && elapsed(course.last, at) >= (quiet ?? silence(course.config)) && !awaitsDetector(course, at)) {
       over = close(course);
       course = undefined;
     }
     // One that is held while that changes is neither one nor the other.
     if (course?.config !== configOf()) course = undefined;
     return over;
+  }
+
+  /** Nobody leads yet, and the process that is to win may still wait for its detector to suspect those above it. */
+  function awaitsDetector({ config, down, followed, last: since }: Course, at: TrueTime): boolean {
+    const isOpen = config.begins === 'by-itself' && down.length > 0 && followed === undefined && cluster.leaders.length === 0;
+    return isOpen && elapsed(since, at) < longestTimeout(config.detector);
   }
 
   /** Longer than anybody waits within an election without sending anything. */
@@ -98,6 +108,7 @@ export function elections({ cluster, breaches, limits }: Observer, { equalDelays
       config: configOf(),
       began: at,
       down: cluster.down,
+      skipped: cluster.misjudged,
       last: at,
       followed: undefined,
       isAnew: false,
@@ -105,6 +116,7 @@ export function elections({ cluster, breaches, limits }: Observer, { equalDelays
       calls: [],
       present: new Set(),
       messages: new Map(),
+      outstanding: 0,
     };
     course.last = at;
     course.present.add(node);
@@ -121,8 +133,11 @@ export function elections({ cluster, breaches, limits }: Observer, { equalDelays
 
   const count =
     (fate: keyof MessageCount) =>
-    ({ message: { kind }, node, trueUs }: EventOf<'message.sent' | 'message.received' | 'message.dropped' | 'message.unanswered'>): void => {
+    (event: EventOf<'message.sent' | 'message.received' | 'message.dropped' | 'message.unanswered'>): void => {
+      const { node, trueUs } = event;
+      const { kind } = event.message;
       if (course === undefined || !isElectionKind(kind)) return;
+      if (!course.down.includes('to' in event ? event.to : node)) course.outstanding += fate === 'attempted' ? 1 : -1;
       course.last = trueUs;
       if (fate === 'attempted') course.present.add(node);
       if (fate === 'delivered' && isDrawingIn(kind)) asked.set(node, trueUs);
@@ -131,17 +146,21 @@ export function elections({ cluster, breaches, limits }: Observer, { equalDelays
     };
 
   /** Why the forms do not apply, if they do not, and which assumption was broken, if it was that. */
-  function exempt({ config, began, down, last: at, isObjected, calls, present, messages }: Course): readonly [why?: string, broken?: Assumption] {
+  function exempt(held: Course): readonly [why?: string, broken?: Assumption] {
+    const { config, began, down, skipped, isObjected, calls, present, messages, outstanding } = held;
     const { algorithm, mode } = config;
     const about = aboutElection(algorithm, mode);
     const purposes = [...messages.keys()].map((kind) => about.purposes[kind]);
     if (purposes.includes(undefined)) return ['not everybody elected in the same way'];
-    // What was over when it began has done it no harm. A ring leaves out whom it suspects, also one that lives.
-    const since = later(began, limits.aftermath);
-    const broken = breaches.before(about.forwards ? ['accurate-detector', ...rests] : rests, { since, at });
+    // What was over when it began has done it no harm.
+    const when = { since: later(began, limits.aftermath), at: held.last };
+    // A ring leaves out whom it suspects, and a voter does not renew its lease.
+    const broken = breaches.before(about.forwards || mode === 'safe' ? ['accurate-detector', ...rests] : rests, when);
     if (broken !== undefined) return [broken.says, broken.assumption];
-    const unknown = down.find((id) => present.has(id));
+    const unknown = down.find((id) => present.has(id)) ?? (about.forwards && skipped);
     if (unknown !== undefined) return [`${cluster.name(unknown)} was not known to live`];
+    // A delay is known only when the message arrives, and a pause when it is over: that may be after the election.
+    if (outstanding !== 0) return [outstanding > 0 ? 'messages are still on their way' : 'messages arrived twice'];
     // Where nothing was disturbed, an outcome that another election follows was wrong.
     if (isObjected) return [];
     if (calls.some(({ number }) => number !== calls[0]?.number)) return ['elections overlapped'];

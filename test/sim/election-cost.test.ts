@@ -1,0 +1,19 @@
+/** Elections that cost something else than their closed form, and were once called bugs for it: each is blamed on what brought it about. */
+import { expect, it } from 'vitest';
+import { aBug, costsIn } from './election-cost.ts';
+
+it.each([
+  ['bully', 25, 'messages are still on their way'],
+  ['timed', 62, 'messages arrived twice'],
+  ['ring', 251, 'p4 was not known to live'],
+  ['bully', 661, 'p7 started'],
+  ['bully', 598, 'which lives'],
+] as const)('%s, seed %i: %s', (algorithm, seed, why) => {
+  const costs = costsIn(algorithm, seed);
+  expect(costs.filter((cost) => aBug.test(cost))).toEqual([]);
+  expect(costs).toContainEqual(expect.stringMatching(`^expected-violation.*${why}`));
+});
+
+it('an election is not over while its winner waits for its detector: seed 943', () => {
+  expect(costsIn('bully', 943)).toContain('holds: 15 delivered, expected 3 to 15');
+});
