@@ -367,16 +367,16 @@ describe('the site', () => {
   });
 
   it('needs no network once it has loaded', async () => {
-    const page = await open('#view=lab');
-    await page.getByRole('button', { name: /Copy the address/ }).waitFor();
+    const page = await open('#view=room');
     const fetched = `performance.getEntriesByType('resource').filter(({ name }) => /further-.*js$/.test(name)).length`;
     await expect.poll(() => page.evaluate<number>(fetched), { timeout: 30_000 }).toBe(1);
     await page.waitForLoadState('networkidle');
     await page.context().setOffline(true);
-    for (const view of ['Room', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History']) {
+    for (const view of ['Room', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Lab']) {
       await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: view, exact: true }).click();
       await page.locator('p.waiting').waitFor({ state: 'detached' });
     }
+    await page.getByRole('button', { name: /Copy the address/ }).waitFor();
     await page.close();
   });
 

@@ -50,7 +50,7 @@ export default defineConfig(({ mode }) => ({
     assetsInlineLimit: 0,
     cssCodeSplit: false,
     modulePreload: { polyfill: false },
-    // All else that is needed at once is one file, which compresses better than two.
+    // All else that is needed at once is one file, which compresses better than two; so are the stories, and all other views.
     rolldownOptions: {
       output:
         mode === 'site'
@@ -59,6 +59,8 @@ export default defineConfig(({ mode }) => ({
                 groups: [
                   { name: opening, test: /world\/opening\.ts$/ },
                   { name: 'page', tags: ['$initial' as const] },
+                  { name: 'soon', test: /components\/soon\.tsx$/ },
+                  { name: 'further', test: /components\/(?:further|lab\/lab)\.tsx$/ },
                 ],
               },
             }

@@ -22,7 +22,7 @@ import { begin, type StageName } from './places.ts';
 import { carryOut } from './timeline.ts';
 
 const settledWithinMs = 60_000;
-/** No frame that took longer than this for so long, and nobody suspected or trusted anew: the stage is calm. */
+/** No frame that took longer than this, and than twice its link, for so long, and nobody suspected or trusted anew: the stage is calm. */
 const slowUs = 50_000;
 const calmUs = 1_000_000;
 const calmWithinMs = 20_000;
@@ -70,9 +70,12 @@ async function attempt(scenario: Scenario, on: StageName, seed: number, waits: D
   }
 }
 
+const slowestLink = ({ delay, links = [] }: Scenario): Duration =>
+  longest(longestOf(delay), ...links.flatMap((deed) => (deed.verb === 'delay' ? [longestOf(deed.delay)] : [])));
+
 /** How much longer than its link takes at most a message truly took: a busy machine adds to all delays, and only the oracle sees it. */
-function jitterOf({ delay, links = [] }: Scenario, history: readonly HistoryEvent[], from: TrueTime): Duration {
-  const asked = longest(longestOf(delay), ...links.flatMap((deed) => (deed.verb === 'delay' ? [longestOf(deed.delay)] : [])));
+function jitterOf(scenario: Scenario, history: readonly HistoryEvent[], from: TrueTime): Duration {
+  const asked = slowestLink(scenario);
   const taken = history.flatMap((e) => (e.kind === 'message.received' && e.trueUs > from ? [e.delayUs - asked] : []));
   return taken.reduce<number>((most, excess) => Math.max(most, excess), usualJitter) as Duration;
 }
@@ -98,15 +101,16 @@ async function started({ nodes }: Scenario, place: Place): Promise<TrueTime> {
  * unanswered, and until programs that are still busy with their own start have calmed down, or for so long at most. Tells
  * when the stage was set.
  */
-async function untilAllTrusted({ nodes }: Scenario, place: Place): Promise<TrueTime> {
-  const members = nodes.filter(({ role }) => role === 'member').length;
+async function untilAllTrusted(scenario: Scenario, place: Place): Promise<TrueTime> {
+  const slowFrom = Math.max(slowUs, 2 * slowestLink(scenario));
+  const members = scenario.nodes.filter(({ role }) => role === 'member').length;
   const deadline = performance.now() + calmWithinMs;
   let set = 0 as TrueTime;
   await eventually(settledWithinMs, 'not every member heard every other', async () => {
     const heard = new Map<string, HistoryEvent>();
     const history = await fetchHistory(place);
     for (const e of history) if (e.kind === 'heartbeat.trusted' || e.kind === 'heartbeat.suspected') heard.set(`${e.node} ${e.peer}`, e);
-    const slow = history.findLast((e) => e.kind === 'message.received' && e.delayUs > slowUs)?.trueUs ?? 0;
+    const slow = history.findLast((e) => e.kind === 'message.received' && e.delayUs > slowFrom)?.trueUs ?? 0;
     const unquiet = Math.max(slow, ...[...heard.values()].map(({ trueUs }) => trueUs));
     set = Math.max(0, ...history.map(({ trueUs }) => trueUs)) as TrueTime;
     const allTrusted = [...heard.values()].filter(({ kind }) => kind === 'heartbeat.trusted').length === members * (members - 1);
