@@ -13,6 +13,7 @@ export type Elected = EventOf<'election.elected'>;
 type Switched = EventOf<'node.switched'>;
 /** Of everybody that a process has heard of, whether it takes it for crashed. */
 type Opinions = ReadonlyMap<NodeId, 'suspected' | 'trusted'>;
+const noOpinions: Opinions = new Map();
 
 export class Cluster {
   readonly members = new Set<NodeId>();
@@ -104,7 +105,7 @@ export class Cluster {
 
   opinionsOf(id: NodeId): Opinions {
     const known = this.#opinions.get(id);
-    return known !== undefined && known.start === this.up.get(id) ? known.of : new Map();
+    return known !== undefined && known.start === this.up.get(id) ? known.of : noOpinions;
   }
   /** What is known of its name without its start, of which a history that is not whole tells nothing. */
   call(id: NodeId, name: string): void {

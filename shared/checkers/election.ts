@@ -32,6 +32,7 @@ export class ElectionJudge {
   #rules: Rules;
   #tell: Hears;
   #earlier: readonly Verdict[] = [];
+  #wasSwitched = false;
   #now = 0 as TrueTime;
 
   /** Where a `setting` is given, what elections cost is laid beside the closed forms. */
@@ -55,7 +56,10 @@ export class ElectionJudge {
   observe(event: HistoryEvent): void {
     this.#now = event.trueUs;
     // A process that starts, or is told of a change, follows nobody yet by what runs from now on: that is no fault of what ran until now.
-    const found = event.kind === 'node.switched' || event.kind === 'node.started' ? this.#rules.verdicts(event.trueUs) : undefined;
+    // Before the first change a start changes nothing, and verdicts, which compare every two members, are not asked for.
+    this.#wasSwitched ||= event.kind === 'node.switched';
+    const found =
+      event.kind === 'node.switched' || (event.kind === 'node.started' && this.#wasSwitched) ? this.#rules.verdicts(event.trueUs) : undefined;
     this.#tell(event);
     if (found !== undefined) this.#exchange(this.observer.cluster.electing(this.#configured), found);
   }

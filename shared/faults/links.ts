@@ -19,7 +19,9 @@ export type Fate = readonly TrueTime[] | Loss;
 export class Links {
   readonly #seed: number;
   readonly #intervene: Intervene | undefined;
-  readonly #each = new Map<number, Link>();
+  readonly #streams = new Map<number, Random>();
+  /** What rules that count, or have bursts, remember of each link. */
+  readonly #memories = new WeakMap<Rule, Map<number, Memory>>();
   /** As configured, and what was done since, the newest first. */
   #configured: readonly Rule[];
   #spells: readonly Spell[] = [];
@@ -81,8 +83,12 @@ export class Links {
 
   #judged(packet: Packet, now: TrueTime): Fate {
     if (now >= this.#until) this.#inForce(this.#spells.filter(({ until }) => until === undefined || until > now));
-    const { random, memoryOf } = this.#link(packet.from, packet.to);
-    const verdict = judge(this.#rules, packet, random, memoryOf);
+    const verdict = judge(
+      this.#rules,
+      packet,
+      () => this.#chance(packet),
+      (rule) => this.#memory(packet, rule),
+    );
     if (verdict.kind === 'drop') return verdict.why;
     const { after, notBefore = now } = verdict;
     const arrival = (delay: Duration): TrueTime => Math.max(later(now, delay), notBefore) as TrueTime;
@@ -100,29 +106,20 @@ export class Links {
     this.#until = Math.min(...spells.map(({ until }) => until ?? Number.POSITIVE_INFINITY));
   }
 
-  #link(from: NodeId, to: NodeId): Link {
-    const number = numberOf(from, to);
-    const known = this.#each.get(number);
-    if (known !== undefined) return known;
-    const link = { random: stream(this.#seed, 'link', from, to), memoryOf: remembering() };
-    this.#each.set(number, link);
-    return link;
+  /** A link gets its stream with its first draw, and a memory when a rule asks for one: a thousand nodes have a million links. */
+  #chance({ from, to }: Packet): number {
+    const known = this.#streams.get(numberOf(from, to));
+    const random = known ?? stream(this.#seed, 'link', from, to);
+    if (known === undefined) this.#streams.set(numberOf(from, to), random);
+    return random();
   }
-}
 
-/** A directed link: its chance, and what rules that count, or have bursts, remember of it. */
-interface Link {
-  readonly random: Random;
-  readonly memoryOf: (rule: Rule) => Memory;
-}
-
-function remembering(): Link['memoryOf'] {
-  const memories = new WeakMap<Rule, Memory>();
-  return (rule) => {
-    const memory = memories.get(rule) ?? blank();
-    memories.set(rule, memory);
+  #memory({ from, to }: Packet, rule: Rule): Memory {
+    const byLink = this.#memories.get(rule) ?? new Map<number, Memory>();
+    const memory = byLink.get(numberOf(from, to)) ?? blank();
+    this.#memories.set(rule, byLink.set(numberOf(from, to), memory));
     return memory;
-  };
+  }
 }
 
 /** So many broken connections are remembered: what is on its way arrives long before there are more. */

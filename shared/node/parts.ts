@@ -83,11 +83,19 @@ export function partsOf(config: NodeConfig) {
   }
 }
 
-/** Makes what belongs to a setup when that is another than before. It is asked for with each input, and what a node runs is one object until it is switched. */
-function once<S, P>(make: (setup: S) => P): (setup: S) => P {
+/**
+ * Makes what belongs to a setup once. It is asked for with each input, and what a node runs is one object until it is switched; simulated nodes
+ * may share a protocol, and then ask in turn.
+ */
+function once<S extends object, P>(make: (setup: S) => P): (setup: S) => P {
+  const all = new WeakMap<S, typeof last>();
   let last: { readonly setup: S; readonly made: P } | undefined;
   return (setup) => {
-    if (last === undefined || last.setup !== setup) last = { setup, made: make(setup) };
+    if (last?.setup !== setup) last = all.get(setup);
+    if (last === undefined) {
+      last = { setup, made: make(setup) };
+      all.set(setup, last);
+    }
     return last.made;
   };
 }
