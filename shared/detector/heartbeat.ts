@@ -82,6 +82,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
   const { every } = config;
   return {
     start(member, now) {
+      const arrivals = unheard(every);
       const all = peers(member).map((peer) => ({
         peer,
         incarnation: undefined,
@@ -89,7 +90,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
         heard: now.mono,
         beat: now.mono,
         suspected: false,
-        arrivals: unheard(every),
+        arrivals,
       }));
       const state: DetectorState = { member, peers: all, leader: null, term: null, awake: now.mono, catchingUp: false };
       return awaiting({ state, effects: [{ kind: 'set-timer', timer: 'heartbeat.beat', after: every }] }, now);
