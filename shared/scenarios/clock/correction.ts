@@ -26,7 +26,11 @@ function slewed(run: Run): Duration {
 
 /** Well below the 100 ms from which on a first correction is a step: a reading over real links is off to either side. */
 const offMs = 80;
-const takesItsTime = { says: 'the slew takes 1.6 seconds', met: (run: Run) => Math.abs(slewed(run) - seconds(1.6)) < milliseconds(80) };
+/** A reading is off by half of what a busy machine adds to a delay, and that takes twenty times as long to slew in. */
+const takesItsTime = {
+  says: 'the slew takes 1.6 seconds',
+  met: (run: Run) => Math.abs(slewed(run) - seconds(1.6)) < milliseconds(80) + 10 * run.jitter,
+};
 
 export const slewForward: Scenario = {
   ...base,
