@@ -104,8 +104,10 @@ const vitest = await createVitest({ root: copy, project: suites, watch: false, b
 await vitest.standalone();
 
 async function passes(area: string): Promise<boolean> {
-  const { testModules, unhandledErrors } = await vitest.runTestSpecifications(await vitest.globTestSpecifications([...(close[area] ?? [])]));
-  return unhandledErrors.length === 0 && testModules.every((module) => module.state() === 'passed');
+  const tests = await vitest.globTestSpecifications([...(close[area] ?? [])]);
+  const { unhandledErrors } = await vitest.runTestSpecifications(tests);
+  // The result itself also lists the files of earlier areas, as their last bug left them.
+  return unhandledErrors.length === 0 && tests.every(({ testModule }) => testModule?.state() === 'passed');
 }
 
 /** Whether all tests pass that load a source. */
@@ -128,18 +130,23 @@ async function isNoticed(area: string, { file, was, is }: Bug): Promise<boolean>
   return noticed;
 }
 
+/** Before and after the bugs of an area: tests that fail anyway would seem to notice all of them. */
+async function control(area: string): Promise<void> {
+  if (await passes(area)) return;
+  console.error(`the tests of ${area} fail without any bug: mend them first`);
+  process.exit(1);
+}
+
 let missed = 0;
 for (const { area, bugs } of planted) {
-  if (!(await passes(area))) {
-    console.error(`the tests of ${area} fail without any bug: mend them first`);
-    process.exit(1);
-  }
+  await control(area);
   let noticed = 0;
   for (const bug of bugs) {
     const found = await isNoticed(area, bug);
     console.log(`${found ? 'noticed' : 'MISSED '}  ${told(bug)}`);
     if (found) noticed += 1;
   }
+  await control(area);
   missed += bugs.length - noticed;
   console.log(`${area}: ${noticed} of ${bugs.length} noticed`);
 }

@@ -36,6 +36,14 @@ describe('an election', () => {
     expect(long.held(250)).toBeUndefined();
     expect(long.held(290)).toMatchObject({ initiators: [1, 2, 3] });
   });
+  it.each([
+    ['lives', 2, 'expected-violation'],
+    ['is down', 3, 'bug'],
+  ])('in which a message never arrives at a process that %s (p%i) and too few are sent ends as %s', (_, to, verdict) => {
+    const course = new Course().says(200, 3, { kind: 'node.stopped', how: 'crashed' }).calls(300, 1, 2);
+    course.says(300, 1, { kind: 'message.sent', to, message: { kind: 'bully.election', number: 2 } });
+    expect(course.held(9_000)?.verdict).toMatchObject({ verdict });
+  });
   it('is not measured by forms for one call where somebody called twice', () => {
     expect(new Course().held(500)?.verdict.verdict).toBe('bug');
     expect(new Course().calls(20, 1, 1).held(500)?.verdict).toMatchObject({ verdict: 'expected-violation' });
