@@ -110,11 +110,11 @@ async function passes(area: string): Promise<boolean> {
   return unhandledErrors.length === 0 && tests.every(({ testModule }) => testModule?.state() === 'passed');
 }
 
-/** Whether all tests pass that load a source. */
-function passesWherever(file: string): boolean {
+/** Whether all tests pass that load any of these sources. */
+function passesWherever(files: readonly string[]): boolean {
   const options = [...suites.flatMap((name) => ['--project', name]), '--bail', '1', '--reporter', 'dot', '--passWithNoTests'];
   const program = join(copy, 'node_modules', 'vitest', 'vitest.mjs');
-  return spawnSync(process.execPath, [program, 'related', '--run', file, ...options], { cwd: copy, stdio: 'ignore' }).status === 0;
+  return spawnSync(process.execPath, [program, 'related', '--run', ...files, ...options], { cwd: copy, stdio: 'ignore' }).status === 0;
 }
 
 async function isNoticed(area: string, { file, was, is }: Bug): Promise<boolean> {
@@ -125,7 +125,7 @@ async function isNoticed(area: string, { file, was, is }: Bug): Promise<boolean>
     vitest.invalidateFile(path);
   };
   write(source.replace(was, () => is));
-  const noticed = !(await passes(area)) || (!isQuick && !passesWherever(file));
+  const noticed = !(await passes(area)) || (!isQuick && !passesWherever([file]));
   write(source);
   return noticed;
 }
@@ -134,6 +134,11 @@ async function isNoticed(area: string, { file, was, is }: Bug): Promise<boolean>
 async function control(area: string): Promise<void> {
   if (await passes(area)) return;
   console.error(`the tests of ${area} fail without any bug: mend them first`);
+  process.exit(1);
+}
+
+if (!isQuick && !passesWherever([...new Set(planted.flatMap(({ bugs }) => bugs.map(({ file }) => file)))])) {
+  console.error('tests that load these sources fail without any bug: `npm test` names them');
   process.exit(1);
 }
 

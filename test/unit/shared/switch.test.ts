@@ -107,7 +107,7 @@ describe('where the ledger has seen a later token than the lock gives', () => {
   ])('what counts is the token that there is, and not the term of the leader: %s', (_, maker, isOutrun) => {
     const mutex = { ...mutexDefaults, algorithm: 'raymond' as const, links: 'fair-loss' as const };
     const bench = new Bench<Node>(node({ role: 'member', clock: 'berkeley', cristian, berkeley, mutex }), member(one));
-    bench.hear(three, { kind: 'mutex.renewed', epoch: term(one, 9), hop: 0, at: one }, 1).hear(ledger, refusal(bench, 0, term(maker)), 1);
+    bench.hear(three, { kind: 'mutex.renewed', epoch: term(one, 9), hop: 0, at: three }, 1).hear(ledger, refusal(bench, 0, term(maker)), 1);
     expect(bench.sent.some(({ message }) => message.kind === 'node.outrun')).toBe(isOutrun);
   });
 });
