@@ -12,7 +12,11 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const changes: readonly (readonly [file: string, from: string, to: string])[] = [
   ['shared/wire/version.ts', 'most: 1 }', 'most: 2 }'],
   ['shared/model/schema.ts', 'setup: count.optional(), ...shape', 'setup: count.optional(), mood: z.string().optional(), ...shape'],
-  ['shared/host/host.ts', 'const message = links.told(from, to, honest);', "const message = { ...links.told(from, to, honest), mood: 'curious' };"],
+  [
+    'shared/host/host.ts',
+    'const message = links.applyLies(from, to, honest);',
+    "const message = { ...links.applyLies(from, to, honest), mood: 'curious' };",
+  ],
 ];
 
 /** The folder of the newer build, with `parts` of this one beside its source; it goes when the test is over. */
