@@ -5,7 +5,7 @@
  */
 import type { ElectionConfig } from '../elections/config.ts';
 import type { EventOf } from '../history.ts';
-import { formatTerm, type NodeId } from '../protocol.ts';
+import { formatTerm, type NodeId, type Term } from '../protocol.ts';
 import { type Fold, telling } from './rule.ts';
 
 /** By which a process follows somebody, itself perhaps. */
@@ -113,6 +113,9 @@ export class Cluster {
   }
   name(id: NodeId): string {
     return this.#names.get(id) ?? `node ${id}`;
+  }
+  nameLeader({ node, term }: { readonly node: NodeId; readonly term: Term }): string {
+    return `${this.name(node)} (term ${formatTerm(term)})`;
   }
   named(ids: readonly NodeId[]): string {
     return ids.map((id) => this.name(id)).join(', ');

@@ -1,4 +1,4 @@
-/** What is said of every algorithm beside its paper. Checkers, routing, metrics and the page read this, and know no algorithm by its name. */
+/** What is said of every algorithm beside its paper. Checkers, routing, metrics and the page read this. */
 import type { Assumption } from './assumptions.ts';
 import type { Shapes } from './schema.ts';
 

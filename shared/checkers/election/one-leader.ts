@@ -4,10 +4,9 @@
  */
 import type { HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
-import { compareTerms, formatTerm } from '../../protocol.ts';
+import { compareTerms } from '../../protocol.ts';
 import { type Duration, elapsed, longest, none, type TrueTime } from '../../time.ts';
 import { ms } from '../breaches.ts';
-import type { Elected } from '../cluster.ts';
 import type { Observer } from '../observer.ts';
 import type { Rule } from '../rule.ts';
 
@@ -25,9 +24,8 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
     if (first === undefined || second === undefined) return;
     together = longest(together, elapsed(second.trueUs, at));
     if (elapsed(second.trueUs, at) <= settle()) return;
-    const nameLeader = ({ node, term }: Elected): string => `${cluster.name(node)} (term ${formatTerm(term)})`;
     // Told once for each two reigns: what they lasted in the end may still grow.
-    const says = `${nameLeader(first)} and ${nameLeader(second)} both led for more than ${ms(settle())}`;
+    const says = `${cluster.nameLeader(first)} and ${cluster.nameLeader(second)} both led for more than ${ms(settle())}`;
     const when = { at, since: second.trueUs };
     // What hid the two from each other is to blame, if anything did; on a ring also what hid others.
     findings.violated({ ...when, of: [first.node, second.node], or: when, says, proof: [first, second] });

@@ -4,7 +4,7 @@
  */
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
-import { formatTerm, type NodeId, type Term } from '../../protocol.ts';
+import type { NodeId } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
 import type { Observer } from '../observer.ts';
 import type { Rule } from '../rule.ts';
@@ -17,7 +17,6 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Rul
   const findings = observer.findings('election.one-lease', safety);
   const leases = new Map<NodeId, Lease>();
   let count = 0;
-  const nameLeader = (node: NodeId, term: Term): string => `${cluster.name(node)} (term ${formatTerm(term)})`;
   const end = ({ node }: HistoryEvent): boolean => leases.delete(node);
   return {
     on: {
@@ -29,7 +28,7 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Rul
         leases.set(event.node, event);
         for (const other of leases.values())
           if (other.node !== event.node && endOf(other) > event.trueUs)
-            findings.broke(event, `${nameLeader(other.node, other.term)} and ${nameLeader(event.node, event.term)} both hold a lease`, {
+            findings.broke(event, `${cluster.nameLeader(other)} and ${cluster.nameLeader(event)} both hold a lease`, {
               after: other,
             });
       },
@@ -38,7 +37,7 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Rul
         if (term?.node !== event.node || cluster.members.size === 1) return;
         const lease = leases.get(event.node);
         if (lease === undefined || endOf(lease) < event.trueUs)
-          findings.broke(event, `${nameLeader(event.node, term)} sent ${event.message.kind} without a lease`, { after: lease });
+          findings.broke(event, `${cluster.nameLeader({ node: event.node, term })} sent ${event.message.kind} without a lease`, { after: lease });
       },
     },
     verdicts: (at) => [findings.verdict(at, `leases: ${count}${findings.unless(', one holder at a time')}`)],
