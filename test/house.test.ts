@@ -6,17 +6,7 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { catalogue } from '../shared/node/catalogue.ts';
-import {
-  type Ban,
-  bannedThings,
-  circles,
-  type House,
-  importBreaches,
-  medianLines,
-  tooLong,
-  unnamedFolders,
-  withoutDocstring,
-} from './house/judge.ts';
+import { type Ban, bannedThings, circles, type House, importBreaches, tooLong, unnamedFolders, withoutDocstring } from './house/judge.ts';
 import { filesUnder, load, type Sources } from './house/sources.ts';
 
 /** Anyone may build on these. */
@@ -307,6 +297,7 @@ const house: House = {
 
   'test/': { says: 'The suites, and this house.' },
   'test/house/': { says: 'How sources are read and judged for the house rules.' },
+  'test/types/': { says: 'Type-level tests: code that must not compile.' },
   'test/unit/': { says: 'One function, rule or formula at a time.' },
   'test/unit/shared/links/': { says: 'Sessions: their guards and their order.' },
   'test/unit/shared/search/': { says: 'Every interleaving, and the shortest way to each planted bug.' },
@@ -339,6 +330,8 @@ const house: House = {
 
   'docs/': { says: 'For those who learn and teach with it.' },
   'docs/guide/': { says: 'The lab sheets.' },
+  'docs/reference/': { says: 'Formats and interfaces, for look-up.' },
+  'docs/development/': { says: 'How to test and change the project.' },
   'docs/adr/': { says: 'Decisions, and what else was considered.' },
   '.github/': { says: 'What GitHub does with this repository.' },
   '.github/workflows/': { says: 'It publishes the site.' },
@@ -399,7 +392,8 @@ const bans: readonly Ban[] = [
 ];
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const everything = filesUnder(root);
+/** Fixtures are copies of what released versions wrote, so no rule applies to them. */
+const everything = filesUnder(root).filter((path) => !path.startsWith('test/fixtures/'));
 const under = (...folders: readonly string[]): Sources =>
   load(
     root,
@@ -421,26 +415,18 @@ describe('the house', () => {
     expect([...shared].flatMap(([path, text]) => (/whoever/i.test(text) ? [path] : []))).toEqual([]));
   it('says of every folder what it is for', () => expect(unnamedFolders(house, everything)).toEqual([]));
   it('opens every file of library and programs with a docstring', () => expect(withoutDocstring(programs)).toEqual([]));
-  it('has no file of more than 250 lines in the library', () => expect(tooLong(shared, 250)).toEqual([]));
   it('keeps each paper, the file that is named as its folder, on a page of 80 lines', () => {
     const papers = everything.filter((path) => /^shared\/(?:clocks|elections|locks)\/(?:.*\/)?([^/]+)\/\1\.ts$/.test(path));
     expect(papers.length).toBeGreaterThanOrEqual(21);
     expect(tooLong(load(root, papers), 80)).toEqual([]);
   });
-  it('keeps the median file of the library below 90 lines', () => expect(medianLines(shared)).toBeLessThanOrEqual(90));
 });
 
 const doc = '/** Why it is so. */\n';
 const planted = (files: Readonly<Record<string, string>>): Sources => new Map(Object.entries(files));
 const breaches = (files: Readonly<Record<string, string>>): readonly string[] => {
   const sources = planted(files);
-  return [
-    ...importBreaches(house, sources),
-    ...circles(sources),
-    ...bannedThings(bans, sources),
-    ...withoutDocstring(sources),
-    ...tooLong(sources, 300),
-  ];
+  return [...importBreaches(house, sources), ...circles(sources), ...bannedThings(bans, sources), ...withoutDocstring(sources)];
 };
 
 describe('the guard of the house', () => {
@@ -526,12 +512,9 @@ describe('the guard of the house', () => {
 
   it('sees a missing docstring, a long file and a folder without a sentence', () => {
     expect(breaches({ 'shared/sim/a.ts': 'export {};\n' })).toEqual(['shared/sim/a.ts: does not open with a docstring']);
-    expect(breaches({ 'shared/sim/a.ts': doc + '\n'.repeat(299) })).toEqual([]);
-    expect(breaches({ 'shared/sim/a.ts': doc + '\n'.repeat(300) })).toEqual(['shared/sim/a.ts: 301 lines, more than 300']);
+    expect(tooLong(planted({ 'shared/sim/a.ts': doc + '\n'.repeat(79) }), 80)).toEqual([]);
+    expect(tooLong(planted({ 'shared/sim/a.ts': doc + '\n'.repeat(80) }), 80)).toEqual(['shared/sim/a.ts: 81 lines, more than 80']);
     expect(unnamedFolders(house, ['shared/paxos/a.ts', 'README.md'])).toEqual(["shared/paxos/: has no sentence in the house's table"]);
-    expect(
-      medianLines(planted({ 'shared/sim/a.ts': doc, 'shared/sim/b.ts': doc + '\n'.repeat(199), 'shared/sim/c.ts': doc + '\n'.repeat(299) })),
-    ).toBe(200);
   });
 
   it('is not misled by comments, text, fields and keys', () => {

@@ -40,7 +40,9 @@ function broughtNode() {
 
 /** Has npm fetch one into its cache, where it stays. */
 function fetchedNode() {
-  process.stderr.write('Lockstep runs on Node ' + needed + ', and this is ' + process.versions.node + ': npm fetches one, which takes a while the first time\n');
+  process.stderr.write(
+    'Lockstep runs on Node ' + needed + ', and this is ' + process.versions.node + ': npm fetches one, which takes a while the first time\n'
+  );
   var npm = process.env.npm_execpath;
   var args = ['exec', '--yes', '--package=node@' + needed, '--', 'node', '-p', 'process.execPath'];
   var options = { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'], shell: !npm };

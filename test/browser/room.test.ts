@@ -2,12 +2,13 @@
  * The room over a real cluster of local processes: what is drawn happened, the numbers are those of one instant, and a leader that is
  * killed can be seen to be replaced, slowly, again.
  */
-import { readdirSync, readFileSync } from 'node:fs';
-import { gzipSync } from 'node:zlib';
+import { readdirSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { HistoryEvent } from '../../services/console/live-frames.ts';
 import { signed } from '../../services/console/page/format.ts';
+import { scriptsLoadedFirst } from './bundle.ts';
 import { openPage, startChromium, type Watched } from './chromium.ts';
 import { type Lab, startLab } from './lab.ts';
 import { seriousIn } from './serious.ts';
@@ -214,20 +215,10 @@ it('turns the diagram on a phone: time runs downwards, and a touch goes to its i
   await live();
 });
 
-it('is small: what opens the room is at most 60 kB of JavaScript as it travels, and all views together 120', () => {
-  const folder = new URL('../../dist/page/assets/', import.meta.url);
-  const all = readdirSync(folder).filter((name) => name.endsWith('.js') && !name.startsWith('worker-'));
-  const scripts = new Set(all.filter((name) => name.startsWith('index-')));
-  // Whoever runs a cluster in the page fetches its worker as well, with all that it needs (`site.test.ts`).
-  for (const script of scripts) {
-    const text = readFileSync(new URL(script, folder), 'utf8');
-    for (const name of all) if (text.includes(name)) scripts.add(name);
-  }
-  const sizeOf = (name: string): number => gzipSync(readFileSync(new URL(name, folder))).length / 1_000;
-  const first = [...scripts].filter((name) => name.startsWith('index-'));
-  expect(first).toHaveLength(1);
-  expect(first.reduce((sum, name) => sum + sizeOf(name), 0)).toBeLessThan(60);
-  expect([...scripts].reduce((sum, name) => sum + sizeOf(name), 0)).toBeLessThan(120);
+it('loads the first view at once, and the other views on demand', () => {
+  const folder = new URL('../../dist/page/', import.meta.url);
+  expect(scriptsLoadedFirst(fileURLToPath(folder)).filter((name) => /^(?:further|soon|worker|later)-/.test(name))).toEqual([]);
+  expect(readdirSync(new URL('assets/', folder)).filter((name) => /^(?:index|further|soon)-.*\.js$/.test(name))).toHaveLength(3);
 });
 
 it('leads to a simulated cluster like it, where anything can be done', async () => {

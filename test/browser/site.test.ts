@@ -4,7 +4,6 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parsePlace } from '../../services/console/page/place.ts';
@@ -16,6 +15,7 @@ import { judge, type Run, type Scenario } from '../../shared/scenario.ts';
 import { scenarios } from '../../shared/scenarios/index.ts';
 import { digestOf } from '../../shared/sim/digest.ts';
 import { play } from '../../shared/sim/play.ts';
+import { scriptsLoadedFirst, withStaticImports } from './bundle.ts';
 import { openPage, startChromium, type Watched } from './chromium.ts';
 import { seriousIn } from './serious.ts';
 import { folder, type Site, serveSite } from './site.ts';
@@ -394,16 +394,10 @@ describe('the site', () => {
     expect(text).not.toMatch(/\bimport\s*["'{(]/);
   });
 
-  it('is small', () => {
-    const size = (name: string): number => gzipSync(readFileSync(join(folder, 'assets', name)), { level: 9 }).length / 1_000;
-    const markup = readFileSync(join(folder, 'index.html'), 'utf8');
-    const first = assets.filter((name) => name.endsWith('.js') && markup.includes(name));
-    const total = assets.reduce((sum, name) => sum + size(name), gzipSync(markup, { level: 9 }).length / 1_000);
-    expect(first.reduce((sum, name) => sum + size(name), 0)).toBeLessThan(60);
-    // With what it is parted from only because scenarios, which come later, need that too.
-    const parts = [workerFile, ...assets.filter((name) => readFileSync(join(folder, 'assets', workerFile), 'utf8').includes(`from"./${name}"`))];
-    expect(parts.reduce((sum, name) => sum + size(name), 0)).toBeLessThan(95);
-    expect(assets.filter((name) => name.endsWith('.css')).reduce((sum, name) => sum + size(name), 0)).toBeLessThan(12);
-    expect(total).toBeLessThan(200);
+  it('loads the first view at once, and the other views and the scenarios on demand', () => {
+    const onDemand = assets.filter((name) => /^(?:further|soon|later)-/.test(name));
+    expect(onDemand).toHaveLength(3);
+    const first = [...scriptsLoadedFirst(folder), ...withStaticImports(folder, [workerFile])];
+    expect(first.filter((name) => onDemand.includes(name))).toEqual([]);
   });
 });

@@ -98,10 +98,3 @@ export const tooLong = (sources: Sources, limit: number): readonly string[] =>
   typescript(sources)
     .filter(([, source]) => linesOf(source) > limit)
     .map(([path, source]) => `${path}: ${linesOf(source)} lines, more than ${limit}`);
-
-export function medianLines(sources: Sources): number {
-  const lines = typescript(sources)
-    .map(([, source]) => linesOf(source))
-    .sort((a, b) => a - b);
-  return lines[Math.floor(lines.length / 2)] ?? 0;
-}

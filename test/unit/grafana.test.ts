@@ -7,7 +7,6 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { files } from '../../grafana/build/files.ts';
 import { layout, timeSeries } from '../../grafana/build/panels.ts';
-import type { Defaults, Link, Options, Override, Dashboard as Taken } from '../../grafana/build/schema.ts';
 import { type MetricName, metrics } from '../../shared/metrics.ts';
 import { alerts, metricsIn, wrong } from './expressions.ts';
 
@@ -163,23 +162,6 @@ describe('dashboards', () => {
     const panel = timeSeries({ title: 'any', description: 'any', queries: [] });
     expect(() => layout([{ height: 4, panels: Array.from({ length: 5 }, () => panel) }])).toThrow('evenly');
   });
-});
-
-/** The compiler refuses: `npm run typecheck` fails where one of these lines would be taken. */
-test('what Grafana does not take does not compile', () => {
-  const refused = [
-    // @ts-expect-error a word that the option does not have
-    { custom: { drawStyle: 'curve' } } satisfies Defaults<'timeseries'>,
-    // @ts-expect-error an option of another kind of panel
-    { showValue: 'never', colorMode: 'value' } satisfies Partial<Options<'status-history'>>,
-    // @ts-expect-error an option that is misspelt where some series depart from the others
-    { id: 'custom.lineStile', value: { fill: 'dash' } } satisfies Override['properties'][number],
-    // @ts-expect-error a link that leaves out what Grafana needs
-    { type: 'link', title: 'Control room', url: '$console' } satisfies Link,
-    // @ts-expect-error a field that no dashboard has
-    { schemaVersion: 42, templating: {}, annotations: {}, panels: [], autoRefresh: '1s' } satisfies Taken,
-  ];
-  expect(refused).toHaveLength(5);
 });
 
 describe('provisioning', () => {
