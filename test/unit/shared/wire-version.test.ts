@@ -2,6 +2,7 @@
  * What each wire version says. A cluster is updated node by node, so a schema that changes without a new version is one that half of the
  * cluster does not have.
  */
+import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
@@ -52,13 +53,30 @@ const all = (schemas: Readonly<Record<string, z.ZodType>>): readonly string[] =>
     .toSorted();
 const spoken = (): string => [`frame ${shape(frame)}`, '', ...all(messages), '', ...all(events), ''].join('\n');
 
+const folder = fileURLToPath(new URL('../../golden/wire/', import.meta.url));
+
+/** Wire versions that a release has used. The digest makes the test fail even if both copies of the record are edited. */
+const released = [{ version: 1, commit: '86be207', sha256: '63c9190e28506eed0fe870c719acfadc0a5dac7722d88f1ef48a571d4cb3a393' }];
+
+describe.each(released)('wire version $version, released with $commit', ({ version, commit, sha256 }) => {
+  const original = () => readFileSync(new URL(`../../fixtures/released/${commit}/wire-${version}.txt`, import.meta.url), 'utf8');
+  const frozen = `Wire version ${version} is frozen. Restore test/golden/wire/${version}.txt from git. To change a schema, raise \`most\` in the wire versions.`;
+
+  it('has the record that the release wrote', () => {
+    expect(createHash('sha256').update(original()).digest('hex'), frozen).toBe(sha256);
+    expect(existsSync(`${folder}${version}.txt`), frozen).toBe(true);
+    expect(readFileSync(`${folder}${version}.txt`, 'utf8'), frozen).toBe(original());
+  });
+
+  it('is not newer than the current version', () => expect(wireVersions.most).toBeGreaterThanOrEqual(version));
+});
+
 describe('a wire version', () => {
-  const folder = fileURLToPath(new URL('../../golden/wire/', import.meta.url));
   const file = `${folder}${wireVersions.most}.txt`;
 
   it('says what it has always said: whoever changes a schema raises `most` in shared/wire/version.ts', async () => {
-    // Only a version that is new is written down, and no option of the test runner writes one over.
-    if (existsSync(file)) expect(spoken()).toBe(readFileSync(file, 'utf8'));
+    // The test writes only the missing record of an unreleased version. `vitest -u` cannot overwrite a record.
+    if (existsSync(file) || released.some(({ version }) => version === wireVersions.most)) expect(spoken()).toBe(readFileSync(file, 'utf8'));
     else await expect(spoken()).toMatchFileSnapshot(file);
   });
 
