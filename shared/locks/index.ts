@@ -32,6 +32,9 @@ export const kindsOf = (name: MutexAlgorithm): readonly string[] => Object.keys(
 /** The locks whose processes talk to each other in this way. */
 export const locksOn = (topology: About['topology']): readonly MutexAlgorithm[] => lockNames.filter((name) => locks[name].topology === topology);
 
+/** The locks that are safe only over links that keep the order of messages. */
+export const fifoLocks: readonly MutexAlgorithm[] = lockNames.filter((name) => locks[name].safety.includes('fifo'));
+
 const leases = new Set(all.map((about) => kindFor(about, 'lease')));
 /** Whether a message grants a lease, under any lock. */
 export const isLease = (kind: string): boolean => leases.has(kind);

@@ -49,4 +49,4 @@ export const catalogue: Catalogue = Object.fromEntries([
   ...Object.values(elections).map((about) => [about.name, electionOf(about)]),
 ]);
 
-export { locksOn } from '../locks/index.ts';
+export { fifoLocks, locksOn } from '../locks/index.ts';

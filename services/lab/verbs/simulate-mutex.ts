@@ -2,7 +2,7 @@
 
 import { type Delay, uniform } from '../../../shared/faults/delay.ts';
 import type { MutexAlgorithm, MutexConfig } from '../../../shared/locks/config.ts';
-import { locksOn } from '../../../shared/node/catalogue.ts';
+import { fifoLocks, locksOn } from '../../../shared/node/catalogue.ts';
 import { type MeasuredMutex, measureMutex, type Times } from '../../../shared/sim/measure-mutex.ts';
 import { type Duration, milliseconds } from '../../../shared/time.ts';
 import { exitCodes, Failure } from '../failure.ts';
@@ -21,13 +21,16 @@ export interface MutexFlags {
   readonly yields: boolean;
   readonly onCrash: MutexConfig['onCrash'];
   readonly links: MutexConfig['links'];
+  readonly fifo: boolean;
   readonly runs: number;
   readonly seed: number;
 }
 
 export function simulateMutex(flags: MutexFlags): readonly [MeasuredMutex, readonly string[]] {
   const { mutex: algorithm = 'central-lease', nodes = 5, down = [], delay = uniform(milliseconds(5), milliseconds(25)), section } = flags;
-  const { loss, entries, tree, quorums, yields, onCrash, links, runs, seed } = flags;
+  const { loss, entries, tree, quorums, yields, onCrash, runs, seed } = flags;
+  // --no-fifo must not take retransmission away from a lock that does not need ordered links.
+  const links = !flags.fifo && fifoLocks.includes(algorithm) ? 'fair-loss' : flags.links;
   const strange = down.find((id) => id < 1 || id > nodes);
   if (strange !== undefined) throw usage(`there is no member ${strange}: the ids are 1 to ${nodes}`);
   if (new Set(down).size === nodes) throw usage('--down: somebody must be left to enter');

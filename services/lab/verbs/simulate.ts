@@ -4,7 +4,7 @@ import { type Command, Option } from 'commander';
 import type { Average } from '../../../shared/clocks/agreement.ts';
 import type { Estimator } from '../../../shared/clocks/cristian/estimators.ts';
 import { type Delay, uniform } from '../../../shared/faults/delay.ts';
-import { locksOn } from '../../../shared/node/catalogue.ts';
+import { fifoLocks, locksOn } from '../../../shared/node/catalogue.ts';
 import type { ClockRule } from '../../../shared/node.ts';
 import { type Measured, measure } from '../../../shared/sim/measure.ts';
 import { type Duration, milliseconds, none, ppm } from '../../../shared/time.ts';
@@ -91,6 +91,9 @@ export function registerSimulate(program: Command): void {
         .choices(['perfect', 'fair-loss'])
         .default('perfect'),
     )
+    .addOption(
+      new Option('--no-fifo', "let messages of Lamport's lock overtake each other; for that lock, the same as --links fair-loss").conflicts('links'),
+    )
     .addOption(new Option('--on-crash <how>', 'what a missing permission is worth').choices(['block', 'suspect']).default('block'))
     .option('--for <duration>', 'how long each run lasts (default: one reading, or 60s of rounds)', duration)
     .option('--runs <n>', 'how many runs, each with a seed of its own', whole(1, 1_000_000), 1)
@@ -132,6 +135,7 @@ const listeners: Readonly<Record<string, readonly string[]>> = {
   quorums: locksOn('quorums'),
   yields: locksOn('quorums'),
   links: locks,
+  fifo: fifoLocks,
   onCrash: locks,
   for: [...clocks, ...elections],
 };

@@ -111,6 +111,41 @@ it('says which options an experiment does not listen to', async () => {
   ]);
 });
 
+describe('simulate --no-fifo', () => {
+  async function simulate(...args: readonly string[]) {
+    const error = vi.spyOn(console, 'error').mockReturnValue();
+    const log = vi.spyOn(console, 'log').mockReturnValue();
+    try {
+      await lab(['simulate', '--entries', '30', '--json', ...args]);
+      return { result: JSON.parse(log.mock.calls[0]?.[0]), warnings: error.mock.calls.flat() };
+    } finally {
+      vi.restoreAllMocks();
+    }
+  }
+
+  it("reorders the messages of Lamport's lock, and the verdict names the broken assumption", async () => {
+    const { result, warnings } = await simulate('--mutex', 'lamport', '--no-fifo');
+    expect(result.verdicts).toContainEqual(
+      expect.objectContaining({ rule: 'mutex.exclusion', verdict: 'expected-violation', detail: expect.stringContaining('not FIFO') }),
+    );
+    expect(warnings).toEqual([]);
+    expect(result).toEqual((await simulate('--mutex', 'lamport', '--links', 'fair-loss')).result);
+    expect((await simulate('--mutex', 'lamport')).result.mutex.overlaps).toBe(0);
+  });
+
+  it('has no effect on other locks, and warns about that', async () => {
+    const lossy = ['--mutex', 'ricart-agrawala', '--loss', '0.1'];
+    const { result, warnings } = await simulate(...lossy, '--no-fifo');
+    expect(result).toEqual((await simulate(...lossy)).result);
+    expect(warnings).toEqual([expect.stringContaining('--no-fifo')]);
+  });
+
+  it('cannot be combined with --links', async () => {
+    const refused = await lab(['simulate', '--mutex', 'lamport', '--no-fifo', '--links', 'perfect']);
+    expect(refused).toMatchObject({ code: 2, err: expect.stringContaining('cannot be used with') });
+  });
+});
+
 it.each([
   ['simulate', /critical section takes\s+\(default: 20ms\)/],
   ['nemesis', /up to ten minutes\s+\(default: 60s\)/],
