@@ -15,7 +15,9 @@ const strangers = 64;
 
 export function createHealthPort(cluster: Cluster, room: ControlRoom, metrics: Scrape): Port {
   const missing = (): readonly string[] => (room.picture.up.size > 0 ? [] : [`a node: none of ${room.nodes.length} is heard`]);
-  return openPort(routes(namesOf(cluster), { missing, metrics, targets: targetsOf(cluster) }), strangers);
+  const readiness = (): object => ({ ok: missing().length === 0, up: room.picture.up.size, nodes: room.nodes.length });
+  const answers = { missing, readiness, errorFields: { ok: false }, metrics, targets: targetsOf(cluster) };
+  return openPort(routes(namesOf(cluster), answers), strangers);
 }
 
 /** Who a node is, is a label of its target, and never of its metrics: no node can take another's name. */

@@ -17,6 +17,10 @@ import { socketLimits } from './socket-limits.ts';
 export interface Answers {
   /** What is missing until this program is ready; nothing once it is. */
   missing(): readonly string[];
+  /** Extra fields for the body of `/readyz`. */
+  readiness?(): object;
+  /** Extra fields for the body of an error response. */
+  readonly errorFields?: object;
   /** Only a node has one here. */
   state?(): unknown;
   readonly metrics?: Scrape;
@@ -66,7 +70,7 @@ function refuse(socket: Duplex, status: string): void {
 }
 
 /** What every program answers on the port that is never published. */
-export function routes(knows: Knows, { missing, state, metrics, targets }: Answers): Express {
+export function routes(knows: Knows, { missing, readiness, errorFields, state, metrics, targets }: Answers): Express {
   const app = express();
   app.disable('x-powered-by');
   app.disable('etag');
@@ -78,14 +82,14 @@ export function routes(knows: Knows, { missing, state, metrics, targets }: Answe
   );
   app.use((request, response, next) => {
     if (knows(request.headers.host)) next();
-    else response.status(403).json({ error: 'this name is none of the cluster' });
+    else response.status(403).json({ ...errorFields, error: 'this name is none of the cluster' });
   });
   app.get('/healthz', (_, response) => {
     response.json({ ok: true });
   });
   app.get('/readyz', (_, response) => {
     const lacks = missing();
-    response.status(lacks.length === 0 ? 200 : 503).json({ ready: lacks.length === 0, missing: lacks });
+    response.status(lacks.length === 0 ? 200 : 503).json({ ready: lacks.length === 0, missing: lacks, ...readiness?.() });
   });
   if (state !== undefined)
     app.get('/state', (_, response) => {
@@ -100,7 +104,7 @@ export function routes(knows: Knows, { missing, state, metrics, targets }: Answe
       response.json(targets);
     });
   app.use((_, response) => {
-    response.status(404).json({ error: 'not found' });
+    response.status(404).json({ ...errorFields, error: 'not found' });
   });
   return app;
 }

@@ -78,6 +78,8 @@ describe('the console', () => {
     await program.line(/the control room is open/);
     expect(await ask(metrics, '/healthz')).toMatchObject({ status: 200, text: '{"ok":true}' });
     await expect.poll(async () => (await ask(metrics, '/readyz')).status, { timeout: 10_000 }).toBe(200);
+    const readiness = async () => JSON.parse((await ask(metrics, '/readyz')).text);
+    await expect.poll(readiness, { timeout: 30_000 }).toEqual({ ready: true, missing: [], ok: true, up: nodes.length, nodes: nodes.length });
     for (const path of ['/healthz', '/metrics']) {
       expect(await ask(metrics, path, { method: 'HEAD' })).toMatchObject({ status: 200, text: '' });
       expect((await ask(metrics, `${path}?probe=1`)).status).toBe(200);
@@ -94,7 +96,17 @@ describe('the console', () => {
     ])
       expect(text).toContain(line);
     expect(text).toMatch(/^lockstep_build_info\{version="[\d.]+",wire="\d+",node_version="24\.[\d.]+"\} 1$/m);
-    expect((await ask(metrics, '/api/state')).status).toBe(404);
+    const unknown = await ask(metrics, '/api/state');
+    expect([unknown.status, JSON.parse(unknown.text)]).toEqual([404, { ok: false, error: 'not found' }]);
+  });
+
+  it('is not ready while no node is up, and reports how many it expects', async () => {
+    const { env, metrics } = await besides();
+    const absent = await choosePorts(nodes, { base: 0, console: 0 });
+    const { CLUSTER } = consoleEnvironment(nodes, {}, { ...launcher.place, ports: absent });
+    await run({ ...env, CLUSTER }).line(/the control room is open/);
+    const { status, text } = await ask(metrics, '/readyz');
+    expect([status, JSON.parse(text)]).toMatchObject([503, { ready: false, ok: false, up: 0, nodes: nodes.length }]);
   });
 
   it('does not start with an environment that is wrong, and says all that is', async () => {
