@@ -189,7 +189,8 @@ services:
     image: prom/prometheus:v3.13.2
     user: "65534:65534"
     command:
-      - --config.file=/etc/lockstep/prometheus/prometheus.yml
+      # PROMETHEUS_CONFIG=NAME selects grafana/prometheus/NAME.yml. The file is copied into the image, so add --build after editing it.
+      - --config.file=/etc/lockstep/prometheus/${PROMETHEUS_CONFIG:-prometheus}.yml
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=6h
     tmpfs: ["/tmp:size=16m,mode=1777,noexec,nosuid,nodev"]

@@ -127,7 +127,8 @@ const writes = timeSeries({
 const incidents = timeSeries({
   title: 'Incidents',
   description: 'In ten seconds: waits for a suspected node, leases over inside, grants taken back, tokens made anew, writes refused or given up.',
-  queries: [{ expr: counted(`lockstep_mutex_incidents_total{${node}}`, 'what'), legend: '{{what}}' }],
+  // `asked-again` is an alias of `recovered`, and would show each of those incidents twice.
+  queries: [{ expr: counted(`lockstep_mutex_incidents_total{${node}, what!="asked-again"}`, 'what'), legend: '{{what}}' }],
   min: 0,
 });
 

@@ -66,6 +66,7 @@ export function samples(event: HistoryEvent | MutexEvent | LedgerEvent, name: (i
       // For nobody any more: that is the end of what was counted when it began.
       return event.on.length === 0 ? [] : [incident('blocked')];
     case 'mutex.recovered':
+      return [incident('recovered'), incident('asked-again')];
     case 'mutex.skipped':
     case 'mutex.lapsed':
     case 'mutex.reclaimed':

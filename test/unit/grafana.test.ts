@@ -8,7 +8,7 @@ import { parse } from 'yaml';
 import { files } from '../../grafana/build/files.ts';
 import { layout, timeSeries } from '../../grafana/build/panels.ts';
 import { type MetricName, metrics } from '../../shared/metrics.ts';
-import { alerts, metricsIn, wrong } from './expressions.ts';
+import { alerts, metricsIn, recording, wrong } from './expressions.ts';
 
 const at = (path: string): URL => new URL(`../../${path}`, import.meta.url);
 const yaml = (path: string) => parse(readFileSync(at(path), 'utf8'), { merge: true });
@@ -164,6 +164,13 @@ describe('dashboards', () => {
   });
 });
 
+test('no panel or alert counts an incident under both its name and its alias', () => {
+  const queries = [...panels.flatMap(({ targets }) => targets), ...alerts, ...recording].map(({ expr }) => expr);
+  const selectors = queries.flatMap((expr) => expr.match(/lockstep_mutex_incidents_total(?:\{[^}]*\})?/g) ?? []);
+  expect(selectors).not.toEqual([]);
+  for (const selector of selectors) expect(selector).toMatch(/what!="asked-again"|what="[\w-]+"/);
+});
+
 describe('provisioning', () => {
   const { datasources } = yaml('grafana/provisioning/datasources/prometheus.yaml');
   const { providers } = yaml('grafana/provisioning/dashboards/lockstep.yaml');
@@ -204,6 +211,12 @@ describe('provisioning', () => {
     expect(least).toBe('1s');
     for (const { refresh } of dashboards) expect(refresh).toBe(least);
   });
+
+  test('reads the file that PROMETHEUS_CONFIG names, and prometheus.yml by default', () => {
+    expect(services.prometheus.command).toContain(`--config.file=/etc/lockstep/prometheus/\${PROMETHEUS_CONFIG:-prometheus}.yml`);
+  });
+
+  test('gives PROMETHEUS_CONFIG=ten the default configuration', () => expect(yaml('grafana/prometheus/ten.yml')).toEqual(prometheus));
 
   test('asks the console whom to scrape, beside itself', () => {
     const { METRICS_PORT } = services.console.environment;
