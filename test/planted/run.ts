@@ -1,22 +1,18 @@
 /**
  * Asks the tests whether they notice small bugs, one at a time: `npm run test:planted -- checkers`, or `checkers:order.ts` for those of one file;
- * with `--close` only the closest tests, which takes a second or two for each.
+ * with `--close` only the closest tests, which takes a second or two for each. `--sample 30 --seed 7` takes a random sample.
  *
  * Each list beside this file is an area. In a copy of the project one fragment of a source is replaced, and the tests are run that are closest;
  * where these notice nothing, all that load this source. A bug that none of them notices is told as missed: a test is missing, or the code is
  * not needed.
  */
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { createVitest } from 'vitest/node';
-
-interface Bug {
-  readonly file: string;
-  readonly was: string;
-  readonly is: string;
-}
+import { areas, drawSample, findStale, type Mutation, readMutations } from './list.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 /** The suites of `npm test` that start no processes. */
@@ -61,16 +57,6 @@ const close: Readonly<Record<string, readonly string[]>> = {
   services: ['unit/node', 'unit/console', 'unit/lab'],
 };
 
-/** `@ file`, and for each bug a line with what stands there and one with what stands there instead. */
-function bugsIn(area: string): readonly Bug[] {
-  const lines = readFileSync(join(import.meta.dirname, `${area}.txt`), 'utf8').split('\n');
-  let file = '';
-  return lines.flatMap((line, i) => {
-    if (line.startsWith('@ ')) file = line.slice(2);
-    return line.startsWith('- ') ? [{ file, was: line.slice(2), is: (lines[i + 1] ?? '').slice(2) }] : [];
-  });
-}
-
 function copied(): string {
   const copy = mkdtempSync(join(tmpdir(), 'planted-'));
   const left: readonly string[] = ['node_modules', '.git', 'dist'];
@@ -79,24 +65,43 @@ function copied(): string {
   return copy;
 }
 
-const told = ({ file, was, is }: Bug): string => `${file}: ${was} -> ${is === '' ? 'nothing' : is}`;
-const lists = readdirSync(import.meta.dirname).flatMap((name) => (name.endsWith('.txt') ? [basename(name, '.txt')] : []));
-const isQuick = process.argv.includes('--close');
-const words = process.argv.slice(2).filter((word) => word !== '--close');
-const asked = (words.length > 0 ? words : lists).map((word) => word.split(':') as [string, string?]);
-const unknown = asked.find(([area]) => !lists.includes(area));
-if (unknown !== undefined) {
-  console.error(`there is no area ${unknown[0]}: name one of ${lists.join(', ')}, or one of its files, such as checkers:verdict.ts`);
+const usage = 'usage: npm run test:planted -- [AREA | AREA:FILE]... [--close] [--sample N [--seed N]]';
+function reject(message: string): never {
+  console.error(`${message}\n${usage}`);
   process.exit(2);
 }
-const planted = asked.map(([area, name = '']) => ({ area, bugs: bugsIn(area).filter(({ file }) => file.includes(name)) }));
-const misplaced = planted
-  .flatMap(({ bugs }) => bugs)
-  .filter(({ file, was }) => !existsSync(join(root, file)) || readFileSync(join(root, file), 'utf8').split(was).length !== 2);
-if (misplaced.length > 0) {
-  console.error(['These do not stand exactly once in their file, which has changed:', ...misplaced.map((bug) => `  ${told(bug)}`)].join('\n'));
+
+function parseOptions() {
+  try {
+    const options = { close: { type: 'boolean' }, sample: { type: 'string' }, seed: { type: 'string' } } as const;
+    return parseArgs({ options, allowPositionals: true });
+  } catch (error) {
+    return reject((error as Error).message);
+  }
+}
+
+const told = ({ file, original, replacement }: Mutation): string => `${file}: ${original} -> ${replacement === '' ? 'nothing' : replacement}`;
+const { values, positionals } = parseOptions();
+const { close: isQuick = false, sample, seed = '1' } = values;
+if (sample !== undefined && !/^[1-9]\d*$/.test(sample)) reject(`--sample ${sample}: expected a positive whole number`);
+if (!/^\d{1,9}$/.test(seed)) reject(`--seed ${seed}: expected a whole number of at most nine digits`);
+
+const selected = (positionals.length > 0 ? positionals : areas).map((word) => {
+  const [area = '', name = ''] = word.split(':');
+  if (!areas.includes(area)) reject(`there is no area ${area}: name one of ${areas.join(', ')}, or one of its files, such as checkers:verdict.ts`);
+  const bugs = readMutations(area).filter(({ file }) => file.includes(name));
+  if (bugs.length === 0) reject(`the area ${area} has no mutation in a file ${name}`);
+  return { area, bugs };
+});
+const all = selected.flatMap(({ bugs }) => bugs);
+const stale = findStale(root, all);
+if (stale.length > 0) {
+  console.error(['These fragments do not occur exactly once in their file:', ...stale].join('\n  '));
   process.exit(2);
 }
+const chosen = new Set(sample === undefined ? all : drawSample(all, Number(sample), Number(seed)));
+if (sample !== undefined) console.log(`${chosen.size} of ${all.length} mutations, --seed ${seed}`);
+const planted = selected.map(({ area, bugs }) => ({ area, bugs: bugs.filter((bug) => chosen.has(bug)) })).filter(({ bugs }) => bugs.length > 0);
 
 const copy = copied();
 process.on('exit', () => rmSync(copy, { recursive: true, force: true }));
@@ -117,14 +122,14 @@ function passesWherever(files: readonly string[]): boolean {
   return spawnSync(process.execPath, [program, 'related', '--run', ...files, ...options], { cwd: copy, stdio: 'ignore' }).status === 0;
 }
 
-async function isNoticed(area: string, { file, was, is }: Bug): Promise<boolean> {
+async function isNoticed(area: string, { file, original, replacement }: Mutation): Promise<boolean> {
   const path = join(copy, file);
   const source = readFileSync(path, 'utf8');
   const write = (text: string): void => {
     writeFileSync(path, text);
     vitest.invalidateFile(path);
   };
-  write(source.replace(was, () => is));
+  write(source.replace(original, () => replacement));
   const noticed = !(await passes(area)) || (!isQuick && !passesWherever([file]));
   write(source);
   return noticed;
