@@ -23,8 +23,7 @@ export async function openPage(browser: Browser, options: BrowserContextOptions)
   page.on('requestfailed', (request) => {
     const complaint = `${request.url()}: ${request.failure()?.errorText}`;
     // The browser fetches the icon by itself, and gives that up when the page is left.
-    // It also gives up loading the frame of a second run when that is sent to a newer run meanwhile.
-    if (!/(?:favicon\.svg|\?beside): net::ERR_ABORTED$/.test(complaint)) complaints.push(complaint);
+    if (!/favicon\.svg: net::ERR_ABORTED$/.test(complaint)) complaints.push(complaint);
   });
   page.on('response', (response) => {
     if (response.status() >= 400) complaints.push(`${response.url()}: ${response.status()}`);

@@ -226,6 +226,8 @@ describe('the site', () => {
     await choice();
     await page.keyboard.press('a');
     await goesTo('Back to one run');
+    // Leaving removes the frame of the second run, which would abort its request if it were still loading.
+    await page.getByRole('row', { name: /^messages delivered/ }).waitFor();
     await page.keyboard.press('Enter');
     await choice();
     await page.close();
