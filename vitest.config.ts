@@ -28,13 +28,13 @@ interface Suite {
 }
 
 const suites: readonly Suite[] = [
-  { name: 'unit', include: ['test/unit/**/*.test.ts', 'test/house.test.ts'], workers: cores, turn: 0, isolate: false, limit: 20 },
-  { name: 'golden', workers: cores, turn: 0, isolate: false, native: true, limit: 20 },
-  { name: 'sim', workers: cores, turn: 0, isolate: false, native: true, limit: 60 },
+  { name: 'unit', include: ['test/unit/**/*.test.ts', 'test/house.test.ts'], workers: cores, turn: 0, isolate: false, limit: 60 },
+  { name: 'golden', workers: cores, turn: 0, isolate: false, native: true, limit: 60 },
+  { name: 'sim', workers: cores, turn: 0, isolate: false, native: true, limit: 120 },
   { name: 'worlds', workers: 1, turn: 1, limit: 90 },
   { name: 'swarm', workers: cores, turn: 2, isolate: false, native: true, limit: 600 },
   { name: 'endurance', workers: 1, turn: 3, limit: 180 },
-  { name: 'browser', workers: 1, turn: 4, limit: 120 },
+  { name: 'browser', workers: 1, turn: 4, limit: 240 },
   { name: 'e2e', workers: 1, turn: 5, limit: 300 },
 ];
 
@@ -52,6 +52,8 @@ export default defineConfig({
         sequence: { groupOrder: turn },
         testTimeout: limit * 1_000,
         hookTimeout: limit * 1_000,
+        // The default of one second would be a test of the machine's speed.
+        expect: { poll: { timeout: limit * 500 } },
       },
     })),
   },

@@ -90,6 +90,9 @@ it('n and e reach the chosen node, and a line across the stage asks for a partit
     if (state.term !== term) [term, since] = [state.term ?? '', performance.now()];
     return performance.now() - since > 2_000;
   });
+  // The page sends the term that it shows, and may lag behind the console.
+  const showsCurrentTerm = async () => (await page.locator('.fact.leader').getAttribute('title')) === `term ${(await lab.state()).term}`;
+  await expect.poll(showsCurrentTerm).toBe(true);
   await page.keyboard.press('1');
   await page.keyboard.press('n');
   await toast('kmc wants to enter').waitFor();

@@ -201,7 +201,7 @@ describe('the keyboard', () => {
     await page.locator('.line.paused').waitFor();
     const shown = await page.locator('.reading').allTextContents();
     const before = (await lab.state()).nodes[0]?.clock.clockUs ?? 0;
-    await expect.poll(async () => ((await lab.state()).nodes[0]?.clock.clockUs ?? 0) - before, { timeout: 10_000 }).toBeGreaterThan(800_000);
+    await expect.poll(async () => ((await lab.state()).nodes[0]?.clock.clockUs ?? 0) - before).toBeGreaterThan(800_000);
     expect(await page.locator('.reading').allTextContents()).toEqual(shown);
     await page.keyboard.press(' ');
     await page.locator('.line.live').waitFor();

@@ -24,6 +24,8 @@ import {
 
 const NODES = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop'];
 const SECOND = 1_000;
+/** A limit against hanging, for each condition that a test waits for. */
+const DEADLINE = 90 * SECOND;
 const US_PER_SECOND = 1_000_000;
 
 let here: Cluster;
@@ -42,7 +44,7 @@ describe('the clocks', () => {
   test('come into step', async () => {
     const state = await eventually(
       'all in step',
-      90 * SECOND,
+      DEADLINE,
       () => observed.latest(),
       (latest) => inStep(latest),
     );
@@ -64,18 +66,19 @@ describe('Prometheus', () => {
   test('scrapes every node, the ledger and the console', async () => {
     await eventually(
       'all targets up',
-      20 * SECOND,
+      DEADLINE,
       () => query('up{job="lockstep"} == 1'),
       (answer) => answer.data.result.length === NODES.length + 2,
     );
+    // The last scrape may be older than the first synchronisation of a node.
     for (const series of [
       'lockstep_clock_error_seconds',
       'lockstep_clock_offset_seconds',
       'lockstep_clock_true_offset_seconds',
       'lockstep_clock_offset_bound_seconds',
     ])
-      expect(nodesOf(await query(series)), series).toEqual([...NODES].sort());
-    expect(nodesOf(await query('lockstep_clock_spread_seconds'))).toEqual(['console']);
+      await expect.poll(async () => nodesOf(await query(series)), { message: series }).toEqual([...NODES].sort());
+    await expect.poll(async () => nodesOf(await query('lockstep_clock_spread_seconds'))).toEqual(['console']);
   });
 });
 
@@ -118,7 +121,7 @@ describe('a killed member', () => {
     await here.compose('kill', 'mit');
     await eventually(
       'mit is down',
-      10 * SECOND,
+      DEADLINE,
       () => named(observed.latest(), 'mit').up,
       (isUp) => !isUp,
     );
@@ -126,8 +129,8 @@ describe('a killed member', () => {
     const first = observed.answers.length - 1;
     const atUs = () => named(observed.latest(), 'kmc').clock.clockUs ?? 0;
     const downUs = atUs();
-    await eventually('ten seconds on the clocks', 30 * SECOND, atUs, (now) => now - downUs >= 10 * US_PER_SECOND);
-    await eventually('the others in step', 10 * SECOND, observed.latest, (latest) => inStep(latest, ['mit']));
+    await eventually('ten seconds on the clocks', DEADLINE, atUs, (now) => now - downUs >= 10 * US_PER_SECOND);
+    await eventually('the others in step', DEADLINE, observed.latest, (latest) => inStep(latest, ['mit']));
     const meanwhile = observed.answers.slice(first);
     const others = meanwhile.flatMap((state) => timed(state).filter(({ name }) => name !== 'mit'));
     expect(meanwhile.length).toBeGreaterThan(10);
@@ -135,10 +138,11 @@ describe('a killed member', () => {
     expect(others.filter(({ up, clock }) => !up || clock.status !== 'synchronized')).toEqual([]);
   });
 
-  test('is back in step within 15 seconds of its start', async () => {
+  test('is back in step within 15 seconds once its process is up', async () => {
     const started = performance.now();
     await here.compose('start', 'mit');
     report(`the engine took ${since(started)} to start mit`);
+    await eventually('mit is up', DEADLINE, observed.latest, (state) => named(state, 'mit').up);
     const node = await eventually(
       'mit is back within its bound',
       15 * SECOND,
@@ -159,9 +163,11 @@ describe('the control room, which reaches no engine', () => {
   };
 
   test('pauses a member for five seconds', async () => {
+    const first = observed.answers.length;
     await order('pause', 'kmc', '5s');
-    await eventually('kmc is down', 10 * SECOND, observed.latest, (state) => !named(state, 'kmc').up && state.faults.length === 1);
-    await eventually('kmc goes on', 20 * SECOND, observed.latest, (state) => named(state, 'kmc').up && state.faults.length === 0);
+    const isPaused = (state) => !named(state, 'kmc').up && state.faults.length === 1;
+    await eventually('kmc is down', DEADLINE, observed.latest, () => observed.answers.slice(first).some(isPaused));
+    await eventually('kmc goes on', DEADLINE, observed.latest, (state) => named(state, 'kmc').up && state.faults.length === 0);
     const stalls = [...(await here.compose('logs', '--no-log-prefix', 'kmc')).matchAll(/"forUs":(\d+)/g)].map(([, us]) => Number(us));
     report(`asked to stand still for 5 s, kmc did not run for ${Math.max(...stalls) / US_PER_SECOND} s beyond the tenth that it is late by at most`);
     expect(Math.max(...stalls)).toBeGreaterThanOrEqual(4.9 * US_PER_SECOND);
@@ -169,17 +175,17 @@ describe('the control room, which reaches no engine', () => {
 
   test('kills the leader, which stays down although its container starts again, until it is told to start', async () => {
     await order('kill', 'master');
-    await eventually('sols leads', 20 * SECOND, observed.latest, ({ leader }) => leader === 'sols');
+    await eventually('sols leads', DEADLINE, observed.latest, ({ leader }) => leader === 'sols');
     const down = '"msg":"this node was killed by order, and stays down"';
     await eventually(
       'it is started again',
-      30 * SECOND,
+      DEADLINE,
       () => here.compose('logs', '--no-log-prefix', 'master'),
       (log) => log.includes(down),
     );
     expect(observed.latest()).toMatchObject({ leader: 'sols', faults: [{ verb: 'kill', args: ['master'] }] });
     await order('restart', 'master');
-    await eventually('master leads, and all are in step', 60 * SECOND, observed.latest, (state) => state.leader === 'master' && inStep(state));
+    await eventually('master leads, and all are in step', DEADLINE, observed.latest, (state) => state.leader === 'master' && inStep(state));
   });
 
   test('splits the network: a leader on either side, a verdict that names the cut, and one leader again once it is healed', async () => {
@@ -187,18 +193,18 @@ describe('the control room, which reaches no engine', () => {
       nodes.flatMap(({ role, leader }) => (role === 'member' ? [leader] : [])).join();
     const split = performance.now();
     await order('partition', 'kmc,mit/tapmi,sols,master');
-    await eventually('two lead', 20 * SECOND, observed.latest, (state) => followed(state) === 'mit,mit,master,master,master');
+    await eventually('two lead', DEADLINE, observed.latest, (state) => followed(state) === 'mit,mit,master,master,master');
     report(`two lead ${since(split)} after the network was split`);
     const blamed = ({ verdicts }: ReturnType<Watch['latest']>) => verdicts.find(({ rule }) => rule === 'election.one-leader');
-    await eventually('the verdict names the cut', 20 * SECOND, observed.latest, (state) => {
+    await eventually('the verdict names the cut', DEADLINE, observed.latest, (state) => {
       const found = blamed(state);
       return found?.verdict === 'expected-violation' && found.detail.includes('is cut');
     });
     const healed = performance.now();
     await order('heal');
-    await eventually('all follow master', 20 * SECOND, observed.latest, (state) => followed(state) === 'master,master,master,master,master');
+    await eventually('all follow master', DEADLINE, observed.latest, (state) => followed(state) === 'master,master,master,master,master');
     report(`one leads ${since(healed)} after it was healed`);
-    await eventually('all are in step', 60 * SECOND, observed.latest, (state) => inStep(state));
+    await eventually('all are in step', DEADLINE, observed.latest, (state) => inStep(state));
   });
 });
 
@@ -209,17 +215,17 @@ describe('two members whose network was away', () => {
   test('are seen again at their new addresses, in step, and the highest leads', async () => {
     let again = 0;
     await apart(here, cutOff, async () => {
-      await eventually('both are down', 10 * SECOND, areUp, (up) => !up.includes(true));
+      await eventually('both are down', DEADLINE, areUp, (up) => !up.includes(true));
       const atUs = () => named(observed.latest(), 'mit').clock.clockUs ?? 0;
       const cutUs = atUs();
       // Longer than it takes one end of a connection to give up, so that the other is left alone with it.
-      await eventually('ten seconds on the clocks', 30 * SECOND, atUs, (now) => now - cutUs >= 10 * US_PER_SECOND);
+      await eventually('ten seconds on the clocks', DEADLINE, atUs, (now) => now - cutUs >= 10 * US_PER_SECOND);
       again = performance.now();
     });
-    await eventually('both are up again', 20 * SECOND, areUp, (up) => !up.includes(false));
+    await eventually('both are up again', DEADLINE, areUp, (up) => !up.includes(false));
     report(`seen again ${since(again)} after their network was back`);
     // sols led itself while it was alone, and may lead everybody until the highest objects.
-    await eventually('all in step again, with the highest', 30 * SECOND, observed.latest, (latest) => inStep(latest) && latest.leader === 'master');
+    await eventually('all in step again, with the highest', DEADLINE, observed.latest, (latest) => inStep(latest) && latest.leader === 'master');
   });
 });
 

@@ -19,8 +19,8 @@ import { Intruder } from './intruder.ts';
 
 export interface Siege {
   readonly members: number;
-  /** How long the device alone attacks, and then the member with it. */
-  readonly seconds: number;
+  /** The length of each phase: first the device alone attacks, then the member too. A number of frames is the same work on any machine. */
+  readonly phase: { readonly seconds: number } | { readonly frames: number };
   readonly seed: number;
   readonly say?: (line: string) => void;
 }
@@ -44,7 +44,7 @@ const usual = ['election=bully', 'mode=classic', 'clock=berkeley', 'mutex=centra
 /** The cluster has so long to find back to itself. */
 const recoveryMs = 30_000;
 
-export async function besiege({ members, seconds, seed, say = () => undefined }: Siege): Promise<Outcome> {
+export async function besiege({ members, phase, seed, say = () => undefined }: Siege): Promise<Outcome> {
   const deaths: Death[] = [];
   const launcher = await launch({
     nodes: clusterOf(members),
@@ -69,18 +69,16 @@ export async function besiege({ members, seconds, seed, say = () => undefined }:
     await launcher.act('kill', device);
     const asDevice = new Intruder(cluster, 101, key, seed);
     await asDevice.start();
-    await sleep(seconds * 1_000);
+    await runPhase(asDevice, phase, 1);
     const bugs = (await state()).verdicts.flatMap(({ rule, verdict, detail }) => (verdict === 'bug' ? [`${rule}: ${detail}`] : []));
     say(`${asDevice.sent} frames as ${device}: ${bugs.join('; ') || 'no bug'}`);
 
     await launcher.act('kill', member);
     const asMember = new Intruder(cluster, 1, key, seed);
     await asMember.start();
-    const halfway = await (async () => {
-      await sleep(seconds * 500);
-      return largest(launcher);
-    })();
-    await sleep(seconds * 500);
+    await runPhase(asMember, phase, 0.5);
+    const halfway = largest(launcher);
+    await runPhase(asMember, phase, 0.5);
     const end = largest(launcher);
     say(`${asMember.sent} frames as ${member}`);
     await Promise.all([asDevice.stop(), asMember.stop()]);
@@ -101,6 +99,16 @@ export async function besiege({ members, seconds, seed, say = () => undefined }:
     return { sent: asDevice.sent + asMember.sent, strangers: knocked, deaths, memory: [halfway, end], bugs, leaders, goesOn };
   } finally {
     await launcher.stop();
+  }
+}
+
+/** Lets the intruder send for this fraction of a phase. Throws if it cannot send any frame for `recoveryMs`. */
+async function runPhase(intruder: Intruder, phase: Siege['phase'], fraction: number): Promise<void> {
+  if ('seconds' in phase) return sleep(phase.seconds * fraction * 1_000);
+  const goal = intruder.sent + phase.frames * fraction;
+  while (intruder.sent < goal) {
+    const before = intruder.sent;
+    if (!(await until(async () => intruder.sent > before, recoveryMs))) throw new Error(`no node accepts the intruder after ${before} frames`);
   }
 }
 

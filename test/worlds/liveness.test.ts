@@ -103,7 +103,7 @@ describe('over a line that goes dead', () => {
       },
     });
     await survives(line, () => store.connection.peek().is === 'live');
-    expect(served.live.viewers()).toBe(1);
+    await expect.poll(() => served.live.viewers()).toBe(1);
   });
 
   it('command line and console, until the console is gone', async () => {

@@ -16,19 +16,20 @@ async function interrupted(script: string, signal: NodeJS.Signals = 'SIGINT'): P
   return new Promise((resolve) => child.once('close', (code) => resolve([...said, code])));
 }
 
-const say = `const more = () => console.log('more'); const stay = setInterval(() => undefined, 1e6);`;
+/** The script's clock stands still unless it sets `nowMs`, so the time between two signals does not depend on the machine. */
+const say = `let nowMs = 0; performance.now = () => nowMs; const more = () => console.log('more'); const stay = setInterval(() => undefined, 1e6);`;
 
 it('one wish that is heard twice does not stop a program that undoes what it did', async () => {
   // The second signal is sent once the first was heard, as npm does.
   const undo = `interrupts.interruption().addEventListener('abort', () => {
+    process.once('SIGINT', () => { console.log('undone'); clearInterval(stay); process.exit(0); });
     more();
-    setTimeout(() => { console.log('undone'); clearInterval(stay); process.exit(0); }, 50);
   });`;
   expect(await interrupted(`${say} ${undo} more();`)).toEqual(['undone', 0]);
 });
 
 it('whoever asks again does not want to wait', async () => {
-  const stuck = `interrupts.interruption().addEventListener('abort', () => setTimeout(more, 250));`;
+  const stuck = `interrupts.interruption().addEventListener('abort', () => { nowMs = 250; more(); });`;
   expect(await interrupted(`${say} ${stuck} more();`)).toEqual([130]);
 });
 

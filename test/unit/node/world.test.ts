@@ -1,5 +1,5 @@
 /** What becomes of frames that nobody takes, and which frames are counted: a node's world over a mesh that is a list. */
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { trueNow } from '../../../services/node/clock.ts';
 import { parseCluster } from '../../../services/node/cluster.ts';
 import { NodeWorld } from '../../../services/node/world.ts';
@@ -32,7 +32,7 @@ beforeEach(() => {
 });
 afterEach(() => world.stop());
 
-/** Node 1 of three members, which elects on a ring and only when it is told to. */
+/** Node 1 of three members, which elects on a ring and only when it is told to: no election times out during a test. */
 function begin(): void {
   const cluster = parseCluster('1=n1@h:1,2=n2@h:2,3=n3@h:3');
   if (!cluster.ok) throw new Error(cluster.errors.join());
@@ -40,7 +40,7 @@ function begin(): void {
   world = new NodeWorld({
     self: cluster.cluster[0] ?? expect.fail(),
     member: { self: nodeId(1), incarnation: incarnation(7), members: [1, 2, 3].map(nodeId) },
-    protocol: node({ ...config, election: { ...electionDefaults, algorithm: 'ring', listen: seconds(100) } }),
+    protocol: node({ ...config, election: { ...electionDefaults, algorithm: 'ring', listen: seconds(100), answerWithin: seconds(100) } }),
     clock: new VirtualClock(oscillator(trueNow(), microseconds(0), ppm(0))),
     drift: ppm(0),
     rules: [{ does: 'delay', delay: constant(milliseconds(20)) }],
@@ -73,18 +73,18 @@ describe('a frame that is passed on', () => {
     begin();
     lose();
     world.obey({ kind: 'command', command: { kind: 'election.call' } });
-    await vi.waitUntil(() => forwards().length > 0);
+    await expect.poll(() => forwards().length > 0).toBe(true);
     expect(forwards()).toEqual([3]);
     expect(events.filter(({ kind }) => kind === 'election.skipped')).toEqual([expect.objectContaining({ past: 2 })]);
     // A frame counts as delivered once its connection has taken it.
-    await vi.waitFor(() => expect(counts.all()['ring.election']).toEqual({ attempted: 2, delivered: 1, dropped: 0, unanswered: 1 }));
+    await expect.poll(() => counts.all()['ring.election']).toEqual({ attempted: 2, delivered: 1, dropped: 0, unanswered: 1 });
   });
 
   it('and that nobody takes ends with whoever began: it leads, and that is kept before anybody hears of it', async () => {
     begin();
     up.clear();
     world.obey({ kind: 'command', command: { kind: 'election.call' } });
-    await vi.waitUntil(() => kinds().includes('election.elected'));
+    await expect.poll(() => kinds().includes('election.elected')).toBe(true);
     expect(kept).toEqual([{ term: { number: 1, node: 1, incarnation: 7 } }]);
     expect(counts.all()['ring.election']).toMatchObject({ attempted: 2, delivered: 0, unanswered: 2 });
   });
@@ -94,7 +94,7 @@ describe('heartbeats', () => {
   it('are sent, and are neither counted nor told of', async () => {
     begin();
     up.delete(3);
-    await vi.waitUntil(() => sent.filter(({ kind }) => kind === 'heartbeat.beat').length >= 2);
+    await expect.poll(() => sent.filter(({ kind }) => kind === 'heartbeat.beat').length >= 2).toBe(true);
     expect(counts.all()).toEqual({});
     expect(kinds().filter((kind) => kind.startsWith('message.'))).toEqual([]);
   });
@@ -116,7 +116,7 @@ describe('a message', () => {
     // Busy for longer than the link delays: what is due by then departs late.
     const busyUntil = trueNow() + 60_000;
     while (trueNow() < busyUntil);
-    await vi.waitUntil(() => forwards().length > 0);
+    await expect.poll(() => forwards().length > 0).toBe(true);
     expect(sent.find(({ kind }) => kind === 'ring.election')?.held).toBeGreaterThan(38_000);
   });
 });
@@ -128,7 +128,7 @@ describe('the line of a clock', () => {
     expect(told).toEqual([]);
     up.clear();
     world.obey({ kind: 'command', command: { kind: 'election.call' } });
-    await vi.waitUntil(() => kinds().includes('election.elected'));
+    await expect.poll(() => kinds().includes('election.elected')).toBe(true);
     expect(new Set(told)).toEqual(new Set([1]));
   });
 });

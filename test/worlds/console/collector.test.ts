@@ -68,7 +68,7 @@ const begin = (withKey = key): void => {
     warn: (_, message) => warned.push(message),
   });
 };
-const line = (at: number) => expect.poll(() => lines[at]?.heard[0], { timeout: 10_000 });
+const line = (at: number) => expect.poll(() => lines[at]?.heard[0]);
 const say = (at: number, frame: object): void => lines[at]?.socket.send(JSON.stringify(frame));
 const hello = () => ({ type: 'hello', bootId: 'b', name: 'kmc', role: 'member', incarnation, trueUs: 1 });
 const event = (seq: number) => ({
@@ -118,7 +118,7 @@ describe('a line to a node', () => {
     await expect.poll(() => lines[0]?.heard[0]).toBeDefined();
     say(0, hello());
     say(0, { type: 'events', events: Array.from({ length: 400 }, (_, i) => event(i + 1)) });
-    await expect.poll(() => room.history.newest, { timeout: 10_000 }).toBe(400);
+    await expect.poll(() => room.history.newest).toBe(400);
     expect([lines.length, warned]).toEqual([1, []]);
   });
 
@@ -131,7 +131,7 @@ describe('a line to a node', () => {
     const status = (seq: number) => ({ ...event(seq), kind: 'clock.status', request: undefined, status: 'synchronized', why: 'x'.repeat(250) });
     const batches = 36;
     for (let i = 0; i < batches; i++) say(0, { type: 'events', events: Array.from({ length: 250 }, (_, j) => status(250 * i + j + 1)) });
-    await expect.poll(() => room.history.newest + (room.nodes[0]?.unreadable ?? 0), { timeout: 20_000 }).toBe(250 * batches);
+    await expect.poll(() => room.history.newest + (room.nodes[0]?.unreadable ?? 0)).toBe(250 * batches);
     expect(room.nodes[0]?.unreadable).toBeGreaterThan(500);
     expect(warned).toEqual([expect.stringMatching(/does not say how far/)]);
     say(0, { type: 'upto', trueUs: 5, messages: {} });

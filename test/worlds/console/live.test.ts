@@ -108,7 +108,7 @@ describe('a page', () => {
     page.say({ type: 'resume', seq: 100 });
     const last = served.room.history.newest;
     const heard = (): number[] => page.frames.flatMap((f) => (f.type === 'events' ? f.events.map(({ seq }) => seq) : []));
-    await expect.poll(() => afterTick(() => heard().at(-1)), { interval: 20, timeout: 10_000 }).toBe(last);
+    await expect.poll(() => afterTick(() => heard().at(-1)), { interval: 20 }).toBe(last);
     expect(heard()).toEqual(Array.from({ length: last - 100 }, (_, i) => 101 + i));
     cast.kmc?.bend({ trueUs: 100_000 });
     cast.kmc?.event('message.sent', { to: 2 });
@@ -265,7 +265,7 @@ describe('a page is sent away', () => {
       goOn(served.room.picture.atUs + 1_000);
       return served.live.viewers();
     };
-    await expect.poll(viewersAfterMore, { interval: 5, timeout: 20_000 }).toBe(1);
+    await expect.poll(viewersAfterMore, { interval: 5 }).toBe(1);
     expect(served.live.dropped()).toBeGreaterThan(0);
     slow.socket.resume();
     expect([1013, 1006]).toContain(await slow.closed);

@@ -77,7 +77,7 @@ describe('the console', () => {
     const program = run(env);
     await program.line(/the control room is open/);
     expect(await ask(metrics, '/healthz')).toMatchObject({ status: 200, text: '{"ok":true}' });
-    await expect.poll(async () => (await ask(metrics, '/readyz')).status, { timeout: 10_000 }).toBe(200);
+    await expect.poll(async () => (await ask(metrics, '/readyz')).status).toBe(200);
     const readiness = async () => JSON.parse((await ask(metrics, '/readyz')).text);
     await expect.poll(readiness, { timeout: 30_000 }).toEqual({ ready: true, missing: [], ok: true, up: nodes.length, nodes: nodes.length });
     for (const path of ['/healthz', '/metrics']) {

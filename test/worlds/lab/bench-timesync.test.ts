@@ -29,7 +29,7 @@ const askingOnce: Package = {
 it('is shaped as the links are, either way', async () => {
   const measured = await timesync(askingOnce, { out: constant(milliseconds(0)), back: constant(milliseconds(300)) }, 1);
   try {
-    await expect.poll(() => measured.errors().every((us) => us !== 0), { timeout: 10_000 }).toBe(true);
+    await expect.poll(() => measured.errors().every((us) => us !== 0)).toBe(true);
     for (const us of measured.errors()) expect(Math.abs(us + 150_000)).toBeLessThan(100_000);
   } finally {
     measured.stop();

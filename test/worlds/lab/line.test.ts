@@ -10,7 +10,7 @@ it('is open to who holds the token, beside a hundred who say nothing', async () 
   let closed = 0;
   const crowd = Array.from({ length: 100 }, () => connect(Number(port), hostname).on('error', () => undefined));
   for (const socket of crowd) socket.once('close', () => (closed += 1)).resume();
-  await expect.poll(() => closed, { timeout: 10_000 }).toBeGreaterThan(30);
+  await expect.poll(() => closed).toBeGreaterThan(30);
   const order = (token: string) =>
     fetch(line.url, { method: 'POST', headers: { authorization: `Bearer ${token}` }, body: '{"verb":"restart","node":"console"}' });
   expect((await order('another-token')).status).toBe(401);

@@ -1,6 +1,7 @@
 /** Whoever is hostile to a node is refused and counted, and the node keeps time all the while. */
 import { connect as connectTcp } from 'node:net';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Allowance } from '../../../services/node/flow.ts';
 import { ask } from '../console/browser-like.ts';
 import { connect, type Guest, identityOf, join } from './guests.ts';
 import { type Lab, lab, synchronized, until } from './lab.ts';
@@ -37,6 +38,17 @@ async function guest(): Promise<Guest> {
   const joined = await join(world, identityOf(world, 1), victim);
   expect(joined.outcome.ok).toBe(true);
   return joined;
+}
+
+/** Stops the clock of every rate limiter in this process until the test ends, so that a flood is a flood however slowly it arrives. */
+function freezeRateLimiters(): void {
+  const { take } = Allowance.prototype;
+  const frozenAt = new WeakMap();
+  const spy = vi.spyOn(Allowance.prototype, 'take').mockImplementation(function (now) {
+    if (!frozenAt.has(this)) frozenAt.set(this, now);
+    return take.call(this, frozenAt.get(this));
+  });
+  onTestFinished(() => spy.mockRestore());
 }
 
 const message = (change: object): string =>
@@ -111,6 +123,7 @@ describe('a peer that proved who it is', () => {
   });
 
   it('is refused once it floods', async () => {
+    freezeRateLimiters();
     const before = await rejected('rate');
     const { socket, closed } = await guest();
     for (let i = 0; i < 3_000; i++) socket.send(message({}));
@@ -119,8 +132,8 @@ describe('a peer that proved who it is', () => {
     await keepsTime();
   });
 
-  // What it may say grows again by half a thousand frames a second, and this is to happen within one.
-  it('gets no more by dialling again', { retry: 3 }, async () => {
+  it('gets no more by dialling again', async () => {
+    freezeRateLimiters();
     const first = await guest();
     for (let i = 0; i < 3_000; i++) first.socket.send(message({}));
     await first.closed;

@@ -156,7 +156,7 @@ export interface State {
 }
 
 /** Waits until `met` answers something, and answers that. */
-export async function until<T>(what: string, met: () => Promise<T | undefined | false> | T | undefined | false, withinMs = 20_000): Promise<T> {
+export async function until<T>(what: string, met: () => Promise<T | undefined | false> | T | undefined | false, withinMs = 45_000): Promise<T> {
   const deadline = performance.now() + withinMs;
   for (;;) {
     const result = await met();

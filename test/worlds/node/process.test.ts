@@ -52,13 +52,15 @@ describe('a node', () => {
   });
 
   it.skipIf(process.platform !== 'linux')('says what to do about a disk that is full, at its start and later', async () => {
-    world = await lab('1');
-    const env = world.env(1, { HEARTBEAT_MS: '500' });
+    world = await lab('1', '2');
+    const env = world.env(1);
     const child = world.fork(env);
     await child.ready;
+    await until('node 1 leads', async () => (await world.state(1)).leader === 'n1');
     symlinkSync('/dev/full', join(env.STATE_DIR ?? '', 'node.json.new'));
     const said = { code: 78, signal: null, stderr: expect.stringMatching(/^STATE_DIR=\S+ has no space left; set STATE_DIR to .*\n$/) };
-    // It has yet to keep the term in which it leads.
+    // Node 2 takes over in a new term, which node 1 must persist.
+    await world.start(2);
     expect(await child.ended).toEqual(said);
     expect(await world.fork(env).ended).toEqual(said);
   });
