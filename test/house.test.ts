@@ -297,6 +297,7 @@ const house: House = {
 
   'test/': { says: 'The suites, and this house.' },
   'test/house/': { says: 'How sources are read and judged for the house rules.' },
+  'test/long/': { says: 'The parts of `npm run test:long`, and their runner.' },
   'test/types/': { says: 'Type-level tests: code that must not compile.' },
   'test/unit/': { says: 'One function, rule or formula at a time.' },
   'test/unit/shared/links/': { says: 'Sessions: their guards and their order.' },
@@ -317,7 +318,7 @@ const house: House = {
   'test/golden/wire/': { says: 'What each wire version says.' },
   'test/sim/': { says: 'Whole clusters in the simulator.' },
   'test/planted/': { says: 'Small bugs, and whether the tests notice them.' },
-  'test/swarm/': { says: 'Random clusters: some of them in `npm test`, and as many as one likes in `npm run test:swarm`.' },
+  'test/swarm/': { says: 'Random clusters: fixed seeds in `.ci/run`, and as many as time allows in `npm run test:swarm`.' },
   'test/endurance/': { says: 'Real processes that are at work for long.' },
   'test/worlds/': { says: 'Real processes and sockets on loopback.' },
   'test/browser/': { says: 'The page in a real browser.' },
@@ -334,8 +335,8 @@ const house: House = {
   'docs/development/': { says: 'How to test and change the project.' },
   'docs/adr/': { says: 'Decisions, and what else was considered.' },
   '.github/': { says: 'What GitHub does with this repository.' },
-  '.github/workflows/': { says: 'It publishes the site.' },
-  '.ci/': { says: 'Everything that must hold, from a clean checkout.' },
+  '.github/workflows/': { says: 'CI on every push, the long tests every night, and the site.' },
+  '.ci/': { says: 'The checks for every push, from a clean checkout.' },
 };
 
 const isShared = (path: string): boolean => path.startsWith('shared/');

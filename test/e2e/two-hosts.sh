@@ -2,16 +2,35 @@
 # Two Docker engines on one machine, each in a network namespace of its own, joined as a Swarm: the stack comes up, its clocks fall into step,
 # and when the host of the leader is cut off the rest elect another, until it is back.
 #
-#   sudo test/e2e/two-hosts.sh          Linux, root, dockerd, and an engine that has the images of the stack
+#   npm run test:two-hosts
+#
+# It needs Linux, root or sudo without a password, dockerd, ip, and a running engine to build the image. LOCKSTEP_IMAGE names an
+# image to use instead of building one.
 #
 # Nothing of the machine is changed: the engines have their own folders, sockets and addresses, and end with this script.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
+for program in docker dockerd ip nsenter unshare; do
+  if ! PATH="$PATH:/usr/sbin:/sbin" command -v "$program" >/dev/null; then
+    echo "two-hosts.sh needs Linux with $program, which is not on the PATH." >&2
+    exit 1
+  fi
+done
+if [ "$(id -u)" != 0 ]; then
+  if ! sudo -n true 2>/dev/null; then
+    echo 'two-hosts.sh creates network namespaces: run it as root, or allow sudo without a password.' >&2
+    exit 1
+  fi
+  exec sudo -n env PATH="$PATH:/usr/sbin:/sbin" LOCKSTEP_IMAGE="${LOCKSTEP_IMAGE:-}" bash test/e2e/two-hosts.sh
+fi
+
 work=$(mktemp -d /var/tmp/lockstep-hosts-XXXX)
 tag=${work##*-}
 a="lsa$tag" b="lsb$tag"
-image=${LOCKSTEP_IMAGE:-lockstep/node:dev}
+own_image=lockstep/node:two-hosts-$tag
+image=${LOCKSTEP_IMAGE:-$own_image}
+prometheus=prom/prometheus:v3.13.2
 export LOCKSTEP_IMAGE=$image OPERATOR_TOKEN=two-hosts-on-one-machine
 engines=()
 
@@ -21,6 +40,7 @@ on() { local host=$1; shift; docker --host "unix://$work/$host/docker.sock" "$@"
 finish() {
   local code=$?
   if [ "$code" != 0 ]; then
+    # shellcheck disable=SC2016  # the backquotes and dollars are JavaScript's
     ip netns exec "$a" node -e '
       fetch("http://127.0.0.1:8080/api/state").then((answer) => answer.json()).then(({ leader, nodes, verdicts }) => {
         console.log(`the control room sees ${leader} lead`);
@@ -28,13 +48,15 @@ finish() {
         for (const { rule, verdict, detail } of verdicts) if (verdict === "bug") console.log(rule, detail);
       }, console.log)' || true
     on "$a" service ls 2>/dev/null || true
-    on "$a" service ps --no-trunc --format '{{.Name}} {{.Node}} {{.CurrentState}} {{.Error}}' $(on "$a" service ls -q 2>/dev/null) 2>/dev/null || true
+    mapfile -t services < <(on "$a" service ls -q 2>/dev/null)
+    on "$a" service ps --no-trunc --format '{{.Name}} {{.Node}} {{.CurrentState}} {{.Error}}' "${services[@]}" 2>/dev/null || true
     tail -n 5 "$work"/*/log || true
   fi
   for host in "$a" "$b"; do on "$host" swarm leave --force >/dev/null 2>&1 || true; done
   for pid in ${engines[@]+"${engines[@]}"}; do kill "$pid" 2>/dev/null || true; done
   wait
   for host in "$a" "$b"; do ip netns delete "$host" 2>/dev/null || true; done
+  if [ "$image" = "$own_image" ]; then docker image rm "$own_image" >/dev/null 2>&1 || true; fi
   rm -rf "$work"
   exit "$code"
 }
@@ -51,6 +73,9 @@ until_so() {
   say "$what"
 }
 
+if [ "$image" = "$own_image" ]; then docker build --quiet --target runtime --tag "$image" .; fi
+docker image inspect "$prometheus" >/dev/null 2>&1 || docker pull --quiet "$prometheus"
+
 # One cable, and an engine at either end of it.
 ip netns add "$a"
 ip netns add "$b"
@@ -65,6 +90,7 @@ begin() {
   mkdir -p "$work/$host"
   # The name of a host is that of its own UTS namespace. What it pulls it has been given.
   # Not by `ip netns exec`, which would lay a /sys without control groups over this one.
+  # shellcheck disable=SC2016  # the inner shell expands its own arguments
   nsenter --net="/run/netns/$host" unshare --uts bash -c 'hostname "$1"; exec dockerd --host "unix://$2/docker.sock" --data-root "$2/data" --exec-root "$2/run" --pidfile "$2/pid" --bip "$3"' \
     dockerd "$host" "$work/$host" "$inside" >"$work/$host/log" 2>&1 &
   engines+=($!)
@@ -73,7 +99,7 @@ begin "$a" 10.213.0.1 172.30.0.1/16
 begin "$b" 10.213.0.2 172.31.0.1/16
 for host in "$a" "$b"; do until_so 60 "the engine of $host answers" on "$host" version; done
 
-docker save "$image" prom/prometheus:v3.13.2 -o "$work/images.tar"
+docker save "$image" "$prometheus" -o "$work/images.tar"
 for host in "$a" "$b"; do on "$host" load --quiet --input "$work/images.tar"; done
 rm "$work/images.tar"
 

@@ -13,7 +13,7 @@ import { fileOf } from '../../shared/scenario-text.ts';
 import { anyCluster } from '../../shared/sim/any-cluster.ts';
 import { bugsIn, playHours } from './hours.ts';
 import { aims, Reached } from './marks.ts';
-import { hoursAsked, isLong, isReplay, swarm } from './swarm.ts';
+import { hasBudget, hoursAsked, isLong, isReplay, swarm } from './swarm.ts';
 
 /** Leaves out of the plan what the first of the bugs does without, and tells how to see the rest. */
 function explained(scenario: Scenario, bugs: ReadonlyMap<string, string>): string {
@@ -77,13 +77,13 @@ const paces = [
 
 it.each(paces)('of clusters that live $slower times slower finds no bug either, in hours of their lives', ({ slower, hours }) => {
   const clusters = Math.ceil((hours * 3_600e6) / anyCluster(1, { slower }).span);
-  const played = swarm(isLong ? clusters : 1, (seed) => {
+  const played = swarm(hasBudget ? clusters : 2, (seed) => {
     const scenario = anyCluster(seed, { slower });
     const bugs = bugsIn(scenario);
     if (bugs.size > 0) expect.fail(explained(scenario, bugs));
     return scenario.span;
   });
-  if (isLong && !isReplay) expect(played.reduce((sum, one) => sum + one, 0)).toBeGreaterThanOrEqual(hours * 3_600e6);
+  if (hasBudget && !isReplay) expect(played.reduce((sum, one) => sum + one, 0)).toBeGreaterThanOrEqual(hours * 3_600e6);
 });
 
 it('of a planted bug leaves only the misfortune that shows it', () => {

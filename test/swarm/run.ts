@@ -1,6 +1,7 @@
 /**
  * Plays random clusters for as long as is said: `node test/swarm/run.ts --budget 5m`, or one that failed: `--seed 17`. Whatever
- * else is given goes to vitest. Every test goes on for an equal share of the time, so that none starves another. With `--hours` the
+ * else is given goes to vitest. `--budget 0s` plays only the fixed seeds, the same on every run.
+ * Every test goes on for an equal share of the time, so that none starves another. With `--hours` the
  * clusters under a nemesis go on until they have lived so long together.
  */
 import { spawnSync } from 'node:child_process';
@@ -33,6 +34,7 @@ const swarm = ['--project', 'swarm', ...(hours === '0' ? [] : ['--testTimeout=0'
 
 /** The files are run to count their tests: a table in the source is one test for each of its rows. */
 function share(): string {
+  if (Number(count) === 0) return '0';
   const { stdout, status } = vitest(
     ['list', ...swarm.filter((arg) => !/^--(?:reporter|outputFile)/.test(arg)), '--staticParse=false', '--json'],
     {},

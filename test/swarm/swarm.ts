@@ -5,9 +5,11 @@
 import { relative } from 'node:path';
 import { expect } from 'vitest';
 
-/** How long each test may go on, in milliseconds; and the one seed that is to be seen again. Set by `test/run.ts`. */
+/** How long each test may go on, in milliseconds; and the one seed that is to be seen again. Set by `test/swarm/run.ts`. */
 const { SWARM_SHARE_MS, SWARM_SEED, SWARM_HOURS } = process.env;
 export const isLong = SWARM_SHARE_MS !== undefined;
+/** False with `--budget 0s`, which plays only the fixed seeds. */
+export const hasBudget = Number(SWARM_SHARE_MS ?? 0) > 0;
 /** How many cluster-hours at the lab's own pace are to be played at least, however long that takes. */
 export const hoursAsked = Number(SWARM_HOURS ?? 0);
 

@@ -1,0 +1,67 @@
+/** The parts of `npm run test:long`. A new file in `test/endurance/` or `test/e2e/` joins the part `endurance` or `containers` by itself. */
+import { join } from 'node:path';
+import { filesUnder } from '../house/sources.ts';
+
+/** An npm script and its arguments. */
+export type Command = readonly [script: string, ...args: string[]];
+
+export interface Part {
+  readonly name: string;
+  readonly description: string;
+  readonly commands: readonly Command[];
+}
+
+/** `.ci/run` runs these. */
+const mainContainerTests = ['test/e2e/containers.test.ts'];
+const matrix = 'test/e2e/matrix.test.ts';
+const releasedHistories = 'test/endurance/released-histories.test.ts';
+const upgrade = 'test/e2e/upgrade.test.ts';
+
+const testsIn = (folder: string, except: readonly string[]): readonly string[] =>
+  filesUnder(join(import.meta.dirname, '..', '..'), folder).filter((path) => path.endsWith('.test.ts') && !except.includes(path));
+
+/** The date in UTC, such as 20270131: each night tries other inputs, and the printed command repeats a run. */
+const seed = new Date().toISOString().slice(0, 10).replaceAll('-', '');
+
+export const parts: readonly Part[] = [
+  {
+    name: 'swarm',
+    description: 'random simulated clusters, with more seeds and larger sizes than in .ci/run',
+    commands: [['test:swarm', '--budget', '4m']],
+  },
+  {
+    name: 'mutation',
+    description: 'a seeded sample of the mutation list in test/planted/',
+    commands: [['test:planted', '--sample', '30', '--seed', seed]],
+  },
+  {
+    name: 'fuzz',
+    description: 'a running cluster that receives extreme and malformed messages',
+    commands: [['test:fuzz', '--seconds', '240', '--members', '3', '--seed', seed]],
+  },
+  {
+    name: 'endurance',
+    description: 'long tests on real processes',
+    commands: [['test:endurance', ...testsIn('test/endurance', [releasedHistories])]],
+  },
+  {
+    name: 'releases',
+    description: 'histories and container volumes written by the released versions',
+    commands: [
+      ['test:endurance', releasedHistories],
+      ['test:e2e', upgrade],
+    ],
+  },
+  {
+    name: 'containers',
+    description: 'the container tests that are in neither .ci/run nor another part',
+    commands: [['test:e2e', ...testsIn('test/e2e', [...mainContainerTests, matrix, upgrade])]],
+  },
+  { name: 'matrix', description: 'every container fault in every phase of a node', commands: [['test:matrix']] },
+  { name: 'two-hosts', description: 'Docker Swarm on two engines', commands: [['test:two-hosts']] },
+  {
+    name: 'hours',
+    description: '300 simulated cluster-hours with random faults, on all cores',
+    commands: [['test:swarm', '--hours', '300', '--budget', '0s', 'test/swarm/nemesis.test.ts', '-t', 'cluster-hours']],
+  },
+];

@@ -1,0 +1,50 @@
+/** No test file may be left out: `.ci/run` or a part of `npm run test:long` runs each one. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join, matchesGlob } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import config from '../../vitest.config.ts';
+import { filesUnder } from '../house/sources.ts';
+import { parts } from '../long/parts.ts';
+
+const root = join(import.meta.dirname, '..', '..');
+const read = (path) => readFileSync(join(root, path), 'utf8');
+const { scripts } = JSON.parse(read('package.json'));
+const testFiles = filesUnder(root).filter((path) => /\.(?:test|spec)\.[cm]?[jt]sx?$/.test(path));
+
+/** The lines `suite MINUTES SCRIPT ARGUMENTS...` of `.ci/run`. */
+const ciCommands = Array.from(read('.ci/run').matchAll(/^ *suite \d+ (.+)$/gm), ([, command]) => command.split(' '));
+const longCommands = parts.flatMap(({ commands }) => commands);
+
+/** The script `test:NAME` runs the vitest project NAME. Paths among the arguments narrow it to these files. */
+function filesRunBy([script, ...args]) {
+  if (script === 'test:matrix') return ['test/e2e/matrix.test.ts'];
+  const names = script === 'test' ? scripts.test.match(/(?<=--project )\S+/g) : [script.replace('test:', '')];
+  const globs = config.test.projects.flatMap(({ test }) => (names.includes(test.name) ? test.include : []));
+  const paths = args.filter((arg) => arg.startsWith('test/'));
+  return testFiles.filter((path) => globs.some((glob) => matchesGlob(path, glob)) && (paths.length === 0 || paths.includes(path)));
+}
+
+it('every test file belongs to .ci/run or to a part of test:long', () => {
+  const covered = new Set([...ciCommands, ...longCommands].flatMap(filesRunBy));
+  expect(testFiles).toContain('test/unit/test-plan.test.ts');
+  expect(testFiles.filter((path) => !covered.has(path))).toEqual([]);
+});
+
+it('every script that they name exists', () => {
+  expect([...ciCommands, ...longCommands].map(([script]) => script).filter((script) => !(script in scripts))).toEqual([]);
+});
+
+describe('test:long', () => {
+  it('rejects an unknown part before it runs any, and lists the parts', () => {
+    const { status, stdout, stderr } = spawnSync(process.execPath, [join(root, 'test/long/run.ts'), 'hours', 'huors'], { encoding: 'utf8' });
+    expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
+    expect(stderr).toContain('unknown part: huors\n');
+    for (const { name } of parts) expect(stderr).toContain(`\n  ${name} `);
+  });
+
+  it('has each part in docs/development/testing.md', () => {
+    const page = read('docs/development/testing.md');
+    expect(parts.map(({ name }) => name).filter((name) => !page.includes(`\n| \`${name}\` |`))).toEqual([]);
+  });
+});
