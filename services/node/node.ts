@@ -26,7 +26,7 @@ import { NtpServer } from './ntp.ts';
 import { prepare } from './own-process.ts';
 import { registerOf, setupOf, shown } from './shown.ts';
 import { watchStalls } from './stalls.ts';
-import { restore, Unwritable } from './state.ts';
+import { restore, StateError } from './state.ts';
 import { Transport } from './transport.ts';
 import { Watchers } from './watchers.ts';
 import { NodeWorld } from './world.ts';
@@ -83,7 +83,7 @@ export function startNode(
     try {
       return write();
     } catch (error) {
-      throw error instanceof Unwritable ? end(error.message) : error;
+      throw error instanceof StateError ? end(error.message) : error;
     }
   };
   const start = { bootId: boot, now: trueNow(), wallUs: wallNow(), oscillator: config.oscillator, seed };
@@ -279,7 +279,7 @@ export function startNode(
     try {
       restored.keepFrequency(world.glance().reading.frequency);
     } catch (error) {
-      if (!(error instanceof Unwritable)) throw error;
+      if (!(error instanceof StateError)) throw error;
       sparing('drift file', (since) => log.warn(since, `the rate of this clock is not kept: ${error.message}`));
     }
   };

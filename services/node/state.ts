@@ -5,19 +5,19 @@
  * An oscillator goes on whatever happens to the process that reads it, so a node that starts again on the same host must
  * find the same one: it is told by where it began and by the seed of its wander, and is run forward from there. The file
  * appears whole or not at all. One that makes no sense is amnesia, which is said and survived, and the file is kept. Where nothing
- * can be written, nothing may be promised either: the node has to end.
+ * can be written, nothing may be promised either: the node has to end. It also ends, and leaves the file as it is, if the file is of a
+ * later version or the system refuses to read it: such a file may hold a valid term and fencing token.
  */
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { z } from 'zod';
 import { oscillator, wander } from '../../shared/clocks/oscillator.ts';
 import { VirtualClock } from '../../shared/host/virtual-clock.ts';
 import { type Incarnation, incarnation, type PersistentState } from '../../shared/protocol.ts';
 import { stream } from '../../shared/random.ts';
 import { none, type Ppm, ppm, type TrueTime } from '../../shared/time.ts';
-import { beyond, furthest } from '../../shared/wire/plausible.ts';
 import type { OscillatorConfig } from './config.ts';
-import { unusableState } from './files.ts';
+import { unusableState, why } from './files.ts';
+import { type NodeState, parseState, serializeState, stateVersion } from './state-format.ts';
 
 export interface Start {
   readonly bootId: string;
@@ -33,7 +33,7 @@ export interface Restored {
   readonly clock: VirtualClock;
   /** What the protocol kept; nothing where the file is new or unreadable. */
   readonly stored: PersistentState | undefined;
-  /** Returns when it is on the disk, and throws an `Unwritable` where it cannot be. */
+  /** Returns when it is on the disk, and throws a `StateError` where it cannot be. */
   readonly keep: (stored: PersistentState) => void;
   /** The same for what makes up for the rate of the oscillator, as a drift file does; written where it has changed. */
   readonly keepFrequency: (frequency: Ppm) => void;
@@ -43,49 +43,27 @@ export interface Restored {
   readonly unreadable?: string;
 }
 
-/** The disk does not take what the node must remember; the message says what to do. */
-export class Unwritable extends Error {}
+/** The state cannot be read or written, so the node must not run. The message says what to do. */
+export class StateError extends Error {}
 
-const term = z.strictObject({ number: z.int().min(0), node: z.int().min(1), incarnation: z.int().min(0) });
-const register = z.strictObject({
-  value: z.int().min(0),
-  generation: z.int().min(0),
-  highest: z.strictObject({ term, count: z.int().min(0) }).nullable(),
-});
-const record = z.strictObject({
-  incarnation: z.int().min(0),
-  oscillator: z.strictObject({
-    bootId: z.string(),
-    began: z.int().min(0),
-    offset: z.int(),
-    drift: z.number(),
-    wander: z.number(),
-    seed: z.int(),
-  }),
-  term: term.nullable().default(null),
-  register: register.optional(),
-  frequency: z.number().min(-1_000).max(1_000).default(0),
-});
-type Saved = z.infer<typeof record>;
-type Kept = Pick<Saved, 'term' | 'register'>;
+type Kept = Pick<NodeState, 'term' | 'register'>;
 
 export function restore(directory: string, start: Start): Restored {
   const file = join(directory, 'node.json');
   const saved = read(file, start.wallUs);
   const before = typeof saved === 'object' ? saved : undefined;
   const same = before !== undefined && continues(before.oscillator, start);
-  const next: Saved = {
+  const next: NodeState = {
     incarnation: Math.max((before?.incarnation ?? 0) + 1, start.wallUs),
     oscillator: same ? before.oscillator : { bootId: start.bootId, began: start.now, ...start.oscillator, seed: start.seed },
     ...kept(before ?? { term: null }),
     // Another oscillator is wrong in another way.
     frequency: same ? before.frequency : 0,
   };
-  const unreadable = `${file}.unreadable`;
-  if (saved === 'unreadable') attempt(directory, () => renameSync(file, unreadable));
+  const unreadable = saved === 'unreadable' ? setAside(file) : undefined;
   write(file, next);
   let latest = next;
-  const keep = (change: Partial<Saved>): void => {
+  const keep = (change: Partial<NodeState>): void => {
     latest = { ...latest, ...change };
     write(file, latest);
   };
@@ -98,7 +76,7 @@ export function restore(directory: string, start: Start): Restored {
     keep: (stored) => keep(kept(stored as Kept)),
     keepFrequency: (frequency) => Math.abs(frequency - latest.frequency) > noticeable && keep({ frequency }),
     found,
-    ...(saved === 'unreadable' ? { unreadable } : {}),
+    ...(unreadable === undefined ? {} : { unreadable }),
   };
 }
 
@@ -106,13 +84,16 @@ export function restore(directory: string, start: Start): Restored {
 const kept = ({ term, register: held }: Kept): Kept => ({ term, ...(held === undefined ? {} : { register: held }) });
 
 /** Another host, another start of it, or other settings: another oscillator. */
-const continues = (o: Saved['oscillator'], { bootId, now, oscillator: { offset, drift, wander } }: Start): boolean =>
+const continues = (o: NodeState['oscillator'], { bootId, now, oscillator: { offset, drift, wander } }: Start): boolean =>
   o.bootId === bootId && o.began <= now && o.offset === offset && o.drift === drift && o.wander === wander;
 
 /** In parts per million: a clock that is off by that much errs by as many microseconds in ten seconds. */
 const noticeable = 0.1;
 
-function clockOf({ oscillator: { began, seed }, frequency }: Saved, { now, oscillator: { offset, drift, wander: deviation } }: Start): VirtualClock {
+function clockOf(
+  { oscillator: { began, seed }, frequency }: NodeState,
+  { now, oscillator: { offset, drift, wander: deviation } }: Start,
+): VirtualClock {
   const wobble = deviation === 0 ? undefined : wander(deviation, stream(seed, 'wander'));
   const clock = new VirtualClock(oscillator(began as TrueTime, offset, drift, wobble));
   clock.pass(now);
@@ -120,22 +101,44 @@ function clockOf({ oscillator: { began, seed }, frequency }: Saved, { now, oscil
   return clock;
 }
 
-/** What it counted to must leave room to count on, as in frames. */
-function read(file: string, wallUs: number): Saved | 'unreadable' | undefined {
+/** Returns `undefined` if there is no file. Throws a `StateError` for a file that must not be replaced. */
+function read(file: string, wallUs: number): NodeState | 'unreadable' | undefined {
+  const text = readText(file);
+  if (text === undefined) return undefined;
+  const parsed = parseState(text, wallUs);
+  if (parsed.kind === 'later-version')
+    throw new StateError(
+      `${file} has state format version ${parsed.version}, and this build reads versions up to ${stateVersion}. The file is unchanged. ` +
+        `Run the newer Lockstep that wrote it, or ${startEmpty}`,
+    );
+  return parsed.kind === 'state' ? parsed.state : 'unreadable';
+}
+
+const startEmpty = 'set STATE_DIR to an empty directory to start without the stored term, register and fencing token.';
+
+function readText(file: string): string | undefined {
   try {
-    const saved = record.parse(JSON.parse(readFileSync(file, 'utf8')));
-    return beyond(saved, furthest(wallUs)) === undefined ? saved : 'unreadable';
+    return readFileSync(file, 'utf8');
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'ENOENT' ? undefined : 'unreadable';
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    throw new StateError(`${file} ${why(error)}. The file is unchanged. Make it readable, or ${startEmpty}`);
   }
 }
 
-function write(file: string, saved: Saved): void {
+/** Renames a damaged file to the first free name of `node.json.unreadable`, `node.json.unreadable.2` and so on. Returns that path. */
+function setAside(file: string): string {
+  let path = `${file}.unreadable`;
+  for (let number = 2; existsSync(path); number += 1) path = `${file}.unreadable.${number}`;
+  attempt(dirname(file), () => renameSync(file, path));
+  return path;
+}
+
+function write(file: string, saved: NodeState): void {
   const beside = `${file}.new`;
   attempt(dirname(file), () => {
     // A user who tidies up takes the folder away from under a node at work, which still knows everything.
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-    writeFileSync(beside, JSON.stringify(saved), { mode: 0o600, flush: true });
+    writeFileSync(beside, serializeState(saved), { mode: 0o600, flush: true });
     renameSync(beside, file);
   });
 }
@@ -145,6 +148,6 @@ function attempt(directory: string, change: () => void): void {
   try {
     change();
   } catch (error) {
-    throw new Unwritable(`STATE_DIR=${directory} ${unusableState(error)}`);
+    throw new StateError(`STATE_DIR=${directory} ${unusableState(error)}`);
   }
 }

@@ -1,10 +1,10 @@
 /** What a node finds of its own past: an incarnation that only rises, and the oscillator it left running. */
-import fs, { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import fs, { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type Restored, restore, type Start } from '../../../services/node/state.ts';
+import { type Restored, restore, type Start, StateError } from '../../../services/node/state.ts';
 import { incarnation, nodeId } from '../../../shared/protocol.ts';
 import { type MonoTime, microseconds, ppm, type TrueTime } from '../../../shared/time.ts';
 
@@ -150,5 +150,78 @@ describe('a node that starts', () => {
     expect(restore(folder, start).stored).toEqual({ term: null });
     writeFileSync(join(folder, 'node.json'), 'nonsense');
     expect(restore(folder, start).stored).toBeUndefined();
+  });
+});
+
+const released = (path: string): string => readFileSync(new URL(`../../fixtures/released/${path}`, import.meta.url), 'utf8');
+
+describe('the state file', () => {
+  const file = () => join(folder, 'node.json');
+
+  describe.each(['0913cc4', '86be207'])('written by %s', (commit) => {
+    it.each(['member', 'device', 'ledger'])('for a %s is migrated to version 3 with all its content', (role) => {
+      const text = released(`${commit}/state-${role}.json`);
+      const old = JSON.parse(text);
+      const { bootId, began, offset, drift, wander } = old.oscillator;
+      const sameHost = { ...start, bootId, now: began + 1_000_000, oscillator: { offset, drift, wander } };
+      writeFileSync(file(), text);
+
+      // The first start reads the released file, and the second reads the migrated one.
+      for (const starts of [1, 2]) {
+        const restored = restore(folder, sameHost);
+        expect(restored).toMatchObject({ found: 'the same oscillator', incarnation: old.incarnation + starts });
+        expect(restored.stored).toEqual({ term: old.term, register: old.register });
+        expect(restored.clock.reading(sameHost.now, 0 as MonoTime, 0).frequency).toBe(old.frequency ?? 0);
+        expect(JSON.parse(readFileSync(file(), 'utf8'))).toEqual({
+          format: 'lockstep-state',
+          version: 3,
+          frequency: 0,
+          ...old,
+          incarnation: old.incarnation + starts,
+        });
+      }
+      expect(readdirSync(folder)).toEqual(['node.json']);
+    });
+  });
+
+  it.each([
+    ['only a marker', 4, {}],
+    ['the keys of version 3', 4, JSON.parse(released('86be207/state-ledger.json'))],
+    ['counters that version 3 rejects', 12, { incarnation: Number.MAX_SAFE_INTEGER }],
+  ])('of a later version with %s stops the node and stays unchanged', (_, version, content) => {
+    const text = JSON.stringify({ format: 'lockstep-state', version, ...content });
+    writeFileSync(file(), text);
+    expect(() => restore(folder, start)).toThrow(StateError);
+    expect(() => restore(folder, start)).toThrow(
+      `${file()} has state format version ${version}, and this build reads versions up to 3. The file is unchanged. Run the newer Lockstep`,
+    );
+    expect(readdirSync(folder)).toEqual(['node.json']);
+    expect(readFileSync(file(), 'utf8')).toBe(text);
+  });
+
+  it.each([
+    { format: 'lockstep-history', version: 4 },
+    { format: 'lockstep-state', version: '4' },
+    { format: 'lockstep-state', version: 0 },
+    { format: 'lockstep-state' },
+    { version: 3 },
+  ])('with the invalid marker %j is set aside', (marker) => {
+    writeFileSync(file(), JSON.stringify({ ...marker, ...JSON.parse(released('86be207/state-member.json')) }));
+    expect(restore(folder, start)).toMatchObject({ found: 'an unreadable file', stored: undefined });
+  });
+
+  it('is set aside under a new name each time that it is damaged', () => {
+    const paths = ['first', 'second', 'third'].map((text) => {
+      writeFileSync(file(), text);
+      return restore(folder, start).unreadable ?? '';
+    });
+    expect(paths).toEqual([`${file()}.unreadable`, `${file()}.unreadable.2`, `${file()}.unreadable.3`]);
+    expect(paths.map((path) => readFileSync(path, 'utf8'))).toEqual(['first', 'second', 'third']);
+  });
+
+  it('stops the node and stays in place if the system cannot read it', () => {
+    mkdirSync(file());
+    expect(() => restore(folder, start)).toThrow(`${file()} cannot be used (EISDIR). The file is unchanged. Make it readable`);
+    expect(readdirSync(folder)).toEqual(['node.json']);
   });
 });

@@ -1,5 +1,5 @@
 /** A node as a process: how it starts, how it refuses to, how it ends, and how it is found again. */
-import { symlinkSync } from 'node:fs';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
@@ -63,6 +63,19 @@ describe('a node', () => {
     await world.start(2);
     expect(await child.ended).toEqual(said);
     expect(await world.fork(env).ended).toEqual(said);
+  });
+
+  it('exits with 78 if its state file is of a later version, and leaves the file unchanged', async () => {
+    world = await lab('1');
+    const env = world.env(1);
+    const file = join(env.STATE_DIR ?? '', 'node.json');
+    const text = '{"format":"lockstep-state","version":4,"terms":[]}';
+    writeFileSync(file, text);
+    const { code, stderr } = await world.fork(env).ended;
+    expect(code).toBe(78);
+    expect(stderr).toContain(`${file} has state format version 4, and this build reads versions up to 3.`);
+    expect(stderr).not.toContain('    at ');
+    expect(readFileSync(file, 'utf8')).toBe(text);
   });
 
   it('says what to do about a port that is in use', async () => {
