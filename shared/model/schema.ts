@@ -34,6 +34,11 @@ export const mono = whole as unknown as z.ZodType<MonoTime>;
 export const term = z.strictObject({ number: count, node: id, incarnation: count }) as unknown as z.ZodType<Term>;
 /** A term in which the sender leads: what only its leader may order or grant. */
 export const ownTerm = z.strictObject({ number: count, node: id, incarnation: count }) as unknown as z.ZodType<Term>;
+/**
+ * A term that the ledger has persisted. Its node was a member once and may have left the cluster since, so any valid id is accepted.
+ * Such a term may only be compared and displayed: no node follows its leader or sends to it.
+ */
+export const persistedTerm = z.strictObject({ number: count, node: z.int().min(1).max(9999), incarnation: count }) as unknown as z.ZodType<Term>;
 export const nullable = <T extends z.ZodType>(type: T) => z.union([type, z.null()]);
 export const mostMembers = 64;
 /** Round a ring: in the direction of travel, or against it. */

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { LockMessage } from '../locks/index.ts';
 import { anyone, count, id, mostMembers, nullable, term, whole } from '../model/schema.ts';
 import { eventSchema, kindName, token } from './event-schema.ts';
-import { lockMessage } from './mutex.ts';
+import { highestToken, lockMessage } from './mutex.ts';
 
 const ids = z.array(id).max(mostMembers);
 const write = { from: anyone, start: count, request: count, part: z.enum(['open', 'close']), token: nullable(token) };
@@ -20,9 +20,9 @@ export const mutexEvents = {
   'mutex.refused': eventSchema('mutex.refused', { message: kindName, from: anyone, why: z.enum(['stale-term', 'duplicate', 'outdated']) }),
   'mutex.recovered': eventSchema('mutex.recovered', { from: anyone, message: lockMessage as unknown as z.ZodType<LockMessage> }),
   'mutex.written': eventSchema('mutex.written', { request: count, value: count }),
-  'mutex.fenced': eventSchema('mutex.fenced', { request: count, token: nullable(token), highest: nullable(token) }),
+  'mutex.fenced': eventSchema('mutex.fenced', { request: count, token: nullable(token), highest: nullable(highestToken) }),
   'mutex.unwritten': eventSchema('mutex.unwritten', { request: count }),
-  'ledger.recovered': eventSchema('ledger.recovered', { stored: z.boolean(), value: count, generation: count, highest: nullable(token) }),
+  'ledger.recovered': eventSchema('ledger.recovered', { stored: z.boolean(), value: count, generation: count, highest: nullable(highestToken) }),
   'ledger.accepted': eventSchema('ledger.accepted', { ...write, value: count, stale: z.boolean() }),
-  'ledger.refused': eventSchema('ledger.refused', { ...write, highest: nullable(token) }),
+  'ledger.refused': eventSchema('ledger.refused', { ...write, highest: nullable(highestToken) }),
 };

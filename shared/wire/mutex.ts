@@ -2,10 +2,12 @@
 import { z } from 'zod';
 import { header, sessionMessages } from '../links/messages.ts';
 import { type LockMessage, lockMessages } from '../locks/index.ts';
-import { count, incarnation, nullable, own, type Shapes, spoken, term } from '../model/schema.ts';
+import { count, incarnation, nullable, own, persistedTerm, type Shapes, spoken, term } from '../model/schema.ts';
 
 const part = z.enum(['open', 'close']);
-export const token = z.strictObject({ term, count });
+const token = z.strictObject({ term, count });
+/** The highest token that the ledger has accepted. A former member may have issued it. */
+export const highestToken = z.strictObject({ term: persistedTerm, count });
 
 type Spoken<S extends Shapes> = {
   readonly [K in keyof S & string]: z.ZodObject<{ kind: z.ZodLiteral<K>; setup: z.ZodOptional<typeof count> } & S[K], z.core.$strict>;
@@ -26,5 +28,5 @@ export const mutexMessages = {
   ...all(sessionMessages(lockMessage as unknown as z.ZodType<LockMessage>)),
   'ledger.write': spoken('ledger.write', { incarnation: own, request: count, part, generation: count, token: nullable(token), value: count }),
   'ledger.accepted': spoken('ledger.accepted', { incarnation, request: count, part, value: count }),
-  'ledger.refused': spoken('ledger.refused', { incarnation, request: count, part, generation: count, highest: nullable(token) }),
+  'ledger.refused': spoken('ledger.refused', { incarnation, request: count, part, generation: count, highest: nullable(highestToken) }),
 };

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { count, nullable, spoken, term } from '../model/schema.ts';
 import { choices, isVariant, whichIsSafe } from '../node/switching.ts';
-import { token } from './mutex.ts';
+import { highestToken } from './mutex.ts';
 
 const algorithms = z.enum(choices.election);
 const modes = z.enum(choices.mode);
@@ -25,6 +25,6 @@ export const nodeMessages = {
   })
     .refine(({ election, mode }) => isVariant(election, mode), whichIsSafe)
     .refine(({ number, since }) => Math.max(since.election, since.clock, since.mutex) <= number, 'a part was changed after the last change'),
-  'node.outrun': spoken('node.outrun', { generation: count, highest: token }),
+  'node.outrun': spoken('node.outrun', { generation: count, highest: highestToken }),
   'node.switched': spoken('node.switched', { number: count, term: nullable(term), open: z.boolean() }),
 };

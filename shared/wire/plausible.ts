@@ -1,6 +1,7 @@
 /**
  * What a schema cannot tell of a value that it lets pass: whether its sender may say it, whether the nodes that it names are of this
- * cluster, and whether anybody could have counted to its numbers.
+ * cluster, and whether anybody could have counted to its numbers. The ledger's highest token is exempt from the membership check, because
+ * it outlives the cluster that issued it (`persistedTerm`).
  *
  * Terms, fencing tokens, hops, configurations and logical times are counted on from by each node that hears them, so a number without room
  * above it would end the counting for ever. The largest one taken rises with the wall clock by a million a second, and nothing

@@ -5,6 +5,7 @@
  *
  * Nor does it refuse the process that has the newest grant there is: that would be for ever. Where a later token was made by one that led beside another,
  * or that has crashed since, the first to enter after that finds out, however much later, and the lock begins above that token.
+ * A token that the ledger persisted before the history began is found in the same way. That refusal is no violation, unless refusals continue.
  */
 import type { EventOf } from '../../history.ts';
 import { compareTokens, type FencingToken, formatToken, type NodeId } from '../../protocol.ts';
@@ -31,6 +32,8 @@ export function fencing(observer: Observer): Rule {
   let highest: Written | undefined;
   /** Since when the newest grants are refused, and what was written last with a later token. */
   let refusing: { readonly by: Written | undefined; readonly since: TrueTime } | undefined;
+  /** The token that the ledger read from its disk; `unknown` if the history lacks the ledger's start. */
+  let recovered: FencingToken | 'unknown' | null = null;
   let [accepted, refused] = [0, 0];
 
   function accept(event: EventOf<'ledger.accepted'>, token: FencingToken): void {
@@ -54,10 +57,12 @@ export function fencing(observer: Observer): Rule {
     if (last === undefined || sectionOf(last) !== sectionOf(event)) return;
     const { node: ledger, trueUs: at } = event;
     if (refusing === undefined || refusing.by !== highest) refusing = { by: highest, since: at };
+    const isOverdue = later(refusing.since, recoveryTime) < at;
+    if (!isOverdue && predatesHistory(event.highest)) return;
     const lately = { at, since: last.trueUs, rests: outrun };
     // How the later token came to be explains it, as long as the lock has not had the time to begin anew.
     const past =
-      highest === undefined || later(refusing.since, recoveryTime) < at
+      highest === undefined || isOverdue
         ? lately
         : { at, since: highest.event.trueUs, about: [highest.token.term.node, ledger], rests: [...outrun, 'no-crash'] as const };
     const seen = event.highest === null ? 'more' : formatToken(event.highest);
@@ -65,8 +70,21 @@ export function fencing(observer: Observer): Rule {
     findings.violated({ ...past, or: lately, says, proof: [last, event] });
   }
 
+  /** Whether the ledger accepted `token` before the first event of the history. */
+  function predatesHistory(token: FencingToken | null): boolean {
+    if (token === null || recovered === null || highest !== undefined) return false;
+    return recovered === 'unknown' || compareTokens(token, recovered) === 0;
+  }
+
   return {
     on: {
+      // The console reports a start that it did not observe with sequence number zero.
+      'node.started': ({ role, seq }) => {
+        if (role === 'ledger' && seq === 0) recovered = 'unknown';
+      },
+      'ledger.recovered': (event) => {
+        recovered = event.highest;
+      },
       'mutex.entered': (event) => {
         entered.set(event.node, event);
         last = event;

@@ -96,6 +96,20 @@ describe('who says what', () => {
   ])('is refused: %s', (_, message, from) => expect(said(message, from)).not.toMatch(/taken|malformed|unknown/));
 });
 
+describe('a token of a former member', () => {
+  const former = { term: { number: 10, node: 4, incarnation: 3 }, count: 16 };
+  const write = { incarnation: start, request: 1, part: 'open', generation: 4 };
+
+  it("is accepted as the ledger's highest token", () => {
+    expect(verdict(carrying({ kind: 'ledger.refused', ...write, highest: former }), today, 103)).toBe('taken');
+    expect(verdict(carrying({ kind: 'node.outrun', generation: 4, highest: former }))).toBe('taken');
+  });
+
+  it('is rejected in a write', () => {
+    expect(verdict(carrying({ kind: 'ledger.write', ...write, token: former, value: 0 }))).toBe('token: term: node: 4 is no member of this cluster');
+  });
+});
+
 describe('a stamp', () => {
   const beat = { kind: 'heartbeat.beat', incarnation: 7, leader: 5, term: { number: 1, node: 5, incarnation: 3 }, sent: 5 };
 

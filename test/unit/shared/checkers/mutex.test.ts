@@ -492,6 +492,25 @@ describe('a write that is refused', () => {
     });
     expect(found).toEqual(['expected-violation', 'bug']);
   });
+  const recovering = (count: number): Given =>
+    new Given({ algorithm: 'central-lease' }).says(103, { kind: 'ledger.recovered', stored: true, value: 7, generation: 4, highest: token(count) });
+
+  it('is no violation if the ledger persisted the higher token before the history began, and a bug if refusals continue', () => {
+    const given = recovering(9).after(600_000);
+    const found = [1, 2].map((request) => {
+      given.wants(1, request).enters(1, request, token(request));
+      given.says(103, { kind: 'ledger.refused', from: nodeId(1), start: 1, request, part: 'open', token: token(request), highest: token(9) });
+      return given.leaves(1, request).after(2_001).verdict('mutex.fencing').verdict;
+    });
+    expect(found).toEqual(['holds', 'bug']);
+  });
+  it('is a bug if the ledger names a token that it neither recovered nor accepted', () => {
+    expect(found(refused(recovering(8).after(600_000).wants(1).enters(1, 1, token(1))), 'mutex.fencing')).toBe('bug');
+  });
+  it('is no violation if the history lacks the start of the ledger, which may have accepted the higher token', () => {
+    const given = new Given({ algorithm: 'central-lease' }).says(103, { kind: 'node.started', name: 'ledger', role: 'ledger', seq: 0 } as never);
+    expect(found(refused(given.after(600_000).wants(1).enters(1, 1, token(1))), 'mutex.fencing')).toBe('holds');
+  });
   it('is a bug where the same leader was only followed again', () => {
     const follows = { kind: 'election.elected', leader: nodeId(3), term: term(7) } as never;
     const given = new Given({ algorithm: 'central-lease' }).says(1, follows).says(1, follows).after(600_000).wants(1).enters(1, 1, token(1));
