@@ -73,11 +73,19 @@ export function accept(leadership: Leadership, term: Term): LeadershipStep {
   };
 }
 
-/** Nobody was elected: the highest leads. Which start of it that is shows in its first frame, so that others begin with the lowest possible term. */
+/**
+ * Nobody was elected: the highest leads. Which start of it that is shows in its first frame, so that others begin with the lowest possible term.
+ *
+ * A persisted term of an election or of a former member would make every claim of the appointed leader stale, and no election would repair that.
+ * Only the number of such a term is retained, so that the next election is numbered above it.
+ */
 export function appoint(leadership: Leadership): LeadershipStep {
   const { self, incarnation: own, members } = leadership.member;
   const node = Math.max(...members) as NodeId;
-  return accept(leadership, { number: 1, node, incarnation: node === self ? own : incarnation(0) });
+  const term = { number: 1, node, incarnation: node === self ? own : incarnation(0) };
+  const { seen } = leadership;
+  const isOfAppointed = seen?.number === term.number && seen.node === node;
+  return accept(isOfAppointed ? leadership : { ...leadership, seen: undefined }, term);
 }
 
 /** This process leads no more, if it did. */

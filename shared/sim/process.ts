@@ -41,6 +41,8 @@ export interface ProcessSpec {
   readonly drift: Ppm;
   /** Not started with the others. */
   readonly down?: boolean;
+  /** What an earlier cluster left: the last incarnation of this process, and its disk (`undefined` if that was lost). */
+  readonly earlier?: { readonly incarnation: Incarnation; readonly disk: PersistentState | undefined };
 }
 
 /** What the processes of a simulation have in common. */
@@ -71,8 +73,14 @@ export class Process {
     this.#sim = sim;
     this.#chance = stream(sim.seed, 'chance', spec.id);
     this.#clock = this.#another();
+    if (spec.earlier === undefined) return;
+    this.#incarnation = spec.earlier.incarnation;
+    this.#disk = spec.earlier.disk;
   }
 
+  get disk(): PersistentState | undefined {
+    return this.#disk;
+  }
   get clock(): VirtualClock {
     return this.#clock;
   }
