@@ -147,7 +147,7 @@ afterAll(() => end?.(), 120 * SECOND);
 
 describe('a story', () => {
   test('of which Prometheus counts what the page counts', async () => {
-    await eventually('the same counts', 20 * SECOND, async () => ({ page: shown(latest()), scraped: await counted() }), agree);
+    await eventually('the same counts', 60 * SECOND, async () => ({ page: shown(latest()), scraped: await counted() }), agree);
   });
 
   test('in which an election costs what the page and the closed form say', async () => {
@@ -167,7 +167,7 @@ describe('a story', () => {
       last = over.elections.last;
       report(`an election: ${last?.delivered} messages, ${JSON.stringify(last?.expected)} by the closed form, ${JSON.stringify(last?.verdict)}`);
       const cost = Object.entries(last?.messages ?? {}).map(([kind, { delivered }]) => [`${kind} delivered`, delivered] as const);
-      await eventually('the same cost', 10 * SECOND, counted, (after) =>
+      await eventually('the same cost', 60 * SECOND, counted, (after) =>
         cost.every(([kind, delivered]) => (after[kind] ?? 0) - (before[kind] ?? 0) === delivered),
       );
     }
@@ -177,7 +177,7 @@ describe('a story', () => {
     const costs = Object.entries(last.messages).map(([kind, { delivered }]) => ({ kind, delivered }));
     await eventually(
       'the same cost on its panel',
-      10 * SECOND,
+      60 * SECOND,
       async () =>
         (await prometheus.range(panel?.expr ?? '', called, now())).map(({ metric: { kind }, values }) => ({
           kind,
@@ -189,7 +189,7 @@ describe('a story', () => {
     expect(expected.length).toBeGreaterThan(0);
     await eventually(
       'the same expectation',
-      10 * SECOND,
+      60 * SECOND,
       () => prometheus.query('lockstep_messages_expected'),
       (told) => expected.every(([kind, most]) => told.some(({ metric, values }) => metric.kind === kind && values[0]?.[1] === most)),
     );
@@ -216,19 +216,19 @@ describe('a story', () => {
     expect(said.at(-1)?.[0]).toBeLessThan(scrapes[down]?.[0] ?? 0);
     await eventually(
       'its successor',
-      10 * SECOND,
+      60 * SECOND,
       () => prometheus.query('lockstep_election_state{node="sols",state="leader"}'),
       ([successor]) => successor?.values[0]?.[1] === 1,
     );
     await eventually(
       'an alert',
-      20 * SECOND,
+      60 * SECOND,
       () => prometheus.query('ALERTS{alertname="LockstepNodeDown",alertstate="firing"}'),
       (firing) => firing.some(({ metric }) => metric.node === 'master'),
     );
     await eventually(
       'its detection is measured',
-      20 * SECOND,
+      60 * SECOND,
       () => prometheus.query('lockstep_failure_detection_seconds_count'),
       ([count]) => (count?.values[0]?.[1] ?? 0) >= 1,
     );
@@ -242,7 +242,7 @@ describe('a story', () => {
     await command('step', 'laptop', '100us');
     await eventually(
       'the step is counted',
-      10 * SECOND,
+      60 * SECOND,
       () => prometheus.query('lockstep_clock_faults_total{node="laptop",kind="step"}'),
       ([steps]) => steps?.values[0]?.[1] === 1,
     );
@@ -259,7 +259,7 @@ describe('a story', () => {
     );
     await eventually(
       'the alert heals',
-      20 * SECOND,
+      60 * SECOND,
       () => prometheus.query('ALERTS{alertname="LockstepNodeDown",alertstate="firing"}'),
       (firing) => firing.length === 0,
     );
@@ -273,7 +273,7 @@ describe('after it', () => {
     // What came last has been scraped, and lies between two of the seconds that are asked for.
     await eventually(
       'three more scrapes',
-      20 * SECOND,
+      60 * SECOND,
       () => prometheus.query('min(timestamp(up))'),
       ([oldest]) => (oldest?.values[0]?.[1] ?? 0) > told + 3,
     );

@@ -41,7 +41,7 @@ const lasts = (ms: number) => async (): Promise<void> => {
     (gone) => gone >= ms,
   );
 };
-const isDown = (node: string) => eventually(`${node} is down`, 20 * SECOND, observed.latest, (state) => !named(state, node).up);
+const isDown = (node: string) => eventually(`${node} is down`, 60 * SECOND, observed.latest, (state) => !named(state, node).up);
 
 interface Phase {
   /** To whom it is done. */

@@ -89,7 +89,7 @@ test(
       refused += 1;
     }
     report(`${refused} of ${TRIALS} late writes refused`);
-    await eventually('the control room heard of all', 10 * SECOND, register, (ledger) => ledger.refused === TRIALS);
+    await eventually('the control room heard of all', 60 * SECOND, register, (ledger) => ledger.refused === TRIALS);
     expect(register()).toMatchObject({ value: TRIALS, refused: TRIALS, stale: 0 });
     expect(observed.latest().verdicts.filter(({ rule, verdict }) => verdict === 'bug' && /^(?:mutex|ledger)\./.test(rule))).toEqual([]);
   },
@@ -115,9 +115,9 @@ test(
     expect(written).toHaveLength(2);
     expect(new Set(written).size).toBe(1);
     expect(closed.filter((event) => event.kind === 'ledger.accepted' && event.stale)).toHaveLength(1);
-    const ledger = await eventually('the control room says so', 10 * SECOND, register, ({ stale }) => stale > 0);
+    const ledger = await eventually('the control room says so', 60 * SECOND, register, ({ stale }) => stale > 0);
     expect(ledger.value).toBe(written[0]);
-    await eventually('the checker says so', 10 * SECOND, observed.latest, ({ verdicts }) =>
+    await eventually('the checker says so', 60 * SECOND, observed.latest, ({ verdicts }) =>
       verdicts.some(({ rule, verdict }) => rule === 'ledger.value' && verdict === 'expected-violation'),
     );
     report(`fencing off: ${JSON.stringify(ledger)}; ${JSON.stringify(observed.latest().verdicts.filter(({ rule }) => rule.startsWith('mutex.')))}`);

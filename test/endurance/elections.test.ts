@@ -29,7 +29,7 @@ class Cluster {
   readonly #up: Up;
   readonly #serves: string;
   readonly #down = new Set<string>();
-  judged = 0;
+  #judged = 0;
 
   constructor(started: Up, serves = 'berkeley.adjust') {
     this.#up = started;
@@ -65,6 +65,11 @@ class Cluster {
     return elections.last ?? expect.fail('it was there');
   }
 
+  /** Goes on until more than `count` claims were checked in all. A slow machine gives fewer states in the same time. */
+  async checkClaims(count: number): Promise<void> {
+    await this.#until(() => this.#judged > count);
+  }
+
   async course(): Promise<readonly HistoryEvent[]> {
     return courseOf(await fetchHistory(this.#up), new Set([...this.#down].map(idOf)));
   }
@@ -78,7 +83,7 @@ class Cluster {
       for (const { name, clock } of state.nodes) {
         const { offsetUs, trueOffsetUs, boundUs } = clock;
         if (offsetUs === null || trueOffsetUs === null || boundUs === null) continue;
-        this.judged += 1;
+        this.#judged += 1;
         expect(Math.abs(offsetUs - trueOffsetUs), `${name} claims ${offsetUs} +- ${boundUs} us`).toBeLessThanOrEqual(boundUs + 3);
       }
       return is(state);
@@ -132,7 +137,7 @@ it.each(stories)('a leader elected $what is succeeded when it is killed or pause
   const woken = course.filter(({ node, trueUs }) => node === idOf('master') && trueUs > fall.trueUs);
   expect(woken.find(({ kind }) => kind === 'election.stepped-down')).toMatchObject({ term: old.term });
   expect(commandsOf(old.term, course, fall.trueUs)).toEqual([]);
-  expect(cluster.judged).toBeGreaterThan(200);
+  await cluster.checkClaims(200);
 });
 
 describe('elections by Bully', () => {

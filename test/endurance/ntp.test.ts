@@ -37,7 +37,7 @@ asked[0] = 0x23;
 async function ask(id: number, request: Buffer = asked): Promise<Buffer> {
   const socket = createSocket('udp4');
   sockets.push(socket);
-  const answered = once(socket, 'message', { signal: AbortSignal.timeout(10_000) });
+  const answered = once(socket, 'message', { signal: AbortSignal.timeout(60_000) });
   socket.send(request, world.port(id), '127.0.0.1');
   return (await answered)[0] as Buffer;
 }

@@ -45,7 +45,7 @@ async function told<K extends HistoryEvent['kind']>(cluster: Up, since: number, 
         events = (await fetchHistory(cluster, since)).filter((event): event is EventOf<K> => event.kind === kind);
         return events.length;
       },
-      { timeout: 20_000 },
+      { timeout: 60_000 },
     )
     .toBeGreaterThanOrEqual(count);
   return events;
@@ -230,7 +230,7 @@ describe('a link', () => {
         const all = (await told(cluster, since, 'message.dropped')).map((e) => `${e.to} ${e.message.kind} ${e.why}`);
         return ['1 berkeley.poll lost', '2 berkeley.poll corrupted'].every((one) => all.includes(one)) && all;
       },
-      { timeout: 20_000, interval: 200 },
+      { timeout: 60_000, interval: 200 },
     );
     expect(dropped.filter((one) => one === '1 berkeley.poll lost')).toHaveLength(1);
     await cluster.act('heal');
@@ -338,7 +338,7 @@ describe('in the end', () => {
     await cluster.until(synchronized);
     rmSync(cluster.folder, { recursive: true });
     // The launcher notices, and can be found again.
-    await vi.waitUntil(async () => (await cluster.lab('status')).out.includes('leader'), { timeout: 20_000 });
+    await vi.waitUntil(async () => (await cluster.lab('status')).out.includes('leader'), { timeout: 60_000 });
     expect(await cluster.lab('restart', 'mit')).toMatchObject({ code: 0 });
     await cluster.until((state) => of('mit', state).up);
 

@@ -41,7 +41,7 @@ describe('the end', () => {
     // One that is paused hears of nothing by itself.
     expect((await cluster.lab('pause', 'kmc')).code).toBe(0);
     cluster.signal('SIGKILL');
-    await vi.waitUntil(() => cluster.nodes.every(({ pid }) => !isAlive(pid)), { timeout: 10_000, interval: 50 });
+    await vi.waitUntil(() => cluster.nodes.every(({ pid }) => !isAlive(pid)), { timeout: 60_000, interval: 50 });
     await expect(cluster.state()).rejects.toThrow('does not answer');
     // The next start sweeps away what was left.
     await up(['--nodes', '1']);

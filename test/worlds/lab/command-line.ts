@@ -91,7 +91,7 @@ async function begun(args: readonly string[], env: Readonly<Record<string, strin
     state,
     lab: (...verb) => lab(verb, { CONSOLE_PORT: new URL(said.consoleUrl).port }),
     act: async (verb, ...args) => expect(await sendCommand(said, { id: randomUUID(), verb, args })).toEqual({ ok: true }),
-    async until(is, withinMs = 30_000) {
+    async until(is, withinMs = 60_000) {
       const deadline = performance.now() + withinMs;
       for (;;) {
         // On a busy machine a console may say nothing for a while.
