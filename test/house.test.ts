@@ -299,6 +299,7 @@ const house: House = {
   'test/house/': { says: 'How sources are read and judged for the house rules.' },
   'test/long/': { says: 'The parts of `npm run test:long`, and their runner.' },
   'test/types/': { says: 'Type-level tests: code that must not compile.' },
+  'test/interface/': { says: 'Observes the public interface, and compares it with the records of releases.' },
   'test/unit/': { says: 'One function, rule or formula at a time.' },
   'test/unit/shared/links/': { says: 'Sessions: their guards and their order.' },
   'test/unit/shared/search/': { says: 'Every interleaving, and the shortest way to each planted bug.' },

@@ -1,0 +1,57 @@
+/** Runs the command line as a process, through the entry point that package.json names. */
+import { spawn } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { keyPaths } from './key-paths.ts';
+import { recordedCommandLines, root } from './records.ts';
+
+export const packageJson = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+const entry = join(root, packageJson.scripts.lab.split(' ').at(-1));
+
+/** Variables of the test runner and of npm would change what the command line does. */
+const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(?:NODE_OPTIONS|MODE|VITEST.*|npm_.*)$/.test(name)));
+
+export const start = (line, env = {}, cwd = root) =>
+  spawn(process.execPath, [entry, ...line.split(' ')], { cwd, env: { ...inherited, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
+
+export async function run(line, env = {}, cwd = root) {
+  const child = start(line, env, cwd);
+  const [code, out, err] = await Promise.all([new Promise((resolve) => child.once('close', resolve)), text(child.stdout), text(child.stderr)]);
+  return { code, out, err };
+}
+
+/** Runs a command line with `--json`. `note` describes the run for a failure message. */
+export async function runJson(line, env = {}, cwd = root) {
+  const { code, out, err } = await run(line.includes('--json') ? line : `${line} --json`, env, cwd);
+  const note = `lockstep ${line} exited with ${code} and printed: ${`${out}${err}`.trim().slice(0, 300)}`;
+  try {
+    return { keys: keyPaths(JSON.parse(out)), note };
+  } catch {
+    return { keys: [], note };
+  }
+}
+
+export async function inTemporaryFolder(use) {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-interface-'));
+  try {
+    return await use(folder);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** Runs a command line that needs no cluster. If it names `history.jsonl`, a run writes that file first. */
+export const runStandalone = (line) =>
+  inTemporaryFolder(async (folder) => {
+    if (line.includes('history.jsonl')) await run('run split-classic --history history.jsonl', {}, folder);
+    return runJson(line, {}, folder);
+  });
+
+const isQuick = (line) => /^(?:simulate|run|scenarios|doctor|replay|diff)\b/.test(line);
+const isSlow = (line) => /^(?:bench|compare|demo|mutants|search)\b/.test(line);
+
+/** The recorded command lines that need no cluster. All others belong in `cluster-tour.ts`. */
+export const quickCommandLines = recordedCommandLines.filter(isQuick);
+export const slowCommandLines = recordedCommandLines.filter(isSlow);

@@ -1,0 +1,8 @@
+/** The shape of a JSON value as the records list it: `nodes`, `nodes[]`, `nodes[].id`. An empty array has no `[]` path. */
+export function keyPaths(value, path = '') {
+  if (typeof value !== 'object' || value === null) return [];
+  const children = Array.isArray(value)
+    ? value.map((item) => [`${path}[]`, item])
+    : Object.entries(value).map(([key, item]) => [path === '' ? key : `${path}.${key}`, item]);
+  return [...new Set(children.flatMap(([childPath, child]) => [childPath, ...keyPaths(child, childPath)]))].toSorted();
+}

@@ -1,0 +1,40 @@
+/** The output and exit codes of commands that need no cluster, compared with the record of each release. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { inTemporaryFolder, quickCommandLines, run } from '../interface/cli.ts';
+import { assertKeepsJsonKeys } from '../interface/json-output.ts';
+import { assertNothingMissing, missingFrom, recordsOf } from '../interface/records.ts';
+import { composeVariables } from '../interface/variables.ts';
+
+it.concurrent.each(quickCommandLines)('lockstep %s prints every recorded key', assertKeepsJsonKeys);
+
+describe('exit codes', () => {
+  const unmetExpectation = (folder) => {
+    const scenario = { lockstep: 1, name: 'wrong-leader', nodes: 5, election: 'bully', span: '5s', expect: { leader: 'kmc' } };
+    writeFileSync(join(folder, 'scenario.json'), JSON.stringify(scenario));
+    return run('run scenario.json', {}, folder);
+  };
+  /** A command for each recorded meaning. */
+  const examples = {
+    held: () => run('run lab-sheet-average'),
+    'did not hold': () => inTemporaryFolder(unmetExpectation),
+    'wrong usage': () => run('run lab-sheet-average --no-such-flag'),
+    'cannot start as configured': () => run('up --port-base 0 --console-port 0', { ELECTION: 'ring', MODE: 'safe' }),
+  };
+  const recorded = new Map(
+    recordsOf('exitCodes').flatMap(({ file, recorded }) => Object.entries(recorded).map((row) => [row.join(), [...row, file]])),
+  );
+
+  it.each([...recorded.values()])('%s means "%s"', async (code, meaning, file) => {
+    const finished = await examples[meaning]();
+    assertNothingMissing(file, finished.code === Number(code) ? [] : [`exit code ${code} for "${meaning}"`], [`It exited with ${finished.code}.`]);
+    // A crash also exits with 1.
+    expect(finished.err).not.toMatch(/^\s+at /m);
+  });
+});
+
+it('a generated Compose file takes every recorded variable', async () => {
+  const variables = composeVariables((await run('compose --nodes 12')).out);
+  for (const { file, recorded } of recordsOf('env.compose')) assertNothingMissing(file, missingFrom(variables, recorded));
+});
