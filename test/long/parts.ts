@@ -9,6 +9,8 @@ export interface Part {
   readonly name: string;
   readonly description: string;
   readonly commands: readonly Command[];
+  /** Runs at the lowest priority while the later parts run. */
+  readonly background?: boolean;
 }
 
 /** `.ci/run` runs these. */
@@ -27,17 +29,12 @@ export const parts: readonly Part[] = [
   {
     name: 'swarm',
     description: 'random simulated clusters, with more seeds and larger sizes than in .ci/run',
-    commands: [['test:swarm', '--budget', '4m']],
+    commands: [['test:swarm', '--budget', '5m']],
   },
   {
     name: 'mutation',
     description: 'a seeded sample of the mutation list in test/planted/',
     commands: [['test:planted', '--sample', '30', '--seed', seed]],
-  },
-  {
-    name: 'fuzz',
-    description: 'a running cluster that receives extreme and malformed messages',
-    commands: [['test:fuzz', '--seconds', '240', '--members', '3', '--seed', seed]],
   },
   {
     name: 'endurance',
@@ -57,11 +54,18 @@ export const parts: readonly Part[] = [
     description: 'the container tests that are in neither .ci/run nor another part',
     commands: [['test:e2e', ...testsIn('test/e2e', [...mainContainerTests, matrix, upgrade])]],
   },
-  { name: 'matrix', description: 'every container fault in every phase of a node', commands: [['test:matrix']] },
-  { name: 'two-hosts', description: 'Docker Swarm on two engines', commands: [['test:two-hosts']] },
   {
     name: 'hours',
     description: '300 simulated cluster-hours with random faults, on all cores',
+    background: true,
     commands: [['test:swarm', '--hours', '300', '--budget', '0s', 'test/swarm/nemesis.test.ts', '-t', 'cluster-hours']],
   },
+  // The parts below mostly wait, and assert no timing. Put a part that needs a quiet machine above `hours`.
+  {
+    name: 'fuzz',
+    description: 'a running cluster that receives extreme and malformed messages',
+    commands: [['test:fuzz', '--seconds', '240', '--members', '3', '--seed', seed]],
+  },
+  { name: 'matrix', description: 'every container fault in every phase of a node', commands: [['test:matrix']] },
+  { name: 'two-hosts', description: 'Docker Swarm on two engines', commands: [['test:two-hosts']] },
 ];

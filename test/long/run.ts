@@ -1,5 +1,9 @@
-/** `npm run test:long -- [PART...]`: runs the named parts, or all, one after another. It continues after a failure and prints each part's time. */
-import { spawnSync } from 'node:child_process';
+/**
+ * `npm run test:long -- [PART...]`: runs the named parts, or all, in the order of `parts.ts`.
+ * It continues after a failure and prints each part's time.
+ */
+import { spawn } from 'node:child_process';
+import { constants, setPriority } from 'node:os';
 import { type Command, type Part, parts } from './parts.ts';
 
 const width = Math.max(...parts.map(({ name }) => name.length));
@@ -7,11 +11,12 @@ const usage = ['usage: npm run test:long -- [PART...]', ...parts.map(({ name, de
   '\n',
 );
 
-function runCommand([script, ...args]: Command): boolean {
+function runCommand([script, ...args]: Command, background: boolean): Promise<boolean> {
   console.log(`\n=== npm run ${script} -- ${args.join(' ')}`);
-  const { status, error } = spawnSync('npm', ['run', '--silent', script, '--', ...args], { stdio: 'inherit', shell: process.platform === 'win32' });
-  if (error !== undefined) console.error(`npm: ${error.message}`);
-  return status === 0;
+  const child = spawn('npm', ['run', '--silent', script, '--', ...args], { stdio: 'inherit', shell: process.platform === 'win32' });
+  if (background && child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_LOW);
+  child.once('error', (error) => console.error(`npm: ${error.message}`));
+  return new Promise((resolve) => child.once('close', (code) => resolve(code === 0)));
 }
 
 function formatLine(name: string, passed: boolean, startMs: number): string {
@@ -19,9 +24,10 @@ function formatLine(name: string, passed: boolean, startMs: number): string {
   return `${name.padEnd(width)}  ${passed ? 'passed' : 'FAILED'}  ${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }
 
-function runPart({ name, commands }: Part) {
+async function runPart({ name, commands, background = false }: Part) {
   const startMs = performance.now();
-  const passed = commands.map(runCommand).every(Boolean);
+  let passed = true;
+  for (const command of commands) if (!(await runCommand(command, background))) passed = false;
   const line = formatLine(name, passed, startMs);
   console.log(`\n=== ${line}`);
   return { passed, line };
@@ -39,7 +45,13 @@ if (unknown.length > 0) {
 }
 
 const startMs = performance.now();
-const results = parts.filter(({ name }) => names.length === 0 || names.includes(name)).map(runPart);
+const started: ReturnType<typeof runPart>[] = [];
+for (const part of parts.filter(({ name }) => names.length === 0 || names.includes(name))) {
+  const result = runPart(part);
+  started.push(result);
+  if (!part.background) await result;
+}
+const results = await Promise.all(started);
 const allPassed = results.every(({ passed }) => passed);
 console.log(['', ...results.map(({ line }) => line), formatLine('total', allPassed, startMs)].join('\n'));
 process.exitCode = allPassed ? 0 : 1;

@@ -1,8 +1,9 @@
 /** No test file may be left out: `.ci/run` or a part of `npm run test:long` runs each one. */
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, matchesGlob } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import config from '../../vitest.config.ts';
 import { filesUnder } from '../house/sources.ts';
 import { parts } from '../long/parts.ts';
@@ -41,6 +42,18 @@ describe('test:long', () => {
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
     expect(stderr).toContain('unknown part: huors\n');
     for (const { name } of parts) expect(stderr).toContain(`\n  ${name} `);
+  });
+
+  it('runs the named parts alone, continues after a failure, and prints the result and time of each', () => {
+    const cwd = mkdtempSync(join(tmpdir(), 'lockstep-long-'));
+    onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+    const fakes = { 'test:planted': 'node -e "process.exit(1)" --', 'test:swarm': 'echo', 'test:matrix': 'echo' };
+    writeFileSync(join(cwd, 'package.json'), JSON.stringify({ scripts: fakes }));
+    const args = [join(root, 'test/long/run.ts'), 'matrix', 'hours', 'mutation'];
+    const { status, stdout } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
+    const summary = Array.from(stdout.matchAll(/^(\S+) +(passed|FAILED) +\d+ min \d+ s$/gm), ([, name, result]) => `${name} ${result}`);
+    expect(summary).toEqual(['mutation FAILED', 'hours passed', 'matrix passed', 'total FAILED']);
+    expect(status).toBe(1);
   });
 
   it('has each part in docs/development/testing.md', () => {
