@@ -168,7 +168,7 @@ services:
     <<: [*hardened, *program, *peer]
     command: ["node", "services/console/main.ts"]
     environment:
-      <<: *env
+      <<: [*env, *clock]
       WORLD: docker
       CONSOLE_PORT: "8080"
       METRICS_PORT: "4100"
@@ -180,7 +180,6 @@ services:
       OPERATOR_TOKEN:
       VIEWER_TOKEN:
       ALLOWED_HOSTS:
-      RHO_PPM:
     networks: [cluster, edge]
     ports: ["${LOCKSTEP_BIND:-127.0.0.1}:${CONSOLE_PORT:-8080}:8080"]
 

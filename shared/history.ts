@@ -109,6 +109,14 @@ export const isMutexEvent = among<'mutex'>({
   'mutex.unwritten': true,
 });
 
+/**
+ * Events that the console adds under a node's id: the result of a command, and that it stopped or resumed hearing the node. They are no sign
+ * that the node is alive, and checkers do not read them.
+ */
+export const noteKinds = ['command.result', 'node.silent', 'node.heard'] as const;
+export type Note = (typeof noteKinds)[number];
+export const isNote = (kind: string): boolean => (noteKinds as readonly string[]).includes(kind);
+
 /** What became of the messages of one kind, counted where they are handed to the link. */
 export interface MessageCount {
   readonly attempted: number;

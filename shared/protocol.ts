@@ -27,6 +27,13 @@ export interface Term {
 export const compareTerms = (a: Term, b: Term): number => a.number - b.number || a.node - b.node || a.incarnation - b.incarnation;
 export const formatTerm = (t: Term): string => `${t.number}.${t.node}.${t.incarnation}`;
 
+/** Reads what `formatTerm` writes. */
+export function parseTerm(text: string): Term | undefined {
+  const [, number, node, incarnation] = /^(\d+)\.(\d+)\.(\d+)$/.exec(text) ?? [];
+  if (number === undefined) return undefined;
+  return { number: Number(number), node: Number(node) as NodeId, incarnation: Number(incarnation) as Incarnation };
+}
+
 /** Rises with each grant of a lock, also across leaders: first by term, then by count. The resource refuses a lower one than it has seen. */
 export interface FencingToken {
   readonly term: Term;

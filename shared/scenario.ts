@@ -120,9 +120,10 @@ function ledgerIn({ nodes }: Scenario): Pick<MutexConfig, 'ledger'> {
 }
 
 /** What the algorithms assume, as the scenario has tuned them. */
-function assumedBy({ clock, tuning = {} }: Scenario): Assumed {
-  const config = nodeConfig('member', clock, tuning);
-  const { rho, period } = config[clock];
+export const assumedBy = (scenario: Scenario): Assumed => assumedByNode(configOf(scenario, 'member'));
+
+export function assumedByNode(config: Pick<NodeConfig, 'clock' | 'cristian' | 'berkeley'>): Assumed {
+  const { rho, period } = config[config.clock];
   return { rho, period, leastDelay: config.cristian.leastDelay, average: config.berkeley.average };
 }
 
@@ -132,11 +133,13 @@ export class Judges {
   readonly #elections: ElectionJudge | undefined;
   readonly #sections: MutexJudge | undefined;
 
-  constructor(scenario: Scenario) {
+  /** `switchesLockOn`: the cluster starts without a lock and gets one by a switch. */
+  constructor(scenario: Scenario, switchesLockOn = false) {
     const { election, mutex, fencing = true } = scenario;
     this.clocks = new ClockJudge(assumedBy(scenario));
     this.#elections = election && new ElectionJudge(electionOf(scenario));
-    this.#sections = mutex && new MutexJudge({ ...mutexOf(mutex, scenario.delay), fencing }, electionOf(scenario).detector.every);
+    const lock = mutex && { ...mutexOf(mutex, scenario.delay), fencing };
+    this.#sections = lock !== undefined || switchesLockOn ? new MutexJudge(lock, electionOf(scenario).detector.every) : undefined;
   }
 
   observe(event: HistoryEvent): void {
@@ -152,10 +155,16 @@ export class Judges {
   }
 }
 
-export function judge(run: Run): Judgement {
+export const judge = (run: Run): Judgement => judgementOf(run, verdictsOf(run));
+
+export function verdictsOf(run: Run): readonly Verdict[] {
   const { history, scenario, from } = run;
-  const judges = judged(run);
-  const verdicts = [...judges.verdicts(later(from, scenario.span), history.at(-1)?.trueUs), ...costOfCall(run)];
+  return [...judged(run).verdicts(later(from, scenario.span), history.at(-1)?.trueUs), ...costOfCall(run)];
+}
+
+/** Compares the verdicts and the run with what the scenario expects. */
+export function judgementOf(run: Run, verdicts: readonly Verdict[]): Judgement {
+  const { scenario } = run;
   const { lessons = {} } = scenario;
   // On a busy machine a frame may take longer than was assumed: what held all the same, held.
   const surprises = verdicts.filter(({ rule, verdict }) => !(lessons[rule] === undefined ? ['holds', 'at-risk'] : [lessons[rule]]).includes(verdict));
@@ -177,7 +186,8 @@ function costOfCall({ history, scenario }: Run): readonly Verdict[] {
 }
 
 function judged({ history, scenario }: Run): Judges {
-  const judges = new Judges(scenario);
+  const switchesLockOn = scenario.mutex === undefined && history.some((event) => event.kind === 'node.switched' && event.mutex !== null);
+  const judges = new Judges(scenario, switchesLockOn);
   for (const event of history) judges.observe(event);
   return judges;
 }

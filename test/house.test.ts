@@ -17,14 +17,7 @@ const algorithms = ['shared/clocks/', 'shared/detector/', 'shared/elections/', '
 const instruments = ['shared/clocks/oscillator.ts', 'shared/clocks/disciplined.ts'];
 /** What was seen, and what was true. No algorithm may know either. */
 const records = ['shared/history.ts', 'shared/oracle.ts'];
-const scenarios = [
-  'shared/scenario.ts',
-  'shared/scenario-fields.ts',
-  'shared/scenario-file.ts',
-  'shared/scenario-text.ts',
-  'shared/scenario-history.ts',
-  'shared/scenarios/',
-];
+const scenarios = ['shared/scenario.ts', 'shared/scenario-fields.ts', 'shared/scenario-file.ts', 'shared/scenario-text.ts', 'shared/scenarios/'];
 /** All that a program may run. Algorithms reach it through `node.ts`, as one composition. */
 const forPrograms = [
   ...foundations,
@@ -46,9 +39,11 @@ const forPrograms = [
   'shared/sim/',
   'shared/sim/transcript.ts',
   'shared/kept-lines.ts',
+  'shared/formats/',
+  'shared/replay/',
 ];
 /** What the control room and its page must mean the same by. */
-const forBoth = ['services/console/caveats.ts', 'services/console/curves.ts', 'services/console/fates.ts', 'services/console/notes.ts'];
+const forBoth = ['services/console/caveats.ts', 'services/console/curves.ts', 'services/console/fates.ts'];
 /** What the control room knows, and what it remembers of what was done: the page has a room of its own over a simulated cluster. */
 const room = ['services/console/room/', 'services/console/outside.ts'];
 
@@ -179,9 +174,33 @@ const house: House = {
     says: 'A scenario in writing.',
     imports: [...foundations, 'shared/faults/', 'shared/tuning.ts', 'shared/scenario.ts'],
   },
-  'shared/scenario-history.ts': {
-    says: 'What a history tells of its scenario.',
-    imports: [...foundations, ...algorithms, ...records, 'shared/faults/', 'shared/scenario.ts'],
+  'shared/formats/': {
+    says: 'Stored formats: version markers, readers, writers and migrations.',
+    imports: [
+      ...foundations,
+      ...algorithms,
+      ...records,
+      'shared/faults/',
+      'shared/node.ts',
+      'shared/node/',
+      'shared/wire/',
+      'shared/checkers/',
+      'shared/scenario.ts',
+    ],
+    packages: ['zod'],
+  },
+  'shared/replay/': {
+    says: 'Checks a history file again.',
+    imports: [
+      ...foundations,
+      ...algorithms,
+      ...records,
+      'shared/faults/',
+      'shared/formats/',
+      'shared/checkers/',
+      'shared/tuning.ts',
+      'shared/scenario.ts',
+    ],
   },
   'shared/scenarios/': {
     says: 'The named scenarios.',
@@ -251,7 +270,6 @@ const house: House = {
   },
   'services/console/curves.ts': { says: 'What charts draw, for console and page alike.', imports: [], typesAreFree: true },
   'services/console/caveats.ts': { says: 'What is to be known of all that is shown.', imports: [], typesAreFree: true },
-  'services/console/notes.ts': { says: 'What the control room itself puts into the history.', imports: [] },
   'services/console/fates.ts': { says: 'What becomes of messages, for console and page alike.', imports: [] },
   'services/console/page/': {
     says: 'The page, which also runs the library in the browser.',
@@ -306,6 +324,7 @@ const house: House = {
   'test/unit/shared/locks/': { says: 'The locks: their guards and rules, and every interleaving of a small cluster.' },
   'test/unit/shared/checkers/': { says: 'The rules of mutual exclusion, on histories made by hand.' },
   'test/unit/shared/': { says: 'The library, a file at a time.' },
+  'test/unit/formats/': { says: 'Stored formats, and the files that releases wrote.' },
   'test/unit/node/': { says: 'Tables and guards of one node.' },
   'test/unit/console/': { says: 'The control room: picture, judge, commands.' },
   'test/unit/lab/': { says: 'The command line and its defaults.' },

@@ -7,14 +7,16 @@ import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
 import type { Assumed } from '../../shared/checkers/clock.ts';
 import type { ElectionConfig } from '../../shared/elections/config.ts';
+import { type ClusterConfig, clusterConfigOf } from '../../shared/formats/run-record.ts';
 import type { MutexConfig } from '../../shared/locks/config.ts';
-import { ppm } from '../../shared/time.ts';
+import { assumedByNode } from '../../shared/scenario.ts';
 import { type Cluster, parseCluster } from '../node/cluster.ts';
 import { electionConfig, unheld } from '../node/elections.ts';
 import { readKey } from '../node/files.ts';
 import type { TrueTimeSource } from '../node/hosts.ts';
 import { plain } from '../node/log.ts';
-import { mutexConfig, unguarded } from '../node/mutexes.ts';
+import { unguarded } from '../node/mutexes.ts';
+import { protocolConfig } from '../node/protocol-config.ts';
 import { settingOf, variables as told } from '../node/variables.ts';
 import { type Access, loopbackHosts } from './access.ts';
 
@@ -33,6 +35,8 @@ export interface Config {
   readonly election: ElectionConfig;
   /** How the nodes guard the critical section; `undefined` where nobody takes it. */
   readonly mutex: (MutexConfig & { readonly fencing: boolean }) | undefined;
+  /** The configuration that saved histories record. */
+  readonly recorded: ClusterConfig;
   readonly access: Access;
   /** Where the published port is reached from outside, and what else there is to look at. */
   readonly publicUrl: string;
@@ -57,7 +61,18 @@ const variables = {
   CONSOLE_PORT: { type: port(8080), allowed: 'a port, 1 to 65535' },
   METRICS_PORT: { type: port(4100), allowed: 'a port, 1 to 65535' },
   WORLD: { type: z.enum(['processes', 'docker']).default('docker'), allowed: 'processes or docker' },
-  RHO_PPM: { type: whole(0, 100_000, 200), allowed: 'parts per million, 0 to 100000' },
+  RHO_PPM: told.RHO_PPM,
+  CLOCK: told.CLOCK,
+  SETTLE_MS: told.SETTLE_MS,
+  SERVERS: told.SERVERS,
+  DISCIPLINE: told.DISCIPLINE,
+  CRISTIAN_SAMPLES: told.CRISTIAN_SAMPLES,
+  ESTIMATOR: told.ESTIMATOR,
+  AVERAGE: told.AVERAGE,
+  BERKELEY_PROBES: told.BERKELEY_PROBES,
+  BERKELEY_GATHER_MS: told.BERKELEY_GATHER_MS,
+  BERKELEY_GAMMA_MS: told.BERKELEY_GAMMA_MS,
+  TUNING: told.TUNING,
   CLOCK_PERIOD_MS: told.CLOCK_PERIOD_MS,
   ELECTION: told.ELECTION,
   ELECTION_BEGINS: told.ELECTION_BEGINS,
@@ -74,6 +89,7 @@ const variables = {
   HEARTBEAT_MS: told.HEARTBEAT_MS,
   ELECTION_OK_MS: told.ELECTION_OK_MS,
   LINK_DELAY: told.LINK_DELAY,
+  LINK_LOSS: told.LINK_LOSS,
   PING_MS: told.PING_MS,
   TRUE_TIME: told.TRUE_TIME,
   OPERATOR_TOKEN: { type: token.optional(), allowed: '16 to 128 letters, digits, underscores or dashes' },
@@ -118,9 +134,8 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
 function configured(values: Values, cluster: Cluster, key: Buffer): Config {
   // The token is shown with it, and localhost may lead to somebody else, on [::1].
   const publicUrl = values.PUBLIC_URL ?? `http://127.0.0.1:${values.CONSOLE_PORT}`;
-  const guard = mutexConfig(values, cluster);
+  const member = protocolConfig(values, 'member', cluster);
   const docker = values.WORLD === 'docker';
-  const { CLOCK_PERIOD_MS: period } = values;
   const { hostname, origin, pathname } = new URL(publicUrl);
   const names = values.ALLOWED_HOSTS?.toLowerCase().split(',') ?? [];
   return {
@@ -130,9 +145,10 @@ function configured(values: Values, cluster: Cluster, key: Buffer): Config {
     consolePort: values.CONSOLE_PORT,
     metricsPort: values.METRICS_PORT,
     world: values.WORLD,
-    clocks: { rho: ppm(values.RHO_PPM), ...(period === undefined ? {} : { period }) },
+    clocks: assumedByNode(member),
     election: electionConfig(values),
-    mutex: guard && { ...guard, fencing: values.FENCING },
+    mutex: member.mutex && { ...member.mutex, fencing: values.FENCING },
+    recorded: clusterConfigOf(cluster, member, values.LINK_DELAY, values.LINK_LOSS),
     access: {
       hosts: new Set([...loopbackHosts, hostname, ...names]),
       // In front of a name of its own stands a proxy that speaks TLS, on the port of it.

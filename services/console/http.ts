@@ -81,7 +81,9 @@ export function createApp(access: Access, room: ControlRoom, operator: Operator,
     const to = whole(request.query.to, Number.MAX_SAFE_INTEGER);
     if (from === undefined || to === undefined) return fail(response, 400, 'from and to are instants of true time, in whole microseconds');
     const isAll = request.query.from === undefined && request.query.to === undefined;
-    response.json(isAll ? room.history.after(since, limit) : room.history.between(from, to, since, limit));
+    const found = isAll ? room.history.after(since, limit) : room.history.between(from, to, since, limit);
+    // A client that saves a history starts at 0. One that polls for new events does not need the configuration again.
+    response.json(since === 0 ? { ...found, run: room.runInfo, completeUntilUs: room.picture.atUs } : found);
   });
 
   app.post(

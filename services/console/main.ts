@@ -44,7 +44,9 @@ async function run(config: Config): Promise<void> {
   reckonBy(config.trueTime);
   const printer = new Printer(1);
   const log = pino({ level: config.logLevel, base: { node: 'console' } }, printer);
-  const room = new ControlRoom(cluster, world, config.clocks, config.election, config.mutex);
+  const room = new ControlRoom(cluster, world, config.clocks, config.election, config.mutex, {
+    origin: { release: version, config: config.recorded },
+  });
   const collector = collect(cluster, config.key, room, {
     nowUs,
     bootId: bootId(),

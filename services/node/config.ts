@@ -7,16 +7,16 @@
 import { randomInt } from 'node:crypto';
 import { isLinkVerb, linkVerbs, rulesOfDeed } from '../../shared/faults/deeds.ts';
 import type { Rule } from '../../shared/faults/rules.ts';
-import type { NodeConfig, Role } from '../../shared/node.ts';
+import type { NodeConfig } from '../../shared/node.ts';
 import type { Duration, Ppm } from '../../shared/time.ts';
-import { atPaceOf, nodeConfig } from '../../shared/tuning.ts';
 import { type Cluster, type Peer, parseCluster } from './cluster.ts';
 import { parseShaping } from './commands.ts';
-import { electionConfig, unheld } from './elections.ts';
+import { unheld } from './elections.ts';
 import { readKey, unwritable } from './files.ts';
 import type { TrueTimeSource } from './hosts.ts';
 import { plain } from './log.ts';
-import { mutexConfig, unguarded } from './mutexes.ts';
+import { unguarded } from './mutexes.ts';
+import { protocolConfig } from './protocol-config.ts';
 import { type Name, readVariables, settingOf, type Values } from './variables.ts';
 
 export interface Config {
@@ -107,45 +107,6 @@ function findSelf({ NODE_ID, NODE_NAME }: Values, cluster: Cluster | undefined, 
   }
   if (NODE_NAME !== undefined && NODE_NAME !== self.name) say('NODE_NAME', `is refused: node ${self.id} is named ${self.name} in CLUSTER`);
   return self;
-}
-
-/** The rules of the lab, with what the environment changes about them. */
-function protocolConfig(values: Values, role: Role, cluster: Cluster): NodeConfig {
-  const { cristian, berkeley, marzullo } = nodeConfig(role, 'berkeley', values.LINK_DELAY ? atPaceOf(values.LINK_DELAY) : {});
-  const mutex = mutexConfig(values, cluster);
-  const { CLOCK = 'berkeley', CLOCK_PERIOD_MS: period, RHO_PPM: rho, SETTLE_MS: settle } = values;
-  return {
-    role,
-    election: electionConfig(values),
-    clock: CLOCK,
-    servers: values.SERVERS ?? 'leader',
-    cristian: {
-      ...cristian,
-      period: period ?? cristian.period,
-      settle: settle ?? cristian.settle,
-      rho: rho ?? cristian.rho,
-      samples: values.CRISTIAN_SAMPLES ?? cristian.samples,
-      attempts: values.CRISTIAN_SAMPLES ?? cristian.attempts,
-      estimator: values.ESTIMATOR ?? cristian.estimator,
-      discipline: values.DISCIPLINE ?? cristian.discipline,
-      ...values.TUNING?.cristian,
-    },
-    berkeley: {
-      ...berkeley,
-      period: period ?? berkeley.period,
-      settle: settle ?? berkeley.settle,
-      rho: rho ?? berkeley.rho,
-      probes: values.BERKELEY_PROBES ?? berkeley.probes,
-      discipline: values.DISCIPLINE ?? berkeley.discipline,
-      gather: values.BERKELEY_GATHER_MS ?? berkeley.gather,
-      gamma: values.BERKELEY_GAMMA_MS ?? berkeley.gamma,
-      average: values.AVERAGE ?? berkeley.average,
-      ...values.TUNING?.berkeley,
-    },
-    ...(marzullo && { marzullo }),
-    ...(mutex === undefined ? {} : { mutex }),
-    ledger: { fencing: values.FENCING ?? true },
-  };
 }
 
 /** The rules of LINKS, or what is wrong with them. */

@@ -6,6 +6,9 @@ import { z } from 'zod';
 import type { Incarnation, NodeId, Term } from '../protocol.ts';
 import type { ClockTime, Duration, MonoTime, Ppm, RawTime } from '../time.ts';
 
+/** Zod would otherwise probe for `eval`, which a page under a content security policy reports. It probes when the first schema is built. */
+z.config({ jitless: true });
+
 export const whole = z.int();
 export const count = z.int().min(0);
 /** A member of the cluster. */

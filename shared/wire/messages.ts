@@ -7,9 +7,6 @@ import { mutexMessages } from './mutex.ts';
 import { nodeMessages } from './node.ts';
 import { tableOf } from './table.ts';
 
-/** Zod would otherwise probe for `eval`, which a page under a content security policy reports. */
-z.config({ jitless: true });
-
 export const messages = tableOf<Node['message'], 'ordered'>()({ ...clockMessages, ...electionMessages, ...mutexMessages, ...nodeMessages });
 
 const [first, ...others] = Object.values(messages);

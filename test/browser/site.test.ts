@@ -199,7 +199,7 @@ describe('the site', () => {
       .getByRole('region', { name: 'What was done' })
       .getByText(/kill master/)
       .waitFor();
-    const edits = async () => (await unpacked(parsePlace(new URL(page.url()).hash).run ?? ''))?.edits.join();
+    const edits = async () => (await unpacked(parsePlace(new URL(page.url()).hash).run ?? '')).shared?.edits.join();
     await expect.poll(edits, { timeout: 30_000 }).toMatch(/^\d+us kill master$/);
     await page.reload();
     await page
@@ -309,7 +309,7 @@ describe('the site', () => {
     const file = page.locator('input[type="file"]');
     const notes = { name: 'notes.jsonl', mimeType: 'text/plain', buffer: Buffer.from('hello') };
     await file.setInputFiles(notes);
-    await page.getByText(/Line 1 is no event/).waitFor();
+    await page.getByText(/notes.jsonl, line 1: this is no event/).waitFor();
     // What was shown stands where it stood.
     expect(await page.locator('.instant time').textContent()).toBe('00:00:09.000');
     const { history } = play(scenarios.find(({ name }) => name === 'split-classic') as Scenario);
@@ -323,7 +323,7 @@ describe('the site', () => {
       .first()
       .waitFor();
     await file.setInputFiles(notes);
-    await page.getByText(/Line 1 is no event/).waitFor();
+    await page.getByText(/notes.jsonl, line 1: this is no event/).waitFor();
     await page.getByText('This was recorded').waitFor();
     await page.close();
   });

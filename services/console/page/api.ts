@@ -1,10 +1,16 @@
 /** What the page asks of the control room beside its live stream. */
+import { type HistoryHeader, headerOf } from '../../../shared/formats/history.ts';
+import type { RunInfo } from '../../../shared/formats/run-record.ts';
 import type { HistoryEvent } from '../live-frames.ts';
 import { takeToken } from './token.ts';
 
 const most = 1_000;
-/** A span of true time in which more happened is cut off here. */
-const mostPages = 10;
+
+export interface Span {
+  readonly events: readonly HistoryEvent[];
+  /** What a history file of these events records beside them. */
+  readonly header: HistoryHeader<RunInfo>;
+}
 
 export interface Answer {
   readonly ok: boolean;
@@ -15,26 +21,33 @@ export interface Answer {
 
 /** Who answers in the place of the control room, where the cluster runs in the page itself. The site leaves out what would ask another. */
 export const inPage: {
-  history?: (fromUs: number, toUs: number) => Promise<readonly HistoryEvent[]>;
+  history?: (fromUs: number, toUs: number) => Promise<Span>;
   command?: (command: { readonly verb: string; readonly args: readonly (string | number)[]; readonly atUs?: number }) => Answer;
 } = {};
 
 /** All that is still kept of a span of true time, with single messages and lines of clocks, in the order of true time. */
-export async function historyOf(fromUs: number, toUs: number): Promise<readonly HistoryEvent[]> {
-  if (import.meta.env.MODE === 'site' || inPage.history !== undefined) return inPage.history?.(fromUs, toUs) ?? [];
+export async function historyOf(fromUs: number, toUs: number): Promise<Span> {
+  const { events, header } = await (import.meta.env.MODE === 'site' || inPage.history !== undefined ? askWorker : askConsole)(fromUs, toUs);
+  return { events: events.toSorted((a, b) => a.trueUs - b.trueUs), header };
+}
+
+const askWorker = async (fromUs: number, toUs: number): Promise<Span> =>
+  inPage.history?.(fromUs, toUs) ?? { events: [], header: headerOf(undefined) };
+
+async function askConsole(fromUs: number, toUs: number): Promise<Span> {
   const token = takeToken();
   const headers: Record<string, string> = token === undefined ? {} : { authorization: `Bearer ${token}` };
   const found: HistoryEvent[] = [];
-  let since = 0;
-  for (let page = 0; page < mostPages; page += 1) {
-    const asked = new URLSearchParams({ from: `${Math.floor(fromUs)}`, to: `${Math.ceil(toUs)}`, since: `${since}`, limit: `${most}` });
+  let run: RunInfo | undefined;
+  for (let since = 0; ; ) {
+    const asked = new URLSearchParams({ from: `${Math.max(0, Math.floor(fromUs))}`, to: `${Math.ceil(toUs)}`, since: `${since}`, limit: `${most}` });
     const answer = await fetch(`api/history?${asked}`, { headers });
     if (!answer.ok) throw new Error(`the control room answered ${answer.status}`);
-    const { events, next } = (await answer.json()) as { readonly events: readonly HistoryEvent[]; readonly next: number };
-    found.push(...events);
+    const page = (await answer.json()) as { readonly events: readonly HistoryEvent[]; readonly next: number; readonly run?: RunInfo };
+    found.push(...page.events);
+    run ??= page.run;
     // A page of large events ends before it has as many as were asked for.
-    if (events.length === 0 || next === since) break;
-    since = next;
+    if (page.events.length === 0 || page.next === since) return { events: found, header: headerOf(run) };
+    since = page.next;
   }
-  return found.sort((a, b) => a.trueUs - b.trueUs);
 }

@@ -31,7 +31,10 @@ export async function choose(message: Message | undefined): Promise<void> {
   const { messages } = store;
   const near = messages.countBetween(sentUs - furthestUs, sentUs + furthestUs) + (messages.omittedBefore(sentUs) * 2 * furthestUs) / 1e6;
   const aroundUs = furthestUs * Math.min(1, mostMessages / near);
-  const told = await historyOf(sentUs - aroundUs, sentUs + delayUs + aroundUs).catch(() => []);
+  const told = await historyOf(sentUs - aroundUs, sentUs + delayUs + aroundUs).then(
+    ({ events }) => events,
+    () => [],
+  );
   if (asking !== asked) return;
   chosenMessage.value = { message, told };
   wake();

@@ -3,9 +3,9 @@
  * fetched, since the page does not keep how single messages follow each other.
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
+import { isNote } from '../../../shared/history.ts';
 import { coneByVectors, coneOf, sendings } from '../../../shared/sim/causality.ts';
 import type { HistoryEvent as Told } from '../live-frames.ts';
-import { isNote } from '../notes.ts';
 import type { Message } from './time/messages.ts';
 
 export interface Cone {

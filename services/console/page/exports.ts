@@ -1,9 +1,9 @@
 /** A span of the history in the formats of other programs. Each is text, made of what the control room kept, and of nothing else. */
-import type { HistoryEvent as Recorded } from '../../../shared/history.ts';
+import { type HistorySpan, writeHistorySpan } from '../../../shared/formats/history.ts';
+import { isNote, type HistoryEvent as Recorded } from '../../../shared/history.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import { shiviz, tsviz } from '../../../shared/sim/shiviz.ts';
 import type { HistoryEvent } from '../live-frames.ts';
-import { isNote } from '../notes.ts';
 
 export type Names = ReadonlyMap<number, string>;
 
@@ -11,7 +11,7 @@ interface Format {
   readonly title: string;
   readonly ending: string;
   readonly type: string;
-  write(events: readonly HistoryEvent[], names: Names): string;
+  write(events: readonly HistoryEvent[], names: Names, span: Omit<HistorySpan, 'events'>): string;
 }
 
 const header: ReadonlySet<string> = new Set(['seq', 'node', 'incarnation', 'trueUs', 'clockUs', 'lamport', 'vector', 'hybrid', 'kind']);
@@ -58,7 +58,7 @@ export const formats: Readonly<Record<string, Format>> = {
     title: 'JSONL',
     ending: 'jsonl',
     type: 'application/jsonl',
-    write: (events) => events.map((event) => JSON.stringify(event)).join('\n'),
+    write: (events, _, span) => writeHistorySpan({ ...span, events }).trimEnd(),
   },
   csv: { title: 'CSV', ending: 'csv', type: 'text/csv', write: csv },
   shiviz: {

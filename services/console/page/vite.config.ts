@@ -38,6 +38,13 @@ const openingFirst: Plugin = {
   },
 };
 
+/** The worker parses nothing: it asks schemas only which kinds of message exist. History files are validated by the page, with the real zod. */
+const withoutSchemas: Plugin = {
+  name: 'without-schemas',
+  enforce: 'pre',
+  resolveId: (id) => (id === 'zod' ? fileURLToPath(new URL('./world/schemaless.ts', import.meta.url)) : null),
+};
+
 /** `--mode site` builds the page without a control room, to `dist/site`: a cluster runs in it, and any folder of any server will do. */
 export default defineConfig(({ mode }) => ({
   root: here,
@@ -69,12 +76,10 @@ export default defineConfig(({ mode }) => ({
   },
   resolve: {
     alias: {
-      // No bytes become messages in the page: schemas are only asked which kinds there are.
-      zod: fileURLToPath(new URL('./world/schemaless.ts', import.meta.url)),
       ...(mode === 'site' && { './packed.ts': fileURLToPath(new URL('./world/unpacked.ts', import.meta.url)) }),
     },
   },
   // Annotations for bundlers would stay in the worker's files otherwise.
-  worker: { format: 'es', rolldownOptions: { output: { comments: false } } },
+  worker: { format: 'es', plugins: () => [withoutSchemas], rolldownOptions: { output: { comments: false } } },
   plugins: mode === 'site' ? [site, openingFirst] : [],
 }));

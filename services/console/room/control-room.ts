@@ -7,14 +7,14 @@
 import type { Assumed } from '../../../shared/checkers/clock.ts';
 import type { JudgedMutex } from '../../../shared/checkers/mutex.ts';
 import type { ElectionConfig } from '../../../shared/elections/config.ts';
-import type { HistoryEvent as Told } from '../../../shared/history.ts';
+import { addSwitch, type RunInfo, type Switch } from '../../../shared/formats/run-record.ts';
+import type { Note, HistoryEvent as Told } from '../../../shared/history.ts';
 import type { MutexConfig } from '../../../shared/locks/config.ts';
 import type { Running } from '../../../shared/metrics/kinds.ts';
 import type { Incarnation, NodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import { mutexOf } from '../../../shared/tuning.ts';
 import type { Role, SetupView, StateView, VerdictWord, WorldName } from '../live-frames.ts';
-import type { Note } from '../notes.ts';
 import { HistoryRing, type Kept } from './history-ring.ts';
 import { InForce } from './in-force.ts';
 import { Judge } from './judge.ts';
@@ -32,6 +32,15 @@ export interface Watchable {
   readonly role: Role;
 }
 
+interface Options {
+  readonly history?: Kept;
+  /** Written into the histories that are saved from this cluster. */
+  readonly origin?: Pick<RunInfo, 'release' | 'config'>;
+}
+
+/** Bounds the memory of a console whose cluster is switched by a script. The oldest are dropped. */
+const maxSwitches = 1_000;
+
 export class ControlRoom {
   readonly history: Kept;
   readonly past = new Past();
@@ -46,6 +55,8 @@ export class ControlRoom {
   /** Who was heard once, and is not any more. */
   readonly #silent = new Set<Watched>();
   readonly #violations = new Map<string, number>();
+  readonly #origin: Options['origin'];
+  #switches: readonly Switch[] = [];
   #picture: Picture;
   /** What the members run, as far as one of them has ever said. */
   #running: Running;
@@ -56,8 +67,9 @@ export class ControlRoom {
     clocks: Assumed,
     election?: ElectionConfig,
     mutex?: MutexConfig & JudgedMutex,
-    history: Kept = new HistoryRing(),
+    { history = new HistoryRing(), origin }: Options = {},
   ) {
+    this.#origin = origin;
     this.history = history;
     this.world = world;
     this.nodes = cluster.map(({ id, name, role }) => watched(id, name, role));
@@ -74,6 +86,10 @@ export class ControlRoom {
 
   get running(): Running {
     return this.#running;
+  }
+
+  get runInfo(): RunInfo | undefined {
+    return this.#origin && { ...this.#origin, runtime: this.world, switches: this.#switches, caveats: this.#judge.caveats };
   }
 
   /** What a node said, at `nowUs` of the console's monotonic clock. */
@@ -166,6 +182,7 @@ export class ControlRoom {
 
   #follow(node: Watched, event: Told): void {
     this.suspicions.sign(node.id, event.trueUs);
+    if (event.kind === 'node.switched') this.#switches = addSwitch(this.#switches, event).slice(-maxSwitches);
     if (event.kind === 'heartbeat.suspected') this.suspicions.suspected(event.peer, event.trueUs);
   }
 

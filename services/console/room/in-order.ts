@@ -10,14 +10,12 @@
  * of. Of a node that tells even later than that, or of whom events were lost, the history is not complete.
  */
 
-import { type HistoryEvent, isClockEvent, isElectionEvent, isMessageEvent } from '../../../shared/history.ts';
+import { type HistoryEvent, isClockEvent, isElectionEvent, isMessageEvent, isNote } from '../../../shared/history.ts';
 import type { ClockLine } from '../../../shared/oracle.ts';
-import type { NodeId } from '../../../shared/protocol.ts';
+import { type NodeId, parseTerm } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import type { HistoryEvent as Told } from '../live-frames.ts';
-import { isNote } from '../notes.ts';
 import { leftBy } from './background.ts';
-import { parseTerm } from './picture.ts';
 import { lineOf } from './told.ts';
 import { lineAt, type Watched } from './watched.ts';
 

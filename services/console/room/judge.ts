@@ -65,6 +65,12 @@ export class Judge {
     return this.#exclusion.overlaps;
   }
 
+  /** Why the collected events cannot prove a bug when they are checked again from a file. */
+  get caveats(): readonly string[] {
+    const { breaches } = this.#elections.observer;
+    return [breaches.ever('complete-history'), breaches.ever('common-time')].flatMap((breach) => breach?.says ?? []);
+  }
+
   happened(event: Told): void {
     this.#order.happened(event);
   }

@@ -6,7 +6,7 @@
  * watermark of the nodes that are up, so no line is ever carried on beyond what its node has vouched for.
  */
 import { clockAt } from '../../../shared/oracle.ts';
-import { compareTerms, type Incarnation, type NodeId, type Term } from '../../../shared/protocol.ts';
+import { compareTerms, type NodeId, parseTerm } from '../../../shared/protocol.ts';
 import { type Duration, later, type TrueTime } from '../../../shared/time.ts';
 import type { ClockView, MutexView, NodeView, SetupView, StateView, VerdictView, WorldName } from '../live-frames.ts';
 import { buildsOf } from './builds.ts';
@@ -118,13 +118,6 @@ function highest(views: readonly NodeView[]): NodeView | undefined {
     return v.leader === null || term === undefined ? [] : [{ v, term }];
   });
   return following.sort((a, b) => compareTerms(b.term, a.term))[0]?.v;
-}
-
-/** Reads what `formatTerm` writes. */
-export function parseTerm(text: string): Term | undefined {
-  const [, number, node, incarnation] = /^(\d+)\.(\d+)\.(\d+)$/.exec(text) ?? [];
-  if (number === undefined) return undefined;
-  return { number: Number(number), node: Number(node) as NodeId, incarnation: Number(incarnation) as Incarnation };
 }
 
 /** What those who are up run by now: a node that has missed a change is told of it by the others. */

@@ -36,7 +36,6 @@ export const stateDirIn = (folder: string, name: string): string => join(folder,
 export const portOf = (ports: Ports, id: number): number => ports.base + id;
 
 export function nodeEnvironment(node: LabNode, nodes: readonly LabNode[], settings: Settings, place: Place): Environment {
-  const { clock, linkLoss, seed } = settings;
   return {
     ...common(nodes, settings, place),
     NODE_ID: `${node.id}`,
@@ -46,7 +45,7 @@ export function nodeEnvironment(node: LabNode, nodes: readonly LabNode[], settin
     DRIFT_PPM: `${node.driftPpm}`,
     // UDP, so that the number is free where the node's own port is the only other of it.
     NTP_PORT: `${portOf(place.ports, node.id)}`,
-    ...given({ CLOCK: clock, LINK_LOSS: linkLoss, SEED: seed }),
+    ...given({ SEED: settings.seed }),
     ...settings.env,
     ...node.env,
   };
@@ -62,12 +61,16 @@ export const consoleEnvironment = (nodes: readonly LabNode[], settings: Settings
   ...settings.env,
 });
 
-const common = (nodes: readonly LabNode[], { election, mode, mutex, rhoPpm, linkDelay }: Settings, { folder, ports }: Place): Environment => ({
+const common = (
+  nodes: readonly LabNode[],
+  { clock, election, mode, mutex, rhoPpm, linkDelay, linkLoss }: Settings,
+  { folder, ports }: Place,
+): Environment => ({
   NODE_ENV: 'production',
   CLUSTER: nodes.map(({ id, name, role }) => `${id}=${name}:${role}@${loopback}:${portOf(ports, id)}`).join(','),
   KEY_FILE: keyFileIn(folder),
   LISTEN_HOST: loopback,
-  ...given({ ELECTION: election, MODE: mode, MUTEX: mutex, RHO_PPM: rhoPpm, LINK_DELAY: linkDelay }),
+  ...given({ CLOCK: clock, ELECTION: election, MODE: mode, MUTEX: mutex, RHO_PPM: rhoPpm, LINK_DELAY: linkDelay, LINK_LOSS: linkLoss }),
 });
 
 export const given = (values: Readonly<Record<string, string | number | undefined>>): Environment =>

@@ -1,4 +1,5 @@
 /** Asks a running console over HTTP: what the other verbs and tests see is what the page sees. */
+import type { RunInfo } from '../../../shared/formats/run-record.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Command } from '../../console/commands.ts';
 import type { StateView } from '../../console/live-frames.ts';
@@ -47,9 +48,14 @@ export async function fetchHistory(place: Place, after = 0): Promise<readonly Hi
 /** The number of the newest event: what is fetched after it is new. */
 export const newestEvent = async (place: Place): Promise<number> => (await historyPage(place, 999_999_999_999_999, 1)).next;
 
+/** What a history file records beside the events, and the instant up to which the console has every node's events. */
+export const fetchRunInfo = (place: Place): Promise<Pick<HistoryPage, 'run' | 'completeUntilUs'>> => historyPage(place, 0, 1);
+
 interface HistoryPage {
   readonly events: readonly HistoryEvent[];
   readonly next: number;
+  readonly run?: RunInfo;
+  readonly completeUntilUs?: number;
 }
 
 async function historyPage(place: Place, since: number, limit: number): Promise<HistoryPage> {

@@ -1,49 +1,27 @@
-/**
- * The course of a real cluster, made ready for the checkers.
- *
- * A simulated node that crashes says so; a real one says nothing more. The program that ended it knows, so that its end is put
- * where it was last heard of, as is that of a start that another start of the same node has followed.
- */
-import type { HistoryEvent } from '../../../shared/history.ts';
-import type { ClockLine } from '../../../shared/oracle.ts';
+/** Prepares the events that a console has collected for the checkers. */
+import type { Switch } from '../../../shared/formats/run-record.ts';
+import { type HistoryEvent, isNote } from '../../../shared/history.ts';
+import { addStarts, addStops, firstEvents } from '../../../shared/replay/inferred-events.ts';
 import type { NodeView } from '../../console/live-frames.ts';
-import { isNote } from '../../console/notes.ts';
 import { leftBy } from '../../console/room/background.ts';
-import { parseTerm } from '../../console/room/picture.ts';
 
-/** In the order of true time; `killed` are the nodes that do not run any more. */
+/** In the order of true time, without the console's notes; `killed` are the nodes that do not run any more. */
 export function courseOf(collected: readonly HistoryEvent[], killed: ReadonlySet<number>): readonly HistoryEvent[] {
-  const course = collected.filter(({ kind }) => !isNote(kind));
-  const ordered = course.toSorted((a, b) => a.trueUs - b.trueUs);
-  const newest = new Map(ordered.map(({ node, incarnation }) => [node, incarnation]));
-  const last = new Set(new Map(ordered.map((event) => [`${event.node}/${event.incarnation}`, event])).values());
-  return ordered.flatMap((event) => {
-    const over = last.has(event) && event.kind !== 'node.stopped' && (newest.get(event.node) !== event.incarnation || killed.has(event.node));
-    const { seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid } = event;
-    const header = { seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid };
-    return over ? [event, { ...header, kind: 'node.stopped', how: 'crashed' } as const] : [event];
-  });
+  const ordered = collected.filter(({ kind }) => !isNote(kind)).toSorted((a, b) => a.trueUs - b.trueUs);
+  return addStops(ordered, killed);
 }
 
 /**
- * What a control room keeps of a long course begins in the middle, and earlier for one node than for another. From the instant on that all of it
- * reaches back to, it can be judged, once it says who lives by then and whom each follows.
+ * The console retains only the newest part of a long history, which begins earlier for one node than for another. This returns the span that
+ * it has for every node, opened by the state of the cluster at that time. A history that has every start is returned whole.
  */
-export function openedAnew(course: readonly HistoryEvent[], nodes: readonly Pick<NodeView, 'id' | 'name' | 'role'>[]): readonly HistoryEvent[] {
-  const first = new Map<number, HistoryEvent>(course.toReversed().map((event) => [event.node, event]));
-  const since = Math.max(0, ...[...first.values()].map(({ seq, trueUs }) => (seq > 1 ? trueUs : 0)));
-  const [before, rest] = [course.filter(({ trueUs }) => trueUs < since), course.filter(({ trueUs }) => trueUs >= since)];
-  const left = leftBy(before, since);
-  const noticed = nodes.flatMap(({ id, name, role }) => {
-    const own = first.get(id);
-    if (own === undefined || own.seq === 1 || left.some(({ node, kind }) => node === id && (kind === 'node.started' || kind === 'node.stopped')))
-      return [];
-    const { node, incarnation, clockUs, lamport, vector, hybrid } = own;
-    const at = { seq: 0, node, incarnation, trueUs: since, clockUs, lamport, vector, hybrid };
-    const line = course.find((event) => event.node === id && event.kind === 'clock.line') as ClockLine | undefined;
-    const term = line?.term == null ? undefined : parseTerm(line.term);
-    const follows = term !== undefined && !left.some((event) => event.node === id && event.kind === 'election.elected');
-    return [{ ...at, kind: 'node.started', name, role }, ...(follows ? [{ ...at, kind: 'election.elected', leader: line?.leader, term }] : [])];
-  });
-  return [...(noticed as unknown as readonly HistoryEvent[]), ...left, ...rest];
+export function commonSpan(
+  history: readonly HistoryEvent[],
+  nodes: readonly Pick<NodeView, 'id' | 'name' | 'role'>[],
+  switches: readonly Switch[] = [],
+): readonly HistoryEvent[] {
+  const first = [...firstEvents(history).values()];
+  const since = Math.max(0, ...first.map(({ kind, trueUs }) => (kind === 'node.started' ? 0 : trueUs)));
+  const before = history.filter(({ trueUs }) => trueUs < since);
+  return addStarts([...leftBy(before, since), ...history.slice(before.length)], nodes, switches);
 }

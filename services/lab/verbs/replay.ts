@@ -1,12 +1,14 @@
 /** `lockstep replay` judges a recorded history again; `lockstep diff` lays two of them side by side. */
 import { type Command, Option } from 'commander';
-import { judge, type Run } from '../../../shared/scenario.ts';
-import { runOf } from '../../../shared/scenario-history.ts';
+import type { HistoryFile } from '../../../shared/formats/history.ts';
+import { isNote } from '../../../shared/history.ts';
+import { judgeReplay, type Replay, replayOf } from '../../../shared/replay/replay.ts';
+import type { Run } from '../../../shared/scenario.ts';
 import { type Figures, figuresOf } from '../../../shared/sim/figures.ts';
 import { report } from '../../../shared/sim/report.ts';
 import { sideBySide } from '../../../shared/sim/side-by-side.ts';
-import { exitCodeOf, exitCodes } from '../failure.ts';
-import { readHistory } from '../stage/history-file.ts';
+import { exitCodes } from '../failure.ts';
+import { loadHistory } from '../stage/history-file.ts';
 import { scenarioArgument, scenarioNamed } from '../stage/named.ts';
 
 interface Flags {
@@ -16,7 +18,7 @@ interface Flags {
 }
 
 const ofScenario = (): Option =>
-  new Option('--of <scenario>', 'judge it by this scenario (default: by what the history shows)').argParser(scenarioArgument);
+  new Option('--of <scenario>', 'check it against this scenario (default: the configuration recorded in the history)').argParser(scenarioArgument);
 
 export function registerReplay(program: Command): void {
   program
@@ -30,13 +32,11 @@ export function registerReplay(program: Command): void {
     .option('--transcript', 'print everything that happened, not only the findings')
     .option('--json', 'print one JSON object')
     .action((path: string, { of, transcript = false, json }: Flags) => {
-      const run = recorded(path, of);
-      const judged = judge(run);
-      // Without its scenario nobody knows what it was to show, and a violation that was to be expected is none to blame anybody for.
-      const judgement = of === undefined ? { ...judged, unexpected: [], held: exitCodeOf(judged.verdicts) === exitCodes.held } : judged;
-      console.log(
-        json === true ? JSON.stringify({ events: run.history.length, ...judgement }) : report(run, judgement, { course: transcript }).join('\n'),
-      );
+      const { file } = loadHistory(path);
+      const replay = replayAs(file, of);
+      const judgement = judgeReplay(replay);
+      if (json === true) console.log(JSON.stringify({ events: file.events.length, ...judgement }));
+      else console.log(report(withNotes(replay.run, file), judgement, { course: transcript }).join('\n'));
       process.exitCode = judgement.held ? exitCodes.held : exitCodes.failed;
     });
   program
@@ -47,14 +47,17 @@ export function registerReplay(program: Command): void {
     .option('--json', 'print one JSON object')
     .action((path: string, other: string, { of, json }: Flags) => {
       const runs = [path, other].map((each): readonly [string, Figures] => {
-        const run = recorded(each, of);
-        return [each, figuresOf(run, judge(run))];
+        const replay = replayAs(loadHistory(each).file, of);
+        return [each, figuresOf(replay.run, judgeReplay(replay))];
       });
       console.log(json === true ? JSON.stringify(Object.fromEntries(runs)) : sideBySide(runs).join('\n'));
     });
 }
 
-function recorded(path: string, of: string | undefined): Run {
-  const history = readHistory(path).toSorted((a, b) => a.trueUs - b.trueUs);
-  return of === undefined ? runOf(history) : runOf(history, scenarioNamed(of));
+const replayAs = (file: HistoryFile, of: string | undefined): Replay => replayOf(file, of === undefined ? undefined : scenarioNamed(of));
+
+/** The transcript shows the console's notes too, which the checkers do not read. */
+function withNotes(run: Run, { events }: HistoryFile): Run {
+  const notes = events.filter(({ kind }) => isNote(kind));
+  return { ...run, history: [...run.history, ...notes].sort((a, b) => a.trueUs - b.trueUs) };
 }

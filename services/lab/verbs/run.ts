@@ -1,8 +1,11 @@
 /** `lockstep run`: a named scenario, played in one of the worlds and judged. The exit code is the judgement. */
 import { Argument, type Command, Option } from 'commander';
+import { writeHistory } from '../../../shared/formats/history.ts';
+import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
 import { type Judgement, judge, type Run } from '../../../shared/scenario.ts';
 import { play } from '../../../shared/sim/play.ts';
 import { report } from '../../../shared/sim/report.ts';
+import { version } from '../../node/package.ts';
 import { exitCodes } from '../failure.ts';
 import { exitWhenInterrupted } from '../interrupts.ts';
 import { seed } from '../options.ts';
@@ -47,7 +50,7 @@ export function registerRun(program: Command): void {
       if (flags.on !== 'simulator') exitWhenInterrupted();
       const run = flags.on === 'simulator' ? play(scenario, used) : await perform(scenario, flags.on, used);
       const judgement = judge(run);
-      const unwritten = output?.write(run.history.map((event) => `${JSON.stringify(event)}\n`).join(''));
+      const unwritten = output?.write(historyText(run, judgement, flags.on, used));
       const detail = { course: flags.transcript === true || flags.stamps === true, stamps: flags.stamps === true };
       if (flags.json === true) console.log(json(run, judgement, flags.on, used));
       else console.log([`Played ${places[flags.on]}, seed ${used}`, '', ...report(run, judgement, detail)].join('\n'));
@@ -61,6 +64,9 @@ const places: Readonly<Record<Flags['on'], string>> = { simulator: 'in the simul
 
 /** npm takes `--on` for a short form of its own `--only`, and leaves no trace of it. */
 const swallowed = (name: string): string => `(If you wrote --on, npm kept it for itself: npx lockstep run ${name} --on processes)`;
+
+const historyText = (run: Run, judgement: Judgement, runtime: Flags['on'], used: number): string =>
+  writeHistory({ version: 3, run: scenarioRunRecord(run, judgement, { release: version, runtime, seed: used }) }, run.history);
 
 const json = ({ scenario, history }: Run, judgement: Judgement, world: Flags['on'], used: number): string =>
   JSON.stringify({ scenario: scenario.name, world, seed: used, events: history.length, ...judgement });

@@ -28,10 +28,11 @@ export function bypass({ about, observer, cluster, wanting, isCounted, purposeOf
   const limit = (): number => (about.fairness === 'bounded-bypass' ? cluster.members.size - 1 : Number.POSITIVE_INFINITY);
   const waitOf = (node: NodeId): Wait | undefined => waits.get(wanting.get(node) as Requested);
 
-  function hear(node: NodeId, from: NodeId, epoch: Term): void {
+  /** A request in a version 1 history has no epoch. */
+  function hear(node: NodeId, from: NodeId, epoch: Term | undefined): void {
     const wait = waitOf(from);
     if (wait === undefined) return;
-    const newer = wait.epoch === undefined ? 1 : compareTerms(epoch, wait.epoch);
+    const newer = epoch === undefined ? 0 : wait.epoch === undefined ? 1 : compareTerms(epoch, wait.epoch);
     if (newer > 0) Object.assign(wait, { epoch, heard: new Set(), counted: 0 });
     if (newer >= 0) wait.heard.add(node);
   }
@@ -39,7 +40,7 @@ export function bypass({ about, observer, cluster, wanting, isCounted, purposeOf
   /** Whether the promise binds: who is to let it pass knows that it waits, or has met it. */
   function isKnown(node: NodeId, { epoch, heard }: Wait, { token }: Entered): boolean {
     if (about.topology === 'ring') return visited.get(node) === observer.disturbances;
-    return epoch !== undefined && compareTerms(epoch, token?.term ?? epoch) === 0 && heard.size >= cluster.members.size - 1;
+    return (epoch === undefined || compareTerms(epoch, token?.term ?? epoch) === 0) && heard.size >= cluster.members.size - 1;
   }
 
   function pass(node: NodeId, wait: Wait, by: Entered): void {
@@ -61,7 +62,8 @@ export function bypass({ about, observer, cluster, wanting, isCounted, purposeOf
       'message.received': ({ node, from, message }: EventOf<'message.received'>) => {
         if (!isCounted(message.kind)) return;
         if (about.topology === 'ring') visited.set(node, observer.disturbances);
-        else if (purposeOf(message.kind) === 'request' && 'epoch' in message && message.epoch !== null) hear(node, from, message.epoch);
+        else if (purposeOf(message.kind) === 'request' && about.fairness === 'bounded-bypass')
+          hear(node, from, 'epoch' in message ? (message.epoch ?? undefined) : undefined);
       },
       'mutex.entered': (event: Entered) => {
         for (const [node, wanted] of wanting) {

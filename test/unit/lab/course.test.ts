@@ -1,10 +1,10 @@
 /** Where the end of a node that could not tell of it is put. */
 import { expect, it } from 'vitest';
-import { courseOf, openedAnew } from '../../../services/lab/stage/course.ts';
+import { commonSpan, courseOf } from '../../../services/lab/stage/course.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { nodeId } from '../../../shared/protocol.ts';
+import { guessScenario } from '../../../shared/replay/guess.ts';
 import { judge } from '../../../shared/scenario.ts';
-import { runOf } from '../../../shared/scenario-history.ts';
 import { scenarios } from '../../../shared/scenarios/index.ts';
 import { play } from '../../../shared/sim/play.ts';
 
@@ -38,13 +38,25 @@ it('that begins in the middle, and earlier for one node than for another, is jud
     return { ...event, seq };
   });
   const kept = numbered.filter(({ node, seq }) => seq > (seqs.get(node) ?? 0) / (2 + (node % 3)));
-  const bugs = (course: readonly HistoryEvent[]) => judge(runOf(course)).verdicts.flatMap(({ rule, verdict }) => (verdict === 'bug' ? [rule] : []));
+  const bugs = (course: readonly HistoryEvent[]) =>
+    judge({ scenario, history: course, from: 0 }).verdicts.flatMap(({ rule, verdict }) => (verdict === 'bug' ? [rule] : []));
   expect(bugs(kept)).not.toEqual([]);
-  const whole = openedAnew(kept, scenario.nodes);
+  const whole = commonSpan(kept, scenario.nodes);
   expect(bugs(whole)).toEqual([]);
   expect(
-    runOf(whole)
-      .scenario.nodes.map(({ name }) => name)
+    guessScenario(whole)
+      .nodes.map(({ name }) => name)
       .toSorted(),
   ).toEqual(scenario.nodes.map(({ name }) => name).toSorted());
+});
+
+it('that has every start is exported whole, although the nodes started at different times', () => {
+  const started = (trueUs, node) => at(trueUs, node, 1, 'node.started', { name: `n${node}`, role: 'member' });
+  const history = [started(1, 1), at(2, 1, 1), started(3, 2), at(4, 2, 1)];
+  expect(
+    commonSpan(history, [
+      { id: 1, name: 'n1', role: 'member' },
+      { id: 2, name: 'n2', role: 'member' },
+    ]),
+  ).toEqual(history);
 });

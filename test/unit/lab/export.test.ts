@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runLab } from '../../../services/lab/program.ts';
-import { parseHistory } from '../../../services/lab/stage/history-file.ts';
+import { readHistory } from '../../../shared/formats/history-reader.ts';
 import { namesOf } from '../../../shared/scenario.ts';
 import { scenarios } from '../../../shared/scenarios/index.ts';
 import { play } from '../../../shared/sim/play.ts';
@@ -68,10 +68,10 @@ describe('a line that is no event', () => {
     ['a start without a name', { ...first, name: undefined }],
   ])('is refused with its number: %s', (_, line) => {
     const text = `${JSON.stringify(first)}\n\n${JSON.stringify(line)}\n`;
-    expect(() => parseHistory(text, 'a file')).toThrow('a file, line 3: this is no event of a history, such as run --history writes');
+    expect(readHistory(text, 'a file').error).toContain('a file, line 3: this is no event of a history, such as run --history writes');
   });
 
-  it('is one that is cut off', () => expect(() => parseHistory(written.slice(0, -10), 'f')).toThrow('this is no event of a history'));
+  it('is one that is cut off', () => expect(readHistory(written.slice(0, -10), 'f').error).toContain('this is no event of a history'));
 
-  it('is no line at all that is empty', () => expect(parseHistory('\n\n', 'f')).toEqual([]));
+  it('is no line at all that is empty', () => expect(readHistory(`\n\n${written}\n`, 'f').file.events).toHaveLength(history.length));
 });

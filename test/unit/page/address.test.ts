@@ -1,6 +1,17 @@
 import { expect, it } from 'vitest';
-import { longestAddress, packed, type Shared, sharedIn, unpacked } from '../../../services/console/page/world/address.ts';
+import { release } from '../../../services/console/page/release.ts';
+import {
+  compareWithRecorded,
+  longestAddress,
+  packed,
+  provenanceOf,
+  readSavedRun,
+  type Shared,
+  unpacked,
+  writeSavedRun,
+} from '../../../services/console/page/world/address.ts';
 import { cruelties } from '../../../services/console/page/world/presets.ts';
+import { version } from '../../../services/node/package.ts';
 import { between, pick, stream } from '../../../shared/random.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
@@ -16,24 +27,45 @@ const deeds = [
 function session(seed: number, length: number): Shared {
   const random = stream(seed, 'session');
   const edits = Array.from({ length }, () => `${Math.round(between(random, 0, 60e6))}us ${pick(random, deeds)(pick(random, names))}`);
-  return { ...cruelties.Calm, seed, instead: { mutex: 'raymond', mode: 'safe' }, edits, digest: '0badcafe' };
+  return { ...cruelties.Calm, seed, instead: { mutex: 'raymond', mode: 'safe' }, edits, recorded: provenanceOf('0badcafe') };
 }
 
 it('brings a hundred sessions back as they were', async () => {
   for (let seed = 0; seed < 100; seed += 1) {
     const shared = session(seed, seed % 41);
-    expect(await unpacked(await packed(shared))).toEqual(shared);
+    expect(await unpacked(await packed(shared))).toEqual({ ok: true, shared });
+    expect(readSavedRun(writeSavedRun(shared), 'run.json')).toEqual({ ok: true, shared });
   }
 });
 
 it('has room for forty deeds in an address that every messenger takes', async () => {
   const texts = await Promise.all(Array.from({ length: 20 }, (_, seed) => packed(session(seed, 40))));
   expect(Math.max(...texts.map(({ length }) => length))).toBeLessThan(longestAddress);
-  expect(texts.every((text) => /^1\.[\w-]+$/.test(text))).toBe(true);
+  expect(texts.every((text) => /^2\.[\w-]+$/.test(text))).toBe(true);
 });
 
 it('takes nothing else for a run', async () => {
   const text = await packed(cruelties.Cruel);
-  for (const wrong of ['', '2.abc', '1.', text.slice(0, -4), `1.${btoa('{}')}`]) expect(await unpacked(wrong)).toBeUndefined();
-  expect(sharedIn('{"scenario":"split-classic"}')).toBeUndefined();
+  for (const wrong of ['', '2.abc', '1.', text.slice(0, -4), `1.${btoa('{}')}`]) expect((await unpacked(wrong)).error).toContain('cut off');
+  expect(readSavedRun('{"scenario":"split-classic"}', 'run.json')).toBeUndefined();
 });
+
+it('says that a run of a later version needs a later Lockstep', async () => {
+  const error = 'this run has format version 3, but this Lockstep reads versions 1 to 2. Update Lockstep to open it.';
+  expect(await unpacked('3.abc')).toEqual({ ok: false, error: `Cannot open this URL: ${error}` });
+  expect(readSavedRun('{"format":"lockstep-run","version":3}', 'run.json')).toEqual({ ok: false, error: `run.json: ${error}` });
+});
+
+it('says what a saved run lacks', () =>
+  expect(readSavedRun('{"format":"lockstep-run","version":2}', 'run.json').error).toContain('needs a "scenario"'));
+
+it('warns only if the same version plays the run differently', () => {
+  expect(compareWithRecorded({ release: '9.0.0', digest: 'a' }, 'a')).toEqual({ text: 'the same run', isWarning: false });
+  expect(compareWithRecorded({ release: '9.0.0', digest: 'a' }, 'b')).toEqual({
+    text: 'recorded with 9.0.0, played with this version',
+    isWarning: false,
+  });
+  expect(compareWithRecorded(provenanceOf('a'), 'b').isWarning).toBe(true);
+});
+
+it('records the version in package.json', () => expect(release).toBe(version));

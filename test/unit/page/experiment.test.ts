@@ -7,6 +7,7 @@ import { Recording } from '../../../services/console/page/world/recording.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { scenarios } from '../../../shared/scenarios/index.ts';
 import { digestOf } from '../../../shared/sim/digest.ts';
+import { historyIn } from '../../released-history.ts';
 
 const calm: Experiment = { scenario: { nodes: 3, thinkMs: 400, spanS: 6 }, edits: [] };
 
@@ -119,7 +120,7 @@ describe('the front page', () => {
 describe('a recorded history', () => {
   it('is judged as the run was that left it', () => {
     const { history, run } = played({ scenario: 'split-classic', edits: [] });
-    const recording = new Recording(history.map((event) => JSON.stringify(event)).join('\n'));
+    const recording = new Recording(historyIn(history.map((event) => JSON.stringify(event)).join('\n')));
     while (!recording.isOver) recording.tick();
     expect(digestOf(recording.run.history)).toBe(digestOf(run.history));
     expect(recording.between(3e6, 3.1e6).length).toBeGreaterThan(0);
@@ -129,13 +130,19 @@ describe('a recorded history', () => {
     const cluster = played({ scenario: 'holder-paused', edits: [] });
     const told = cluster.between(0, cluster.uptoUs);
     expect(told.map(({ kind }) => kind)).toContain('node.silent');
-    const recording = new Recording(told.map((event) => JSON.stringify(event)).join('\n'));
+    const recording = new Recording(historyIn(told.map((event) => JSON.stringify(event)).join('\n')));
     const plain = ({ kind, node, trueUs }: HistoryEvent) => `${trueUs} ${node} ${kind}`;
     expect(recording.run.history.map(plain)).toEqual(cluster.history.map(plain));
   });
 
-  it('must be one', () => {
-    expect(() => new Recording('hello')).toThrow('Line 1 is no event');
-    expect(() => new Recording('{"kind":"election.started","trueUs":1,"node":1}')).toThrow('does not tell which nodes there are');
+  it('opens without the starts of its nodes, which are then named after their ids', () => {
+    const { history } = played(calm);
+    const recording = new Recording({ version: 2, events: history.filter(({ trueUs }) => trueUs > 3e6) });
+    expect(recording.run.scenario.nodes.map(({ name, role }) => `${name} ${role}`).sort()).toEqual([
+      'node-1 member',
+      'node-103 ledger',
+      'node-2 member',
+      'node-3 member',
+    ]);
   });
 });

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { misfortunes, nemesis } from '../../../shared/faults/nemesis.ts';
 import { lockNames } from '../../../shared/locks/index.ts';
 import { nodeId } from '../../../shared/protocol.ts';
+import { judgeReplay, replayOf } from '../../../shared/replay/replay.ts';
 import { judge, type Scenario, spelledOut } from '../../../shared/scenario.ts';
 import { scenarioOf } from '../../../shared/scenario-file.ts';
-import { runOf } from '../../../shared/scenario-history.ts';
 import { commandOf, deedOf, fileOf } from '../../../shared/scenario-text.ts';
 import { scenarios } from '../../../shared/scenarios/index.ts';
 import { anyCluster } from '../../../shared/sim/any-cluster.ts';
@@ -128,5 +128,5 @@ describe('a nemesis', () => {
 it('a recorded history is judged as the run was', () => {
   const split = scenarios.find(({ name }) => name === 'split-classic') ?? expect.fail();
   const run = play(split);
-  expect(judge(runOf(run.history)).verdicts).toEqual(judge(run).verdicts);
+  expect(judgeReplay(replayOf({ version: 2, events: run.history })).verdicts).toEqual(judge(run).verdicts);
 });

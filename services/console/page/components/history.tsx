@@ -164,9 +164,13 @@ function Save() {
     const format = formats[name];
     if (format === undefined) return;
     try {
-      const events = await historyOf(fromUs, toUs);
+      const { events, header } = await historyOf(fromUs, toUs);
+      if (events.length === 0) {
+        failed.value = 'Nothing happened in that time. Choose a longer one.';
+        return;
+      }
       const names = new Map(everybody.peek().map((one) => [one.id, one.name]));
-      download(format.write(events, names), `lockstep-${stamp}.${format.ending}`, format.type);
+      download(format.write(events, names, { header, untilUs: Math.ceil(toUs) }), `lockstep-${stamp}.${format.ending}`, format.type);
       failed.value = '';
     } catch (error) {
       failed.value = String(error);

@@ -4,8 +4,9 @@
  * They are read off the events, which are exact to the microsecond, and off the pictures where events are missing: a node that is
  * killed tells nothing, and a page that comes late has not heard who was elected.
  */
+
+import { isNote } from '../../../../shared/history.ts';
 import type { HistoryEvent, StateView } from '../../live-frames.ts';
-import { isNote } from '../../notes.ts';
 import { worded } from '../faults.ts';
 import { term, token } from '../format.ts';
 import { lastUpTo, rememberedUs } from './series.ts';

@@ -1,7 +1,8 @@
 /** A simulated cluster, and the control room that listens to it. */
+import { headerOf } from '../../../../shared/formats/history.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
 import type { NodeId } from '../../../../shared/protocol.ts';
-import { configOf, type Deed, isUse, type Run, type Scenario, spelledOut } from '../../../../shared/scenario.ts';
+import { configOf, type Deed, isUse, type Judgement, judge, type Run, type Scenario, spelledOut } from '../../../../shared/scenario.ts';
 import { commandOf, shorter } from '../../../../shared/scenario-text.ts';
 import { intrude, labSheetEpoch, staged } from '../../../../shared/sim/play.ts';
 import type { Simulator } from '../../../../shared/sim/simulator.ts';
@@ -69,6 +70,14 @@ export class SimulatedCluster implements Played {
 
   get run(): Run {
     return { scenario: this.#scenario, history: this.history, from: 0 as TrueTime, epoch: labSheetEpoch, jitter: none };
+  }
+
+  get header(): Played['header'] {
+    return headerOf(this.#listener.room.runInfo);
+  }
+
+  judge(): Judgement {
+    return judge(this.run);
   }
 
   hello(epoch: number, eastMinutes: number): ServerFrame {

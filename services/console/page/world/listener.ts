@@ -3,17 +3,19 @@
  * each node what a real one would tell, and judges it as it does there.
  */
 import type { ElectionConfig } from '../../../../shared/elections/config.ts';
-import type { HistoryEvent, MessageCount } from '../../../../shared/history.ts';
+import { scenarioConfigOf } from '../../../../shared/formats/run-record.ts';
+import { type HistoryEvent, isNote, type MessageCount, type Note } from '../../../../shared/history.ts';
 import { catalogue } from '../../../../shared/node/catalogue.ts';
 import { switchable } from '../../../../shared/node/switching.ts';
-import { configOf, type Scenario } from '../../../../shared/scenario.ts';
+import { assumedBy, type Scenario } from '../../../../shared/scenario.ts';
 import { type Duration, later, milliseconds, type TrueTime } from '../../../../shared/time.ts';
 import { electionOf, mutexOf } from '../../../../shared/tuning.ts';
 import { structureOf } from '../../../../shared/view.ts';
-import type { HelloFrame, ServerFrame, SetupView, HistoryEvent as Told } from '../../live-frames.ts';
+import type { HelloFrame, ServerFrame, SetupView, HistoryEvent as Told, VerdictView } from '../../live-frames.ts';
 import { ControlRoom } from '../../room/control-room.ts';
 import { parted, shownOf } from '../../room/shown.ts';
 import type { Watched } from '../../room/watched.ts';
+import { release } from '../release.ts';
 import { WholeHistory } from './whole-history.ts';
 
 /** A picture is drawn so often at least. */
@@ -49,28 +51,28 @@ const mostEvents = 10_000;
 /** Times of day begin at midnight, wherever the viewer is. */
 const midnight = 86_400_000_000;
 
+type Qualify = (verdicts: readonly VerdictView[]) => readonly VerdictView[];
+
 export class Listener {
   readonly room: ControlRoom;
   readonly #scenario: Scenario;
+  readonly #qualify: Qualify;
   /** How much of the room's history the page has been told, and of single messages. */
   #told = 0;
   #messagesUs = 0;
   #frames = 0;
   #shown = '';
 
-  constructor(scenario: Scenario) {
-    const { nodes, clock, election, mutex, fencing = true } = scenario;
+  /** `qualify` weakens the verdicts that a recorded history cannot prove. */
+  constructor(scenario: Scenario, qualify: Qualify = (verdicts) => verdicts) {
+    const { nodes, election, mutex, fencing = true } = scenario;
     const elects: ElectionConfig | undefined = election && electionOf(scenario);
-    const { rho, period } = configOf(scenario, 'member')[clock];
     this.#scenario = scenario;
-    this.room = new ControlRoom(
-      nodes,
-      'browser',
-      { rho, period },
-      elects,
-      mutex && { ...mutexOf(mutex, scenario.delay), fencing },
-      new WholeHistory(),
-    );
+    this.#qualify = qualify;
+    this.room = new ControlRoom(nodes, 'browser', assumedBy(scenario), elects, mutex && { ...mutexOf(mutex, scenario.delay), fencing }, {
+      history: new WholeHistory(),
+      origin: { release, config: scenarioConfigOf(scenario) },
+    });
   }
 
   /** `setup` is what the node runs, where it starts. */
@@ -79,6 +81,10 @@ export class Listener {
     const node = room.nodes.find(({ id }) => id === event.node);
     if (node === undefined) return;
     const { incarnation, trueUs } = event;
+    if (isNote(event.kind)) {
+      room.note(node, event.kind as Note, { ...event }, trueUs);
+      return;
+    }
     if (event.kind === 'node.started') {
       const { name, role } = node;
       room.hear(node, { type: 'hello', bootId: 'browser', name, role, incarnation, trueUs, ...(setup && { setup }) }, trueUs);
@@ -110,7 +116,7 @@ export class Listener {
   frames(now: TrueTime, counts: ReadonlyMap<string, MessageCount>): readonly ServerFrame[] {
     const { room } = this;
     const { atUs, state: drawn } = room.tick(now);
-    const state = { ...drawn, messages: Object.fromEntries(counts) };
+    const state = { ...drawn, verdicts: this.#qualify(drawn.verdicts), messages: Object.fromEntries(counts) };
     const shown = JSON.stringify([state.nodes.map(({ up }) => up), state.faults.length]);
     const isWhole = shown !== this.#shown || this.#frames % whole === 0 || now >= this.#scenario.span;
     this.#shown = shown;
@@ -127,7 +133,7 @@ export class Listener {
 
   /** What was told of a span of true time, with single messages and lines of clocks. */
   between(fromUs: number, toUs: number): readonly Told[] {
-    return this.room.history.between(fromUs, toUs, 0, mostEvents).events;
+    return this.room.history.between(fromUs, toUs, 0, Number.POSITIVE_INFINITY).events;
   }
 
   #frame(frame: Unnumbered): ServerFrame {

@@ -1,4 +1,6 @@
 /** What the page and its worker say to each other. */
+import type { HistoryFile, HistoryHeader } from '../../../../shared/formats/history.ts';
+import type { RunInfo } from '../../../../shared/formats/run-record.ts';
 import type { HistoryEvent, ServerFrame } from '../../live-frames.ts';
 import type { Experiment } from './experiment.ts';
 import type { Outcome } from './outcome.ts';
@@ -27,8 +29,7 @@ export type ToWorker =
   | { readonly is: 'drawn'; readonly run: number }
   | { readonly is: 'search'; readonly wanted: Wanted }
   | (Beginning & { readonly is: 'run'; readonly experiment: Experiment })
-  /** `text` is that of a `history.jsonl`. */
-  | (Beginning & { readonly is: 'recording'; readonly text: string })
+  | (Beginning & { readonly is: 'recording'; readonly file: HistoryFile })
   | { readonly is: 'history'; readonly ask: number; readonly fromUs: number; readonly toUs: number };
 
 export type FromWorker =
@@ -39,4 +40,4 @@ export type FromWorker =
   | { readonly is: 'frames'; readonly run: number; readonly uptoUs: number; readonly frames: readonly ServerFrame[] }
   | { readonly is: 'over'; readonly run: number; readonly outcome: Outcome }
   | { readonly is: 'wrong'; readonly run: number; readonly errors: readonly string[] }
-  | { readonly is: 'history'; readonly ask: number; readonly events: readonly HistoryEvent[] };
+  | { readonly is: 'history'; readonly ask: number; readonly events: readonly HistoryEvent[]; readonly header: HistoryHeader<RunInfo> };

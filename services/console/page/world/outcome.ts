@@ -1,5 +1,5 @@
 /** What came out of a run that is over. */
-import { type Judgement, judge } from '../../../../shared/scenario.ts';
+import type { Judgement } from '../../../../shared/scenario.ts';
 import { digestOf } from '../../../../shared/sim/digest.ts';
 import { type Figures, figuresOf } from '../../../../shared/sim/figures.ts';
 import type { Played } from './played.ts';
@@ -12,8 +12,9 @@ export interface Outcome extends Judgement {
   readonly figures: Figures;
 }
 
-export function outcomeOf({ run }: Pick<Played, 'run'>): Outcome {
-  const judgement = judge(run);
+export function outcomeOf(played: Pick<Played, 'run' | 'judge'>): Outcome {
+  const { run } = played;
+  const judgement = played.judge();
   const { title, span } = run.scenario;
   return { title, spanUs: span, digest: digestOf(run.history), figures: figuresOf(run, judgement), ...judgement };
 }

@@ -1,5 +1,7 @@
 /** A run as the page gets it: computed here, or recorded elsewhere. */
-import type { Run } from '../../../../shared/scenario.ts';
+import type { HistoryHeader } from '../../../../shared/formats/history.ts';
+import type { RunInfo } from '../../../../shared/formats/run-record.ts';
+import type { Judgement, Run } from '../../../../shared/scenario.ts';
 import type { HistoryEvent, ServerFrame } from '../../live-frames.ts';
 
 export interface Played {
@@ -7,6 +9,9 @@ export interface Played {
   readonly isOver: boolean;
   /** What there is to judge once it is over. */
   readonly run: Run;
+  /** For a history that is saved from this run. */
+  readonly header: HistoryHeader<RunInfo>;
+  judge(): Judgement;
   hello(epoch: number, eastMinutes: number): ServerFrame;
   /** The next tenth of a second, and what a page is told of it. */
   tick(): readonly ServerFrame[];

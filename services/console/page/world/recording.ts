@@ -1,36 +1,60 @@
 /** A history that was recorded, of a real cluster or of a simulated one, played to a control room again. */
+
+import type { HistoryFile } from '../../../../shared/formats/history.ts';
+import { addSwitch } from '../../../../shared/formats/run-record.ts';
 import type { HistoryEvent, MessageCount } from '../../../../shared/history.ts';
-import type { Run } from '../../../../shared/scenario.ts';
-import { runOf } from '../../../../shared/scenario-history.ts';
-import { elapsed, type TrueTime } from '../../../../shared/time.ts';
-import type { ServerFrame } from '../../live-frames.ts';
-import { isNote } from '../../notes.ts';
+import { judgeReplay, qualifyVerdicts, type Replay, replayOf } from '../../../../shared/replay/replay.ts';
+import { configOf, type Judgement, type Run } from '../../../../shared/scenario.ts';
+import { type Duration, elapsed, later, type TrueTime } from '../../../../shared/time.ts';
+import { electionOf } from '../../../../shared/tuning.ts';
+import type { ServerFrame, SetupView } from '../../live-frames.ts';
 import { isTurn, Listener, tickAfter } from './listener.ts';
 import type { Played } from './played.ts';
 
 export class Recording implements Played {
   readonly run: Run;
+  readonly #file: HistoryFile;
+  readonly #replay: Replay;
+  readonly #events: readonly HistoryEvent[];
+  readonly #endUs: number;
+  /** What a member runs when it starts. */
+  readonly #setup: SetupView;
   readonly #listener: Listener;
   readonly #counts = new Map<string, { -readonly [K in keyof MessageCount]: number }>();
   readonly #running = new Set<number>();
   #heard = 0;
   #now = 0 as TrueTime;
 
-  /** The lines of a `history.jsonl`. Throws a sentence where they are none. */
-  constructor(text: string) {
-    const events = text.split('\n').flatMap((line, i) => (line.trim() === '' ? [] : [eventOf(line, i + 1)]));
-    const from = Math.min(...events.map(({ trueUs }) => trueUs)) as TrueTime;
-    const history = events
-      // What a control room noted itself this one will note again.
-      .filter(({ kind }) => !isNote(kind))
-      .map((event) => ({ ...event, trueUs: elapsed(from, event.trueUs) as number as TrueTime }))
-      .sort((a, b) => a.trueUs - b.trueUs);
-    if (!history.some(({ kind }) => kind === 'node.started'))
-      throw new Error(
-        'This history does not tell which nodes there are: it must hold their start, as what `npx lockstep run NAME --history FILE` writes does.',
-      );
-    this.run = runOf(history);
-    this.#listener = new Listener(this.run.scenario);
+  constructor(file: HistoryFile) {
+    const replay = replayOf(file);
+    const { scenario, history, from } = replay.run;
+    // The page's time starts at zero; a real cluster's starts at the uptime of its host.
+    const originUs = Math.min(from, history[0]?.trueUs ?? from) as TrueTime;
+    const shiftTime = (trueUs: TrueTime): TrueTime => elapsed(originUs, trueUs) as number as TrueTime;
+    const shift = (event: HistoryEvent): HistoryEvent => ({ ...event, trueUs: shiftTime(event.trueUs) });
+    this.run = { ...replay.run, history: history.map(shift), from: shiftTime(from) };
+    this.#replay = { ...replay, run: this.run };
+    this.#file = file;
+    const { algorithm: election, mode } = electionOf(scenario);
+    const { clock, mutex, ...settings } = configOf(scenario, 'member');
+    const discipline = file.version === 1 ? 'offset' : settings[clock].discipline;
+    this.#setup = { number: 0, election, mode, clock, discipline, mutex: mutex?.algorithm ?? null };
+    // The console notes by itself that a node is silent or heard again.
+    const commands = file.events.filter(({ kind }) => (kind as string) === 'command.result');
+    this.#events = [...this.run.history, ...commands.map(shift)].sort((a, b) => a.trueUs - b.trueUs);
+    this.#endUs = Math.max(later(this.run.from, scenario.span), this.#events.at(-1)?.trueUs ?? 0);
+    this.#listener = new Listener({ ...scenario, span: this.#endUs as Duration }, (verdicts) => qualifyVerdicts(verdicts, replay));
+  }
+
+  get header(): Played['header'] {
+    const { version, run } = this.#file;
+    if (run === undefined) return { version };
+    const { release, runtime, config } = run;
+    return { version, run: { release, runtime, config, switches: this.run.history.reduce(addSwitch, []), caveats: this.#replay.caveats } };
+  }
+
+  judge(): Judgement {
+    return judgeReplay(this.#replay);
   }
 
   get uptoUs(): number {
@@ -38,7 +62,7 @@ export class Recording implements Played {
   }
 
   get isOver(): boolean {
-    return this.#now >= this.run.scenario.span;
+    return this.#now >= this.#endUs;
   }
 
   /** Nothing can be done to what is over. */
@@ -52,11 +76,11 @@ export class Recording implements Played {
 
   tick(): readonly ServerFrame[] {
     this.#now = tickAfter(this.#now);
-    const { history } = this.run;
+    const history = this.#events;
     for (; (history[this.#heard]?.trueUs ?? Number.POSITIVE_INFINITY) <= this.#now; this.#heard += 1) {
       const event = history[this.#heard] as HistoryEvent;
       if (isTurn(event)) this.#now = event.trueUs;
-      this.#listener.hear(event);
+      this.#listener.hear(event, event.kind === 'node.started' && event.role === 'member' ? this.#setup : undefined);
       this.#count(event);
       if (event.kind === 'node.started') this.#running.add(event.node);
       if (event.kind === 'node.stopped') this.#running.delete(event.node);
@@ -75,30 +99,9 @@ export class Recording implements Played {
   }
 }
 
-/** A history to play, or what is wrong with its text. */
-export function recorded(text: string): Recording | readonly string[] {
-  try {
-    return new Recording(text);
-  } catch (error) {
-    return [(error as Error).message];
-  }
-}
-
 const outcomes = {
   'message.sent': 'attempted',
   'message.received': 'delivered',
   'message.dropped': 'dropped',
   'message.unanswered': 'unanswered',
 } as const;
-
-function eventOf(line: string, number: number): HistoryEvent {
-  let event: Partial<HistoryEvent> | null = null;
-  try {
-    event = JSON.parse(line) as Partial<HistoryEvent> | null;
-  } catch {
-    // Said below.
-  }
-  if (typeof event?.kind !== 'string' || typeof event.trueUs !== 'number' || typeof event.node !== 'number')
-    throw new Error(`Line ${number} is no event: a history has one JSON object a line, as \`npx lockstep run NAME --history FILE\` writes it.`);
-  return event as HistoryEvent;
-}

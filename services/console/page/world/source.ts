@@ -3,11 +3,13 @@
  * commands, each of which is a line more in what was done. The run is played again from its start, so that it can be taken back as well.
  */
 import { batch, computed, effect, signal } from '@preact/signals';
+import type { HistoryFile } from '../../../../shared/formats/history.ts';
+import { decodeText } from '../../../../shared/formats/text.ts';
 import { inPage } from '../api.ts';
-import { east, runText, store } from '../model.ts';
+import { east, runText, store, view } from '../model.ts';
 import { wake } from '../motion.ts';
 import { parsePlace } from '../place.ts';
-import { packed, type Shared, sharedIn, unpacked } from './address.ts';
+import { compareWithRecorded, type Provenance, packed, provenanceOf, readSavedRun, type Shared, unpacked } from './address.ts';
 import type { Experiment } from './experiment.ts';
 import { neededUs } from './front.ts';
 import type { Beginning, FromWorker, ToWorker } from './messages.ts';
@@ -24,14 +26,12 @@ export const outcome = signal<Outcome | undefined>(undefined);
 export const catalogue = signal<Extract<FromWorker, { is: 'ready' }>['scenarios']>([]);
 export const mistakes = signal<readonly string[]>([]);
 /** What the person who shared the run saw of it. */
-const promised = signal<string | undefined>(undefined);
-/** Whether this is the run that was shared. */
-export const isSame = computed(() =>
-  promised.value === undefined || outcome.value === undefined ? undefined : outcome.value.digest === promised.value,
-);
+const promised = signal<Provenance | undefined>(undefined);
+/** How this run relates to the one that was shared. */
+export const comparison = computed(() => promised.value && outcome.value && compareWithRecorded(promised.value, outcome.value.digest));
 
 const worker = firstWorker();
-const asked = new Map<number, (events: Extract<FromWorker, { is: 'history' }>['events']) => void>();
+const asked = new Map<number, (found: Extract<FromWorker, { is: 'history' }>) => void>();
 /** Play again what was asked for last, and what could be played last. */
 let wanted: (() => void) | undefined;
 let good: typeof wanted;
@@ -43,7 +43,7 @@ const ask = (message: ToWorker): void => worker.postMessage(message);
 
 worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => {
   if (data.is === 'history') {
-    asked.get(data.ask)?.(data.events);
+    asked.get(data.ask)?.(data);
     asked.delete(data.ask);
   } else if (data.is !== 'searched' && data.is !== 'awake' && (data.is === 'ready' || data.run === run)) hear(data);
 });
@@ -116,9 +116,9 @@ function beginning(): Beginning {
 
 /** Plays an experiment, and goes on from the instant that is shown. */
 function play(next: Experiment): void {
-  const digest = promised.peek();
+  const recorded = promised.peek();
   begin(() => {
-    promised.value = digest;
+    promised.value = recorded;
     play(next);
   });
   experiment.value = next;
@@ -138,26 +138,44 @@ export function open(shared: Shared): void {
 
 /** Another one, from the instant that is shown. */
 function load(shared: Shared): void {
-  const { digest, ...next } = shared;
-  promised.value = digest;
+  const { recorded, ...next } = shared;
+  promised.value = recorded;
   beside.value = undefined;
   play(next);
 }
 
 /** A file of a run that was saved, or of a history that was recorded. One that is neither leaves all as it was. */
 export async function openFile(file: File): Promise<void> {
-  const text = await file.text();
-  const shared = sharedIn(text);
-  if (shared === undefined) playRecording(file.name, text);
-  else load(shared);
-  isFile = true;
+  try {
+    const text = decodeText(new Uint8Array(await file.arrayBuffer()));
+    const read = readSavedRun(text, file.name) ?? (await loadHistoryReader()).readHistory(text, file.name);
+    if (!read.ok) {
+      showError(read.error);
+      return;
+    }
+    if ('shared' in read) load(read.shared);
+    else playRecording(file.name, read.file);
+    isFile = true;
+  } catch (error) {
+    showError(`Cannot open ${file.name}: ${(error as Error).message}`);
+  }
 }
 
+/** Only the Lab view shows errors. */
+function showError(error: string): void {
+  mistakes.value = [error];
+  view.value = 'lab';
+}
+
+/** The reader brings every event schema with it, so it is not part of the first page. */
+export const loadHistoryReader = (): Promise<typeof import('../../../../shared/formats/history-reader.ts')> =>
+  import('../../../../shared/formats/history-reader.ts');
+
 /** A history that was recorded: it can be looked at, but nothing can be done to it. */
-function playRecording(name: string, text: string): void {
-  begin(() => playRecording(name, text));
+function playRecording(name: string, file: HistoryFile): void {
+  begin(() => playRecording(name, file));
   recording.value = name;
-  ask({ is: 'recording', ...beginning(), text });
+  ask({ is: 'recording', ...beginning(), file });
 }
 
 /** What was done is changed, also in the run beside this one, where it was the same: the two stay one thing apart. */
@@ -203,14 +221,20 @@ inPage.command = ({ verb, args, atUs }) => {
 
 /** Opens what the address says, now and whenever another one is pasted, and keeps the address true. */
 export async function followRun(otherwise: Shared): Promise<void> {
+  /** The run that is played in place of an unreadable URL. That URL stays in the address bar, so that it can be opened elsewhere. */
+  let unreadableRun: number | undefined;
   const go = async (begins: (shared: Shared) => void, fragment: string): Promise<void> => {
     const { run: text, atUs } = parsePlace(fragment);
     if (text !== undefined && text === runText.peek() && run > 0) return;
     // Until it is computed the address is written all the same, and would lose the run.
     runText.value = text;
-    const shared = text === undefined ? otherwise : await unpacked(text);
-    (atUs === undefined ? begins : load)(shared ?? otherwise);
-    if (shared === undefined) mistakes.value = ['This address holds no run that this version can read. It may have been cut off: copy all of it.'];
+    const read = text === undefined ? undefined : await unpacked(text);
+    batch(() => {
+      (atUs === undefined ? begins : load)(read?.ok ? read.shared : otherwise);
+      if (read?.ok !== false) return;
+      showError(read.error);
+      unreadableRun = run;
+    });
   };
   // The page may have written its own address since then.
   addEventListener('hashchange', ({ newURL }) => void go(open, new URL(newURL).hash));
@@ -218,9 +242,9 @@ export async function followRun(otherwise: Shared): Promise<void> {
   effect(() => {
     let isPast = false;
     // What was done is in it at once, also while it is still computed what comes of it.
-    const shared = { ...experiment.value, digest: outcome.value?.digest ?? promised.value };
+    const shared = { ...experiment.value, recorded: outcome.value === undefined ? promised.value : provenanceOf(outcome.value.digest) };
     if (recording.value !== undefined) runText.value = undefined;
-    else
+    else if (run !== unreadableRun)
       void packed(shared).then((text) => {
         if (!isPast) runText.value = text;
       });

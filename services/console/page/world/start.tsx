@@ -8,11 +8,14 @@ import { followAddress, view } from '../model.ts';
 import { front } from './front.ts';
 import { isFront } from './opening.ts';
 import { cruelties } from './presets.ts';
-import { followRun, openFile } from './source.ts';
+import { followRun, loadHistoryReader, openFile } from './source.ts';
 
 /** Once there is something to see, all other views are fetched too: from then on the page needs no network. */
 const fetchedAfterMs = 3_000;
-const fetchRest = (): void => void import('../components/further.tsx');
+function fetchRest(): void {
+  void import('../components/further.tsx');
+  if (location.search !== '?beside') void loadHistoryReader();
+}
 
 export function start(app: HTMLElement): void {
   setTimeout(fetchRest, fetchedAfterMs);

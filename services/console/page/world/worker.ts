@@ -44,7 +44,7 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
     return;
   }
   if (data.is === 'history') {
-    tell({ is: 'history', ask: data.ask, events: played?.between(data.fromUs, data.toUs) ?? [] });
+    tell({ is: 'history', ask: data.ask, events: played?.between(data.fromUs, data.toUs) ?? [], header: played?.header ?? { version: 2 } });
     return;
   }
   if (data.is === 'search') {
@@ -71,8 +71,8 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
   const before = experiment && finished.find(experiment);
   if (before !== undefined) return again(data, before);
   if (data.is === 'recording') {
-    const { text } = data;
-    void import('./later.ts').then(({ recorded }) => begin(data, recorded(text)));
+    const { file } = data;
+    void import('./later.ts').then(({ Recording }) => begin(data, new Recording(file)));
     return;
   }
   if (typeof data.experiment.scenario === 'string' && scenarios.length === 0) void catalogue().then(() => play(data));

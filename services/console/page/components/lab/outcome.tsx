@@ -2,10 +2,10 @@
 import { useSignal } from '@preact/signals';
 import { placeNow, runText } from '../../model.ts';
 import { formatPlace } from '../../place.ts';
-import { longestAddress, packed } from '../../world/address.ts';
+import { longestAddress, packed, provenanceOf, writeSavedRun } from '../../world/address.ts';
 import { pairs } from '../../world/presets.ts';
 import { reach, recording } from '../../world/reach.ts';
-import { experiment, isSame, open, outcome } from '../../world/source.ts';
+import { comparison, experiment, open, outcome } from '../../world/source.ts';
 import { shapes } from '../icons.tsx';
 import { compare, Knobs } from './compare.tsx';
 
@@ -72,11 +72,12 @@ function Share({ digest }: { readonly digest: string }) {
     const stands = atUs > 0 && atUs < reach.uptoUs;
     return location.href.replace(/#.*/, '') + formatPlace(stands ? { ...place, atUs } : place);
   };
+  const shared = { ...experiment.value, recorded: provenanceOf(digest) };
   const isLong = addressOf(runText.value).length > longestAddress;
 
   async function copy(): Promise<void> {
     try {
-      await navigator.clipboard.writeText(addressOf(await packed({ ...experiment.peek(), digest })));
+      await navigator.clipboard.writeText(addressOf(await packed(shared)));
       copied.value = { run: digest, text: 'Copied: send it to anyone' };
     } catch {
       // The clipboard is there only on loopback or over TLS.
@@ -87,7 +88,7 @@ function Share({ digest }: { readonly digest: string }) {
   return (
     <p class="share">
       {isLong ? (
-        <a download="run.json" href={`data:application/json,${encodeURIComponent(JSON.stringify({ ...experiment.value, digest }))}`}>
+        <a download="run.json" href={`data:application/json,${encodeURIComponent(writeSavedRun(shared))}`}>
           Save this run: it is too long for an address
         </a>
       ) : (
@@ -95,8 +96,8 @@ function Share({ digest }: { readonly digest: string }) {
           {copied.value?.run === digest ? copied.value.text : 'Copy the address of this run'}
         </button>
       )}{' '}
-      <span class={isSame.value === false ? 'warn' : 'soft'} title="Eight digits over all that happened: where they agree, it was the same run">
-        {isSame.value === true ? 'the same run, ' : isSame.value === false ? 'made with another version, and not the same run: ' : ''}
+      <span class={comparison.value?.isWarning ? 'warn' : 'soft'} title="Eight digits over all that happened: where they agree, it was the same run">
+        {comparison.value && `${comparison.value.text}, `}
         {digest}
       </span>
     </p>

@@ -1,0 +1,101 @@
+/** The one reader of history files, for the command line and the web UI. It reads every version and validates every line. */
+import type { z } from 'zod';
+import { type HistoryEvent, noteKinds } from '../history.ts';
+import { whole } from '../model/schema.ts';
+import { eventSchema } from '../wire/event-schema.ts';
+import { events } from '../wire/events.ts';
+import type { HistoryFile, HistoryHeader } from './history.ts';
+import { type Fields, isObject, looksLikeVersion1, migrateVersion1, version1Schemas } from './history-v1.ts';
+import { runRecord } from './run-record-schema.ts';
+import { historyFormat, savedRunFormat, versionError } from './version.ts';
+
+export type HistoryRead = { readonly ok: true; readonly file: HistoryFile } | { readonly ok: false; readonly error: string };
+
+interface Line {
+  readonly number: number;
+  readonly fields: Fields;
+}
+
+class LineError extends Error {
+  readonly line: number;
+
+  constructor(line: number, message: string) {
+    super(message);
+    this.line = line;
+  }
+}
+
+const notes = noteKinds.map((kind) => [kind, eventSchema(kind, {}).extend({ clockUs: whole.nullable() })] as const);
+const schemas: ReadonlyMap<unknown, z.ZodType> = new Map<string, z.ZodType>([...Object.entries(events), ...notes]);
+const schemasOfVersion1: ReadonlyMap<unknown, z.ZodType> = new Map([...schemas, ...Object.entries(version1Schemas)]);
+
+/** `source` names the text in error messages. */
+export function readHistory(text: string, source: string): HistoryRead {
+  try {
+    const lines = parseLines(text);
+    if (lines.length === 0) return { ok: false, error: `${source} is empty: there is no event in it` };
+    const header = readHeader(lines);
+    return { ok: true, file: { ...header, events: lines.map((line) => readEvent(line, header.version)) } };
+  } catch (error) {
+    if (!(error instanceof LineError)) throw error;
+    return { ok: false, error: `${source}, line ${error.line}: ${error.message}` };
+  }
+}
+
+const notAnEvent = (line: number, why: string): LineError =>
+  new LineError(line, `this is no event of a history, such as run --history writes (${why})`);
+
+function parseLines(text: string): readonly Line[] {
+  return text.split('\n').flatMap((line, i) => {
+    if (line.trim() === '') return [];
+    const fields = parseJson(line);
+    if (!isObject(fields)) throw notAnEvent(i + 1, fields === undefined ? 'it is no JSON' : 'expected a JSON object');
+    // The marker is checked at once: the lines after it may have any syntax in a later version.
+    const error = markerError(fields);
+    if (error !== undefined) throw new LineError(i + 1, error);
+    return [{ number: i + 1, fields }];
+  });
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+function markerError({ format, version, edits }: Fields): string | undefined {
+  if (format === savedRunFormat.id || Array.isArray(edits)) return 'this is a saved run, not a history. Open it in the Lab view of the web UI.';
+  if (format === undefined) return undefined;
+  if (format !== historyFormat.id) return `the format of this file is ${JSON.stringify(format).slice(0, 40)}; expected "${historyFormat.id}"`;
+  return versionError(historyFormat, version);
+}
+
+/** The marker may be on any line, so that a file can be sorted. */
+function readHeader(lines: readonly Line[]): HistoryHeader {
+  const [marked, second] = lines.filter(({ fields }) => fields.format !== undefined);
+  if (second !== undefined) throw new LineError(second.number, 'a second history begins here. A file can hold only one.');
+  if (marked === undefined) return { version: looksLikeVersion1(lines.map(({ fields }) => fields)) ? 1 : 2 };
+  const { version, run } = marked.fields;
+  if (version === 1 || version === 2) return { version };
+  const parsed = runRecord.safeParse(run);
+  if (parsed.success) return { version: 3, run: parsed.data };
+  throw new LineError(marked.number, `the run record is not valid (${describe(parsed.error.issues[0], ['run'])})`);
+}
+
+function readEvent({ number, fields }: Line, fileVersion: number): HistoryEvent {
+  const { format, version, run, ...stored } = fields;
+  const event = fileVersion === 1 ? migrateVersion1(stored) : stored;
+  const schema = (fileVersion === 1 ? schemasOfVersion1 : schemas).get(event.kind);
+  if (schema === undefined) throw notAnEvent(number, typeof event.kind === 'string' ? `unknown kind ${event.kind.slice(0, 64)}` : 'it has no kind');
+  const issue = schema.safeParse(event).error?.issues.find((found) => !isSizeLimit(found));
+  if (issue !== undefined) throw notAnEvent(number, `${event.kind}: ${describe(issue)}`);
+  return event as unknown as HistoryEvent;
+}
+
+/** The wire limits the length of lists and texts. The simulator does not, so a scenario with 100 nodes writes longer ones. */
+const isSizeLimit = (issue: z.core.$ZodIssue): boolean => issue.code === 'too_big' && (issue.origin === 'array' || issue.origin === 'string');
+
+const describe = (issue: z.core.$ZodIssue | undefined, within: readonly string[] = []): string =>
+  `${[...within, ...(issue?.path ?? [])].join('.')}: ${issue?.message}`.slice(0, 200);

@@ -1,0 +1,40 @@
+/**
+ * The history file: its contents and its writer. docs/reference/formats.md describes the format.
+ *
+ * The marker and the run record are extra keys of the first event, not a line of their own. Every line is therefore an event, as programs
+ * written for versions 1 and 2 expect.
+ */
+import type { HistoryEvent } from '../history.ts';
+import type { RunInfo, RunRecord } from './run-record.ts';
+import { historyFormat } from './version.ts';
+
+/** Only version 3 has a run record. */
+export type HistoryHeader<Run extends RunInfo = RunRecord> =
+  | { readonly version: 3; readonly run: Run }
+  | { readonly version: 1 | 2; readonly run?: undefined };
+
+export type HistoryFile = HistoryHeader & {
+  /** Every line of the file, in the file's order, including the console's notes and kinds that only version 1 has. */
+  readonly events: readonly HistoryEvent[];
+};
+
+export function writeHistory({ version, run }: HistoryHeader, events: readonly object[]): string {
+  const header = { format: historyFormat.id, version, ...(run && { run }) };
+  return events.map((event, i) => `${JSON.stringify(i === 0 ? { ...header, ...event } : event)}\n`).join('');
+}
+
+/** A span of a run, from its first event. It must have every node's events up to `untilUs`. */
+export interface HistorySpan {
+  readonly header: HistoryHeader<RunInfo>;
+  /** In the order of true time. */
+  readonly events: readonly { readonly trueUs: number }[];
+  readonly untilUs: number;
+}
+
+export function writeHistorySpan({ header, events, untilUs }: HistorySpan): string {
+  const fromUs = events[0]?.trueUs ?? untilUs;
+  return writeHistory(header.run === undefined ? header : { ...header, run: { ...header.run, fromUs, untilUs } }, events);
+}
+
+/** A console of release 0.1.0 reports no configuration, which makes its history one of version 2. */
+export const headerOf = (run: RunInfo | undefined): HistoryHeader<RunInfo> => (run === undefined ? { version: 2 } : { version: 3, run });

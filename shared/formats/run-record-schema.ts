@@ -1,0 +1,99 @@
+/**
+ * The run record of history format version 3. Stored files have these keys, so renaming a configuration field needs a migration or a new
+ * version. The compiler compares the schema with the type and reports such a rename.
+ */
+import { z } from 'zod';
+import { averages } from '../clocks/agreement.ts';
+import { parseDelay } from '../faults/delay.ts';
+import { anyone, count, duration } from '../model/schema.ts';
+import { choices, isVariant, whichIsSafe } from '../node/switching.ts';
+import { type Ppm, ppm, type TrueTime } from '../time.ts';
+import { setup } from '../wire/node-events.ts';
+import type { RunRecord } from './run-record.ts';
+
+const rho = z.number().transform((value): Ppm => ppm(value));
+const clockSettings = { period: duration, settle: duration, discipline: setup.discipline, rho, voidAfter: duration };
+
+const cristian = z.object({
+  ...clockSettings,
+  samples: count,
+  attempts: count,
+  estimator: z.enum(['single', 'min-rtt', 'intersection']),
+  answerWithin: duration,
+  acceptWithin: duration,
+  leastDelay: duration,
+});
+
+const berkeley = z.object({ ...clockSettings, probes: count, gather: duration, average: z.enum(averages), gamma: duration });
+
+const election = z
+  .object({
+    algorithm: setup.election,
+    mode: setup.mode,
+    begins: z.enum(['by-itself', 'when-told']),
+    detector: z.object({ every: duration, missed: count }),
+    listen: duration,
+    answerWithin: duration,
+    coordinatorWithin: duration,
+    lease: duration,
+    leaseMargin: duration,
+    leaseRho: rho,
+    ring: z.array(anyone).exactOptional(),
+  })
+  .refine(({ algorithm, mode }) => isVariant(algorithm, mode), whichIsSafe);
+
+const mutex = z.object({
+  algorithm: z.enum(choices.mutex),
+  generation: count,
+  workload: z.object({ think: z.union([duration, z.enum(['saturated', 'off'])]), shortest: duration, longest: duration }),
+  onCrash: z.enum(['block', 'suspect']),
+  links: z.enum(['perfect', 'fair-loss']),
+  ledger: anyone.exactOptional(),
+  lease: duration,
+  leaseMargin: duration,
+  leaseRho: rho,
+  grace: duration,
+  resend: duration,
+  idlePause: duration,
+  quorums: z.union([z.enum(['grid', 'plane']), z.array(z.array(anyone))]),
+  yields: z.boolean(),
+  tree: z.enum(['star', 'binary', 'line']),
+});
+
+const config = z.object({
+  nodes: z.array(z.object({ id: anyone, name: z.string(), role: z.enum(['member', 'device', 'ledger']) })).min(1),
+  clock: setup.clock,
+  servers: z.enum(['leader', 'all']),
+  cristian,
+  berkeley,
+  election: election.nullable(),
+  mutex: mutex.nullable(),
+  fencing: z.boolean(),
+  delay: z
+    .string()
+    .refine((text) => parseDelay(text) !== undefined, 'expected a delay such as uniform:2ms:8ms')
+    .nullable(),
+  loss: z.number().min(0).max(1),
+});
+
+const scenario = z.object({
+  name: z.string(),
+  title: z.string(),
+  seed: count,
+  jitterUs: count,
+  verdicts: z.record(z.string(), z.enum(['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'])),
+  expectations: z.array(z.object({ says: z.string(), met: z.boolean() })),
+});
+
+export const runRecord: z.ZodType<RunRecord> = z
+  .object({
+    release: z.string(),
+    runtime: z.string(),
+    config,
+    switches: z.array(z.object({ trueUs: count.transform((us) => us as TrueTime), number: count, generation: count, ...setup })),
+    caveats: z.array(z.string()),
+    fromUs: count,
+    untilUs: count,
+    scenario: scenario.exactOptional(),
+  })
+  .refine(({ fromUs, untilUs }) => fromUs <= untilUs, 'fromUs is after untilUs');

@@ -1,0 +1,115 @@
+/**
+ * The run record: what a history file stores beside its events, so that it can be checked again without its scenario. Times are in
+ * microseconds.
+ */
+import type { Finding } from '../checkers/verdict.ts';
+import type { ElectionConfig } from '../elections/config.ts';
+import { type Delay, formatDelay } from '../faults/delay.ts';
+import type { EventOf, HistoryEvent } from '../history.ts';
+import type { MutexConfig } from '../locks/config.ts';
+import type { ClockRule, NodeConfig, Role } from '../node.ts';
+import type { NodeId } from '../protocol.ts';
+import { configOf, type Judgement, type Run, type Scenario } from '../scenario.ts';
+import { later } from '../time.ts';
+
+type Settings<Config> = Omit<Config, 'plant' | 'policy'>;
+
+/** What the nodes were started with. Defaults are written out, because a later release may change them. */
+export interface ClusterConfig {
+  readonly nodes: readonly { readonly id: NodeId; readonly name: string; readonly role: Role }[];
+  readonly clock: ClockRule;
+  readonly servers: 'leader' | 'all';
+  readonly cristian: Settings<NodeConfig['cristian']>;
+  readonly berkeley: Settings<NodeConfig['berkeley']>;
+  readonly election: Settings<ElectionConfig> | null;
+  readonly mutex: Settings<MutexConfig> | null;
+  readonly fencing: boolean;
+  /** In the syntax of LINK_DELAY; `null` if links add no delay. */
+  readonly delay: string | null;
+  readonly loss: number;
+}
+
+/** A change of algorithms, at the time when the first node applied it. */
+export type Switch = Pick<EventOf<'node.switched'>, 'trueUs' | 'number' | 'generation' | 'election' | 'mode' | 'clock' | 'discipline' | 'mutex'>;
+
+/** The part of the record that is the same for every span of a run. */
+export interface RunInfo {
+  /** The version of Lockstep that ran it. */
+  readonly release: string;
+  readonly runtime: string;
+  readonly config: ClusterConfig;
+  /** Includes the switches before the first stored event. */
+  readonly switches: readonly Switch[];
+  /** Reasons why these events cannot prove a bug, such as events that the console never received. */
+  readonly caveats: readonly string[];
+}
+
+export interface RunRecord extends RunInfo {
+  readonly fromUs: number;
+  readonly untilUs: number;
+  /** Present if the history is a whole run of a scenario. */
+  readonly scenario?: ScenarioRecord;
+}
+
+export interface ScenarioRecord {
+  readonly name: string;
+  readonly title: string;
+  readonly seed: number;
+  readonly jitterUs: number;
+  /** By invariant, the verdict that the scenario expects instead of `holds`. */
+  readonly verdicts: Readonly<Record<string, Finding>>;
+  /** Expectations are code, so the file stores their results. */
+  readonly expectations: Judgement['expectations'];
+}
+
+export function clusterConfigOf(nodes: ClusterConfig['nodes'], member: NodeConfig, delay: Delay | null, loss: number): ClusterConfig {
+  const { clock, servers = 'leader', cristian, berkeley, election, mutex, ledger } = member;
+  return {
+    nodes: nodes.map(({ id, name, role }) => ({ id, name, role })),
+    clock,
+    servers,
+    cristian: settingsOf(cristian),
+    berkeley: settingsOf(berkeley),
+    election: election === undefined ? null : settingsOf(election),
+    mutex: mutex === undefined ? null : settingsOf(mutex),
+    fencing: ledger?.fencing ?? true,
+    delay: delay && formatDelay(delay),
+    loss,
+  };
+}
+
+function settingsOf<Config extends object>(config: Config & { readonly plant?: unknown; readonly policy?: unknown }): Settings<Config> {
+  const { plant, policy, ...settings } = config;
+  return settings;
+}
+
+export const scenarioConfigOf = (scenario: Scenario): ClusterConfig =>
+  clusterConfigOf(scenario.nodes, configOf(scenario, 'member'), scenario.delay, scenario.loss);
+
+/** Adds the switch that `event` reports, unless another node has reported it already. */
+export function addSwitch(switches: readonly Switch[], event: HistoryEvent): readonly Switch[] {
+  if (event.kind !== 'node.switched') return switches;
+  const { trueUs, number, generation, election, mode, clock, discipline, mutex } = event;
+  const added = { number, generation, election, mode, clock, discipline, mutex };
+  // The two sides of a partition can give the same number to different switches.
+  const isKnown = switches.some((known) => Object.entries(added).every(([key, value]) => known[key as keyof Switch] === value));
+  return isKnown ? switches : [...switches, { trueUs, ...added }];
+}
+
+export function scenarioRunRecord(
+  { scenario, history, from, jitter }: Run,
+  { expectations }: Judgement,
+  { release, runtime, seed }: Pick<RunInfo, 'release' | 'runtime'> & { readonly seed: number },
+): RunRecord {
+  const { name, title, lessons = {}, span } = scenario;
+  return {
+    release,
+    runtime,
+    config: scenarioConfigOf(scenario),
+    switches: history.reduce(addSwitch, []),
+    caveats: [],
+    fromUs: from,
+    untilUs: later(from, span),
+    scenario: { name, title, seed, jitterUs: jitter, verdicts: lessons, expectations },
+  };
+}

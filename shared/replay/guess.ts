@@ -1,0 +1,60 @@
+/** Guesses the scenario of a history that has no run record: the nodes and algorithms that its events show, and defaults for the rest. */
+import { aboutKind, electionOfName, isElectionKind } from '../elections/index.ts';
+import { constant } from '../faults/delay.ts';
+import type { HistoryEvent } from '../history.ts';
+import { kindsOf, lockNames } from '../locks/index.ts';
+import type { NodeId } from '../protocol.ts';
+import type { Scenario, ScenarioNode } from '../scenario.ts';
+import { none, ppm } from '../time.ts';
+
+/** `history` is in the order of true time. */
+export function guessScenario(history: readonly HistoryEvent[]): Scenario {
+  const firstSwitch = history.findIndex(({ kind }) => kind === 'node.switched');
+  const kinds = kindsIn(firstSwitch === -1 ? history : history.slice(0, firstSwitch));
+  const algorithm = [...kinds].map(electionOfName).find((name) => name !== undefined);
+  const isVote = (kind: string): boolean => isElectionKind(kind) && aboutKind(kind)?.purposes[kind] === undefined;
+  const mode = kinds.has('election.lease') || [...kinds].some(isVote) ? 'safe' : 'classic';
+  const lock = lockNames.find((name) => kindsOf(name).some((kind) => kinds.has(kind)));
+  const elects = history.some(({ kind }) => kind === 'election.elected');
+  return {
+    ...unnamedScenario,
+    nodes: nodesIn(history),
+    clock: kinds.has('berkeley.poll') ? 'berkeley' : 'cristian',
+    ...(elects ? { election: { mode, ...(algorithm && { algorithm }) } } : {}),
+    ...(lock === undefined ? {} : { mutex: { algorithm: lock } }),
+    fencing: !history.some((event) => event.kind === 'ledger.accepted' && event.stale === true),
+  };
+}
+
+export const unnamedScenario: Scenario = {
+  name: 'history',
+  title: 'A history that was recorded.',
+  seed: 0,
+  nodes: [],
+  clock: 'berkeley',
+  delay: constant(none),
+  loss: 0,
+  span: none,
+  timeline: [],
+  expectations: [],
+};
+
+/** The kinds of the events, and of the messages in message events. */
+const kindsIn = (history: readonly HistoryEvent[]): ReadonlySet<string> =>
+  new Set(history.map((event) => ('message' in event && typeof event.message === 'object' ? event.message.kind : event.kind)));
+
+/** Devices and the ledger have ids from here on, unless a scenario says otherwise. */
+const firstDeviceId = 101;
+
+/** A node whose start is not in the history is named after its id. */
+function nodesIn(history: readonly HistoryEvent[]): readonly ScenarioNode[] {
+  const nodes = new Map<NodeId, Pick<ScenarioNode, 'name' | 'role'>>();
+  for (const event of history) {
+    const { node: id, kind } = event;
+    const name = nodes.get(id)?.name ?? `node-${id}`;
+    if (event.kind === 'node.started') nodes.set(id, { name: event.name, role: event.role as ScenarioNode['role'] });
+    else if (kind === 'ledger.accepted' || kind === 'ledger.refused') nodes.set(id, { name, role: 'ledger' });
+    else if (!nodes.has(id)) nodes.set(id, { name, role: id < firstDeviceId ? 'member' : 'device' });
+  }
+  return [...nodes].map(([id, node]) => ({ id, ...node, offset: none, drift: ppm(0) }));
+}

@@ -1,0 +1,106 @@
+/** Checks a history file again. A violation is a bug only if the file has everything that the checker needs; otherwise it is inconclusive. */
+import { settleOf } from '../checkers/election.ts';
+import type { Verdict } from '../checkers/verdict.ts';
+import { isElectionKind } from '../elections/index.ts';
+import { parseDelay } from '../faults/delay.ts';
+import type { HistoryFile } from '../formats/history.ts';
+import type { RunRecord } from '../formats/run-record.ts';
+import { isNote } from '../history.ts';
+import { type Judgement, judgementOf, type Run, type Scenario, verdictsOf } from '../scenario.ts';
+import { type Duration, elapsed, later, none, ppm, type TrueTime } from '../time.ts';
+import { electionOf } from '../tuning.ts';
+import { guessScenario, unnamedScenario } from './guess.ts';
+import { addStarts, addStops, beginsAtStart, silentNodes } from './inferred-events.ts';
+
+export interface Replay {
+  readonly run: Run;
+  /** Whether the run has a scenario's expectations. Without them, only `bug` and `inconclusive` fail it. */
+  readonly hasExpectations: boolean;
+  /** Why events may be missing or out of order. This concerns every invariant. */
+  readonly caveats: readonly string[];
+  /** Why the settings are not known. This concerns the invariants that depend on them. */
+  readonly unknownSettings: string | undefined;
+}
+
+/** These invariants read no setting and no field that version 1 lacks. */
+const independentOfSettings: readonly string[] = ['clock.monotonic', 'election.one-per-term', 'election.term-order', 'election.no-stale-command'];
+
+const beginsLate = 'the history does not include the start of every node';
+
+/** `given` replaces the scenario that the file records. */
+export function replayOf(file: HistoryFile, given?: Scenario): Replay {
+  const { run: record } = file;
+  const sorted = file.events.toSorted((a, b) => a.trueUs - b.trueUs);
+  const recorded = sorted.filter(({ kind }) => !isNote(kind));
+  const own = record === undefined ? guessScenario(sorted) : recordedScenario(record);
+  const history = addStarts(addStops(recorded, silentNodes(sorted)), own.nodes, record?.switches);
+  const from = (record?.fromUs ?? sorted[0]?.trueUs ?? 0) as TrueTime;
+  const span = elapsed(from, (record?.untilUs ?? sorted.at(-1)?.trueUs ?? from) as TrueTime);
+  const jitter = (record?.scenario?.jitterUs ?? none) as Duration;
+  return {
+    run: { scenario: { ...(given ?? own), span }, history, from, epoch: 0, jitter },
+    hasExpectations: given !== undefined || record?.scenario !== undefined,
+    caveats: [...new Set([...(record?.caveats ?? []), ...(beginsAtStart(recorded, own.nodes) ? [] : [beginsLate])])],
+    unknownSettings: whySettingsAreUnknown(file, given),
+  };
+}
+
+function whySettingsAreUnknown({ version }: HistoryFile, given: Scenario | undefined): string | undefined {
+  if (version === 1) return 'a version 1 history records neither its configuration nor every field that this check reads';
+  if (version === 2 && given === undefined) return 'a version 2 history does not record its configuration (replay --of SCENARIO supplies it)';
+  return undefined;
+}
+
+function recordedScenario({ config, scenario }: RunRecord): Scenario {
+  const { nodes, clock, servers, cristian, berkeley, election, mutex, fencing, delay, loss } = config;
+  return {
+    ...unnamedScenario,
+    nodes: nodes.map((node) => ({ ...node, offset: none, drift: ppm(0) })),
+    clock,
+    tuning: { cristian, berkeley, servers },
+    ...(election && { election }),
+    ...(mutex && { mutex }),
+    fencing,
+    delay: parseDelay(delay ?? '') ?? unnamedScenario.delay,
+    loss,
+    ...(scenario && {
+      name: scenario.name,
+      title: scenario.title,
+      seed: scenario.seed,
+      lessons: scenario.verdicts,
+      expectations: scenario.expectations.map(({ says, met }) => ({ says, met: () => met })),
+    }),
+  };
+}
+
+/** Turns each `bug` that the file cannot prove into `inconclusive`, with the reason. */
+export function qualifyVerdicts<V extends Pick<Verdict, 'rule' | 'verdict' | 'detail'>>(
+  verdicts: readonly V[],
+  { caveats, unknownSettings }: Pick<Replay, 'caveats' | 'unknownSettings'>,
+): readonly V[] {
+  return verdicts.map((found) => {
+    const reason = caveats[0] ?? (independentOfSettings.includes(found.rule) ? undefined : unknownSettings);
+    return found.verdict === 'bug' && reason !== undefined ? { ...found, verdict: 'inconclusive', detail: `${found.detail}; ${reason}` } : found;
+  });
+}
+
+export function judgeReplay(replay: Replay): Judgement {
+  const { run, hasExpectations } = replay;
+  const verdicts = qualifyVerdicts(verdictsOf(run), replay);
+  if (hasExpectations) return judgementOf(run, verdicts);
+  const decided = endsDuringElection(run) ? verdicts.filter(({ rule }) => rule !== 'election.counts') : verdicts;
+  return {
+    verdicts: decided,
+    expectations: [],
+    unexpected: [],
+    held: decided.every(({ verdict }) => verdict !== 'bug' && verdict !== 'inconclusive'),
+  };
+}
+
+/** A history can be saved at any instant, and the messages of an unfinished election cannot be counted. */
+function endsDuringElection({ scenario, history, from }: Run): boolean {
+  const last = history.findLast(
+    (event) => event.kind === 'election.started' || (event.kind === 'message.sent' && isElectionKind(event.message.kind)),
+  );
+  return last !== undefined && elapsed(last.trueUs, later(from, scenario.span)) < settleOf(electionOf(scenario), scenario.nodes.length);
+}

@@ -1,0 +1,98 @@
+/** Files and URLs in the browser: those of earlier and later versions, and those that the web UI saves itself. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { historyIn } from '../released-history.ts';
+import { lockstep, temporaryFolder } from '../run-command.ts';
+import { openPage, startChromium } from './chromium.ts';
+import { startLab } from './lab.ts';
+import { serveSite } from './site.ts';
+
+const released = (name) => join(import.meta.dirname, '../fixtures/released', name);
+const patient = { timeout: 60_000 };
+
+let site;
+let browser;
+beforeAll(async () => {
+  [site, browser] = await Promise.all([serveSite(), startChromium()]);
+});
+afterAll(async () => {
+  await browser?.close();
+  await site?.stop();
+});
+
+async function open(url) {
+  const { page, complaints } = await openPage(browser, { viewport: { width: 1280, height: 720 } });
+  page.setDefaultTimeout(patient.timeout);
+  onTestFinished(async () => {
+    const seen = [...complaints];
+    await page.close();
+    expect(seen).toEqual([]);
+  });
+  await page.goto(url);
+  return page;
+}
+
+async function saveHistory(page) {
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'JSONL' }).click();
+  const path = join(temporaryFolder(), 'saved.jsonl');
+  await (await download).saveAs(path);
+  return path;
+}
+
+it('opens the histories of both releases, also in UTF-16', async () => {
+  const page = await open(`${site.url}#view=lab`);
+  const files = [
+    ['0913cc4/history-mutual-exclusion.jsonl', 'utf8', 'bully, central-lease', /all \d+ rules held/],
+    ['86be207/history-saved-by-page.jsonl', 'utf16le', 'bully', /kmc follows tapmi.*tapmi crashed/],
+  ];
+  for (const [i, [name, encoding, algorithms, outcome]] of files.entries()) {
+    const buffer = Buffer.from(`\ufeff${readFileSync(released(name), 'utf8')}`, encoding);
+    await page.locator('input[type="file"]').setInputFiles({ name: `old-${i}.jsonl`, mimeType: 'text/plain', buffer });
+    await page.getByText(`old-${i}.jsonl, ${algorithms}`, { exact: true }).waitFor();
+    await page.getByText(outcome).waitFor();
+    expect(await page.locator('body').textContent()).not.toContain('NaN');
+  }
+});
+
+it('says which version recorded a URL or a saved run of 0.1.0', async () => {
+  const page = await open(site.url + readFileSync(released('86be207/share-address.txt'), 'utf8').trim());
+  const notice = page.locator('.share .soft', { hasText: 'recorded with 0.1.0, played with this version' });
+  await notice.waitFor();
+  await page.getByRole('region', { name: 'What was done' }).getByText('kill tapmi').waitFor();
+  await page.locator('input[type="file"]').setInputFiles(released('86be207/saved-run.json'));
+  const link = page.getByRole('link', { name: /Save this run/ });
+  await link.waitFor();
+  await notice.waitFor();
+  const saved = JSON.parse(decodeURIComponent((await link.getAttribute('href')).replace('data:application/json,', '')));
+  const { scenario, edits } = JSON.parse(readFileSync(released('86be207/saved-run.json'), 'utf8'));
+  expect(saved).toMatchObject({ format: 'lockstep-run', version: 2, scenario, edits });
+});
+
+it('explains a URL of a later version, and leaves it in the address bar', async () => {
+  const page = await open(`${site.url}#run=3.abc`);
+  await page
+    .getByRole('alert')
+    .getByText(/format version 3.*Update Lockstep/)
+    .waitFor();
+  await page.getByRole('button', { name: /Copy the address/ }).waitFor();
+  await page.getByRole('navigation').getByText('History').click();
+  await expect.poll(() => page.url(), patient).toContain('view=history');
+  expect(page.url()).toContain('run=3.abc');
+});
+
+it('saves a history of a live cluster that replay accepts', async () => {
+  const lab = await startLab('--nodes', '3');
+  onTestFinished(() => lab.stop());
+  const page = await open(lab.url);
+  await page.locator('.fact.leader', { hasText: 'tapmi' }).waitFor();
+  await lab.command('kill', 'tapmi');
+  await page.locator('.fact.leader', { hasText: 'mit' }).waitFor();
+  await page.getByRole('navigation').getByText('History').click();
+  const path = await saveHistory(page);
+  const { run, events } = historyIn(readFileSync(path, 'utf8'));
+  expect(run).toMatchObject({ runtime: 'processes', config: { election: { algorithm: 'bully' } } });
+  const replayed = JSON.parse((await lockstep('replay', path, '--json')).out);
+  expect([replayed.events, replayed.verdicts.filter(({ verdict }) => verdict === 'bug')]).toEqual([events.length, []]);
+});

@@ -1,0 +1,45 @@
+/** Each release is extracted from git and writes the history of every scenario it has. This build must open all of them. */
+import { execFile } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, it, onTestFinished } from 'vitest';
+import { expectOpensWhole } from '../released-history.ts';
+import { lockstep } from '../run-command.ts';
+
+const execute = promisify(execFile);
+const root = join(import.meta.dirname, '../..');
+
+async function checkOut(commit) {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-release-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  await execute('git', ['archive', '--output', join(folder, 'source.tar'), commit], { cwd: root }).catch((error) =>
+    expect.fail(`This test needs commit ${commit}. In a shallow clone, run git fetch --unshallow.\n${error.message}`),
+  );
+  await execute('tar', ['xf', 'source.tar'], { cwd: folder });
+  await execute('npm', ['ci', '--omit=dev', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: folder });
+  const run = async (...args) => JSON.parse((await execute(process.execPath, ['services/lab/main.ts', ...args, '--json'], { cwd: folder })).stdout);
+  return { folder, run };
+}
+
+const releases = [
+  { commit: '0913cc4', scenarios: 46, hasTodaysEvents: false },
+  { commit: '86be207', scenarios: 57, hasTodaysEvents: true },
+];
+
+it.for(releases)('opens the history of every scenario of $commit', { timeout: 900_000 }, async ({ commit, scenarios: count, hasTodaysEvents }) => {
+  const { folder, run } = await checkOut(commit);
+  const { scenarios } = await run('scenarios');
+  expect(scenarios).toHaveLength(count);
+  for (const { name } of scenarios) {
+    const path = join(folder, `${name}.jsonl`);
+    const { verdicts } = await run('run', name, '--history', path);
+    await expectOpensWhole(path);
+    if (!hasTodaysEvents) continue;
+    // With its scenario, a version 2 history shows the same violations as it did then.
+    const violations = (found) =>
+      found.flatMap(({ rule, verdict }) => (['holds', 'at-risk'].includes(verdict) ? [] : [`${name} ${rule} ${verdict}`]));
+    expect(violations(JSON.parse((await lockstep('replay', path, '--of', name, '--json')).out).verdicts)).toEqual(violations(verdicts));
+  }
+});

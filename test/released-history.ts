@@ -1,0 +1,61 @@
+/** What must hold for every history that a release wrote. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { Recording } from '../services/console/page/world/recording.ts';
+import { readHistory } from '../shared/formats/history-reader.ts';
+import { lockstep, temporaryFolder } from './run-command.ts';
+
+export function historyIn(text: string) {
+  const read = readHistory(text, 'history.jsonl');
+  return read.ok ? read.file : expect.fail(read.error);
+}
+
+/** Plays a history in the web UI's console, and returns every frame that the page gets. */
+export function playInPage(text: string) {
+  const recording = new Recording(historyIn(text));
+  const frames = [];
+  while (!recording.isOver) frames.push(...recording.tick());
+  return { recording, frames };
+}
+
+const bugsIn = (verdicts) => verdicts.filter(({ verdict }) => verdict === 'bug');
+
+/** The history must be of a sound run. */
+export async function expectOpensWhole(path: string) {
+  const text = readFileSync(path, 'utf8');
+  const stored = text
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+  // A migration may add fields and rename a kind of message, and must keep every other value.
+  const renamed = stored.map((event) =>
+    event.message?.kind === 'mutex.census' ? { ...event, message: { ...event.message, kind: 'mutex.locate' } } : event,
+  );
+  expect(historyIn(text).events).toMatchObject(renamed);
+
+  const replayed = await lockstep('replay', path, '--json');
+  expect(replayed.err).toBe('');
+  const { events, verdicts } = JSON.parse(replayed.out);
+  expect([events, bugsIn(verdicts)]).toEqual([stored.length, []]);
+  const { out: transcript } = await lockstep('replay', path, '--transcript');
+  expect(transcript.match(/^ *\d+\.\d{6} /gm)?.length).toBeGreaterThanOrEqual(stored.length);
+  expect(transcript).not.toMatch(/NaN|undefined/);
+  expect((await lockstep('diff', path, path)).code).toBe(0);
+
+  const exported = join(temporaryFolder(), 'exported');
+  expect((await lockstep('export', path, '--shiviz', '--to', exported)).code).toBe(0);
+  expect(readFileSync(exported, 'utf8')).not.toMatch(/NaN|undefined/);
+  await lockstep('export', path, '--jsonl', '--to', exported);
+  expect(readFileSync(exported, 'utf8').trimEnd()).toBe(text.trimEnd());
+
+  const { recording, frames } = playInPage(text);
+  const nameOf = ({ trueUs, node, kind }) => `${trueUs - stored[0].trueUs} ${node} ${kind}`;
+  const shown = new Set(recording.between(0, recording.uptoUs).map((event) => nameOf({ ...event, trueUs: event.trueUs + stored[0].trueUs })));
+  // The page's console notes silence by its own clock.
+  const fromNodes = stored.filter(({ kind }) => kind !== 'node.silent' && kind !== 'node.heard');
+  expect(fromNodes.map(nameOf).filter((name) => !shown.has(name))).toEqual([]);
+  expect(frames.flatMap((frame) => bugsIn(frame.state?.verdicts ?? []))).toEqual([]);
+  expect(JSON.stringify(frames, (_, value) => (Number.isNaN(value) ? 'NaN' : value))).not.toContain('NaN');
+  expect(recording.judge().verdicts.map(({ verdict }) => verdict)).toEqual(verdicts.map(({ verdict }) => verdict));
+}
