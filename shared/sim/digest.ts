@@ -1,11 +1,39 @@
-/** Eight hex digits over a whole history (FNV-1a): two runs that agree in them were the same run, event by event. */
-import type { HistoryEvent } from '../history.ts';
+/**
+ * The digest of a history: eight hex digits (FNV-1a) that tell whether two runs were the same, event by event. It covers structured fields
+ * only, in the order of their names, so that rewording a message or reordering fields does not change it.
+ */
+import type { EventOf, HistoryEvent } from '../history.ts';
+
+/** By kind of event, the field that holds text for people. */
+export const proseFields: { readonly [K in HistoryEvent['kind']]?: keyof EventOf<K> } = {
+  'berkeley.round-refused': 'reason',
+  'clock.status': 'why',
+  'election.refused': 'why',
+  'election.started': 'why',
+  'election.stepped-down': 'why',
+  'link.shaped': 'how',
+  'marzullo.refused': 'reason',
+  'node.unswitched': 'why',
+};
 
 export function digestOf(history: readonly HistoryEvent[]): string {
   let hash = 0x811c9dc5;
-  for (const event of history) {
-    const text = JSON.stringify(event);
+  const addText = (text: string): void => {
     for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  }
+  };
+  const add = (value: unknown, except?: string): void => {
+    if (typeof value !== 'object' || value === null) {
+      addText(`${JSON.stringify(value)},`);
+      return;
+    }
+    const fields = value as Readonly<Record<string, unknown>>;
+    for (const key of Object.keys(fields).sort()) {
+      if (key === except || fields[key] === undefined) continue;
+      addText(`${key}:`);
+      add(fields[key]);
+    }
+    addText(';');
+  };
+  for (const event of history) add(event, proseFields[event.kind]);
   return (hash >>> 0).toString(16).padStart(8, '0');
 }
