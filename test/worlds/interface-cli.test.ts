@@ -7,7 +7,8 @@ import { assertKeepsJsonKeys } from '../interface/json-output.ts';
 import { assertNothingMissing, missingFrom, recordsOf } from '../interface/records.ts';
 import { composeVariables } from '../interface/variables.ts';
 
-it.concurrent.each(quickCommandLines)('lockstep %s prints every recorded key', assertKeepsJsonKeys);
+// Five processes run at once, so each needs a longer limit than the suite's.
+it.concurrent.each(quickCommandLines)('lockstep %s prints every recorded key', assertKeepsJsonKeys, 300_000);
 
 describe('exit codes', () => {
   const unmetExpectation = (folder) => {
