@@ -82,7 +82,13 @@ export async function json<T>(url: string): Promise<T> {
 }
 
 /** Asks until the answer satisfies, or says at the deadline what was seen last. */
-export async function eventually<T>(what: string, withinMs: number, ask: () => T | Promise<T>, satisfies: (answer: T) => boolean): Promise<T> {
+export async function eventually<T>(
+  what: string,
+  withinMs: number,
+  ask: () => T | Promise<T>,
+  satisfies: (answer: T) => boolean,
+  everyMs = 100,
+): Promise<T> {
   const deadline = performance.now() + withinMs;
   let last: unknown = 'nothing';
   for (;;) {
@@ -94,7 +100,7 @@ export async function eventually<T>(what: string, withinMs: number, ask: () => T
       last = error instanceof Error ? error.message : error;
     }
     if (performance.now() > deadline) throw new Error(`not within ${withinMs} ms: ${what}; last seen: ${JSON.stringify(last)}`);
-    await pause(100);
+    await pause(everyMs);
   }
 }
 
@@ -145,6 +151,16 @@ export interface Running {
 export const report = (line: string): void => console.info(`e2e: ${line}`);
 export const since = (start: number): string => `${((performance.now() - start) / 1_000).toFixed(1)} s`;
 
+/**
+ * Waits until every container of the cluster is healthy, and the job that writes the key has succeeded. `up --wait` would give up as soon
+ * as a container is marked unhealthy, which a slow start is enough for.
+ */
+export async function waitUntilHealthy(here: Cluster): Promise<void> {
+  const list = async () => (await here.compose('ps', '--all', '--format', '{{.Service}} {{.State}} {{.ExitCode}} {{.Health}}')).trim().split('\n');
+  const isReady = (line: string): boolean => /^(?:key exited 0|\S+ running 0 healthy)/.test(line);
+  await eventually('all containers are healthy', 240_000, list, (lines) => lines.every(isReady), 1_000);
+}
+
 /** Builds the image and starts these services, or all, until they are healthy. Where that fails nothing of it stays, and its last words are told. */
 export async function start(settings: Readonly<Record<string, string>> = {}, ...services: readonly string[]): Promise<Running> {
   const here = await cluster(settings);
@@ -159,7 +175,8 @@ export async function start(settings: Readonly<Record<string, string>> = {}, ...
   };
   const began = performance.now();
   try {
-    await here.compose('up', '--detach', '--wait', ...services);
+    await here.compose('up', '--detach', ...services);
+    await waitUntilHealthy(here);
   } catch (error) {
     const words = await here.compose('logs', '--no-color', '--tail', '5');
     await end();

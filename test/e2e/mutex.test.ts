@@ -8,7 +8,7 @@ import type { LedgerView } from '../../services/console/live-frames.ts';
 import { fetchHistory, newestEvent, sendCommand } from '../../services/lab/running/console-client.ts';
 import type { EventOf, HistoryEvent } from '../../shared/history.ts';
 import { compareTokens } from '../../shared/protocol.ts';
-import { type Cluster, eventually, named, type Running, report, start, type Watch } from './cluster.ts';
+import { type Cluster, eventually, named, type Running, report, start, type Watch, waitUntilHealthy } from './cluster.ts';
 
 const NODES = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop', 'ledger'];
 const TRIALS = 20;
@@ -100,7 +100,8 @@ test(
   'without fencing the late write is taken, an update is lost, and that is said',
   async () => {
     await here.compose('down', '--volumes', '--timeout', '2');
-    await here.composeWith({ FENCING: 'off' }, 'up', '--detach', '--wait', 'console', ...NODES);
+    await here.composeWith({ FENCING: 'off' }, 'up', '--detach', 'console', ...NODES);
+    await waitUntilHealthy(here);
     await eventually(
       'all follow master',
       60 * SECOND,

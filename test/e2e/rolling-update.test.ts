@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { caveatsOf } from '../../services/console/caveats.ts';
 import type { StateView } from '../../services/console/live-frames.ts';
 import { ignored, newerBuild, refusals, total } from '../mixed-builds.ts';
-import { eventually, inStep, type Running, report, since, start } from './cluster.ts';
+import { eventually, inStep, type Running, report, since, start, waitUntilHealthy } from './cluster.ts';
 
 const SECOND = 1_000;
 const OLDER = ['kmc', 'tapmi', 'mobile', 'laptop', 'ledger'];
@@ -16,7 +16,7 @@ let running: Running;
 
 beforeAll(async () => {
   running = await start({ CLUSTER, HEARTBEAT_MS: '1000', PING_MS: '3000' }, 'console', ...OLDER, ...NEWER);
-}, 240 * SECOND);
+}, 600 * SECOND);
 afterAll(async () => {
   await running?.end();
 });
@@ -31,7 +31,8 @@ test('nodes of two images work in one cluster: no frame is refused, and the verd
   report(`newer image built in ${since(built)}`);
   try {
     for (const name of NEWER) {
-      await here.composeWith(newer, 'up', '--detach', '--no-deps', '--wait', name);
+      await here.composeWith(newer, 'up', '--detach', '--no-deps', name);
+      await waitUntilHealthy(here);
       await eventually(`${name} is updated`, 60 * SECOND, observed.latest, (state) => inStep(state) && state.leader === 'sols');
     }
     const rounds = ({ messages }: StateView): number => messages['berkeley.adjust']?.delivered ?? 0;
