@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { heapAfter } from './heap.ts';
 import { visitSimulated } from './simulated.ts';
 
-it('grows by less than 5 MB over 360,000 events, and still shows what was nine minutes ago', { timeout: 240_000 }, async () => {
+it('grows by less than 5 MB over 360,000 events, and still shows what was nine minutes ago', { timeout: 900_000 }, async () => {
   const { lab, page, show, end } = await visitSimulated({ members: 10 });
   onTestFinished(end);
   await page.locator('.node .crown').waitFor();

@@ -42,6 +42,11 @@ export const parts: readonly Part[] = [
     commands: [['test:endurance', ...testsIn('test/endurance', [releasedHistories])]],
   },
   {
+    name: 'page-memory',
+    description: 'the memory of the web UI over 360,000 events',
+    commands: [['test:browser', 'test/browser/memory.test.ts']],
+  },
+  {
     name: 'releases',
     description: 'histories and container volumes written by the released versions',
     commands: [

@@ -17,13 +17,15 @@ const testFiles = filesUnder(root).filter((path) => /\.(?:test|spec)\.[cm]?[jt]s
 const ciCommands = Array.from(read('.ci/run').matchAll(/^ *suite \d+ (.+)$/gm), ([, command]) => command.split(' '));
 const longCommands = parts.flatMap(({ commands }) => commands);
 
-/** The script `test:NAME` runs the vitest project NAME. Paths among the arguments narrow it to these files. */
+/** The script `test:NAME` runs the vitest project NAME. Paths among the arguments narrow it to these files, or follow `--exclude`. */
 function filesRunBy([script, ...args]) {
   if (script === 'test:matrix') return ['test/e2e/matrix.test.ts'];
   const names = script === 'test' ? scripts.test.match(/(?<=--project )\S+/g) : [script.replace('test:', '')];
   const globs = config.test.projects.flatMap(({ test }) => (names.includes(test.name) ? test.include : []));
-  const paths = args.filter((arg) => arg.startsWith('test/'));
-  return testFiles.filter((path) => globs.some((glob) => matchesGlob(path, glob)) && (paths.length === 0 || paths.includes(path)));
+  const excluded = args.filter((_, i) => args[i - 1] === '--exclude');
+  const paths = args.filter((arg) => arg.startsWith('test/') && !excluded.includes(arg));
+  const isSelected = (path) => (paths.length === 0 || paths.includes(path)) && !excluded.some((glob) => matchesGlob(path, glob));
+  return testFiles.filter((path) => globs.some((glob) => matchesGlob(path, glob)) && isSelected(path));
 }
 
 it('every test file belongs to .ci/run or to a part of test:long', () => {
