@@ -84,7 +84,7 @@ describe('a history that the web UI saves', () => {
     for (const afterMs of [0, 1, 20, 60, 90, 150]) expect(bugsIn(save(cluster, 0, calledUs + afterMs * 1_000)), `after ${afterMs} ms`).toEqual([]);
   });
 
-  const seeds = Array.from({ length: Number(process.env.REPLAY_SEEDS ?? 4) }, (_, i) => i + 1);
+  const seeds = Array.from({ length: 4 }, (_, i) => i + 1);
   it.each(seeds)('shows no bug in any span of a random cluster with faults and a switch: seed %i', (seed) => {
     const random = stream(seed, 'spans');
     const scenario = { ...anyCluster(seed), span: 20e6 };
