@@ -52,7 +52,7 @@ export interface MeasuredMutex {
 export interface MutexFigures {
   readonly entries: number;
   readonly overlaps: number;
-  /** Delivered, over those entries that nothing disturbed. */
+  /** Messages delivered per undisturbed entry. If every entry was disturbed, the mean over all entries. */
   readonly messagesPerEntry: number;
   readonly expected: Cost;
   readonly waits: Times;
@@ -99,15 +99,16 @@ export function measureMutex(experiment: MutexExperiment, observe: (event: Histo
     totals.bypassed += judge.bypass.mean / runs;
   }
   const alive = Array.from({ length: nodes }, (_, i) => nodeId(i + 1)).filter((id) => !down.includes(id));
+  const delivered = Object.values(messages).reduce((n, count) => n + count.delivered, 0);
   return {
     seed,
     leader: alive.at(-1) ?? null,
     messages,
-    delivered: Object.values(messages).reduce((n, count) => n + count.delivered, 0),
+    delivered,
     mutex: {
       entries: totals.entries,
       overlaps: totals.overlaps,
-      messagesPerEntry: totals.judged === 0 ? 0 : totals.cost / totals.judged,
+      messagesPerEntry: totals.judged > 0 ? totals.cost / totals.judged : totals.entries > 0 ? delivered / totals.entries : 0,
       expected: expectedOf(lock, nodes, alive.length),
       waits: timesOf(waits),
       holds: timesOf(holds),

@@ -129,6 +129,7 @@ describe('simulate --no-fifo', () => {
       expect.objectContaining({ rule: 'mutex.exclusion', verdict: 'expected-violation', detail: expect.stringContaining('not FIFO') }),
     );
     expect(warnings).toEqual([]);
+    expect(result.mutex.messagesPerEntry).toBe(12);
     expect(result).toEqual((await simulate('--mutex', 'lamport', '--links', 'fair-loss')).result);
     expect((await simulate('--mutex', 'lamport')).result.mutex.overlaps).toBe(0);
   });
