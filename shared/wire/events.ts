@@ -40,8 +40,8 @@ export function readEvent(value: unknown, { node, cluster, wallUs, isNewer }: Te
   return why === undefined ? read : { ok: false, kind, why };
 }
 
-/** The same where nothing is known of the cluster, as in a file. */
-export function eventOf(value: unknown, isNewer = false): EventRead {
+/** Checks the shape of an event alone. */
+function eventOf(value: unknown, isNewer = false): EventRead {
   const parsed = event.safeParse(value);
   if (parsed.success) return { ok: true, event: parsed.data as unknown as HistoryEvent };
   const known = isNewer ? knownPart(value, parsed.error.issues) : undefined;

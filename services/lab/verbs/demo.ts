@@ -18,7 +18,7 @@ const examples = `
 Examples:
   npx lockstep demo
   npx lockstep demo --json
-  npx ./lockstep-0.1.0.tgz demo      from the packed package, in any folder
+  npx ./lockstep-*.tgz demo          from the packed package, in any folder
 `;
 
 /** Far beyond what a quiet machine needs. */
