@@ -38,6 +38,10 @@ it('every script that they name exists', () => {
   expect([...ciCommands, ...longCommands].map(([script]) => script).filter((script) => !(script in scripts))).toEqual([]);
 });
 
+it('every test file that they name exists', () => {
+  expect([...ciCommands, ...longCommands].flat().filter((arg) => arg.startsWith('test/') && !testFiles.includes(arg))).toEqual([]);
+});
+
 describe('test:long', () => {
   it('rejects an unknown part before it runs any, and lists the parts', () => {
     const { status, stdout, stderr } = spawnSync(process.execPath, [join(root, 'test/long/run.ts'), 'hours', 'huors'], { encoding: 'utf8' });
