@@ -6,14 +6,14 @@ import { onTestFinished, vi } from 'vitest';
 import { runLab } from '../services/lab/program.ts';
 
 export async function lockstep(...argv: string[]) {
-  const printed = { out: '', err: '' };
+  const [out, err] = [[], []];
   const spies = [
-    vi.spyOn(console, 'log').mockImplementation((text) => void (printed.out += `${text}\n`)),
-    vi.spyOn(console, 'error').mockImplementation((text) => void (printed.err += `${text}\n`)),
+    vi.spyOn(console, 'log').mockImplementation((text) => out.push(`${text}\n`)),
+    vi.spyOn(console, 'error').mockImplementation((text) => err.push(`${text}\n`)),
   ];
   try {
-    const code = await runLab(argv, { out: (text) => void (printed.out += text), err: (text) => void (printed.err += text) }, {});
-    return { code: code ?? process.exitCode ?? 0, ...printed };
+    const code = await runLab(argv, { out: (text) => out.push(text), err: (text) => err.push(text) }, {});
+    return { code: code ?? process.exitCode ?? 0, out: out.join(''), err: err.join('') };
   } finally {
     process.exitCode = undefined;
     for (const spy of spies) spy.mockRestore();
