@@ -89,13 +89,14 @@ function readEvent({ number, fields }: Line, fileVersion: number): HistoryEvent 
   const event = fileVersion === 1 ? migrateVersion1(stored) : stored;
   const schema = (fileVersion === 1 ? schemasOfVersion1 : schemas).get(event.kind);
   if (schema === undefined) throw notAnEvent(number, typeof event.kind === 'string' ? `unknown kind ${event.kind.slice(0, 64)}` : 'it has no kind');
-  const issue = schema.safeParse(event).error?.issues.find((found) => !isSizeLimit(found));
+  const issue = schema.safeParse(event).error?.issues.find((found) => !isWireLimit(found));
   if (issue !== undefined) throw notAnEvent(number, `${event.kind}: ${describe(issue)}`);
   return event as unknown as HistoryEvent;
 }
 
-/** The wire limits the length of lists and texts. The simulator does not, so a scenario with 100 nodes writes longer ones. */
-const isSizeLimit = (issue: z.core.$ZodIssue): boolean => issue.code === 'too_big' && (issue.origin === 'array' || issue.origin === 'string');
+/** The wire limits sizes and values. The simulator does not, so a scenario with 100 nodes or an absurd drift writes events beyond them. */
+const isWireLimit = ({ code, path: [key] }: z.core.$ZodIssue): boolean =>
+  (code === 'too_big' || code === 'too_small') && key !== 'node' && key !== 'trueUs';
 
 const describe = (issue: z.core.$ZodIssue | undefined, within: readonly string[] = []): string =>
   `${[...within, ...(issue?.path ?? [])].join('.')}: ${issue?.message}`.slice(0, 200);

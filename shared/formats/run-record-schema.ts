@@ -5,12 +5,15 @@
 import { z } from 'zod';
 import { averages } from '../clocks/agreement.ts';
 import { parseDelay } from '../faults/delay.ts';
-import { anyone, count, duration } from '../model/schema.ts';
+import { anyone, count, offset, whole } from '../model/schema.ts';
 import { choices, isVariant, whichIsSafe } from '../node/switching.ts';
+import { nodeId } from '../protocol.ts';
 import { type Ppm, ppm, type TrueTime } from '../time.ts';
 import { setup } from '../wire/node-events.ts';
 import type { RunRecord } from './run-record.ts';
 
+/** A scenario file accepts negative durations, and the history of its run must open too. */
+const duration = offset;
 const rho = z.number().transform((value): Ppm => ppm(value));
 const clockSettings = { period: duration, settle: duration, discipline: setup.discipline, rho, voidAfter: duration };
 
@@ -55,7 +58,7 @@ const mutex = z.object({
   grace: duration,
   resend: duration,
   idlePause: duration,
-  quorums: z.union([z.enum(['grid', 'plane']), z.array(z.array(anyone))]),
+  quorums: z.union([z.enum(['grid', 'plane']), z.array(z.array(z.int().transform(nodeId)))]),
   yields: z.boolean(),
   tree: z.enum(['star', 'binary', 'line']),
 });
@@ -85,15 +88,13 @@ const scenario = z.object({
   expectations: z.array(z.object({ says: z.string(), met: z.boolean() })),
 });
 
-export const runRecord: z.ZodType<RunRecord> = z
-  .object({
-    release: z.string(),
-    runtime: z.string(),
-    config,
-    switches: z.array(z.object({ trueUs: count.transform((us) => us as TrueTime), number: count, generation: count, ...setup })),
-    caveats: z.array(z.string()),
-    fromUs: count,
-    untilUs: count,
-    scenario: scenario.exactOptional(),
-  })
-  .refine(({ fromUs, untilUs }) => fromUs <= untilUs, 'fromUs is after untilUs');
+export const runRecord: z.ZodType<RunRecord> = z.object({
+  release: z.string(),
+  runtime: z.string(),
+  config,
+  switches: z.array(z.object({ trueUs: count.transform((us) => us as TrueTime), number: count, generation: count, ...setup })),
+  caveats: z.array(z.string()),
+  fromUs: count,
+  untilUs: whole,
+  scenario: scenario.exactOptional(),
+});

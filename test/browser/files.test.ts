@@ -80,6 +80,8 @@ it('explains a URL of a later version, and leaves it in the address bar', async 
   await page.getByRole('navigation').getByText('History').click();
   await expect.poll(() => page.url(), patient).toContain('view=history');
   expect(page.url()).toContain('run=3.abc');
+  await page.goto(`${site.url}#run=4.abc`);
+  await page.getByRole('alert').getByText('format version 4').waitFor();
 });
 
 it('saves a history of a live cluster that replay accepts', async () => {

@@ -42,6 +42,14 @@ describe('version 3', () => {
 
   it('can be sorted by another program', () => expect(historyIn(textOf([...rest, first])).run).toEqual(recordOf(run)));
 
+  it.each([
+    ['a drift beyond what the wire allows', { nodes: { a: { drift: '2000000ppm' }, b: null } }],
+    ['a negative duration', { tuning: { berkeley: { gamma: '-1ms' } } }],
+  ])('opens if its scenario has %s', (_, fields) => {
+    const odd = play(scenarioOf({ lockstep: 1, name: 'odd', span: '1s', ...fields }).scenario);
+    expect(historyIn(writeHistory({ version: 3, run: recordOf(odd) }, odd.history)).events).toHaveLength(odd.history.length);
+  });
+
   it('can have more nodes than the wire allows', () => {
     const nodes = Object.fromEntries(Array.from({ length: 66 }, (_, i) => [`n${i}`, null]));
     const large = play(scenarioOf({ lockstep: 1, name: 'large', nodes, span: '1s' }).scenario);
@@ -60,6 +68,7 @@ describe('an error names its cause', () => {
     ['a version that is no number', [{ ...first, version: '3' }], 'the format version of this history is "3"; expected a number from 1 to 3'],
     ['another format', [{ format: 'lockstep-state', version: 3 }], 'the format of this file is "lockstep-state"; expected "lockstep-history"'],
     ['a saved run', [{ scenario: 'split-classic', edits: [] }], 'this is a saved run, not a history'],
+    ['a negative time', [first, { ...rest[0], trueUs: -1 }], 'trueUs: Too small'],
     ['two histories in one file', [first, ...rest.slice(0, 2), first], 'line 4: a second history begins here'],
     ['a missing run record', [{ ...first, run: undefined }], 'line 1: the run record is not valid (run:'],
     ['a wrong setting', [{ ...first, run: { ...first.run, config: { ...first.run.config, clock: 'ntp' } } }], '(run.config.clock:'],

@@ -164,7 +164,10 @@ export async function openFile(file: File): Promise<void> {
 /** Only the Lab view shows errors. */
 function showError(error: string): void {
   mistakes.value = [error];
-  view.value = 'lab';
+  // After a pasted URL, the listener that applies the URL's own view has yet to run.
+  setTimeout(() => {
+    view.value = 'lab';
+  });
 }
 
 /** The reader brings every event schema with it, so it is not part of the first page. */
