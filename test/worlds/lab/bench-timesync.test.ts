@@ -1,11 +1,13 @@
-/** What the bench's clients of `timesync` find out, by a package that asks as that does, once: half of what one way takes longer. */
+/** What the bench's clients of `timesync` find out, by a package that asks as that does: half of what one way takes longer. */
 import { expect, it } from 'vitest';
 import { type Package, timesync } from '../../../services/lab/bench/timesync.ts';
 import { constant } from '../../../shared/faults/delay.ts';
 import { milliseconds } from '../../../shared/time.ts';
 
-const askingOnce: Package = {
+/** A busy machine only lengthens round trips, so each client believes its shortest one. */
+const asking: Package = {
   create: ({ server, now }) => {
+    let shortest = Number.POSITIVE_INFINITY;
     let answered: (told: { readonly result: number }) => void = () => undefined;
     const client = {
       offset: 0,
@@ -16,8 +18,9 @@ const askingOnce: Package = {
           const asked = now();
           answered = ({ result }) => {
             const heard = now();
-            client.offset ||= result - heard + (heard - asked) / 2;
-            setTimeout(resolve, 10);
+            if (heard - asked < shortest) client.offset = result - heard + (heard - asked) / 2;
+            shortest = Math.min(shortest, heard - asked);
+            resolve();
           };
           void client.send(server, { id: 1 });
         }),
@@ -27,10 +30,9 @@ const askingOnce: Package = {
 };
 
 it('is shaped as the links are, either way', async () => {
-  const measured = await timesync(askingOnce, { out: constant(milliseconds(0)), back: constant(milliseconds(300)) }, 1);
+  const measured = await timesync(asking, { out: constant(milliseconds(0)), back: constant(milliseconds(300)) }, 1);
   try {
-    await expect.poll(() => measured.errors().every((us) => us !== 0)).toBe(true);
-    for (const us of measured.errors()) expect(Math.abs(us + 150_000)).toBeLessThan(100_000);
+    await expect.poll(() => Math.max(...measured.errors().map((us) => Math.abs(us + 150_000)))).toBeLessThan(100_000);
   } finally {
     measured.stop();
   }
