@@ -52,6 +52,7 @@ const frame = z.discriminatedUnion('type', [
     incarnation: count,
     trueUs: count,
     setup: z.object({ number: count, ...setup }).optional(),
+    generation: count.optional(),
   }),
   /** It was killed by order, and stays down for so many microseconds. */
   z.object({ type: z.literal('down'), forUs: count }),

@@ -24,7 +24,7 @@ import { type Logger, logEvent, plain, seldom } from './log.ts';
 import { metering } from './metering.ts';
 import { NtpServer } from './ntp.ts';
 import { prepare } from './own-process.ts';
-import { registerOf, setupOf, shown } from './shown.ts';
+import { generationOf, registerOf, setupOf, shown } from './shown.ts';
 import { watchStalls } from './stalls.ts';
 import { restore, StateError } from './state.ts';
 import { Transport } from './transport.ts';
@@ -162,6 +162,7 @@ export function startNode(
       role: self.role,
       incarnation: restored.incarnation,
       ...setupOf(world.glance()),
+      ...generationOf(world.glance()),
     }),
     history,
     recorded: () => world.recorded(),

@@ -13,6 +13,9 @@ export function setupOf({ state }: Pick<Glance, 'state'>): { readonly setup?: Ch
   return { setup: { number, election, mode, clock, discipline, mutex } };
 }
 
+export const generationOf = ({ state }: Pick<Glance, 'state'>): { readonly generation?: number } =>
+  state.role === 'member' ? { generation: state.setup.since.mutex } : {};
+
 export function shown(glance: Glance, nameOf: (id: number) => string) {
   const { line, clock, reading, state } = glance;
   const { leader, term } = syncStateOf(state);

@@ -28,6 +28,8 @@ export interface Greeting {
   readonly incarnation: number;
   /** What a member runs by now, and since which change. */
   readonly setup?: Choice & { readonly number: number };
+  /** Of the lock that a member runs. */
+  readonly generation?: number;
 }
 
 export interface CommandResult {

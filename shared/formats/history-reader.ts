@@ -6,6 +6,7 @@ import { eventSchema } from '../wire/event-schema.ts';
 import { events } from '../wire/events.ts';
 import type { HistoryFile, HistoryHeader } from './history.ts';
 import { type Fields, isObject, looksLikeVersion1, migrateVersion1, version1Schemas } from './history-v1.ts';
+import type { RunRecord } from './run-record.ts';
 import { runRecord } from './run-record-schema.ts';
 import { historyFormat, savedRunFormat, versionError } from './version.ts';
 
@@ -77,15 +78,21 @@ function readHeader(lines: readonly Line[]): HistoryHeader {
   const [marked, second] = lines.filter(({ fields }) => fields.format !== undefined);
   if (second !== undefined) throw new LineError(second.number, 'a second history begins here. A file can hold only one.');
   if (marked === undefined) return { version: looksLikeVersion1(lines.map(({ fields }) => fields)) ? 1 : 2 };
-  const { version, run } = marked.fields;
+  const { version, eventCount, run } = marked.fields;
   if (version === 1 || version === 2) return { version };
   const parsed = runRecord.safeParse(run);
-  if (parsed.success) return { version: 3, run: parsed.data };
+  if (parsed.success) return { version: 3, run: eventCount === lines.length ? parsed.data : ofEditedFile(parsed.data, lines, eventCount) };
   throw new LineError(marked.number, `the run record is not valid (${describe(parsed.error.issues[0], ['run'])})`);
 }
 
+/** A file that was cut or filtered ends with its last event, and the results of its scenario are not about it. */
+function ofEditedFile({ scenario, ...run }: RunRecord, lines: readonly Line[], eventCount: unknown): RunRecord {
+  const untilUs = lines.reduce((latest, { fields }) => Math.max(latest, Number(fields.trueUs)), run.fromUs);
+  return { ...run, untilUs, caveats: [`the file has ${lines.length} events, but was written with ${eventCount}`, ...run.caveats] };
+}
+
 function readEvent({ number, fields }: Line, fileVersion: number): HistoryEvent {
-  const { format, version, run, ...stored } = fields;
+  const { format, version, eventCount, run, ...stored } = fields;
   const event = fileVersion === 1 ? migrateVersion1(stored) : stored;
   const schema = (fileVersion === 1 ? schemasOfVersion1 : schemas).get(event.kind);
   if (schema === undefined) throw notAnEvent(number, typeof event.kind === 'string' ? `unknown kind ${event.kind.slice(0, 64)}` : 'it has no kind');

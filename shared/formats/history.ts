@@ -19,7 +19,7 @@ export type HistoryFile = HistoryHeader & {
 };
 
 export function writeHistory({ version, run }: HistoryHeader, events: readonly object[]): string {
-  const header = { format: historyFormat.id, version, ...(run && { run }) };
+  const header = { format: historyFormat.id, version, ...(run && { eventCount: events.length, run }) };
   return events.map((event, i) => `${JSON.stringify(i === 0 ? { ...header, ...event } : event)}\n`).join('');
 }
 

@@ -86,10 +86,12 @@ function settingsOf<Config extends object>(config: Config & { readonly plant?: u
 export const scenarioConfigOf = (scenario: Scenario): ClusterConfig =>
   clusterConfigOf(scenario.nodes, configOf(scenario, 'member'), scenario.delay, scenario.loss);
 
-/** Adds the switch that `event` reports, unless another node has reported it already. */
-export function addSwitch(switches: readonly Switch[], event: HistoryEvent): readonly Switch[] {
-  if (event.kind !== 'node.switched') return switches;
-  const { trueUs, number, generation, election, mode, clock, discipline, mutex } = event;
+export const switchesIn = (history: readonly HistoryEvent[]): readonly Switch[] =>
+  history.filter((event) => event.kind === 'node.switched').reduce(addSwitch, []);
+
+/** Adds a switch, unless another node has reported it already. */
+export function addSwitch(switches: readonly Switch[], reported: Switch): readonly Switch[] {
+  const { trueUs, number, generation, election, mode, clock, discipline, mutex } = reported;
   const added = { number, generation, election, mode, clock, discipline, mutex };
   // The two sides of a partition can give the same number to different switches.
   const isKnown = switches.some((known) => Object.entries(added).every(([key, value]) => known[key as keyof Switch] === value));
@@ -106,7 +108,7 @@ export function scenarioRunRecord(
     release,
     runtime,
     config: scenarioConfigOf(scenario),
-    switches: history.reduce(addSwitch, []),
+    switches: switchesIn(history),
     caveats: [],
     fromUs: from,
     untilUs: later(from, span),

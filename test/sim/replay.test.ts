@@ -72,6 +72,12 @@ describe('a history that the web UI saves', () => {
     expect(bugsIn(again)).toEqual([]);
   });
 
+  it('still begins late if it is saved from an old history that does', () => {
+    const old = switched().history.filter(({ trueUs }) => trueUs > 7e6);
+    const { recording } = playInPage(old.map((event) => JSON.stringify(event)).join('\n'));
+    expect(replayOf(historyIn(save(recording, 0, recording.uptoUs))).caveats).toEqual([expect.stringContaining('start of every node')]);
+  });
+
   it('has every event, however many', () => {
     const cluster = playToEnd(prepared({ scenario: { nodes: 7, thinkMs: 50, spanS: 30 }, instead: { mutex: 'lamport' }, edits: [] }, scenarios));
     expect(cluster.history.length).toBeGreaterThan(10_000);

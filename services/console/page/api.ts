@@ -10,6 +10,8 @@ export interface Span {
   readonly events: readonly HistoryEvent[];
   /** What a history file of these events records beside them. */
   readonly header: HistoryHeader<RunInfo>;
+  /** After this instant the console has the events of some nodes only. */
+  readonly completeUntilUs?: number | undefined;
 }
 
 export interface Answer {
@@ -27,27 +29,35 @@ export const inPage: {
 
 /** All that is still kept of a span of true time, with single messages and lines of clocks, in the order of true time. */
 export async function historyOf(fromUs: number, toUs: number): Promise<Span> {
-  const { events, header } = await (import.meta.env.MODE === 'site' || inPage.history !== undefined ? askWorker : askConsole)(fromUs, toUs);
-  return { events: events.toSorted((a, b) => a.trueUs - b.trueUs), header };
+  const { events, ...rest } = await (import.meta.env.MODE === 'site' || inPage.history !== undefined ? askWorker : askConsole)(fromUs, toUs);
+  return { events: events.toSorted((a, b) => a.trueUs - b.trueUs), ...rest };
 }
 
 const askWorker = async (fromUs: number, toUs: number): Promise<Span> =>
   inPage.history?.(fromUs, toUs) ?? { events: [], header: headerOf(undefined) };
 
+interface Page {
+  readonly events: readonly HistoryEvent[];
+  readonly next: number;
+  readonly run?: RunInfo;
+  readonly completeUntilUs?: number;
+}
+
 async function askConsole(fromUs: number, toUs: number): Promise<Span> {
   const token = takeToken();
   const headers: Record<string, string> = token === undefined ? {} : { authorization: `Bearer ${token}` };
   const found: HistoryEvent[] = [];
-  let run: RunInfo | undefined;
+  let first: Page | undefined;
   for (let since = 0; ; ) {
     const asked = new URLSearchParams({ from: `${Math.max(0, Math.floor(fromUs))}`, to: `${Math.ceil(toUs)}`, since: `${since}`, limit: `${most}` });
     const answer = await fetch(`api/history?${asked}`, { headers });
     if (!answer.ok) throw new Error(`the control room answered ${answer.status}`);
-    const page = (await answer.json()) as { readonly events: readonly HistoryEvent[]; readonly next: number; readonly run?: RunInfo };
+    const page = (await answer.json()) as Page;
     found.push(...page.events);
-    run ??= page.run;
+    first ??= page;
     // A page of large events ends before it has as many as were asked for.
-    if (page.events.length === 0 || page.next === since) return { events: found, header: headerOf(run) };
+    if (page.events.length === 0 || page.next === since)
+      return { events: found, header: headerOf(first.run), completeUntilUs: first.completeUntilUs };
     since = page.next;
   }
 }

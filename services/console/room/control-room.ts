@@ -7,7 +7,7 @@
 import type { Assumed } from '../../../shared/checkers/clock.ts';
 import type { JudgedMutex } from '../../../shared/checkers/mutex.ts';
 import type { ElectionConfig } from '../../../shared/elections/config.ts';
-import { addSwitch, type RunInfo, type Switch } from '../../../shared/formats/run-record.ts';
+import type { RunInfo } from '../../../shared/formats/run-record.ts';
 import type { Note, HistoryEvent as Told } from '../../../shared/history.ts';
 import type { MutexConfig } from '../../../shared/locks/config.ts';
 import type { Running } from '../../../shared/metrics/kinds.ts';
@@ -23,6 +23,7 @@ import { Past } from './past.ts';
 import { type Picture, picture } from './picture.ts';
 import { standingAt } from './sections.ts';
 import { Suspicions } from './suspicions.ts';
+import { SwitchLog } from './switch-log.ts';
 import type { NodeFrame } from './told.ts';
 import { greeted, happened, reached, type Watched, watched } from './watched.ts';
 
@@ -37,9 +38,6 @@ interface Options {
   /** Written into the histories that are saved from this cluster. */
   readonly origin?: Pick<RunInfo, 'release' | 'config'>;
 }
-
-/** Bounds the memory of a console whose cluster is switched by a script. The oldest are dropped. */
-const maxSwitches = 1_000;
 
 export class ControlRoom {
   readonly history: Kept;
@@ -56,7 +54,7 @@ export class ControlRoom {
   readonly #silent = new Set<Watched>();
   readonly #violations = new Map<string, number>();
   readonly #origin: Options['origin'];
-  #switches: readonly Switch[] = [];
+  readonly #switches = new SwitchLog();
   #picture: Picture;
   /** What the members run, as far as one of them has ever said. */
   #running: Running;
@@ -89,7 +87,7 @@ export class ControlRoom {
   }
 
   get runInfo(): RunInfo | undefined {
-    return this.#origin && { ...this.#origin, runtime: this.world, switches: this.#switches, caveats: this.#judge.caveats };
+    return this.#origin && { ...this.#origin, runtime: this.world, switches: this.#switches.all, caveats: this.#judge.caveats };
   }
 
   /** What a node said, at `nowUs` of the console's monotonic clock. */
@@ -99,6 +97,7 @@ export class ControlRoom {
         const known = node.incarnation;
         greeted(node, frame.bootId, frame.incarnation as Incarnation);
         node.setup = frame.setup ?? node.setup;
+        if (frame.setup !== undefined && frame.generation !== undefined) this.#switches.announce({ ...frame.setup, generation: frame.generation });
         node.host = frame.host;
         node.build = { version: frame.version ?? 'unknown', wire: frame.wire ?? 0 };
         if (known === node.incarnation) break;
@@ -182,7 +181,7 @@ export class ControlRoom {
 
   #follow(node: Watched, event: Told): void {
     this.suspicions.sign(node.id, event.trueUs);
-    if (event.kind === 'node.switched') this.#switches = addSwitch(this.#switches, event).slice(-maxSwitches);
+    if (event.kind === 'node.switched') this.#switches.observe(event);
     if (event.kind === 'heartbeat.suspected') this.suspicions.suspected(event.peer, event.trueUs);
   }
 

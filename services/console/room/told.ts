@@ -16,6 +16,7 @@ export type NodeFrame =
       readonly incarnation: number;
       readonly trueUs: number;
       readonly setup?: SetupView;
+      readonly generation?: number;
     }
   | { readonly type: 'events'; readonly events: readonly HistoryEvent[]; readonly unreadable?: readonly Unreadable[] }
   | ({ readonly type: 'upto' } & Watermark)

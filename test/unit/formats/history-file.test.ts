@@ -126,6 +126,16 @@ describe('version 1', () => {
     expect(errorOf(textOf([line, { ...stamps, kind: 'message.sent', to: 2, message: { kind: 'raymond.token', token: 5 } }]))).toContain('line 2'));
 });
 
+it('a file that was cut while a node waits is checked up to its last event', () => {
+  const turns = play(
+    scenarioOf({ lockstep: 1, name: 'long', nodes: 2, election: 'bully', mutex: 'lamport', span: '20s', expect: { entries: 5 } }).scenario,
+  );
+  const lines = writeHistory({ version: 3, run: recordOf(turns) }, turns.history).split('\n');
+  const file = historyIn(lines.slice(0, turns.history.findIndex(({ kind }) => kind === 'mutex.requested') + 1).join('\n'));
+  expect(file.run.caveats).toEqual([`the file has ${file.events.length} events, but was written with ${turns.history.length}`]);
+  expect(judgeReplay(replayOf(file))).toMatchObject({ held: true, expectations: [] });
+});
+
 describe('a real bug', () => {
   const turns = named('mutual-exclusion-ricart-agrawala');
   const overlapping = turns.history.toSpliced(

@@ -164,13 +164,16 @@ function Save() {
     const format = formats[name];
     if (format === undefined) return;
     try {
-      const { events, header } = await historyOf(fromUs, toUs);
+      const { events: found, header, completeUntilUs = Number.POSITIVE_INFINITY } = await historyOf(fromUs, toUs);
+      // The playhead runs ahead of a stalled node for a moment.
+      const untilUs = Math.min(Math.ceil(toUs), completeUntilUs);
+      const events = found.filter(({ trueUs }) => trueUs <= untilUs);
       if (events.length === 0) {
         failed.value = 'Nothing happened in that time. Choose a longer one.';
         return;
       }
       const names = new Map(everybody.peek().map((one) => [one.id, one.name]));
-      download(format.write(events, names, { header, untilUs: Math.ceil(toUs) }), `lockstep-${stamp}.${format.ending}`, format.type);
+      download(format.write(events, names, { header, untilUs }), `lockstep-${stamp}.${format.ending}`, format.type);
       failed.value = '';
     } catch (error) {
       failed.value = String(error);

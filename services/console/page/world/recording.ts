@@ -1,7 +1,7 @@
 /** A history that was recorded, of a real cluster or of a simulated one, played to a control room again. */
 
 import type { HistoryFile } from '../../../../shared/formats/history.ts';
-import { addSwitch } from '../../../../shared/formats/run-record.ts';
+import { switchesIn } from '../../../../shared/formats/run-record.ts';
 import type { HistoryEvent, MessageCount } from '../../../../shared/history.ts';
 import { judgeReplay, qualifyVerdicts, type Replay, replayOf } from '../../../../shared/replay/replay.ts';
 import { configOf, type Judgement, type Run } from '../../../../shared/scenario.ts';
@@ -50,7 +50,7 @@ export class Recording implements Played {
     const { version, run } = this.#file;
     if (run === undefined) return { version };
     const { release, runtime, config } = run;
-    return { version, run: { release, runtime, config, switches: this.run.history.reduce(addSwitch, []), caveats: this.#replay.caveats } };
+    return { version, run: { release, runtime, config, switches: switchesIn(this.run.history), caveats: this.#replay.caveats } };
   }
 
   judge(): Judgement {
@@ -71,7 +71,12 @@ export class Recording implements Played {
   }
 
   between(fromUs: number, toUs: number): ReturnType<Played['between']> {
-    return this.#listener.between(fromUs, toUs);
+    // The console numbers all events. An inferred start gets its 0 back, so that a saved copy does not claim to have the real start.
+    const inferred = new Set(
+      this.run.history.flatMap(({ kind, seq, node, trueUs }) => (kind === 'node.started' && seq === 0 ? [`${node} ${trueUs}`] : [])),
+    );
+    const events = this.#listener.between(fromUs, toUs);
+    return events.map((event) => (event.kind === 'node.started' && inferred.has(`${event.node} ${event.trueUs}`) ? { ...event, seq: 0 } : event));
   }
 
   tick(): readonly ServerFrame[] {

@@ -1,0 +1,25 @@
+/** The switches of a cluster, for the histories that are saved from it. They outlast the events that the console retains. */
+import { addSwitch, type Switch } from '../../../shared/formats/run-record.ts';
+import type { TrueTime } from '../../../shared/time.ts';
+
+/** Bounds the memory of a console whose cluster is switched by a script. The oldest are dropped. */
+const maxSwitches = 1_000;
+
+export class SwitchLog {
+  #observed: readonly Switch[] = [];
+  #announced: readonly Switch[] = [];
+
+  observe(applied: Switch): void {
+    this.#observed = addSwitch(this.#observed, applied).slice(-maxSwitches);
+  }
+
+  /** A node says in its handshake what it runs. That switch may be older than every event that the node still retains. */
+  announce(running: Omit<Switch, 'trueUs'>): void {
+    if (running.number > 0) this.#announced = addSwitch(this.#announced, { ...running, trueUs: 0 as TrueTime }).slice(-maxSwitches);
+  }
+
+  /** A switch that was announced but not observed comes first, with time 0. */
+  get all(): readonly Switch[] {
+    return this.#announced.reduce(addSwitch, this.#observed).toSorted((a, b) => a.trueUs - b.trueUs || a.number - b.number);
+  }
+}
