@@ -57,6 +57,8 @@ finish() {
   wait
   for host in "$a" "$b"; do ip netns delete "$host" 2>/dev/null || true; done
   if [ "$image" = "$own_image" ]; then docker image rm "$own_image" >/dev/null 2>&1 || true; fi
+  # An engine that stops while it removes a network leaves that network's namespace mounted.
+  awk -v folder="$work/" 'index($2, folder) == 1 { print $2 }' /proc/mounts | sort -r | xargs -r umount --lazy
   rm -rf "$work"
   exit "$code"
 }
