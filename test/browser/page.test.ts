@@ -80,8 +80,10 @@ describe('the control room', () => {
   afterAll(() => page.close());
 
   it('shows every clock, members first, and all of them fall into step', async () => {
-    const titles = (await page.locator('.card h2 button').allTextContents()).map((title) => title.replace(', inside the critical section', ''));
-    expect(titles).toEqual(clocks.map((name) => (name === 'master' ? 'master, the leader' : name)));
+    const titles = async () =>
+      (await page.locator('.card h2 button').allTextContents()).map((title) => title.replace(', inside the critical section', ''));
+    // The page can open before the first election is over.
+    await expect.poll(titles, patient).toEqual(clocks.map((name) => (name === 'master' ? 'master, the leader' : name)));
     await allSynchronized(page);
     await page.locator('.spread.calm').waitFor();
     expect(await page.locator('.top .mood').textContent()).toBe('within the claimed bounds');
