@@ -40,6 +40,8 @@ x-env: &env
   # Who is who, in the same words for everybody; ten.env has those of the profile `ten`.
   CLUSTER: "${CLUSTER:-1=kmc@kmc:4100,2=mit@mit:4100,3=tapmi@tapmi:4100,4=sols@sols:4100,5=master@master:4100,101=mobile:device@mobile:4100,102=laptop:device@laptop:4100,103=ledger:ledger@ledger:4100}"
   LOG_LEVEL: "${LOG_LEVEL:-info}"
+  # `text` to read in a terminal, `json` for a log collector.
+  LOG_FORMAT: "${LOG_FORMAT:-text}"
   # How elections are held: the console judges them by it.
   ELECTION: "${ELECTION:-bully}"
   MODE: "${MODE:-classic}"
@@ -95,6 +97,8 @@ services:
     build: {context: ., target: runtime, args: {VERSION: "${LOCKSTEP_VERSION:-dev}"}}
     restart: "no"
     command: ["bash", "-c", "node services/node/key.ts && cp -r grafana/. /etc/lockstep"]
+    environment:
+      LOG_FORMAT: "${LOG_FORMAT:-text}"
     volumes: ["cluster-key:/run/lockstep", "monitoring:/etc/lockstep"]
     network_mode: none
 
@@ -204,7 +208,8 @@ services:
     <<: *hardened
     image: grafana/grafana:13.2.3-ubuntu
     user: "472:0"
-    tmpfs: ["/var/lib/grafana:uid=472,gid=0,mode=0770,size=64m", "/tmp:size=16m,mode=1777,noexec,nosuid,nodev"]
+    # Podman rejects the tmpfs options uid and gid, so the mode makes the folder writable.
+    tmpfs: ["/var/lib/grafana:size=64m,mode=1777", "/tmp:size=16m,mode=1777,noexec,nosuid,nodev"]
     volumes: ["monitoring:/etc/lockstep:ro"]
     environment:
       GF_PATHS_PROVISIONING: /etc/lockstep/provisioning
@@ -215,13 +220,16 @@ services:
       GF_AUTH_DISABLE_LOGIN_FORM: "true"
       GF_AUTH_BASIC_ENABLED: "false"
       GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION: "true"
+      # Each data source plugin is a process of its own. Only the Prometheus one is used.
+      GF_PLUGINS_DISABLE_PLUGINS: elasticsearch,grafana-postgresql-datasource,grafana-pyroscope-datasource,influxdb,jaeger,loki,mssql,mysql,opentsdb,stackdriver,tempo,zipkin
+      # Without this, the plugin updater breaks the Prometheus plugin on a read-only root.
       GF_PLUGINS_PREINSTALL_DISABLED: "true"
       GF_PLUGINS_PREINSTALL_AUTO_UPDATE: "false"
       GF_ANALYTICS_REPORTING_ENABLED: "false"
       GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
       GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES: "false"
       GF_NEWS_NEWS_FEED_ENABLED: "false"
-    deploy: {resources: {limits: {memory: 512M, cpus: "1.0", pids: 256}}}
+    deploy: {resources: {limits: {memory: 1G, cpus: "1.0", pids: 256}}}
     networks: [edge]
     ports: ["127.0.0.1:${GRAFANA_PORT:-3000}:3000"]
     depends_on: {prometheus: {condition: service_started}}

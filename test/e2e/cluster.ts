@@ -30,13 +30,14 @@ export interface Cluster {
   docker(...args: readonly string[]): Promise<string>;
 }
 
-/** `settings` are variables of the Compose file. */
+/** `settings` are variables of the Compose file. Logs are JSON unless they set LOG_FORMAT; an empty value selects the file's default. */
 async function cluster(settings: Readonly<Record<string, string>> = {}): Promise<Cluster> {
   const [CONSOLE_PORT, PROMETHEUS_PORT, GRAFANA_PORT] = await freePorts(3);
   const version = `e2e-${process.pid}`;
   const name = `lockstep-${version}`;
   const env = {
     ...surroundings(),
+    LOG_FORMAT: 'json',
     ...settings,
     LOCKSTEP_VERSION: version,
     CONSOLE_PORT: String(CONSOLE_PORT),
