@@ -56,11 +56,43 @@ export const format = (d: Duration): string => `${d < 0 ? '-' : '+'}${(Math.abs(
 /** `±0.850ms`. */
 export const formatBound = (d: Duration): string => `±${(d / 1_000).toFixed(3)}ms`;
 
-const units: Readonly<Record<string, number>> = { us: 1, ms: 1e3, s: 1e6, min: 60e6, h: 3600e6 };
-/** Reads `500ms`, `-1.5s`, `250us`, `10min`; `undefined` where the text is no duration, or one too long to be counted exactly. */
+const unitNames: readonly (readonly [factor: number, names: RegExp])[] = [
+  [1, /^(?:[uµμ]s|usecs?|microseconds?)$/],
+  [1e3, /^(?:ms|msecs?|milliseconds?)$/],
+  [1e6, /^(?:s|secs?|seconds?)$/],
+  [60e6, /^(?:mins?|minutes?)$/],
+  [3600e6, /^(?:h|hrs?|hours?)$/],
+];
+const factorOf = (unit: string): number | undefined => unitNames.find(([, names]) => names.test(unit.toLowerCase()))?.[0];
+/** Whether `word` is a unit of time, so that a parser of lines can join `6` and `s`. */
+export const isTimeUnit = (word: string): boolean => factorOf(word) !== undefined;
+
+/** The number and the unit. Word processors write the minus sign as U+2212 or U+2013. */
+function splitDuration(text: string): readonly [number: string, unit: string] {
+  const [, number = '', unit = ''] = /^([+-]?[\d.,]*)\s*(.*)$/s.exec(text.trim().replace(/^[−–]/, '-')) ?? [];
+  return [number, unit];
+}
+const decimal = /^[+-]?(?:\d+(?:\.\d+)?|\.\d+)$/;
+
+/**
+ * Reads `500ms`, `-1.5s`, `250us`, `10min`, `6 s` or `2 Seconds`. Returns `undefined` if the text is no duration, or one too long to be
+ * counted exactly; `explainDuration` gives the cause.
+ */
 export function parseDuration(text: string): Duration | undefined {
-  const [, number, unit] = /^([+-]?\d+(?:\.\d+)?)(us|ms|s|min|h)$/.exec(text) ?? [];
-  const factor = unit === undefined ? undefined : units[unit];
-  const count = factor === undefined ? Number.NaN : microseconds(Number(number) * factor);
+  const [number, unit] = splitDuration(text);
+  const factor = factorOf(unit);
+  const count = factor === undefined || !decimal.test(number) ? Number.NaN : microseconds(Number(number) * factor);
   return Number.isSafeInteger(count) ? (count as Duration) : undefined;
+}
+
+/** Why `parseDuration` refuses text that starts like a duration, with the fix. `undefined` for a valid duration and for other text. */
+export function explainDuration(text: string): string | undefined {
+  const [number, unit] = splitDuration(text);
+  if (!/\d/.test(number) || parseDuration(text) !== undefined) return undefined;
+  if (/^[+-]?\d+,\d{3}$/.test(number)) return `the comma is ambiguous: write ${number.replace(',', '')}${unit} or ${number.replace(',', '.')}${unit}`;
+  if (number.includes(',')) return 'a number cannot contain a comma: use a point for decimals, and do not group digits';
+  if (!decimal.test(number)) return `${number} is not a number`;
+  if (unit === '') return `the unit is missing: write ${number}s or ${number}ms`;
+  if (unit.toLowerCase() === 'm') return `the unit m is ambiguous: write ${number}min or ${number}ms`;
+  return isTimeUnit(unit) ? 'the duration is too long' : 'use one number and one of the units us, ms, s, min and h';
 }

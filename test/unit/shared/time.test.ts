@@ -4,10 +4,12 @@ import {
   atMost,
   type ClockTime,
   elapsed,
+  explainDuration,
   format,
   formatBound,
   gained,
   half,
+  isTimeUnit,
   later,
   longest,
   magnitude,
@@ -101,11 +103,32 @@ describe('a duration as text', () => {
     ['1h', 3_600_000_000],
     ['0s', 0],
     ['0.5us', 1],
+    ['6 s', 6_000_000],
+    [' 5MS\r', 5_000],
+    ['.5s', 500_000],
+    ['2 Seconds', 2_000_000],
+    ['250µs', 250],
+    ['−10 min', -600_000_000],
   ])('%s is %d us', (text, n) => expect(parseDuration(text)).toBe(n));
 
-  it.each(['', '5', 'ms', '5 ms', '1e3ms', '.5s', '5.s', '--5ms', '5msx', '5days', 'Infinitys', 'NaNms', '0x5ms', '5ms\n'])('%j is none', (text) =>
-    expect(parseDuration(text)).toBeUndefined(),
+  it.each(['', '5', 'ms', '1,500ms', '1e3ms', '5m', '5.s', '--5ms', '5msx', '5days', 'Infinitys', 'NaNms', '0x5ms', '1 500ms'])(
+    '%j is none',
+    (text) => expect(parseDuration(text)).toBeUndefined(),
   );
+
+  it.each([
+    ['1,500ms', 'the comma is ambiguous: write 1500ms or 1.500ms'],
+    ['1,5s', 'a number cannot contain a comma: use a point for decimals, and do not group digits'],
+    ['5', 'the unit is missing: write 5s or 5ms'],
+    ['5m', 'the unit m is ambiguous: write 5min or 5ms'],
+    ['1min30s', 'use one number and one of the units us, ms, s, min and h'],
+    ['1.2.3s', '1.2.3 is not a number'],
+    [`${'9'.repeat(20)}h`, 'the duration is too long'],
+    ['5s', undefined],
+    ['soon', undefined],
+  ])('%j is explained', (text, cause) => expect(explainDuration(text)).toBe(cause));
+
+  it('has a unit that can stand as a word of its own', () => expect(['s', 'MS', 'kmc', ''].map(isTimeUnit)).toEqual([true, true, false, false]));
 
   it('that is too long to count exactly is none', () => expect(parseDuration(`${'9'.repeat(20)}h`)).toBeUndefined());
 
