@@ -3,7 +3,8 @@ import { deedArguments, type Names, parseDeed } from './faults/deed-text.ts';
 import { isLinkDeed, isLinkVerb, linkVerbs } from './faults/deeds.ts';
 import { formatDelay } from './faults/delay.ts';
 import { isNodeVerb, nodeDeedText, nodeVerbs, parseNodeDeed } from './faults/node-deed-text.ts';
-import { type Deed, isUse, type Scenario, type ScenarioNode } from './scenario.ts';
+import { switchArguments } from './node/switching.ts';
+import { type Action, type Deed, isUse, type Scenario, type ScenarioNode } from './scenario.ts';
 import { type Duration, parseDuration } from './time.ts';
 import { electionOf, mutexOf } from './tuning.ts';
 
@@ -13,9 +14,13 @@ export interface Command {
 }
 
 /** A verb and its arguments, the node first where there is one. */
-export function commandOf(deed: Deed): Command {
+export function commandOf(deed: Action): Command {
   if (isLinkDeed(deed)) return { verb: deed.verb, args: deedArguments(deed) };
-  if (isUse(deed)) return { verb: deed.verb, args: [deed.node] };
+  if (isUse(deed))
+    return {
+      verb: deed.verb,
+      args: [...(deed.node === undefined ? [] : [deed.node]), ...(deed.verb === 'switch' ? switchArguments(deed.choice) : [])],
+    };
   const [verb, ...args] = nodeDeedText(deed);
   return { verb, args: [deed.node, ...args] };
 }
@@ -34,6 +39,7 @@ const plainNumbers: readonly string[] = ['missed', 'samples', 'attempts', 'probe
 const inWords = (tuned: object): object =>
   Object.fromEntries(
     Object.entries(tuned).map(([key, value]) => {
+      if (Array.isArray(value)) return [key, value];
       if (typeof value === 'object') return [key, inWords(value)];
       return [key, typeof value === 'number' && !plainNumbers.includes(key) ? time(value as Duration) : value];
     }),
@@ -80,7 +86,7 @@ function lockIn({ mutex }: Scenario): object {
 }
 
 /** Whom the names in a line stand for. Without `isMessage`, messages of any kind may be named. */
-export const namesIn = (nodes: readonly ScenarioNode[], isMessage?: Names['message']): Names => ({
+export const namesIn = (nodes: readonly ScenarioNode[], isMessage?: (kind: string) => boolean): Names => ({
   node: (text) => nodes.find(({ id, name }) => name === text || `${id}` === text)?.name,
   ...(isMessage && { message: isMessage }),
 });
@@ -88,7 +94,7 @@ export const namesIn = (nodes: readonly ScenarioNode[], isMessage?: Names['messa
 const uses: readonly string[] = ['elect', 'enter', 'commit'];
 
 /** A line of a timeline, such as `3s kill master`, or what is wrong with it. */
-export function deedOf(line: string, nodes: readonly ScenarioNode[], seed: number, isMessage?: Names['message']): Deed | string {
+export function deedOf(line: string, nodes: readonly ScenarioNode[], seed: number, isMessage?: (kind: string) => boolean): Deed | string {
   const [when = '', verb = '', ...args] = line.trim().split(/\s+/);
   const no = (why: string): string => `timeline: "${line}": ${why}`;
   const at = parseDuration(when);

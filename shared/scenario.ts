@@ -15,7 +15,7 @@ import type { Delay } from './faults/delay.ts';
 import type { Rule } from './faults/rules.ts';
 import type { HistoryEvent } from './history.ts';
 import type { MutexConfig } from './locks/config.ts';
-import type { ClockRule, NodeConfig, Role } from './node.ts';
+import type { Choice, ClockRule, NodeConfig, Role } from './node.ts';
 import type { ClockAt } from './oracle.ts';
 import type { NodeId } from './protocol.ts';
 import { type Duration, later, type Ppm, sum, type TrueTime } from './time.ts';
@@ -30,11 +30,17 @@ export interface ScenarioNode {
 }
 
 /** Something that is done to the cluster, `at` after the start, by somebody who disturbs it or who uses it. */
-export type Deed = { readonly at: Duration } & (FaultDeed<string> | Use);
+export type Deed = { readonly at: Duration } & Action;
+
+export type Action = FaultDeed<string> | Use;
 
 export type Use =
-  /** The node calls for an election, or wants to enter the critical section. */
-  | { readonly verb: 'elect' | 'enter'; readonly node: string }
+  /** The node calls for an election. Without a node, the lowest member that is up does. */
+  | { readonly verb: 'elect'; readonly node?: string }
+  /** The node wants to enter the critical section. */
+  | { readonly verb: 'enter'; readonly node: string }
+  /** The node switches the cluster to other algorithms, if it leads. Without a node, the leader at that time does. */
+  | { readonly verb: 'switch'; readonly node?: string; readonly choice: Partial<Choice> }
   /** A transaction begins there, and commits once its timestamp is surely past. */
   | { readonly verb: 'commit'; readonly node: string };
 
@@ -46,7 +52,7 @@ export const spelledOut = (timeline: readonly Deed[]): readonly Deed[] =>
     return end === undefined ? [deed] : [deed, { ...end, at: sum(deed.at, deed.lasts) }];
   });
 
-export const isUse = (deed: Deed): deed is Extract<Deed, Use> => deed.verb === 'elect' || deed.verb === 'enter' || deed.verb === 'commit';
+export const isUse = <A extends Action>(action: A): action is Extract<A, Use> => ['elect', 'enter', 'commit', 'switch'].includes(action.verb);
 
 export interface Scenario {
   readonly name: string;

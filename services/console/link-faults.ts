@@ -4,9 +4,11 @@
  * Each node shapes what it sends itself, so every node is told; a node that does not run at that moment, or starts anew, is told when
  * it is back. Each deed ends by itself on every node, after ten minutes at most, also where this console is gone by then.
  */
+
+import { namesIn } from '../../shared/command-parser.ts';
 import { deedArguments, parseDeed } from '../../shared/faults/deed-text.ts';
 import { isLinkVerb, type LinkDeed, type LinkVerb, longestSpell } from '../../shared/faults/deeds.ts';
-import { isMessage } from '../node/commands.ts';
+import { messageKinds } from '../../shared/wire.ts';
 import type { Answer } from './commands.ts';
 import type { FaultView } from './live-frames.ts';
 import type { Tell } from './outside.ts';
@@ -41,8 +43,7 @@ export class LinkFaults {
       inForce.end(({ id }) => `${id}` === `${number}`);
       return this.#tellAll(verb, args, (node) => this.#anew(node));
     }
-    const node = (text: string): string | undefined => nodes.find(({ id, name }) => name === text || `${id}` === text)?.name;
-    const parsed = parseDeed(verb, args.map(String), { node, message: isMessage });
+    const parsed = parseDeed(verb, args.map(String), namesIn({ nodes, messages: messageKinds }));
     if (!parsed.ok) return { ...parsed, understood: false };
     const { deed } = parsed;
     const tell = (node: Watched): ReturnType<Tell> => this.#tell(node, verb, deedArguments(deed));

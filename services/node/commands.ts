@@ -5,6 +5,7 @@
  * told, and have to find out.
  */
 import { randomInt } from 'node:crypto';
+import { findNode, namesIn } from '../../shared/command-parser.ts';
 import { isSpell, parseDeed } from '../../shared/faults/deed-text.ts';
 import { isLinkVerb, type LinkDeed, type LinkVerb, linkVerbs, longestSpell, renamed } from '../../shared/faults/deeds.ts';
 import { isNodeVerb, nodeVerbs, parseNodeDeed } from '../../shared/faults/node-deed-text.ts';
@@ -71,16 +72,12 @@ function toProcess(deed: ProcessDeed['deed'], [time, surplus]: readonly string[]
 }
 
 const no = (error: string): ParsedNodeCommand => ({ ok: false, error });
-const idIn = (cluster: Named, text: string): NodeId | undefined =>
-  cluster.find(({ id, name }) => name === text || `${id}` === text)?.id as NodeId | undefined;
-
-/** Whether there are such messages. */
-export const isMessage = (kind: string): boolean => (messageKinds as readonly string[]).includes(kind);
+const idIn = (cluster: Named, text: string): NodeId | undefined => findNode(cluster, text)?.id as NodeId | undefined;
 
 type ParsedShaping = { readonly ok: true; readonly deed: LinkDeed<NodeId> } | { readonly ok: false; readonly error: string };
 
 export function parseShaping(verb: LinkVerb, args: readonly string[], cluster: Named): ParsedShaping {
-  const parsed = parseDeed(verb, args, { node: (text) => (idIn(cluster, text) === undefined ? undefined : text), message: isMessage });
+  const parsed = parseDeed(verb, args, namesIn({ nodes: cluster, messages: messageKinds }));
   return parsed.ok ? { ok: true, deed: renamed(parsed.deed, (name) => idIn(cluster, name) as NodeId) } : parsed;
 }
 

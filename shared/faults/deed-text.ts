@@ -5,7 +5,8 @@
  * alone stands for all of its links: `partition kmc,mit/sols 30s`, `delay kmc:mit uniform:5ms:9ms`, `lose kmc 0.2`, `heal`. Anywhere behind
  * them may stand which messages are meant: `message=bully.ok nth=2` is the second such message on each directed link from now on.
  */
-import { type Duration, parseDuration } from '../time.ts';
+import { didYouMean, matchName } from '../names.ts';
+import { type Duration, explainDuration, parseDuration } from '../time.ts';
 import { type Ends, type LinkDeed, type LinkVerb, longestSpell, type Partition, type Shaping } from './deeds.ts';
 import { delayExamples, formatDelay, parseDelay } from './delay.ts';
 import type { Matching } from './rules.ts';
@@ -16,8 +17,10 @@ export type Parsed<D> = { readonly ok: true; readonly deed: D } | { readonly ok:
 export interface Names {
   /** The name that the deed is to carry, for a name or an id. */
   readonly node: (text: string) => string | undefined;
-  /** Whether there are messages of this kind; any may be named where that is left out. */
-  readonly message?: (kind: string) => boolean;
+  /** The names of all nodes, for error messages. */
+  readonly nodes?: readonly string[];
+  /** The kinds of message. If this is omitted, any kind is accepted. */
+  readonly messages?: readonly string[];
 }
 
 const usage: Readonly<Record<LinkVerb, string>> = {
@@ -55,31 +58,36 @@ export function parseDeed(verb: LinkVerb, given: readonly string[], names: Names
   const args = given.filter((arg) => !isMatching(arg));
   const [where = ''] = args;
   const time = args[values[verb]];
-  if (args.length < values[verb] || args.length > values[verb] + (lastless.includes(verb) ? 0 : 1)) return no(usage[verb]);
+  const misuse = no(`${usage[verb]}; found ${args.length === 0 ? 'nothing' : `"${args.join(' ')}"`}`);
+  if (args.length < values[verb] || args.length > values[verb] + (lastless.includes(verb) ? 0 : 1)) return misuse;
   if (verb === 'heal') return { ok: true, deed: { verb } };
 
   const lasts = time === undefined ? undefined : parseDuration(time);
-  if (time !== undefined && !isSpell(lasts)) return no(`${time} is no time that it may last: up to 10min, such as 30s`);
+  if (time !== undefined && !isSpell(lasts)) return no(durationError(verb, time));
   const spell = lasts === undefined ? {} : { lasts };
 
   const oneWay = /[>:]/.test(where);
   const texts = where.split(/[/>:]/);
-  const named = texts.flatMap((side) => (side === 'all' ? [] : side.split(',')));
+  const isAll = (side: string): boolean => side === 'all' || (side.toLowerCase() === 'all' && names.node(side) === undefined);
+  const named = texts.flatMap((side) => (isAll(side) ? [] : side.split(',')));
   const unknown = named.find((name) => names.node(name) === undefined);
-  if (unknown !== undefined) return no(unknown === '' ? usage[verb] : `there is no node ${unknown}`);
+  if (unknown !== undefined)
+    return unknown === '' ? misuse : no(`there is no node ${unknown}${names.nodes ? `: use one of ${names.nodes.join(', ')}` : ''}`);
   const found = named.map(names.node);
   const twice = found.find((name, i) => found.indexOf(name) !== i);
   if (twice !== undefined) return no(`${twice} is named twice`);
-  const sides = texts.map((side) => (side === 'all' ? undefined : side.split(',').map((name) => names.node(name) ?? name)));
-  return verb === 'partition' ? cut(sides, oneWay, spell) : shaped(verb, linksOf(sides, oneWay), args.slice(1), { ...which, ...spell });
+  const sides = texts.map((side) => (isAll(side) ? undefined : side.split(',').map((name) => names.node(name) ?? name)));
+  if (verb === 'partition') return cut(sides, oneWay, spell) ?? misuse;
+  const links = linksOf(sides, oneWay);
+  return links === undefined ? misuse : shaped(verb, links, args.slice(1), { ...which, ...spell });
 }
 
 type Sides = readonly (readonly string[] | undefined)[];
 type Lasting = Pick<Partition<string>, 'lasts'>;
 
-function cut(sides: Sides, oneWay: boolean, spell: Lasting): Parsed<LinkDeed<string>> {
+function cut(sides: Sides, oneWay: boolean, spell: Lasting): Parsed<LinkDeed<string>> | undefined {
   const named = sides.filter((side) => side !== undefined);
-  if (named.length !== sides.length || named.length < 2 || (oneWay && named.length > 2)) return no(usage.partition);
+  if (named.length !== sides.length || named.length < 2 || (oneWay && named.length > 2)) return undefined;
   return { ok: true, deed: { verb: 'partition', sides: named, ...(oneWay ? { oneWay } : {}), ...spell } };
 }
 
@@ -91,11 +99,10 @@ function linksOf(sides: Sides, oneWay: boolean): Ends<string> | undefined {
 
 function shaped(
   verb: Exclude<LinkVerb, 'partition' | 'heal'>,
-  links: Ends<string> | undefined,
+  links: Ends<string>,
   [value = '', second = '']: readonly string[],
   which: Lasting & Pick<Matching, 'message' | 'nth'>,
 ): Parsed<LinkDeed<string>> {
-  if (links === undefined) return no(usage[verb]);
   const on = { links, ...which };
   switch (verb) {
     case 'break':
@@ -104,7 +111,9 @@ function shaped(
       return which.lasts === undefined ? no(usage.hold) : { ok: true, deed: { verb, ...on, lasts: which.lasts } };
     case 'delay': {
       const delay = parseDelay(value);
-      return delay === undefined ? no(`${value} is no delay: ${usage.delay}`) : { ok: true, deed: { verb, ...on, delay } };
+      return delay === undefined
+        ? no(`${value} is no delay${causeOf(...value.split(':').slice(1, /^pareto/i.test(value) ? 2 : undefined))}: ${usage.delay}`)
+        : { ok: true, deed: { verb, ...on, delay } };
     }
     case 'burst': {
       const [begins, ends] = [probabilityOf(value), probabilityOf(second)];
@@ -120,16 +129,20 @@ function shaped(
   }
 }
 
-const isMatching = (arg: string): boolean => /^(?:message|nth)=/.test(arg);
+const isMatching = (arg: string): boolean => /^(?:message|nth)=/i.test(arg);
 
 /** Which messages are meant, or what is wrong with that. */
 function matching(given: readonly string[], names: Names): Pick<Matching, 'message' | 'nth'> | string {
-  const said = new Map(given.filter(isMatching).map((arg) => arg.split('=') as [string, string]));
-  const [message, nth] = [said.get('message'), said.get('nth')];
-  if (message !== undefined && names.message?.(message) === false) return `there is no message ${message}: they are named as in bully.ok`;
+  const filters = given.filter(isMatching);
+  const said = new Map(filters.map((arg) => arg.toLowerCase().split('=') as [string, string]));
+  if (said.size < filters.length) return `the message and its number may each be given once, found ${filters.join(' ')}`;
+  const [typed, nth] = [said.get('message'), said.get('nth')];
+  const message = typed === undefined || names.messages === undefined ? typed : matchName(typed, names.messages);
+  if (typed !== undefined && message === undefined)
+    return `there is no message ${typed}${didYouMean(typed, names.messages ?? [])}: they are named as in bully.ok`;
   if (nth === undefined) return message === undefined ? {} : { message };
   if (!/^[1-9]\d{0,5}$/.test(nth)) return `${nth} is no place in a row: nth=1 is the first`;
-  return message === undefined ? 'which message is meant must be said too, as in message=bully.ok nth=1' : { message, nth: Number(nth) };
+  return message === undefined ? '--nth: say which messages are counted, as in --message bully.ok' : { message, nth: Number(nth) };
 }
 
 function probabilityOf(text: string): number | undefined {
@@ -138,6 +151,15 @@ function probabilityOf(text: string): number | undefined {
 }
 
 export const no = (error: string): { readonly ok: false; readonly error: string } => ({ ok: false, error });
+
+/** ` (why)` for the first text that looks like a duration and is none, or else an empty string. */
+export function causeOf(...texts: readonly string[]): string {
+  const cause = texts.map(explainDuration).find((found) => found !== undefined);
+  return cause === undefined ? '' : ` (${cause})`;
+}
+
+export const durationError = (verb: string, text: string): string =>
+  `${text} is no time that ${verb} may last${causeOf(text)}: up to 10min, such as 30s`;
 export const isSpell = (lasts: Duration | undefined): lasts is Duration => lasts !== undefined && lasts > 0 && lasts <= longestSpell;
 
 /** The arguments that `parseDeed` reads. */

@@ -102,7 +102,7 @@ export const usualOf = (delay: Delay): Duration => reaching(delay, { share: 0.9,
 
 /** Reads what `delayExamples` shows: a normal delay has a mean and a deviation, a Pareto one the least delay and its shape. */
 export function parseDelay(text: string): Delay | undefined {
-  const [distribution, ...texts] = text.split(':');
+  const [distribution, ...texts] = text.toLowerCase().split(':');
   if (distribution === 'pareto') return pareto(texts);
   const values = texts.map(parseDuration);
   const [a, b] = values;

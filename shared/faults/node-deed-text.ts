@@ -5,35 +5,35 @@
  */
 import type { ClockFault } from '../clocks/oscillator.ts';
 import { type Duration, type Ppm, parseDuration, ppm, seconds } from '../time.ts';
-import { isSpell, no, type Parsed } from './deed-text.ts';
+import { causeOf, durationError, isSpell, no, type Parsed } from './deed-text.ts';
 import type { NodeDeed } from './deeds.ts';
 
-/** By verb, how many arguments there may be beside the node, with how long it lasts; `lie` names any number of listeners. */
-const most = {
-  kill: 1,
-  wipe: 1,
-  restart: 0,
-  pause: 1,
-  resume: 0,
-  stop: 0,
-  stall: 1,
-  slow: 2,
-  step: 1,
-  leap: 0,
-  flip: 1,
-  strobe: 2,
-  drift: 1,
-  wander: 2,
-  sine: 3,
-  freeze: 1,
-  thaw: 0,
-  steady: 0,
-  lie: Number.POSITIVE_INFINITY,
-} as const satisfies Readonly<Record<string, number>>;
+/** The arguments that follow the node. */
+const syntax = {
+  kill: '[TIME]',
+  wipe: '[TIME]',
+  restart: '',
+  pause: '[TIME]',
+  resume: '',
+  stop: '',
+  stall: 'TIME',
+  slow: 'FACTOR [TIME]',
+  step: 'OFFSET',
+  leap: '',
+  flip: 'BIT',
+  strobe: 'OFFSET [TIME]',
+  drift: 'RATE',
+  wander: 'RATE [TIME]',
+  sine: 'RATE [PERIOD] [TIME]',
+  freeze: '[TIME]',
+  thaw: '',
+  steady: '',
+  lie: 'OFFSET [LISTENERS] [TIME]',
+} as const satisfies Readonly<Record<string, string>>;
 
-export type NodeVerb = keyof typeof most;
-export const nodeVerbs = Object.keys(most) as readonly NodeVerb[];
-export const isNodeVerb = (verb: string): verb is NodeVerb => Object.hasOwn(most, verb);
+export type NodeVerb = keyof typeof syntax;
+export const nodeVerbs = Object.keys(syntax) as readonly NodeVerb[];
+export const isNodeVerb = (verb: string): verb is NodeVerb => Object.hasOwn(syntax, verb);
 
 /** A clock that is off by more than this is no lesson any more. */
 const furthest = seconds(3_600);
@@ -56,12 +56,14 @@ const seedOf = (arg: string): string | undefined => /^seed=(\d{1,10})$/.exec(arg
 export function parseNodeDeed<N>(verb: NodeVerb, given: readonly string[], { node, known, seed }: Doer<N>): Parsed<NodeDeed<N>> {
   const told = verb === 'wander' ? given.find((arg) => seedOf(arg) !== undefined) : undefined;
   const args = given.filter((arg) => arg !== told);
-  const surplus = args[most[verb]];
-  if (surplus !== undefined) return no(`${verb} does not know what to do with "${surplus}"`);
+  const surplus = verb === 'lie' ? undefined : args[syntax[verb].match(/\S+/g)?.length ?? 0];
+  if (surplus !== undefined) return no(`${verb} does not know what to do with "${surplus}": write ${verb} NODE ${syntax[verb]}`.trim());
   const [first, ...rest] = args;
+  const needs = (wanted: string, cause = ''): Parsed<never> => no(`${verb} needs ${wanted}; found ${first ?? 'nothing'}${cause}`);
+  const needsOffset = (): Parsed<never> => needs('a duration such as 500ms or -2s, at most an hour', causeOf(first ?? ''));
   const lasting = (text: string | undefined, deed: (spell: { readonly lasts?: Duration }) => NodeDeed<N>): Parsed<NodeDeed<N>> => {
     const lasts = text === undefined ? undefined : parseDuration(text);
-    if (text !== undefined && !isSpell(lasts)) return no(`${text} is no time that ${verb} may last: up to 10min, such as 30s`);
+    if (text !== undefined && !isSpell(lasts)) return no(durationError(verb, text));
     return { ok: true, deed: deed(lasts === undefined ? {} : { lasts }) };
   };
   const clock = (fault: ClockFault, lasts?: string): Parsed<NodeDeed<N>> => lasting(lasts, (spell) => ({ verb: 'clock', node, fault, ...spell }));
@@ -77,19 +79,19 @@ export function parseNodeDeed<N>(verb: NodeVerb, given: readonly string[], { nod
     case 'stall': {
       const lasts = first === undefined ? undefined : parseDuration(first);
       return lasts === undefined || lasts <= 0 || lasts > longestStall
-        ? no('stall needs a time such as 3s, at most a minute')
+        ? needs('a time such as 3s, at most a minute', causeOf(first ?? ''))
         : { ok: true, deed: { verb, node, lasts } };
     }
     case 'slow': {
       const factor = /^\d+(?:\.\d+)?$/.test(first ?? '') ? Number(first) : 0;
-      if (factor < 1 || factor > slowest) return no(`slow needs a factor from 1, which is the usual speed, to ${slowest}, such as 4`);
+      if (factor < 1 || factor > slowest) return needs(`a factor from 1, which is the usual speed, to ${slowest}, such as 4`);
       return lasting(rest[0], (spell) => ({ verb, node, factor, ...spell }));
     }
     case 'leap':
       return clock({ fault: 'step', by: seconds(-1) });
     case 'flip': {
       const bit = /^\d{1,2}$/.test(first ?? '') ? Number(first) : Number.NaN;
-      return bit <= highestBit ? clock({ fault: 'flip', bit }) : no(`flip needs a bit of the clock's microseconds, 0 to ${highestBit}, such as 17`);
+      return bit <= highestBit ? clock({ fault: 'flip', bit }) : needs(`a bit of the clock's microseconds, 0 to ${highestBit}, such as 17`);
     }
     case 'freeze':
       return clock({ fault: verb }, first);
@@ -99,35 +101,33 @@ export function parseNodeDeed<N>(verb: NodeVerb, given: readonly string[], { nod
     case 'step':
     case 'strobe': {
       const by = offsetOf(first);
-      return by === undefined ? no(durationWanted(verb)) : clock({ fault: verb, by }, rest[0]);
+      return by === undefined ? needsOffset() : clock({ fault: verb, by }, rest[0]);
     }
     case 'drift':
     case 'wander':
     case 'sine': {
       const rate = rateOf(first);
-      if (rate === undefined) return no(`${verb} needs a rate such as 200ppm or -50ppm, at most ${fastest}ppm`);
+      if (rate === undefined) return needs(`a rate such as 200ppm or -50ppm, at most ${fastest}ppm`);
       if (verb === 'drift') return clock({ fault: verb, rate });
       if (verb === 'wander') return clock({ fault: verb, deviation: rate, seed: Number(seedOf(told ?? '') ?? seed) }, rest[0]);
       const period = parseDuration(rest[0] ?? '10min');
       return period === undefined || period < seconds(2)
-        ? no(`${rest[0]} is no period: give at least 2s, such as 10min`)
+        ? no(`${rest[0]} is no period${causeOf(rest[0] ?? '')}: give at least 2s, such as 10min`)
         : clock({ fault: verb, amplitude: rate, period }, rest[1]);
     }
     case 'lie': {
       const last = rest.at(-1);
       const lasts = last !== undefined && known(last) === undefined && parseDuration(last) !== undefined ? last : undefined;
-      const named = lasts === undefined ? rest : rest.slice(0, -1);
+      const named = (lasts === undefined ? rest : rest.slice(0, -1)).flatMap((names) => names.split(','));
       const unknown = named.find((name) => known(name) === undefined);
       if (unknown !== undefined) return no(`lie can name nodes as listeners, and there is no ${unknown}`);
       const by = offsetOf(first);
-      if (by === undefined) return no(durationWanted(verb));
+      if (by === undefined) return needsOffset();
       const to = named.map((name) => known(name) as N);
       return lasting(lasts, (spell) => ({ verb, node, by, ...(to.length === 0 ? {} : { to }), ...spell }));
     }
   }
 }
-
-const durationWanted = (verb: string): string => `${verb} needs a duration such as 500ms or -2s, at most an hour`;
 
 function offsetOf(text: string | undefined): Duration | undefined {
   const by = text === undefined ? undefined : parseDuration(text);
@@ -135,7 +135,7 @@ function offsetOf(text: string | undefined): Duration | undefined {
 }
 
 function rateOf(text: string | undefined): Ppm | undefined {
-  const [, number] = /^([+-]?\d+(?:\.\d+)?)(?:ppm)?$/.exec(text ?? '') ?? [];
+  const [, number] = /^([+-]?\d+(?:\.\d+)?)(?:ppm)?$/i.exec(text ?? '') ?? [];
   return number === undefined || Math.abs(Number(number)) > fastest ? undefined : ppm(Number(number));
 }
 

@@ -1,6 +1,8 @@
 /** Carries deeds out in the simulator: the same ones that are done to real nodes, in `services/node/own-deeds.ts` and by launchers. */
 import { type Deed, isLinkDeed, type NodeDeed } from '../faults/deeds.ts';
-import type { NodeId } from '../protocol.ts';
+import { commit } from '../host/commit.ts';
+import { compareTerms, type NodeId } from '../protocol.ts';
+import type { Use } from '../scenario.ts';
 import { later, none } from '../time.ts';
 import type { Simulator } from './simulator.ts';
 
@@ -8,6 +10,27 @@ import type { Simulator } from './simulator.ts';
 export function perform(sim: Simulator, deed: Deed<NodeId>): void {
   if (isLinkDeed(deed)) sim.suffer(deed);
   else befall(sim, deed);
+}
+
+/** Hands a request to a node: to `id`, or else to the node that the console would choose. Nothing happens if there is no such node. */
+export function request(sim: Simulator, use: Use, id: NodeId | undefined): void {
+  const target =
+    id ?? (use.verb === 'switch' ? newestLeader(sim) : sim.members.find((member) => sim.process(member).up && !sim.process(member).paused));
+  if (target === undefined) return;
+  const process = sim.process(target);
+  if (use.verb === 'commit') commit(process, sim);
+  else if (use.verb === 'switch') process.deliver({ kind: 'command', command: { kind: 'node.switch', ...use.choice } });
+  else process.deliver({ kind: 'command', command: { kind: use.verb === 'elect' ? 'election.call' : 'mutex.enter' } });
+}
+
+/** Of the members that take themselves for the leader, the one with the latest term. */
+function newestLeader(sim: Simulator): NodeId | undefined {
+  const claims = sim.members.flatMap((id) => {
+    const { state } = sim.process(id);
+    const { leader, term } = state?.role === 'member' ? state.election.leadership : {};
+    return leader === id && term !== undefined ? [{ id, term }] : [];
+  });
+  return claims.toSorted((a, b) => compareTerms(b.term, a.term))[0]?.id;
 }
 
 function befall(sim: Simulator, deed: NodeDeed<NodeId>): void {

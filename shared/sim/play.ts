@@ -1,12 +1,11 @@
 /** Plays a scenario in the simulator, in virtual time. */
 import { isLinkDeed, renamed, rulesOfDeed } from '../faults/deeds.ts';
 import type { HistoryEvent } from '../history.ts';
-import { commit } from '../host/commit.ts';
 import { type Node, node } from '../node.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import { configOf, type Deed, isUse, type Run, rulesOf, type Scenario, spelledOut } from '../scenario.ts';
 import { later, none, type TrueTime } from '../time.ts';
-import { perform } from './perform.ts';
+import { perform, request } from './perform.ts';
 import { type Setup, Simulator } from './simulator.ts';
 
 /** True time zero of a simulated run shows as the moment at which the lab sheet was run. */
@@ -52,11 +51,8 @@ export function intrude(sim: Simulator, scenario: Scenario, deeds: readonly Deed
 /** A deed of the timeline, now. */
 function done(sim: Simulator, idOf: (name: string) => NodeId, deed: Deed): void {
   if (isLinkDeed(deed)) perform(sim, renamed(deed, idOf));
-  else if (isUse(deed)) {
-    const process = sim.process(idOf(deed.node));
-    if (deed.verb === 'commit') commit(process, sim);
-    else process.deliver({ kind: 'command', command: { kind: deed.verb === 'elect' ? 'election.call' : 'mutex.enter' } });
-  } else if (deed.verb === 'lie') {
+  else if (isUse(deed)) request(sim, deed, deed.node === undefined ? undefined : idOf(deed.node));
+  else if (deed.verb === 'lie') {
     const { node: name, to, ...lie } = deed;
     perform(sim, { ...lie, node: idOf(name), ...(to === undefined ? {} : { to: to.map(idOf) }) });
   } else perform(sim, { ...deed, node: idOf(deed.node) });

@@ -40,7 +40,7 @@ export async function carryOut({ from, timeline, span, done, signal }: Course, c
     const due = deeds.filter((deed) => deed.at === at && fates.befalls(deed));
     await Promise.all(
       due.map(async (deed) => {
-        if (!isOutside(deed.verb) && 'node' in deed && fates.runs(deed.node)) await heard(deed.node, cluster.console);
+        if (!isOutside(deed.verb) && 'node' in deed && deed.node !== undefined && fates.runs(deed.node)) await heard(deed.node, cluster.console);
         done(deed, await failure(deed, cluster));
       }),
     );
@@ -86,7 +86,7 @@ class Fates {
 
   /** Whether the deed means anything now. */
   befalls(deed: Deed): boolean {
-    if (!('node' in deed)) return true;
+    if (!('node' in deed) || deed.node === undefined) return true;
     const { verb, node } = deed;
     const [isDown, isPaused] = [this.down.has(node), this.#paused.has(node)];
     switch (verb) {

@@ -1,9 +1,10 @@
 /** What is done to the links between nodes while the cluster runs: `lockstep partition`, `delay`, `lose` and so on, until `heal`. */
 import type { Command } from 'commander';
+import { namesIn, optionsOf } from '../../../shared/command-parser.ts';
 import { deedArguments, parseDeed } from '../../../shared/faults/deed-text.ts';
 import type { LinkVerb } from '../../../shared/faults/deeds.ts';
 import { linkSentence } from '../../../shared/faults/sentences.ts';
-import { isMessage } from '../../node/commands.ts';
+import { messageKinds } from '../../../shared/wire.ts';
 import { misused } from '../failure.ts';
 import { fetchState, type Place } from '../running/console-client.ts';
 import { type Done, type LiveFlags, live, onCluster, order } from './live.ts';
@@ -51,8 +52,6 @@ const described: Readonly<Record<LinkVerb, Described>> = {
   break: { what: 'lose what is on its way over a link, as when its connection breaks', args: '<link>', examples: ['break kmc/mit', 'break all'] },
   heal: { what: 'undo all that was done to the links', args: '', examples: ['heal'] },
 };
-const wholeLinks: readonly LinkVerb[] = ['partition', 'break', 'heal'];
-const ownTime: readonly LinkVerb[] = ['hold', 'break', 'heal'];
 
 interface Flags extends LiveFlags {
   readonly for?: string;
@@ -66,9 +65,9 @@ const forTime = ['--for <time>', 'how long, up to ten minutes, such as 30s (defa
 export function registerLinks(program: Command): void {
   for (const [verb, { what, args, examples }] of Object.entries(described) as [LinkVerb, Described][]) {
     const command = withExamples(program, verb, args, what, examples);
-    if (!ownTime.includes(verb)) command.option(...forTime);
+    if (optionsOf(verb).includes('for')) command.option(...forTime);
     if (verb === 'partition') command.option('--one-way', 'cut only what the first side says to the second');
-    if (!wholeLinks.includes(verb))
+    if (optionsOf(verb).includes('message'))
       command.option('--message <kind>', 'only messages of this kind, such as bully.ok').option('--nth <n>', 'only the nth of them from now on');
     live(command).action(async (...given: unknown[]) => {
       const flags = given.at(-2) as Flags;
@@ -103,8 +102,7 @@ const asked = ({ for: time, message, nth }: Flags): readonly string[] => [
 
 async function shape(console: Place, verb: LinkVerb, given: readonly string[]): Promise<Done> {
   const { nodes } = await fetchState(console);
-  const node = (text: string): string | undefined => nodes.find(({ id, name }) => name === text || `${id}` === text)?.name;
-  const parsed = parseDeed(verb, given, { node, message: isMessage });
+  const parsed = parseDeed(verb, given, namesIn({ nodes, messages: messageKinds }));
   if (!parsed.ok) throw misused(parsed.error);
   const args = deedArguments(parsed.deed);
   await order(console, verb, args);

@@ -1,11 +1,12 @@
 /** `lockstep nemesis` looses random misfortunes on the running cluster, and `lockstep profile` lets a node live as a phone or a laptop does. */
 import { Argument, type Command, Option } from 'commander';
 import { isLinkDeed } from '../../../shared/faults/deeds.ts';
-import { type Misfortune, type Misfortunes, misfortunes, nemesis } from '../../../shared/faults/nemesis.ts';
+import { type Misfortune, type Misfortunes, misfortunes } from '../../../shared/faults/nemesis.ts';
 import { livingAs, type Profile, profiles } from '../../../shared/faults/profiles.ts';
 import { linkSentence, nodeSentence } from '../../../shared/faults/sentences.ts';
 import { type Deed, isUse } from '../../../shared/scenario.ts';
-import { type Duration, none, seconds } from '../../../shared/time.ts';
+import { type Duration, seconds } from '../../../shared/time.ts';
+import { planFaults } from '../../../shared/timeline.ts';
 import { trueNow } from '../../node/clock.ts';
 import { interruption } from '../interrupts.ts';
 import { listOf, seed, spell } from '../options.ts';
@@ -43,7 +44,7 @@ export function registerNemesis(program: Command): void {
   ).action((flags: Flags) =>
     onCluster(flags, async (cluster, meanwhile) => {
       const { nodes } = await fetchState(cluster.console);
-      const plan = nemesis({ seed: flags.seed, nodes: nodes.map(({ name }) => name), from: none, until: flags.for, kinds: flags.kinds });
+      const plan = planFaults({ verb: 'nemesis', seed: flags.seed, lasts: flags.for, ...(flags.kinds && { kinds: flags.kinds }) }, nodes);
       return loose(plan, flags, cluster, meanwhile);
     }),
   );

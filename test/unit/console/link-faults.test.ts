@@ -27,7 +27,11 @@ it('a deed is told to every node, in words that it reads', async () => {
   expect(await links.perform('partition', ['1/mit', '30s'])).toEqual({ ok: true, understood: true, fault: 1 });
   expect(await links.perform('heal', [])).toEqual({ ok: true, understood: true });
   expect(said).toEqual(['partition kmc/mit 30000000us', 'heal']);
-  expect(await links.perform('lose', ['kmc/nobody', '0.1'])).toMatchObject({ ok: false, understood: false, error: 'there is no node nobody' });
+  expect(await links.perform('lose', ['kmc/nobody', '0.1'])).toMatchObject({
+    ok: false,
+    understood: false,
+    error: expect.stringContaining('there is no node nobody: use one of kmc'),
+  });
 });
 
 it('a node that is back is told what is in force, for as long as that still lasts', async () => {

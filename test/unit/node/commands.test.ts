@@ -17,7 +17,7 @@ it.each([
   ['thaw', '5'],
   ['step', '5ms', '2s'],
 ])('%s is not done where more is said than it can mean: %s', (verb, ...args) => {
-  expect(order(verb, ...args)).toEqual({ ok: false, error: `${verb} does not know what to do with "${args.at(-1)}"` });
+  expect(order(verb, ...args)).toEqual({ ok: false, error: expect.stringContaining(`${verb} does not know what to do with "${args.at(-1)}"`) });
 });
 
 it.each(['constructor', '__proto__', 'hasOwnProperty'])('%s is no verb, although every object has it', (verb) => {

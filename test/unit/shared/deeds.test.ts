@@ -12,7 +12,7 @@ import { type Duration, milliseconds, seconds, type TrueTime } from '../../../sh
 const names = ['kmc', 'mit', 'tapmi', 'sols'];
 const known = {
   node: (text: string) => names.find((name, i) => name === text || `${i + 1}` === text),
-  message: (kind: string) => kind === 'bully.ok',
+  messages: ['bully.ok'],
 };
 const read = (line: string) => {
   const [verb, ...args] = line.split(' ');

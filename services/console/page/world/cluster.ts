@@ -119,7 +119,7 @@ export class SimulatedCluster implements Played {
     const told = (untilUs: number | null) => (untilUs === null ? args : args.filter((arg) => !/^\d+us$/.test(arg))).map(shorter);
     const untilUs = 'lasts' in deed && deed.lasts !== undefined ? later(this.#sim.now(), deed.lasts) : null;
     const outside = outsideVerbs.find((one) => one === verb);
-    if (outside !== undefined && 'node' in deed) remember(room, outside, deed.node, untilUs);
+    if (outside !== undefined && !isUse(deed) && 'node' in deed) remember(room, outside, deed.node, untilUs);
     else if (verb === 'heal') room.inForce.end(({ undo }) => undo.verb === 'heal');
     else if (!isUse(deed) && !('node' in deed) && verb !== 'break') room.inForce.begin({ verb, args: told(untilUs), untilUs });
   }

@@ -1,0 +1,47 @@
+/** Splits a command into words. Spaces that people put inside one value, as in `6 s` or `kmc, mit / sols`, do not split it. */
+import { isTimeUnit } from '../time.ts';
+
+const endsInNumber = /(?:^|[:=])[+\-−–]?[\d.,]*\d$/;
+const startsWithUnit = (word: string): boolean => isTimeUnit(word.split(':')[0] ?? '') || /^ppm$/i.test(word);
+
+/** `isNode` keeps a node that is named like a unit, such as `h`, apart from an id before it in the listeners of `lie`. */
+export function joinWords(parts: readonly string[], isNode: (word: string) => boolean = () => false): readonly string[] {
+  const words: string[] = [];
+  for (const part of parts.flatMap((text) => text.split(/\s+/)).filter((text) => text !== '')) {
+    const last = words.at(-1) ?? '';
+    const isListener = words.length > 3 && words[0]?.toLowerCase() === 'lie' && isNode(last) && isNode(part);
+    const continues = /[,/:>=]$/.test(last) || /^[,/:>=]/.test(part) || (endsInNumber.test(last) && startsWithUnit(part) && !isListener);
+    if (continues && words.length > 0 && !part.startsWith('--')) words[words.length - 1] = last + part;
+    else words.push(part);
+  }
+  return words;
+}
+
+export interface SplitWords {
+  readonly args: readonly string[];
+  /** By name without the dashes. An option that takes no value has the empty string. */
+  readonly options: ReadonlyMap<string, string>;
+}
+
+/** Separates `--name value` and `--name=value` from the arguments, or returns an error message. */
+export function splitOptions(verb: string, words: readonly string[], allowed: readonly string[]): SplitWords | string {
+  const args: string[] = [];
+  const options = new Map<string, string>();
+  for (let i = 0; i < words.length; i++) {
+    const word = words[i] ?? '';
+    const [, typed, inline] = /^--([^=]*)(?:=(.*))?$/.exec(word) ?? [];
+    if (typed === undefined) {
+      args.push(word);
+      continue;
+    }
+    const name = typed.toLowerCase();
+    if (!allowed.includes(name))
+      return `${verb} has no option --${typed}: it takes ${allowed.length === 0 ? 'none' : allowed.map((one) => `--${one}`).join(', ')}`;
+    if (options.has(name)) return `--${name} is given twice`;
+    if (name === 'one-way' && inline !== undefined) return `--one-way takes no value, found ${inline}`;
+    const value = name === 'one-way' ? '' : (inline ?? words[++i]);
+    if (value === undefined || value.startsWith('--') || (value === '' && name !== 'one-way')) return `--${name} needs a value`;
+    options.set(name, value);
+  }
+  return { args, options };
+}
