@@ -40,7 +40,7 @@ export const sum = (...ds: readonly Duration[]): Duration => ds.reduce((a, d) =>
 export const minus = (a: Duration, b: Duration): Duration => (a - b) as Duration;
 export const negated = (d: Duration): Duration => (0 - d) as Duration;
 /** The mean, rounded to the nearest microsecond. */
-export const mean = (ds: readonly Duration[]): Duration => microseconds(sum(...ds) / ds.length);
+export const mean = (ds: readonly Duration[]): Duration => microseconds(ds.reduce((total, d) => total + d, 0) / ds.length);
 export const half = (d: Duration): Duration => microseconds(d / 2);
 export const magnitude = (d: Duration): Duration => Math.abs(d) as Duration;
 export const shortest = (...ds: readonly Duration[]): Duration => Math.min(...ds) as Duration;

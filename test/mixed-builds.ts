@@ -7,10 +7,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
+import { wireVersions } from '../shared/wire.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const changes: readonly (readonly [file: string, from: string, to: string])[] = [
-  ['shared/wire/version.ts', 'most: 1 }', 'most: 2 }'],
+  ['shared/wire/version.ts', `most: ${wireVersions.most} }`, `most: ${wireVersions.most + 1} }`],
   ['shared/model/schema.ts', 'setup: count.optional(), ...shape', 'setup: count.optional(), mood: z.string().optional(), ...shape'],
   [
     'shared/host/host.ts',

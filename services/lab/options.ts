@@ -1,9 +1,10 @@
 /** How the command line reads its values: each reader says what is allowed, and commander turns that into exit code 2. */
-import { Command, CommanderError, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError } from 'commander';
 import { isSpell } from '../../shared/faults/deed-text.ts';
-import { type Delay, delayExamples, parseDelay } from '../../shared/faults/delay.ts';
+import { constant, type Delay, delayExamples, parseDelay } from '../../shared/faults/delay.ts';
+import { didYouMean, listChoices, matchName, suggestNames } from '../../shared/names.ts';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
-import { type Duration, parseDuration } from '../../shared/time.ts';
+import { type Duration, explainDuration, none, parseDuration, seconds } from '../../shared/time.ts';
 
 export function whole(least: number, most: number): (text: string) => number {
   return (text) => {
@@ -23,21 +24,35 @@ export function real(least: number, most: number): (text: string) => number {
 
 export function duration(text: string): Duration {
   const value = parseDuration(text);
-  if (value === undefined || value < 0) throw new InvalidArgumentError('Give a duration such as 250us, 20ms, 10s or 5min.');
+  if (value === undefined || value < 0) throw durationError(text, 'a duration such as 250us, 20ms, 10s or 5min');
   return value;
 }
 
+const maxSpanHours = 240;
+
+/** How long a simulated run lasts. */
+export function span(text: string): Duration {
+  const value = duration(text);
+  if (value > seconds(maxSpanHours * 3_600)) throw new InvalidArgumentError(`Give a duration of at most ${maxSpanHours}h.`);
+  return value;
+}
+
+function durationError(text: string, allowed: string): InvalidArgumentError {
+  const cause = explainDuration(text);
+  return new InvalidArgumentError(`Give ${allowed}${cause === undefined ? '' : ` (${cause})`}.`);
+}
+
 export function delay(text: string): Delay {
-  const value = parseDelay(text);
+  const value = matchName(text, ['none']) === undefined ? parseDelay(text) : constant(none);
   if (value === undefined) {
-    throw new InvalidArgumentError(`Give ${delayExamples}.`);
+    throw durationError(text.split(':').find((part) => part.includes(',')) ?? '', `none, ${delayExamples}`);
   }
   return value;
 }
 
 /** `5` or `6,7,8`. */
 export function ids(text: string): readonly number[] {
-  if (!/^\d+(?:,\d+)*$/.test(text)) throw new InvalidArgumentError('Give ids, such as 5 or 6,7,8.');
+  if (!/^\s*\d+\s*(?:,\s*\d+\s*)*$/.test(text)) throw new InvalidArgumentError('Give ids, such as 5 or 6,7,8.');
   return [...new Set(text.split(',').map(Number))];
 }
 
@@ -47,7 +62,7 @@ export const quorums = (text: string): readonly (readonly NodeId[])[] => text.sp
 /** How long something that is done to a live cluster may last. */
 export function spell(text: string): Duration {
   const lasts = parseDuration(text);
-  if (!isSpell(lasts)) throw new InvalidArgumentError('Give a time such as 30s, up to 10min.');
+  if (!isSpell(lasts)) throw durationError(text, 'a time such as 30s, up to 10min');
   return lasts;
 }
 
@@ -55,29 +70,35 @@ export function spell(text: string): Duration {
 export const listOf =
   <T extends string>(names: readonly T[]) =>
   (text: string): readonly T[] => {
-    const asked = text.split(',');
-    const unknown = asked.find((name) => !(names as readonly string[]).includes(name));
-    if (unknown !== undefined) throw new InvalidArgumentError(`There is no ${unknown}: use ${names.join(', ')}.`);
-    return [...new Set(asked as readonly string[] as readonly T[])];
+    const matches = text.split(',').map((word) => {
+      const name = matchName(word, names);
+      if (name === undefined) throw new InvalidArgumentError(`There is no ${word.trim()}${didYouMean(word, names)}: use ${names.join(', ')}.`);
+      return name;
+    });
+    return [...new Set(matches)];
   };
 
 /** A seed is any 32-bit number; the same seed gives the same bytes. */
 export const seed = whole(0, 0xffff_ffff);
 
-/** One of many names. A list of them all would help nobody, so that the nearest is named: commander finds it as it does for verbs. */
+/** One of many names, in any letter case. The error names the nearest ones, or else gives the hint `where`. */
 export function oneOf(names: readonly string[], where: string): (text: string) => string {
   return (text) => {
-    if (names.includes(text)) return text;
-    const search = new Command().exitOverride().configureOutput({ writeErr: () => undefined });
-    for (const name of names) search.command(name);
-    try {
-      search.parse([text], { from: 'user' });
-    } catch (error) {
-      const [near = ''] = /\(Did you mean .*\)/.exec(error instanceof CommanderError ? error.message : '') ?? [];
-      throw new InvalidArgumentError(`There is none of that name. ${near || where}`);
-    }
-    return text;
+    const name = matchName(text, names);
+    if (name !== undefined) return name;
+    const near = suggestNames(text, names);
+    throw new InvalidArgumentError(`There is none of that name. ${near.length > 0 ? `(Did you mean ${listChoices(near)}?)` : where}`);
   };
+}
+
+/** Makes every option and argument that has a list of choices, in `command` and its subcommands, accept any letter case and `_` for `-`. */
+export function acceptAnyCase(command: Command): void {
+  for (const input of [...command.options, ...command.registeredArguments]) {
+    const { argChoices, parseArg } = input;
+    if (argChoices !== undefined && parseArg !== undefined)
+      input.parseArg = <T>(text: string, previous: T): T => parseArg(matchName(text, argChoices) ?? text, previous);
+  }
+  for (const subcommand of command.commands) acceptAnyCase(subcommand);
 }
 
 /**

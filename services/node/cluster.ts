@@ -28,7 +28,7 @@ export const consoleId = nodeId(100);
 
 const entryForm = 'id=name[:member|device|ledger]@host:port';
 
-const entry = /^(\d{1,4})=([^:@=\s]+)(?::([a-z]+))?@(\[[0-9a-fA-F:.]+\]|[A-Za-z0-9._-]+):(\d{1,5})$/;
+const entry = /^(\d{1,4})=([^:@=\s]+)(?::([A-Za-z]+))?@(\[[0-9a-fA-F:.]+\]|[A-Za-z0-9._-]+):(\d{1,5})$/;
 const nameForm = /^[a-z][a-z0-9-]{0,30}$/;
 const roles: readonly string[] = ['member', 'device', 'ledger'] satisfies readonly PeerRole[];
 
@@ -47,12 +47,13 @@ export function parseCluster(text: string): ParsedCluster {
 
 /** The peer, or what is wrong with its entry. */
 function parseEntry(text: string): Peer | string {
-  const [, id = '', name = '', role = 'member', host = '', port = ''] = entry.exec(text) ?? [];
+  const [, id = '', typedName = '', typedRole = 'member', host = '', port = ''] = entry.exec(text) ?? [];
+  const [name, role] = [typedName.toLowerCase(), typedRole.toLowerCase()];
   if (id === '') return `entry "${text.slice(0, 80)}" is not of the form ${entryForm}`;
   if (!nameForm.test(name))
-    return `entry "${text.slice(0, 80)}" has the name "${name.slice(0, 80)}": allowed are up to 31 lower-case letters, digits and dashes, a letter first`;
+    return `entry "${text.slice(0, 80)}" has the name "${name.slice(0, 80)}": allowed are up to 31 letters, digits and dashes, a letter first`;
   if (!roles.includes(role)) return `entry "${text}" has the unknown role "${role}": ${roles.join(', ')} are allowed`;
-  if (Number(id) < 1 || Number(id) === consoleId) return `entry "${text}" has the id ${id}: 1 to 9999 are allowed, and ${consoleId} is the console's`;
+  if (Number(id) === consoleId) return `entry "${text}" has the id ${id}: 0 to 9999 are allowed, and ${consoleId} is the console's`;
   if (name === 'console') return `entry "${text}" is named "console", which is the console's own name`;
   if (Number(port) < 1 || Number(port) > 65_535) return `entry "${text}" has the port ${port}: 1 to 65535 are allowed`;
   return { id: nodeId(Number(id)), name, role: role as PeerRole, host, port: Number(port) };

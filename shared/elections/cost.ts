@@ -6,6 +6,8 @@
  */
 export interface Circumstances {
   readonly ids: readonly number[];
+  /** The order of a ring; ascending ids if absent. */
+  readonly ring?: readonly number[] | undefined;
   readonly down: readonly number[];
   readonly initiators: readonly number[];
   /** Of those who are down, whom somebody suspects already: a ring passes over these without a message. */

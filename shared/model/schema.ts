@@ -12,9 +12,9 @@ z.config({ jitless: true });
 export const whole = z.int();
 export const count = z.int().min(0);
 /** A member of the cluster. */
-export const id = z.int().min(1).max(9999) as unknown as z.ZodType<NodeId>;
+export const id = z.int().min(0).max(9999) as unknown as z.ZodType<NodeId>;
 /** Any node of the cluster: a member, a device or the ledger. */
-export const anyone = z.int().min(1).max(9999) as unknown as z.ZodType<NodeId>;
+export const anyone = z.int().min(0).max(9999) as unknown as z.ZodType<NodeId>;
 /** The incarnation of the sender: it speaks for this start of itself, and for no other. */
 export const own = z.int().min(0) as unknown as z.ZodType<Incarnation>;
 export const truth = z.boolean();
@@ -41,7 +41,7 @@ export const ownTerm = z.strictObject({ number: count, node: id, incarnation: co
  * A term that the ledger has persisted. Its node was a member once and may have left the cluster since, so any valid id is accepted.
  * Such a term may only be compared and displayed: no node follows its leader or sends to it.
  */
-export const persistedTerm = z.strictObject({ number: count, node: z.int().min(1).max(9999), incarnation: count }) as unknown as z.ZodType<Term>;
+export const persistedTerm = z.strictObject({ number: count, node: z.int().min(0).max(9999), incarnation: count }) as unknown as z.ZodType<Term>;
 export const nullable = <T extends z.ZodType>(type: T) => z.union([type, z.null()]);
 export const mostMembers = 64;
 /** Round a ring: in the direction of travel, or against it. */

@@ -11,7 +11,8 @@ export interface Versions {
   readonly most: number;
 }
 
-export const wireVersions: Versions = { least: 1, most: 1 };
+/** Version 2 allows the node id 0. A version 1 build refuses a CLUSTER with that id, so it never receives one. */
+export const wireVersions: Versions = { least: 1, most: 2 };
 
 /** What both speak: the older of the two builds decides. `undefined` where that is too old for the other. */
 export function common(ours: Versions, theirs: Versions): number | undefined {

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { caveatsOf } from '../../services/console/caveats.ts';
 import type { StateView } from '../../services/console/live-frames.ts';
+import { wireVersions } from '../../shared/wire.ts';
 import { ignored, newerBuild, refusals, total } from '../mixed-builds.ts';
 import { eventually, inStep, type Running, report, since, start, waitUntilHealthy } from './cluster.ts';
 
@@ -46,8 +47,8 @@ test('nodes of two images work in one cluster: no frame is refused, and the verd
     );
 
     expect(after.builds.map(({ wire, nodes }) => ({ wire, nodes: nodes.toSorted() }))).toEqual([
-      { wire: 1, nodes: OLDER.toSorted() },
-      { wire: 2, nodes: NEWER.toSorted() },
+      { wire: wireVersions.most, nodes: OLDER.toSorted() },
+      { wire: wireVersions.most + 1, nodes: NEWER.toSorted() },
     ]);
     expect(caveatsOf(after)).toEqual([expect.stringContaining('mixed versions')]);
     expect(after.verdicts.filter(({ verdict }) => verdict === 'bug' || verdict === 'inconclusive')).toEqual([]);

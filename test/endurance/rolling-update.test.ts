@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { caveatsOf } from '../../services/console/caveats.ts';
 import type { StateView } from '../../services/console/live-frames.ts';
+import { wireVersions } from '../../shared/wire.ts';
 import { ignored, newerBuild, refusals, total } from '../mixed-builds.ts';
 import { type Up, up } from '../worlds/lab/command-line.ts';
 
@@ -54,8 +55,8 @@ test.runIf(process.platform === 'linux')('a cluster of two builds keeps time, re
   const after = await cluster.until((state) => inStep(state) && rounds(state) > rounds(before) + 10 && entries(state) > entries(before) + 3, 60_000);
 
   expect(after.builds.map(({ wire, nodes }) => ({ wire, nodes }))).toEqual([
-    { wire: 1, nodes: older },
-    { wire: 2, nodes: newer },
+    { wire: wireVersions.most, nodes: older },
+    { wire: wireVersions.most + 1, nodes: newer },
   ]);
   expect(caveatsOf(after)).toEqual([expect.stringContaining('mixed versions')]);
   expect(after.verdicts.filter(({ verdict }) => verdict === 'bug' || verdict === 'inconclusive')).toEqual([]);

@@ -13,12 +13,13 @@ const onOrOff = (is: boolean): string => (is ? 'on' : 'off');
 
 /** What nodes and console alike must know. Without elections in it, the highest leads for ever. */
 export function everyonesEnvironment(scenario: Scenario): Environment {
-  const { algorithm, mode, begins } = electionOf(scenario);
+  const { algorithm, mode, begins, ring } = electionOf(scenario);
   return {
     TRUE_TIME: 'counter',
     ELECTION: algorithm,
     MODE: mode,
     ELECTION_BEGINS: scenario.election === undefined ? 'when-told' : begins,
+    ...(ring && { ELECTION_RING: ring.join() }),
     ...lockEnvironment(scenario),
   };
 }
@@ -57,7 +58,7 @@ function lockEnvironment({ mutex, fencing = true }: Pick<Scenario, 'mutex' | 'fe
   };
 }
 
-const toldOfElections: readonly string[] = ['algorithm', 'mode', 'begins'];
+const toldOfElections: readonly string[] = ['algorithm', 'mode', 'begins', 'ring'];
 const toldOfLocks: readonly string[] = [
   'algorithm',
   'workload',

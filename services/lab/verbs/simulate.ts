@@ -10,7 +10,7 @@ import { type Measured, measure } from '../../../shared/sim/measure.ts';
 import { type Duration, milliseconds, none, ppm } from '../../../shared/time.ts';
 import { choices } from '../../../shared/wire.ts';
 import { exitCodeOf, exitCodes, Failure } from '../failure.ts';
-import { delay, duration, idle, ids, real, seed, whole } from '../options.ts';
+import { delay, duration, idle, ids, real, seed, span, whole } from '../options.ts';
 import { type ElectionFlags, simulateElection } from './simulate-election.ts';
 import { type MutexFlags, simulateMutex } from './simulate-mutex.ts';
 
@@ -95,7 +95,7 @@ export function registerSimulate(program: Command): void {
       new Option('--no-fifo', "let messages of Lamport's lock overtake each other; for that lock, the same as --links fair-loss").conflicts('links'),
     )
     .addOption(new Option('--on-crash <how>', 'what a missing permission is worth').choices(['block', 'suspect']).default('block'))
-    .option('--for <duration>', 'how long each run lasts (default: one reading, or 60s of rounds)', duration)
+    .option('--for <duration>', 'how long each run lasts (default: one reading, or 60s of rounds)', span)
     .option('--runs <n>', 'how many runs, each with a seed of its own', whole(1, 1_000_000), 1)
     .option('--seed <n>', 'same seed, same bytes', seed, 1)
     .option('--json', 'print one JSON object')

@@ -183,6 +183,7 @@ export function elections({ cluster, breaches, limits }: Observer, { equalDelays
       algorithm,
       mode,
       ids: members,
+      ring: config.ring,
       down: crashed,
       initiators,
       suspected: crashed.filter((id) => live.some((by) => cluster.opinionsOf(by).get(id) === 'suspected')),

@@ -1,11 +1,11 @@
 /** Chang and Roberts' election: whose it is, what it rests on, and what it costs. */
 import type { Duration } from '../../time.ts';
-import { above, forwarded } from '../cost.ts';
 import { type About, synchronous } from '../descriptor.ts';
 import { onRing } from '../on-ring.ts';
 import { planted } from '../options.ts';
 import { classic } from '../variant.ts';
 import { changRoberts as paper } from './chang-roberts.ts';
+import { cost } from './cost.ts';
 import { messages } from './messages.ts';
 
 export const changRoberts = {
@@ -19,13 +19,7 @@ export const changRoberts = {
   drawsIn: 'chang-roberts.election',
   safety: synchronous,
   liveness: synchronous,
-  /** On a ring that ascends, every process above the first initiator stands, and each but the highest is swallowed at once. */
-  cost({ together }, { alive, first }) {
-    const n = alive.length;
-    const most = n === 1 ? 0 : n + above(alive, first);
-    const least = together === false ? Math.min(n, most) : most;
-    return { 'chang-roberts.election': forwarded(most, least), 'chang-roberts.elected': forwarded(n === 1 ? 0 : n) };
-  },
+  cost,
   worst: { calls: 'lowest', form: '3n − 1' },
   timeOuts: [
     {

@@ -30,14 +30,14 @@ describe('CLUSTER', () => {
     [' , ', /names no node/],
     ['1', /"1" is not of the form/],
     ['x=kmc@kmc:4100', /not of the form/],
-    ['1=Kmc@kmc:4100', /name "Kmc": allowed are up to 31 lower-case letters, digits and dashes/],
+    ['1=k.mc@kmc:4100', /name "k.mc": allowed are up to 31 letters, digits and dashes/],
     ['1=k_mc@kmc:4100', /name "k_mc": allowed/],
     [`1=${'k'.repeat(32)}@kmc:4100`, /allowed are up to 31/],
     ['1=kmc@kmc', /not of the form/],
     ['1=kmc@kmc:port', /not of the form/],
     ['1=kmc@k mc:4100', /not of the form/],
     ['1=kmc:king@kmc:4100', /unknown role "king": member, device, ledger/],
-    ['0=kmc@kmc:4100', /id 0: 1 to 9999/],
+    ['1=kmc@kmc:1,2=KMC@mit:1', /name "kmc" is given to more than one node/],
     ['100=kmc@kmc:4100', /100 is the console's/],
     ['1=console@kmc:4100', /the console's own name/],
     ['1=kmc@kmc:0', /port 0: 1 to 65535/],
@@ -50,6 +50,9 @@ describe('CLUSTER', () => {
     expect(errors(text)).toHaveLength(1);
     expect(errors(text)[0]).toMatch(why);
   });
+
+  it('takes the id 0, and names and roles in any letter case', () =>
+    expect(parseCluster('0=KMC:Member@h:1').cluster).toEqual([{ id: 0, name: 'kmc', role: 'member', host: 'h', port: 1 }]));
 
   it('tells all that is wrong with it', () => expect(errors('1=kmc,2=mit:king@mit:1,3=a@a:1,3=a@a:0,4=a@a:1')).toHaveLength(5));
 });

@@ -1,6 +1,9 @@
 /** The handshake, frame by frame: who is let in, and what each way of not belonging is called. */
 import { describe, expect, it } from 'vitest';
 import { acceptor, dialler, type Identity, type Move, SeenNonces } from '../../../services/node/handshake.ts';
+import { wireVersions } from '../../../shared/wire.ts';
+
+const { most } = wireVersions;
 
 const key = Buffer.alloc(32, 7);
 const one: Identity = { key, cluster: 'c', id: 1, incarnation: 11 };
@@ -24,8 +27,8 @@ const changed = (text: string | undefined, change: object): string => JSON.strin
 describe('a handshake', () => {
   it('tells each side who the other is', () => {
     const { dialled, accepted } = meet(one, two);
-    expect(dialled.outcome).toEqual({ ok: true, session: { peer: 2, incarnation: 22, version: 1, isNewer: false } });
-    expect(accepted.outcome).toEqual({ ok: true, session: { peer: 1, incarnation: 11, version: 1, isNewer: false } });
+    expect(dialled.outcome).toEqual({ ok: true, session: { peer: 2, incarnation: 22, version: most, isNewer: false } });
+    expect(accepted.outcome).toEqual({ ok: true, session: { peer: 1, incarnation: 11, version: most, isNewer: false } });
   });
 
   it('is refused by the dialler where the acceptor holds another key', () => {
@@ -46,7 +49,7 @@ describe('a handshake', () => {
   it('is refused where it was meant for another node', () => expect(reason(meet(one, { ...two, id: 3 }).accepted)).toBe('peer'));
 
   it.each([
-    { least: 2, most: 3 },
+    { least: most + 1, most: most + 2 },
     { least: 0, most: 0 },
   ])('is refused without a common version: $least to $most', (versions) => {
     const hello = changed(dialler(one, 2, 'peer').opening, { versions });
@@ -61,14 +64,14 @@ describe('a handshake', () => {
 
   it('listens to a later version that also speaks this one', () => {
     const hello = changed(dialler(one, 2, 'peer').opening, { versions: { least: 1, most: 9 }, colour: 'blue' });
-    expect(acceptor(two, anyone, new SeenNonces()).receive(hello).send).toContain('"version":1');
+    expect(acceptor(two, anyone, new SeenNonces()).receive(hello).send).toContain(`"version":${most}`);
   });
 
   it('tells each side what both speak, and whether the other speaks more', () => {
-    const old = meet(one, { ...two, versions: { least: 1, most: 3 } });
+    const old = meet(one, { ...two, versions: { least: 1, most: most + 1 } });
     expect([old.dialled.outcome, old.accepted.outcome]).toMatchObject([
-      { session: { version: 1, isNewer: true } },
-      { session: { version: 1, isNewer: false } },
+      { session: { version: most, isNewer: true } },
+      { session: { version: most, isNewer: false } },
     ]);
     const young = meet({ ...one, versions: { least: 1, most: 4 } }, { ...two, versions: { least: 2, most: 3 } });
     expect([young.dialled.outcome, young.accepted.outcome]).toMatchObject([
