@@ -1,0 +1,121 @@
+/**
+ * Holds back the first clock correction until Prometheus has recorded how far apart the clocks start. Prometheus begins to scrape five
+ * seconds or more after its own start, so no fixed delay is both short and safe: the node asks it how many samples it has.
+ *
+ * Only the timers that begin a clock reading are held. Elections and locks run as usual. The wait ends early if a peer's clock has been
+ * corrected already, so a node that returns to a running cluster does not wait, and it ends if Prometheus makes no progress.
+ */
+import { Agent, get } from 'node:http';
+import { json } from 'node:stream/consumers';
+import { z } from 'zod';
+import type { Node } from '../../shared/node.ts';
+import type { ClockLine } from '../../shared/oracle.ts';
+import type { NodeId, Protocol } from '../../shared/protocol.ts';
+import { milliseconds } from '../../shared/time.ts';
+import type { Cluster } from './cluster.ts';
+
+const samplesNeeded = 5;
+const pollMs = 500;
+/** Longer than service discovery can take once the console is up: 2 s to refresh, 5 s to pass the targets on, 1 s to the next scrape. */
+const defaultPatienceMs = 15_000;
+const heldTimers: ReadonlySet<Node['timer']> = new Set(['berkeley.round', 'cristian.reading', 'marzullo.survey'] as const);
+const retryAfter = milliseconds(50);
+
+interface Options {
+  /** The URL of Prometheus; `null` for no wait. */
+  readonly url: string | null;
+  readonly cluster: Cluster;
+  readonly log: { warn(message: string): void; debug(message: string): void };
+  /** The wait ends after this long without a new sample. */
+  readonly patienceMs?: number;
+}
+
+export class FirstSamples {
+  readonly #options: Options;
+  readonly #ended = new AbortController();
+
+  constructor(options: Options) {
+    this.#options = options;
+    if (options.url === null) this.stop();
+    else void this.#poll(options.url);
+  }
+
+  get isWaiting(): boolean {
+    return !this.#ended.signal.aborted;
+  }
+
+  /** Returns `protocol` with its clock readings postponed for as long as the wait lasts. */
+  hold(protocol: Protocol<Node>): Protocol<Node> {
+    return {
+      start: (member, now, stored) => protocol.start(member, now, stored),
+      step: (state, input, now) =>
+        input.kind === 'timer' && this.isWaiting && heldTimers.has(input.timer)
+          ? { state, effects: [{ kind: 'set-timer', timer: input.timer, after: retryAfter }] }
+          : protocol.step(state, input, now),
+    };
+  }
+
+  /**
+   * Ends the wait if this peer's clock has been corrected. Under Cristian's algorithm a leader is `synchronized` without any correction,
+   * and a former leader is `free-running`, so neither counts. A device never leads.
+   */
+  observePeer(id: NodeId, { status, leader }: Pick<ClockLine, 'status' | 'leader'>): void {
+    if (!this.isWaiting || status === 'unknown') return;
+    const isDevice = this.#options.cluster.some((peer) => peer.id === id && peer.role === 'device');
+    if (status === 'synchronized' ? leader !== id : status === 'free-running' && isDevice) this.stop();
+  }
+
+  stop(): void {
+    this.#ended.abort();
+  }
+
+  async #poll(url: string): Promise<void> {
+    const { cluster, log, patienceMs = defaultPatienceMs } = this.#options;
+    const clocks = cluster.filter(({ role }) => role !== 'ledger').map(({ name }) => name);
+    const started = performance.now();
+    let best = { total: -1, at: started };
+    while (this.isWaiting) {
+      // The window begins at this node's start, which leaves out the samples of an earlier run.
+      const counts = await countSamples(url, performance.now() - started, this.#ended.signal).catch((error: Error) => error);
+      if (!this.isWaiting) return;
+      let problem: string;
+      if (counts instanceof Error) problem = `does not answer (${counts.message})`;
+      else {
+        const lacking = clocks.filter((name) => (counts.get(name) ?? 0) < samplesNeeded);
+        if (lacking.length === 0) {
+          log.debug(`Prometheus has ${samplesNeeded} samples of every clock`);
+          return this.stop();
+        }
+        const total = clocks.reduce((sum, name) => sum + Math.min(counts.get(name) ?? 0, samplesNeeded), 0);
+        if (total > best.total) best = { total, at: performance.now() };
+        problem = `has fewer than ${samplesNeeded} samples of ${lacking.join(', ')}`;
+      }
+      if (performance.now() - best.at > patienceMs) {
+        log.warn(`Prometheus at ${url} ${problem}: clock synchronisation starts without it. WAIT_FOR_PROMETHEUS=off skips this wait`);
+        return this.stop();
+      }
+      await new Promise((resolve) => setTimeout(resolve, pollMs).unref());
+    }
+  }
+}
+
+const answerWithinMs = 3_000;
+/** The global agent would use HTTP_PROXY if NODE_USE_ENV_PROXY is set. */
+const direct = new Agent();
+
+/** Returns the number of samples of each node's clock error in the last `windowMs`. Rejects if Prometheus gives no valid answer. */
+async function countSamples(url: string, windowMs: number, ended: AbortSignal): Promise<ReadonlyMap<string, number>> {
+  const query = `sum by (node) (count_over_time(lockstep_clock_error_seconds[${Math.max(1, Math.floor(windowMs))}ms]))`;
+  const signal = AbortSignal.any([ended, AbortSignal.timeout(answerWithinMs)]);
+  const body = await new Promise((resolve, reject) => {
+    get(`${url.replace(/\/+$/, '')}/api/v1/query?${new URLSearchParams({ query })}`, { agent: direct, signal }, (response) => {
+      if (response.statusCode === 200) return void json(response).then(resolve, () => reject(new Error('the answer is not JSON')));
+      response.resume();
+      reject(new Error(`status ${response.statusCode}`));
+    }).on('error', reject);
+  });
+  const series = z.object({ metric: z.object({ node: z.string().default('') }), value: z.tuple([z.number(), z.coerce.number()]) });
+  const parsed = z.object({ data: z.object({ result: z.array(series) }) }).safeParse(body);
+  if (!parsed.success) throw new Error('the answer is not a query result');
+  return new Map(parsed.data.data.result.map(({ metric, value }) => [metric.node, value[1]]));
+}
