@@ -1,0 +1,21 @@
+/** Passes the operator token from the console to the Compose service `lockstep`, through a volume that no other container mounts. */
+import { readFileSync, writeFileSync } from 'node:fs';
+
+/** Writes `token` to TOKEN_FILE, if that is set. Returns a warning if it cannot: the console works without the file. */
+export function writeTokenFile({ TOKEN_FILE: file }: NodeJS.ProcessEnv, token: string): string | undefined {
+  try {
+    if (file) writeFileSync(file, `${token}\n`, { mode: 0o600 });
+    return undefined;
+  } catch (error) {
+    return `TOKEN_FILE=${file} cannot be written, so \`docker compose run lockstep\` cannot send commands: ${(error as Error).message}`;
+  }
+}
+
+/** Returns `undefined` if the console has not written the file. */
+export function readTokenFile({ TOKEN_FILE: file }: NodeJS.ProcessEnv): string | undefined {
+  try {
+    return file ? readFileSync(file, 'utf8').trim() : undefined;
+  } catch {
+    return undefined;
+  }
+}
