@@ -3,6 +3,7 @@
  * there; the members and their volumes, and CLUSTER, by which all know each other, are written here. With five members, and five more in
  * the profile `ten`, it is the checked-in file itself.
  */
+import { join } from 'node:path';
 import { clusterOf, type LabNode } from '../launcher/cluster.ts';
 import { stretched } from '../launcher/stretch.ts';
 
@@ -50,3 +51,8 @@ export function remade(file: string, checkedIn: string, parts: readonly Part[]):
     return text.replace(part, () => by);
   }, checkedIn);
 }
+
+/** Resolves the build context and the config files of a Compose or stack file against `folder`, so that the file works in any other folder. */
+export const withAbsolutePaths = (text: string, folder: string): string =>
+  // Compose reads `$$` as a dollar sign.
+  text.replace(/(?<=\{(?:context|file): )\.[^,}]*/g, (path) => JSON.stringify(join(folder, path).replaceAll('$', () => '$$')));

@@ -1,7 +1,7 @@
 /** Asks Docker on the host: no container of ours may reach it. */
 import { execFile, spawnSync } from 'node:child_process';
 import type { Result } from '../../console/outside.ts';
-import { packageFolder } from '../../node/package.ts';
+import { dockerFolder } from '../../node/package.ts';
 
 const answerMs = 30_000;
 /** The log of a console may be long, and the token stands at its start. */
@@ -31,7 +31,7 @@ export function docker(
   withinMs: number = answerMs,
 ): { readonly ok: boolean; readonly output: string } {
   const { status, stdout, stderr } = spawnSync('docker', args, {
-    cwd: packageFolder,
+    cwd: dockerFolder,
     encoding: 'utf8',
     timeout: withinMs,
     maxBuffer: longestOutput,
@@ -43,7 +43,7 @@ export function docker(
 /** The same for what may take a while, such as the restart of a container: this process goes on meanwhile. */
 export const dockerMeanwhile = (args: readonly string[]): Promise<{ readonly ok: boolean; readonly output: string }> =>
   new Promise((resolve) => {
-    execFile('docker', args, { cwd: packageFolder, timeout: answerMs }, (error, stdout, stderr) =>
+    execFile('docker', args, { cwd: dockerFolder, timeout: answerMs }, (error, stdout, stderr) =>
       resolve({ ok: error === null, output: error === null ? stdout : stderr }),
     );
   });

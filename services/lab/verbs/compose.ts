@@ -1,7 +1,9 @@
 /** `lockstep compose`: the Compose file for as many members as one likes. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { type Command, Option } from 'commander';
-import { clusterText, composeFile } from '../compose/compose-file.ts';
+import { dockerFolder, isInstalled } from '../../node/package.ts';
+import { clusterText, composeFile, withAbsolutePaths } from '../compose/compose-file.ts';
 import { stackFile } from '../compose/stack-file.ts';
 import { Failure } from '../failure.ts';
 import { clusterOf, mostMembers } from '../launcher/cluster.ts';
@@ -9,8 +11,9 @@ import { whole } from '../options.ts';
 
 const examples = `
 Examples:
+  npx lockstep compose > compose.yml                   from the installed package; then: docker compose up
   npx lockstep compose --nodes 9 > compose.nine.yml
-  docker compose -f compose.nine.yml up --build
+  docker compose -f compose.nine.yml up
   npx lockstep compose --nodes 10 --env                the CLUSTER of ten members, as in ten.env
   npx lockstep compose --for swarm --nodes 9 --hosts 3 > stack.yml
 `;
@@ -25,7 +28,7 @@ interface Flags {
 export function registerCompose(program: Command): void {
   program
     .command('compose')
-    .description('print a Compose file for another number of members')
+    .description('print a Compose file, for any number of members')
     .addHelpText('before', examples)
     .addOption(new Option('--nodes <n>', 'members, of whom the highest leads').argParser(whole(1, mostMembers)).default(5))
     .addOption(
@@ -40,10 +43,10 @@ export function registerCompose(program: Command): void {
     });
 }
 
+/** An installed package has its build context under node_modules, and the printed file is saved somewhere else. */
 function read(file: string): string {
-  try {
-    return readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
-  } catch {
-    throw new Failure(`there is no ${file} beside this program: a cluster in containers is built from a checkout`);
-  }
+  const path = join(dockerFolder, file);
+  if (!existsSync(path)) throw new Failure(`${path} is missing: run this command from a checkout or from the installed package`);
+  const text = readFileSync(path, 'utf8');
+  return isInstalled ? withAbsolutePaths(text, dockerFolder) : text;
 }
