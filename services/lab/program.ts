@@ -8,6 +8,7 @@ import { Command, CommanderError, Help } from 'commander';
 import { version } from '../node/package.ts';
 import { exitCodes, Failure, isOfTheSystem, reasonOf } from './failure.ts';
 import { eatenByNpm, isRunByNpm } from './npm.ts';
+import { acceptAnyCase } from './options.ts';
 import { registerVerbs } from './verbs/index.ts';
 
 const examples = `
@@ -37,6 +38,7 @@ export async function runLab(argv: readonly string[], { out, err }: Outlets, env
     .configureOutput({ writeOut: out, writeErr: err })
     .showHelpAfterError('Try --help.');
   await registerVerbs(program, isRunByNpm(env) ? undefined : argv[0]);
+  acceptAnyCase(program);
   try {
     const eaten = eatenByNpm(program, argv, env);
     if (eaten !== undefined) throw new Failure(eaten, exitCodes.usage);

@@ -135,7 +135,7 @@ export class NodeWorld implements Ports {
     this.#lines.delete(from);
   }
 
-  /** A peer whose connection closed did not answer when it was dialled again. */
+  /** The connection to a peer closed, and its host refused a new one. */
   unreachable(peer: NodeId): void {
     if (this.#setup.member.members.includes(peer)) this.#host.deliver({ kind: 'unreachable', peer });
   }

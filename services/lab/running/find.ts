@@ -5,11 +5,12 @@
  * reaches the containers of another folder, because it says so.
  */
 import { realpathSync } from 'node:fs';
-import type { OutsideVerb, Result } from '../../console/outside.ts';
+import type { Act } from '../../console/outside.ts';
 import { consoleId } from '../../node/cluster.ts';
-import { packageFolder } from '../../node/package.ts';
+import { isInstalled, packageFolder } from '../../node/package.ts';
 import { Failure, misused } from '../failure.ts';
 import { loopback, portIn } from '../launcher/ports.ts';
+import { clusterOfService } from './compose-service.ts';
 import type { Place } from './console-client.ts';
 import { actOn, type Container, containers, tokenOf } from './containers.ts';
 import { actByLauncher } from './launcher-client.ts';
@@ -24,7 +25,9 @@ export interface Cluster {
   /** Who is meant by an id, or by a name in whatever case: the lab sheet writes KMC. */
   nameOf(asked: string): string;
   /** Done to the node of that name, or to the control room, from outside. */
-  act(verb: OutsideVerb, node: string): Promise<Result>;
+  readonly act: Act;
+  /** `true` if `act` undoes a fault by itself after the duration that it is given. Otherwise the caller must. */
+  readonly endsTimedFaults?: true;
 }
 
 export interface Wanted {
@@ -42,10 +45,12 @@ export interface Candidates {
 }
 
 export function findCluster(project: string | undefined, env: NodeJS.ProcessEnv = process.env): Cluster {
-  return chosen({ project, port: portIn(env, 'CONSOLE_PORT') || undefined }, { runs: findRuns(), containers }, packageFolder);
+  const wanted = { project, port: portIn(env, 'CONSOLE_PORT') || undefined };
+  // The user of an installed package keeps the Compose file in the working directory.
+  return clusterOfService(env) ?? chosen(wanted, { runs: findRuns(), containers }, packageFolder, isInstalled ? process.cwd() : packageFolder);
 }
 
-export function chosen({ project, port }: Wanted, found: Candidates, checkout: string): Cluster {
+export function chosen({ project, port }: Wanted, found: Candidates, checkout: string, composeFolder: string = checkout): Cluster {
   const here = (folder: string): boolean => real(folder) === real(checkout);
   if (project !== undefined) {
     const [named] = projectsIn(found.containers()).filter(({ name }) => name === project);
@@ -57,7 +62,7 @@ export function chosen({ project, port }: Wanted, found: Candidates, checkout: s
   if (own.length > 1) throw new Failure(`several clusters run here: set CONSOLE_PORT to one of ${own.map(portOf).join(', ')}`);
   if (own[0] !== undefined) return asProcesses(own[0]);
   const projects = projectsIn(found.containers()).filter((one) => port === undefined || one.port === port);
-  const ownProjects = projects.filter(({ folder }) => here(folder));
+  const ownProjects = projects.filter(({ folder }) => real(folder) === real(composeFolder));
   if (ownProjects.length > 1)
     throw new Failure(`several Compose projects run here: name one with --project, ${ownProjects.map(({ name }) => name).join(' or ')}`);
   if (ownProjects[0] !== undefined) return inContainers(ownProjects[0]);

@@ -112,7 +112,7 @@ async function untilAllTrusted(scenario: Scenario, place: Place): Promise<TrueTi
     for (const e of history) if (e.kind === 'heartbeat.trusted' || e.kind === 'heartbeat.suspected') heard.set(`${e.node} ${e.peer}`, e);
     const slow = history.findLast((e) => e.kind === 'message.received' && e.delayUs > slowFrom)?.trueUs ?? 0;
     const unquiet = Math.max(slow, ...[...heard.values()].map(({ trueUs }) => trueUs));
-    set = Math.max(0, ...history.map(({ trueUs }) => trueUs)) as TrueTime;
+    set = history.reduce((latest, { trueUs }) => Math.max(latest, trueUs), 0) as TrueTime;
     const allTrusted = [...heard.values()].filter(({ kind }) => kind === 'heartbeat.trusted').length === members * (members - 1);
     return allTrusted && (set - unquiet > calmUs || performance.now() > deadline);
   });

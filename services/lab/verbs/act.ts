@@ -34,9 +34,10 @@ export function registerActs(program: Command): void {
         const node = cluster.nameOf(asked);
         if (verb === 'wipe' && node === 'console') throw misused('the control room keeps nothing on a disk');
         const deed = { verb, node, ...(flags.for === undefined ? {} : { lasts: flags.for }) } as NodeDeed<string>;
-        await act(cluster, verb, node);
+        await act(cluster, verb, node, flags.for);
         const end = endOf(deed);
-        if (end === undefined || flags.for === undefined) return { said: { verb, node }, text: `${node} ${nodeSentence(deed)}` };
+        if (end === undefined || flags.for === undefined || cluster.endsTimedFaults)
+          return { said: { verb, node }, text: `${node} ${nodeSentence(deed)}` };
         meanwhile(`${node} ${nodeSentence(deed)}`);
         await passedOrInterrupted(flags.for);
         await act(cluster, end.verb as OutsideVerb, node);
@@ -46,8 +47,8 @@ export function registerActs(program: Command): void {
   }
 }
 
-async function act(cluster: Cluster, verb: OutsideVerb, node: string): Promise<void> {
-  const { ok, error } = await cluster.act(verb, node);
+async function act(cluster: Cluster, verb: OutsideVerb, node: string, lasts?: Duration): Promise<void> {
+  const { ok, error } = await cluster.act(verb, node, lasts);
   if (!ok) throw new Failure(error ?? `${verb} ${node} failed`);
 }
 
