@@ -5,8 +5,22 @@
  * moves 50 ms in that time. A node exports its offset, the true one and its bound together, and the spread comes from
  * the console, for one instant.
  */
+import { colour } from './colours.ts';
 import { dashboard } from './dashboard.ts';
-import { algorithmOf, counted, node, none, orNobody, plain, quantile, stateOf, verdictStates, verdictsOn } from './expressions.ts';
+import {
+  algorithmOf,
+  counted,
+  node,
+  none,
+  orNobody,
+  percentileName,
+  plain,
+  quantile,
+  stateOf,
+  verdictStates,
+  verdictsDescription,
+  verdictsOn,
+} from './expressions.ts';
 import { leader, term } from './headline.ts';
 import { dashed, heatmap, repeated, stat, timeline, timeSeries } from './panels.ts';
 import type { Override, Step } from './schema.ts';
@@ -27,22 +41,17 @@ const much: readonly Step[] = [
   { color: 'red', value: 0.05 },
 ];
 
-const edge = (name: string, more: Override['properties'] = []): Override => ({
+const withoutLegend = (name: string, more: Override['properties'] = []): Override => ({
   matcher: { id: 'byName', options: name },
-  properties: [
-    { id: 'color', value: { mode: 'fixed', fixedColor: 'green' } },
-    { id: 'custom.lineWidth', value: 0 },
-    { id: 'custom.hideFrom', value: { legend: true, tooltip: false, viz: false } },
-    ...more,
-  ],
+  properties: [{ id: 'custom.hideFrom', value: { legend: true, tooltip: false, viz: false } }, ...more],
 });
 
 const headline = [
   leader,
   term,
   stat({
-    title: 'Spread',
-    description: "The largest difference between two members' disciplined clocks, at one instant, as the console knows it.",
+    title: 'Clock spread',
+    description: 'The largest difference between the clocks of two members, measured at one instant by the console.',
     queries: [{ expr: 'lockstep_clock_spread_seconds', legend: 'spread' }],
     unit: 's',
     steps: [
@@ -53,27 +62,37 @@ const headline = [
   }),
   stat({
     title: 'Nodes up',
-    description: 'Members, devices and the ledger, as far as they answered the last scrape.',
+    description: 'The number of nodes (members, devices and the ledger) that answered the last Prometheus scrape.',
     queries: [{ expr: 'sum(up{job="lockstep",role!="console"})', legend: 'up' }],
     steps: plain,
   }),
   stat({
     title: 'Lock holder',
-    description: 'Who is in the critical section.',
+    description: 'The member that is in the critical section.',
     queries: [{ expr: orNobody('lockstep_mutex_state{state="held"} == 1'), legend: '{{node}}' }],
-    steps: [{ color: 'purple', value: null }],
+    steps: plain,
     shows: 'name',
   }),
   stat({
-    title: 'Largest claim',
-    description: 'The widest bound that any node claims now.',
+    title: 'Invariant violations',
+    description: 'The number of invariant violations that the checkers found in the last five minutes.',
+    queries: [{ expr: 'sum(increase(lockstep_rule_violations_total[5m]))', legend: 'violations' }],
+    decimals: 0,
+    steps: none,
+  }),
+];
+
+const boundFigures = [
+  stat({
+    title: 'Largest error bound',
+    description: 'Each node reports a bound on the error of its estimated offset. This is the largest of these bounds.',
     queries: [{ expr: 'max(lockstep_clock_offset_bound_seconds < Inf)', legend: 'bound' }],
     unit: 's',
     steps: plain,
   }),
   stat({
-    title: 'Share of its bound',
-    description: 'How much of its claimed bound the worst estimate needs. Above 100 % a claim is false.',
+    title: 'Worst error / bound',
+    description: "The error of a node's estimated offset divided by its error bound, for the worst node. Above 100% a bound is wrong.",
     queries: [{ expr: `max(${share})`, legend: 'share' }],
     unit: 'percentunit',
     steps: [
@@ -81,53 +100,63 @@ const headline = [
       { color: 'red', value: 1 },
     ],
   }),
-  stat({
-    title: 'Rules violated',
-    description: 'How often, in the last five minutes, the checkers found a rule violated.',
-    queries: [{ expr: 'sum(increase(lockstep_rule_violations_total[5m]))', legend: 'violations' }],
-    decimals: 0,
-    steps: none,
-  }),
 ];
 
 const errors = timeSeries({
-  title: 'Error to true time',
+  title: 'Clock error',
   description:
-    'Disciplined clock minus true time; positive: this clock is fast. Clocks in step lie on one line, which need not be nought. Across several hosts true time is known no better than their own clocks, and a line says how far those may be apart.',
+    "Each node's clock minus true time. A positive value means that the clock is ahead. The lines merge as the clocks synchronise; their common value need not be zero. Run `lockstep scramble` to set the clocks apart again. On several hosts, an extra line shows the uncertainty of true time.",
   queries: [
     { expr: `lockstep_clock_error_seconds{${node}}`, legend: '{{node}}' },
-    { expr: 'lockstep_true_time_error_seconds > 0', legend: 'hosts may be apart' },
+    { expr: 'lockstep_true_time_error_seconds > 0', legend: 'uncertainty of true time' },
   ],
   unit: 's',
+  // The clocks agree on a time that can be far from zero.
+  axis: 'fitted',
+  overrides: [colour('/^uncertainty/', 'red')],
+});
+
+const trueOffsets = timeSeries({
+  title: 'Offset from the leader',
+  description:
+    "The leader's clock minus each node's clock, as it really is. A positive value means that the leader is ahead. The axis is logarithmic above 0.1 ms, so that both the start and the remaining offsets are visible.",
+  queries: [{ expr: trueOffset, legend: '{{node}}' }],
+  unit: 's',
+  axis: 'symlog',
 });
 
 const offsets = timeSeries({
-  title: 'Offset to the leader, as estimated',
-  description: "The leader's clock minus this clock, unfinished slews included; positive: the leader is ahead. Dashed: 50 ms.",
+  title: 'Estimated offset from the leader',
+  description:
+    "Each node's own estimate of the leader's clock minus its clock. A positive value means that the leader is ahead. The axis is logarithmic above 0.1 ms. The dashed lines mark 50 ms.",
   queries: [{ expr: offset, legend: '{{node}}' }],
   unit: 's',
+  axis: 'symlog',
   thresholds: much,
 });
 
 const spread = timeSeries({
-  title: 'Spread of the members',
-  description: "The largest difference between two members' disciplined clocks, at one instant.",
+  title: 'Clock spread over time',
+  description: 'The largest difference between the clocks of two members. The axis is logarithmic above 0.1 ms.',
   queries: [{ expr: 'lockstep_clock_spread_seconds', legend: 'spread' }],
   unit: 's',
   min: 0,
+  axis: 'symlog',
 });
 
 const pending = timeSeries({
   title: 'Pending correction',
-  description: 'What has been decided but not yet slewed in; positive: the clock is being moved forward. No clock jumps.',
+  description:
+    'The part of a correction that has not been applied yet. A clock is corrected by slewing: it runs slightly faster (positive value) or slower until the correction is complete.',
   queries: [{ expr: `lockstep_clock_correction_pending_seconds{${node}}`, legend: '{{node}}' }],
   unit: 's',
+  axis: 'symlog',
 });
 
 const drift = timeSeries({
-  title: 'Drift of the raw clock',
+  title: 'Hardware clock drift',
   description:
-    'How much faster than true time each oscillator runs, and dashed what the node estimates against its leader. Synchronisation does not change it: it corrects the clock on top.',
+    "How much faster than true time each simulated hardware clock runs. Dashed: the node's own estimate, relative to the leader. Synchronisation does not change this rate; it corrects a software clock that is derived from it.",
   queries: [
     { expr: `1e6 * lockstep_clock_frequency_error_ratio{${node}}`, legend: '{{node}}' },
     { expr: `1e6 * lockstep_clock_drift_estimate_ratio{${node}}`, legend: '{{node}} estimated' },
@@ -137,9 +166,9 @@ const drift = timeSeries({
 });
 
 const rate = timeSeries({
-  title: 'Rate of the disciplined clock',
+  title: 'Corrected clock rate',
   description:
-    'Of the oscillator and of what makes up for it together, slews left out: clocks that keep time with each other run at one rate, whatever their oscillators do.',
+    'Hardware drift plus frequency correction, without slewing. Clocks with the same corrected rate stay synchronised between corrections.',
   queries: [
     {
       expr: `1e6 * (lockstep_clock_frequency_error_ratio{${node}} + lockstep_clock_frequency_correction_ratio{${node}})`,
@@ -150,16 +179,16 @@ const rate = timeSeries({
 });
 
 const lines = timeSeries({
-  title: 'Exchanges along one line',
+  title: 'Samples in the drift estimate',
   description:
-    'How many of the newest exchanges with each peer its line is laid through. Where it falls, the line has bent: a crystal runs at another rate.',
-  queries: [{ expr: `lockstep_peer_line_exchanges{${node}} >= 0`, legend: '{{peer}} as {{node}} sees it' }],
+    'The number of recent exchanges with a peer that fit one straight line of offset over time. The number drops when the rate of either hardware clock changes.',
+  queries: [{ expr: `lockstep_peer_line_exchanges{${node}} >= 0`, legend: '{{peer}} measured by {{node}}' }],
   min: 0,
 });
 
 const status = timeline({
-  title: 'Status of the clocks',
-  description: 'What each node says of its own clock. A gap: the node was down.',
+  title: 'Clock status',
+  description: 'The synchronisation status that each node reports. A gap means that the node was down.',
   queries: [
     { expr: stateOf('lockstep_clock_state', 'state', ['unknown', 'synchronized', 'free_running', 'disrupted'], 'node', node), legend: '{{node}}' },
   ],
@@ -172,44 +201,48 @@ const status = timeline({
 });
 
 const roundTrips = heatmap({
-  title: 'Round trips of clock probes',
-  description: 'All nodes together, on the raw clock of the node that asked. The error of one reading is at most half its round trip.',
+  title: 'Round-trip time distribution',
+  description:
+    'Clock requests per second by round-trip time, for the selected nodes. The error of one clock reading is at most half its round-trip time.',
   queries: [{ expr: `sum by (le) (rate(${roundTrip}_bucket{${node},${algorithm}}[$__rate_interval]))`, legend: '{{le}}' }],
   unit: 's',
 });
 
 const quantiles = timeSeries({
-  title: 'Round trips, median and 95 %',
-  description: 'Over the last minute. The estimator prefers the fastest of several probes, so the bound is nearer the lower edge than the median.',
-  queries: [0.5, 0.95].map((q) => ({ expr: quantile(q, roundTrip, 'le', `${node},${algorithm}`), legend: `${100 * q} %` })),
+  title: 'Round-trip time percentiles',
+  description:
+    'The median and 95th percentile over the last minute. A node prefers the fastest of several requests, so its error bound depends more on the minimum than on the median.',
+  queries: [0.5, 0.95].map((q) => ({ expr: quantile(q, roundTrip, 'le', `${node},${algorithm}`), legend: percentileName(q) })),
   unit: 's',
   min: 0,
 });
 
 const seen = timeSeries({
-  title: 'Offsets as the leader sees them',
-  description: "Each peer's clock minus the leader's, as last read. From these a coordinator takes the average that everybody moves to.",
-  queries: [{ expr: 'lockstep_peer_offset_seconds and on (node) (lockstep_election_is_leader == 1)', legend: '{{peer}} as {{node}} sees it' }],
+  title: 'Offsets measured by the leader',
+  description: "Each member's clock minus the leader's clock, as the leader last measured it. The Berkeley algorithm averages these values.",
+  queries: [{ expr: 'lockstep_peer_offset_seconds and on (node) (lockstep_election_is_leader == 1)', legend: '{{peer}} measured by {{node}}' }],
   unit: 's',
+  axis: 'symlog',
 });
 
 const rounds = timeSeries({
-  title: 'Rounds by result',
-  description: 'Rounds of Berkeley and readings of Cristian that ended in ten seconds, by how they ended.',
+  title: 'Synchronisation rounds',
+  description: 'Berkeley rounds, Cristian readings and Marzullo surveys that ended in the last ten seconds, by result.',
   queries: [{ expr: counted(`lockstep_sync_rounds_total{${node},${algorithm}}`, 'algorithm, result'), legend: '{{algorithm}} {{result}}' }],
   min: 0,
 });
 
 const discarded = timeSeries({
-  title: 'Samples not used',
-  description: 'Readings of other clocks that were left out in ten seconds: outside the largest group, too late, or of an older round.',
+  title: 'Discarded samples',
+  description:
+    'Clock readings discarded in the last ten seconds, by reason: outlier (outside the largest group of clocks that agree), slow (arrived too late) or stale (from an earlier round).',
   queries: [{ expr: counted(`lockstep_sync_samples_discarded_total{${node}}`, 'reason'), legend: '{{reason}}' }],
   min: 0,
 });
 
 const containment = timeSeries({
-  title: 'Share of its bound',
-  description: 'How much of what it claims the estimate of each node needs. Below 100 % the true offset lies within the claim.',
+  title: 'Error / bound',
+  description: "The error of each node's estimated offset divided by its error bound. The bound is correct while the value is at most 100%.",
   queries: [{ expr: `abs(${offset} - ${trueOffset}) / (lockstep_clock_offset_bound_seconds{${node}} > 0)`, legend: '{{node}}' }],
   unit: 'percentunit',
   min: 0,
@@ -220,21 +253,23 @@ const containment = timeSeries({
 });
 
 const made = timeSeries({
-  title: 'What a bound is made of',
+  title: 'Root distance and error bound',
   description:
-    'Half the round trip to the leader, and what has grown since the last sample; dashed what the node claims, which is at least their sum.',
+    'Root distance is half the round-trip time to the leader plus the uncertainty added since the last sample. Dashed: the error bound, which is at least as large.',
   queries: [
     { expr: `node:lockstep_sync_root_distance_seconds:sum{${node}}`, legend: '{{node}}' },
-    { expr: bound, legend: '{{node}} claims' },
+    { expr: bound, legend: '{{node}} bound' },
   ],
   unit: 's',
   min: 0,
-  overrides: [dashed('/ claims$/')],
+  axis: 'symlog',
+  overrides: [dashed('/ bound$/')],
 });
 
 const age = timeSeries({
-  title: 'Since the last accepted round',
-  description: 'Of those who follow: until the next one the claim grows by what two clocks may drift apart. A leader claims 0, and waits for none.',
+  title: 'Time since the last synchronisation',
+  description:
+    'The time since each follower last accepted a round. Its error bound grows during this time, because the clocks may drift apart. The leader is not shown.',
   queries: [
     {
       expr: `time() - lockstep_sync_last_success_timestamp_seconds{${node}} unless on (node) lockstep_election_is_leader == 1`,
@@ -246,63 +281,90 @@ const age = timeSeries({
 });
 
 const corrected = timeSeries({
-  title: 'Corrections',
-  description: 'Slewed in ten seconds, by direction, and steps. A step is for a clock that is far off when it starts, and never once it is set.',
-  queries: [
-    { expr: counted(`lockstep_clock_slewed_seconds_total{${node}}`, 'node, direction'), legend: '{{node}} {{direction}}' },
-    { expr: counted(`lockstep_clock_steps_total{${node}}`, 'node, direction'), legend: '{{node}} steps {{direction}}' },
-  ],
+  title: 'Time corrected by slewing',
+  description: 'The time that each clock was slewed in the last ten seconds. Solid: forward. Dashed: backward.',
+  queries: [{ expr: counted(`lockstep_clock_slewed_seconds_total{${node}}`, 'node, direction'), legend: '{{node}} {{direction}}' }],
   unit: 's',
   min: 0,
-  overrides: [{ matcher: { id: 'byRegexp', options: '/ steps /' }, properties: [{ id: 'unit', value: 'none' }] }],
+  axis: 'symlog',
+  overrides: [dashed('/ backward$/')],
+});
+
+const steps = timeSeries({
+  title: 'Clock steps',
+  description:
+    'Corrections applied as one jump in the last ten seconds. A node steps its clock only if it is far off at the start. Solid: forward. Dashed: backward.',
+  queries: [{ expr: counted(`lockstep_clock_steps_total{${node}}`, 'node, direction'), legend: '{{node}} {{direction}}' }],
+  min: 0,
+  overrides: [dashed('/ backward$/')],
 });
 
 const verdicts = timeline({
-  title: 'Verdicts on the clocks',
-  description: 'What the checkers find of each promise. An expected violation is the lesson: what the rule needs was taken away.',
+  title: 'Clock invariants',
+  description: verdictsDescription,
   queries: [{ expr: verdictsOn('(clock|berkeley|cristian)[.].+'), legend: '{{rule}}' }],
   states: verdictStates,
 });
 
 const claim = timeSeries({
-  title: 'The claim of $node',
+  title: 'Error bound of $node',
   description:
-    'Offset as estimated minus the true offset, inside the band that the node claims. A line that leaves the band is a false claim. Dashed: the narrower claim that rests on steady crystals as well.',
+    "The line is the estimated offset minus the true offset. The band is the node's error bound; the bound is wrong if the line leaves it. Dashed: the tighter bound that also assumes a constant drift rate.",
   queries: [
-    { expr: bound, legend: 'bound' },
-    { expr: `-1 * ${bound}`, legend: 'bound, below' },
-    { expr: steady, legend: 'if crystals are steady' },
-    { expr: `-1 * ${steady}`, legend: 'if crystals are steady, below' },
-    { expr: `${offset} - ${trueOffset}`, legend: 'estimate minus truth' },
+    { expr: bound, legend: 'upper bound' },
+    { expr: `-1 * ${bound}`, legend: 'lower bound' },
+    { expr: steady, legend: 'bound at constant drift' },
+    { expr: `-1 * ${steady}`, legend: 'lower bound at constant drift' },
+    { expr: `${offset} - ${trueOffset}`, legend: '{{node}} estimation error' },
   ],
   unit: 's',
+  axis: 'symlog',
   overrides: [
-    dashed('/^if crystals/'),
-    { matcher: { id: 'byRegexp', options: '/^if crystals/' }, properties: [{ id: 'color', value: { mode: 'fixed', fixedColor: 'green' } }] },
-    edge('bound', [
-      { id: 'custom.fillBelowTo', value: 'bound, below' },
+    colour('/^(upper |lower )?bound/', 'gray'),
+    dashed('/ at constant drift$/'),
+    withoutLegend('upper bound', [
+      { id: 'custom.lineWidth', value: 0 },
+      { id: 'custom.fillBelowTo', value: 'lower bound' },
       { id: 'custom.fillOpacity', value: 20 },
     ]),
-    edge('bound, below'),
-    { matcher: { id: 'byName', options: 'estimate minus truth' }, properties: [{ id: 'color', value: { mode: 'fixed', fixedColor: 'blue' } }] },
+    withoutLegend('lower bound', [{ id: 'custom.lineWidth', value: 0 }]),
+    withoutLegend('lower bound at constant drift'),
   ],
 });
 
-/** The claims come last: they are repeated for each node, and push down whatever stands below them. */
 export const clocks = dashboard({
   uid: 'lockstep-clocks',
   title: 'Clocks',
-  description: 'Are the clocks in step, and does every node keep what it claims?',
-  algorithms: { choice: 'clock', label: 'Clock rule', counter: 'lockstep_sync_rounds_total' },
+  description: 'Clock synchronisation: the offset, drift and error bound of each node.',
+  algorithms: { choice: 'clock', label: 'Clock algorithm', counter: 'lockstep_sync_rounds_total' },
   rows: [
     { height: 4, panels: headline },
-    { height: 9, panels: [errors, offsets] },
-    { height: 7, panels: [spread, pending] },
-    { height: 7, panels: [drift, rate, lines] },
-    { height: 8, panels: [status, roundTrips, quantiles] },
-    { height: 7, panels: [containment, made, age] },
-    { height: 7, panels: [seen, rounds, discarded] },
-    { height: 6, panels: [corrected, verdicts] },
-    { height: 6, panels: [repeated(claim, 'node', 4)] },
+    { height: 10, panels: [errors, trueOffsets, spread] },
+  ],
+  sections: [
+    {
+      title: 'Offsets and corrections',
+      rows: [
+        { height: 9, panels: [offsets, seen] },
+        { height: 9, panels: [pending, corrected, steps] },
+      ],
+    },
+    { title: 'Drift', rows: [{ height: 9, panels: [drift, rate, lines] }] },
+    {
+      title: 'Synchronisation rounds and round-trip times',
+      rows: [
+        { height: 8, panels: [rounds, discarded, age] },
+        { height: 8, panels: [roundTrips, quantiles] },
+      ],
+    },
+    { title: 'Status and invariants', rows: [{ height: 9, panels: [status, verdicts] }] },
+    {
+      title: 'Error bounds',
+      rows: [
+        { height: 4, panels: boundFigures },
+        { height: 8, panels: [containment, made] },
+        { height: 8, panels: [repeated(claim, 'node', 4)] },
+      ],
+    },
   ],
 });

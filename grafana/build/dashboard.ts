@@ -1,6 +1,8 @@
 /** What is the same for every dashboard: five minutes that move each second, what can be chosen, annotations, links. */
+import { electionNames } from '../../shared/elections/index.ts';
+import { lockNames } from '../../shared/locks/index.ts';
 import type { Choice } from './expressions.ts';
-import { layout, type Row } from './panels.ts';
+import { layout, type Row, type Section } from './layout.ts';
 import type { Dashboard, Link, Variable } from './schema.ts';
 
 interface Annotation {
@@ -17,6 +19,7 @@ interface About {
   /** What is chosen beside the nodes, and the counter by whose label: where there is a choice. */
   readonly algorithms?: { readonly choice: Choice; readonly label: string; readonly counter: string };
   readonly rows: readonly Row[];
+  readonly sections?: readonly Section[];
 }
 
 /** The console and the ledger are targets too, but have no clock to be kept in step. */
@@ -25,6 +28,12 @@ const NODES = 'label_values(up{job="lockstep",role=~"member|device"}, node)';
 const CONSOLE = 'label_values(lockstep_console_info, url)';
 /** Until it was asked. */
 const LOCAL = 'http://localhost:8080';
+
+/**
+ * The regular expression that "All" stands for. Without one, Grafana uses the values that it last fetched, which omit an algorithm that was
+ * just switched on. Elections and locks are listed by name because they also select message kinds, and `.+` would match every kind.
+ */
+const allValues = { node: '.+', clock: '.+', election: `(${electionNames.join('|')})`, mutex: `(${lockNames.join('|')})` };
 
 /** What passes between two scrapes is marked all the same: a step of the graph may be longer. */
 const here = '[$__rate_interval]';
@@ -36,20 +45,20 @@ const annotations: readonly Annotation[] = [
     name: 'Leader changes',
     expr: `max(increase(lockstep_election_leader_changes_seen_total${here})) > 0`,
     iconColor: 'purple',
-    titleFormat: 'The leader changed',
+    titleFormat: 'Leader changed',
   },
   {
     name: 'Elections',
     expr: `sum by (algorithm) (increase(lockstep_election_started_total${here})) > 0`,
     iconColor: 'blue',
-    titleFormat: 'An election is held: {{algorithm}}',
+    titleFormat: 'Election: {{algorithm}}',
   },
   // A clock that is made to jump is over with it at once, and is in force at no scrape.
   {
     name: 'Faults',
     expr: `sum by (kind) (max_over_time(lockstep_faults_active${here})) > 0 or sum by (kind) (increase(lockstep_clock_faults_total{kind="step"}${here})) > 0`,
     iconColor: 'orange',
-    titleFormat: 'A fault: {{kind}}',
+    titleFormat: 'Fault: {{kind}}',
   },
   { name: 'Alerts', expr: 'ALERTS{alertstate="firing"} > 0', iconColor: 'yellow', titleFormat: '{{alertname}} {{node}}' },
   {
@@ -60,7 +69,7 @@ const annotations: readonly Annotation[] = [
   },
 ];
 
-export function dashboard({ uid, title, description, algorithms, rows }: About): Dashboard {
+export function dashboard({ uid, title, description, algorithms, rows, sections }: About): Dashboard {
   return {
     uid,
     title,
@@ -76,19 +85,19 @@ export function dashboard({ uid, title, description, algorithms, rows }: About):
     links: [
       link({ type: 'dashboards', title: 'Lockstep', tags: ['lockstep'], includeVars: true }),
       // It is told the range, but is live: all that it can show is the last minute.
-      link({ type: 'link', title: 'Control room', url: '$console', targetBlank: true }),
+      link({ type: 'link', title: 'Web UI', url: '$console', targetBlank: true }),
     ],
     templating: {
       list: [
         chosen('node', 'Node', NODES),
         ...(algorithms === undefined ? [] : [chosen(algorithms.choice, algorithms.label, `label_values(${algorithms.counter}, algorithm)`)]),
-        { ...variable('console', 'Control room', CONSOLE), hide: 2, current: { text: LOCAL, value: LOCAL } },
+        { ...variable('console', 'Web UI', CONSOLE), hide: 2, current: { text: LOCAL, value: LOCAL } },
       ],
     },
     annotations: {
       list: annotations.map((each) => ({ datasource: { type: 'prometheus', uid: 'prometheus' }, enable: true, step: '1s', ...each })),
     },
-    panels: layout(rows),
+    panels: layout(rows, sections),
   };
 }
 
@@ -110,9 +119,10 @@ const variable = (name: string, label: string, query: string): Variable => ({
   sort: 0,
 });
 
-const chosen = (name: string, label: string, query: string): Variable => ({
+const chosen = (name: keyof typeof allValues, label: string, query: string): Variable => ({
   ...variable(name, label, query),
   multi: true,
   includeAll: true,
+  allValue: allValues[name],
   current: { text: ['All'], value: ['$__all'] },
 });

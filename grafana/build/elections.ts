@@ -1,8 +1,22 @@
 /** The second dashboard: who leads, since when, and what it cost to find out. */
+import { colour, electionKindOverrides } from './colours.ts';
 import { dashboard } from './dashboard.ts';
-import { algorithmOf, counted, kindOf, node, none, plain, quantile, stateOf, verdictStates, verdictsOn } from './expressions.ts';
+import {
+  algorithmOf,
+  counted,
+  kindOf,
+  node,
+  none,
+  percentileName,
+  plain,
+  quantile,
+  stateOf,
+  verdictStates,
+  verdictsDescription,
+  verdictsOn,
+} from './expressions.ts';
 import { leader, term } from './headline.ts';
-import { dashed, history, stat, timeline, timeSeries } from './panels.ts';
+import { dashed, stat, timeline, timeSeries } from './panels.ts';
 
 const algorithm = algorithmOf('election');
 const kind = kindOf('election');
@@ -11,8 +25,9 @@ const parts = stateOf('lockstep_election_state', 'state', ['follower', 'leader',
 const headline = [
   leader,
   stat({
-    title: 'Leaders now',
-    description: 'How many lead by their own account. More than one at once is a lesson where the network is parted, and a fault where it is not.',
+    title: 'Number of leaders',
+    description:
+      'The number of members that consider themselves the leader. More than one is expected only during a network partition or a change of leader.',
     queries: [{ expr: 'cluster:lockstep_election_is_leader:sum', legend: 'leaders' }],
     steps: [
       { color: 'orange', value: null },
@@ -22,21 +37,21 @@ const headline = [
   }),
   term,
   stat({
-    title: 'Know a leader',
-    description: 'Members and devices that know whom to follow.',
-    queries: [{ expr: 'sum(lockstep_election_has_leader)', legend: 'know one' }],
+    title: 'Nodes with a leader',
+    description: 'The number of members and devices that know a leader.',
+    queries: [{ expr: 'sum(lockstep_election_has_leader)', legend: 'nodes' }],
     steps: plain,
   }),
   stat({
-    title: 'Changes',
-    description: 'Leader changes in the last five minutes, as the node saw them that saw most.',
+    title: 'Leader changes',
+    description: 'Changes of leader in the last five minutes, counted by the node that saw the most.',
     queries: [{ expr: 'max(increase(lockstep_election_leader_changes_seen_total[5m]))', legend: 'changes' }],
     decimals: 0,
     steps: plain,
   }),
   stat({
     title: 'False suspicions',
-    description: 'Nodes that were suspected in the last five minutes while they ran: the price of a short time-out.',
+    description: 'How often a running node was suspected of having failed in the last five minutes. A shorter timeout causes more false suspicions.',
     queries: [{ expr: 'sum(increase(lockstep_false_suspicions_total[5m]))', legend: 'false' }],
     decimals: 0,
     steps: none,
@@ -44,8 +59,8 @@ const headline = [
 ];
 
 const leadership = timeline({
-  title: 'Leadership',
-  description: 'What part each member plays. A gap: it was down. Candidates are those who wait for the outcome of an election.',
+  title: 'Role of each member',
+  description: 'Follower, candidate or leader. A candidate is waiting for the result of an election. A gap means that the member was down.',
   queries: [{ expr: parts, legend: '{{node}}' }],
   states: [
     { text: 'follower', color: 'gray' },
@@ -54,81 +69,87 @@ const leadership = timeline({
   ],
 });
 
-const knows = history({
-  title: 'Who knows a leader',
-  description: 'Red: this node follows nobody, and claims nothing of its clock beyond what it last knew.',
+const knows = timeline({
+  title: 'Leader known',
+  description: 'Whether each node knows a leader. Without a leader, a node cannot synchronise its clock. A gap means that the node was down.',
   queries: [{ expr: `lockstep_election_has_leader{${node}}`, legend: '{{node}}' }],
-  yes: 'knows one',
-  no: 'knows none',
+  states: [
+    { text: 'no leader', color: 'red' },
+    { text: 'leader known', color: 'green' },
+  ],
 });
 
 const terms = timeSeries({
   title: 'Term of each node',
-  description: 'Terms only ever rise. Nodes of different terms follow different leaderships until the lower one hears of the higher.',
+  description: 'A term number never decreases. Nodes with different terms may follow different leaders until they learn of the higher term.',
   queries: [{ expr: `lockstep_election_term{${node}}`, legend: '{{node}}' }],
   decimals: 0,
 });
 
 const started = timeSeries({
-  title: 'Elections begun',
-  description: 'How many each node called or was drawn into in ten seconds.',
+  title: 'Elections started',
+  description: 'Elections that each member started or joined in the last ten seconds.',
   queries: [{ expr: counted(`lockstep_election_started_total{${node},${algorithm}}`, 'node'), legend: '{{node}}' }],
   min: 0,
 });
 
 const duration = timeSeries({
-  title: 'How long elections took',
-  description: 'From the first call of a node until it knew the leader, over the last minute.',
+  title: 'Election duration',
+  description: 'The time from when a member starts or joins an election until it knows the leader: median and 95th percentile over the last minute.',
   queries: [0.5, 0.95].map((q) => ({
     expr: quantile(q, 'lockstep_election_duration_seconds', 'le', `${node},${algorithm}`),
-    legend: `${100 * q} %`,
+    legend: percentileName(q),
   })),
   unit: 's',
   min: 0,
 });
 
 const messages = timeSeries({
-  title: 'Messages of elections, delivered',
-  description: 'Delivered in ten seconds, and dashed what the closed form says of one election, the last one whose course it covers.',
+  title: 'Election messages by type',
+  description:
+    "Messages delivered in the last ten seconds. Dashed: the number that the algorithm's formula predicts for the last election to which the formula applied.",
   queries: [
     { expr: counted(`lockstep_messages_total{outcome="delivered",${kind}}`, 'kind'), legend: '{{kind}}' },
     { expr: `lockstep_messages_expected{${kind}}`, legend: '{{kind}} expected' },
   ],
   min: 0,
-  overrides: [dashed('/expected$/')],
+  overrides: [...electionKindOverrides, dashed('/ expected$/')],
 });
 
 const fates = timeSeries({
-  title: 'Messages of elections, by what became of them',
-  description: 'In ten seconds. Unanswered is what was sent to a process that had crashed: an answer that never comes.',
+  title: 'Election messages by outcome',
+  description: 'Messages in the last ten seconds: delivered, dropped by the network, or unanswered because the receiver had crashed.',
   queries: [{ expr: counted(`lockstep_messages_total{${kind}}`, 'outcome'), legend: '{{outcome}}' }],
   min: 0,
 });
 
 const suspicions = timeSeries({
-  title: 'Suspicions',
-  description: 'Peers that a node began to suspect in ten seconds, and those suspected although they ran.',
+  title: 'Suspected failures',
+  description:
+    'Peers that each member began to suspect in the last ten seconds. Solid: missed heartbeats. Dashed: the peer was unreachable. A suspicion is false if the peer was running.',
   queries: [
     { expr: counted(`lockstep_suspicions_total{${node}}`, 'node, why'), legend: '{{node}} {{why}}' },
-    { expr: counted('lockstep_false_suspicions_total'), legend: 'false' },
+    { expr: counted('lockstep_false_suspicions_total'), legend: 'false suspicions' },
   ],
   min: 0,
+  overrides: [dashed('/ unreachable$/'), colour('/^false suspicions$/', 'red')],
 });
 
 const detection = timeSeries({
-  title: 'From the last sign of life to the first suspicion',
-  description: 'Of nodes that stopped, over the last five minutes: median and worst. No failover is faster than this.',
+  title: 'Failure detection time',
+  description:
+    'The time from the last sign of life of a stopped node until another node suspects it: median and maximum over the last five minutes, estimated from a histogram. Failover takes at least this long.',
   queries: [0.5, 1].map((q) => ({
     expr: `histogram_quantile(${q}, sum by (le) (increase(lockstep_failure_detection_seconds_bucket[5m])))`,
-    legend: q === 1 ? 'worst' : 'median',
+    legend: q === 1 ? 'maximum' : 'median',
   })),
   unit: 's',
   min: 0,
 });
 
 const verdicts = timeline({
-  title: 'Verdicts on elections',
-  description: 'What the checkers find of each promise. An expected violation is the lesson: what the rule needs was taken away.',
+  title: 'Election invariants',
+  description: verdictsDescription,
   queries: [{ expr: verdictsOn('(election|ring)[.].+'), legend: '{{rule}}' }],
   states: verdictStates,
 });
@@ -136,11 +157,11 @@ const verdicts = timeline({
 export const elections = dashboard({
   uid: 'lockstep-elections',
   title: 'Elections',
-  description: 'Who leads, since when, and what did it cost to find out?',
-  algorithms: { choice: 'election', label: 'Election', counter: 'lockstep_election_started_total' },
+  description: 'Leader election: roles, terms, failure detection and message counts.',
+  algorithms: { choice: 'election', label: 'Election algorithm', counter: 'lockstep_election_started_total' },
   rows: [
     { height: 4, panels: headline },
-    { height: 8, panels: [leadership, knows] },
+    { height: 9, panels: [leadership, knows] },
     { height: 7, panels: [terms, started, duration] },
     { height: 8, panels: [messages, fates] },
     { height: 7, panels: [suspicions, detection] },

@@ -43,6 +43,8 @@ export const orNobody = (expr: string): string => `${expr} or on () label_replac
 export const quantile = (q: number, histogram: string, by = 'le', matchers = node): string =>
   `histogram_quantile(${q}, sum by (${by}) (rate(${histogram}_bucket{${matchers}}[1m])))`;
 
+export const percentileName = (q: number): string => (q === 0.5 ? 'median' : `${100 * q}th percentile`);
+
 /** One number for the state that is in force, in the order of the states; the first is 0. */
 export const stateOf = (metric: string, label: string, states: readonly string[], by: string, matchers = ''): string =>
   states
@@ -54,6 +56,9 @@ export const stateOf = (metric: string, label: string, states: readonly string[]
 /** The verdicts on rules, as a timeline reads them. */
 export const verdictsOn = (rules: string): string =>
   stateOf('lockstep_rule_verdict', 'verdict', ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'], 'rule', `rule=~"${rules}"`);
+
+export const verdictsDescription =
+  'The verdict of the checker on each invariant. An expected violation means that an assumption of the invariant was broken, for example by an injected fault. A bug is a violation with all assumptions intact.';
 
 export const verdictStates = [
   { text: 'holds', color: 'green' },

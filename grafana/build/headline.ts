@@ -4,15 +4,16 @@ import { stat } from './panels.ts';
 
 export const leader = stat({
   title: 'Leader',
-  description: 'Who leads by its own account. Two names are two leaders: a partition, or a change that not everybody has seen.',
+  description:
+    'The node that considers itself the leader. Two names mean a network partition, or a change of leader that has not reached every node.',
   queries: [{ expr: orNobody('lockstep_election_is_leader == 1'), legend: '{{node}}' }],
-  steps: [{ color: 'purple', value: null }],
+  steps: plain,
   shows: 'name',
 });
 
 export const term = stat({
   title: 'Term',
-  description: 'The number of the highest term that any node has accepted. It rises with each leader.',
+  description: 'The highest term number that any node has accepted. It increases with each new leader.',
   queries: [{ expr: 'max(lockstep_election_term)', legend: 'term' }],
   steps: plain,
 });

@@ -5,34 +5,34 @@
  */
 import { dashboard } from './dashboard.ts';
 import { averaged, counted, node, none, plain } from './expressions.ts';
-import { heatmap, history, repeated, stat, timeSeries } from './panels.ts';
+import { dashed, heatmap, repeated, stat, timeline, timeSeries } from './panels.ts';
 
 const delay = 'lockstep_link_delay_seconds';
 
 const headline = [
   stat({
     title: 'Version',
-    description: 'What runs. Two versions are a cluster in the middle of an update.',
+    description: 'The versions of Lockstep and of its wire protocol. Two entries mean that an upgrade is in progress.',
     queries: [{ expr: 'count by (version, wire) (lockstep_build_info)', legend: '{{version}}, wire {{wire}}' }],
     steps: plain,
     shows: 'name',
   }),
   stat({
     title: 'Links up',
-    description: 'Pairs of nodes of which the one believes the other alive.',
+    description: 'The number of links on which a node considers its peer alive. Each direction is counted separately.',
     queries: [{ expr: 'sum(lockstep_peer_up)', legend: 'links' }],
     steps: plain,
   }),
   stat({
     title: 'Messages per second',
-    description: 'Delivered, of all nodes together. Heartbeats are not counted.',
+    description: 'Messages delivered per second, from all nodes. Heartbeats are not counted.',
     queries: [{ expr: 'sum(cluster:lockstep_messages:rate5s{outcome="delivered"})', legend: 'delivered' }],
     decimals: 1,
     steps: plain,
   }),
   stat({
-    title: 'Lost',
-    description: 'Share of all messages of the last minute that a loss or a cut link took.',
+    title: 'Message loss',
+    description: 'The fraction of messages in the last minute that were dropped by packet loss or a cut link.',
     queries: [
       {
         expr: 'sum(rate(lockstep_messages_total{outcome="dropped"}[1m])) / sum(rate(lockstep_messages_total[1m]))',
@@ -46,8 +46,8 @@ const headline = [
     ],
   }),
   stat({
-    title: 'Faults in force',
-    description: 'How many faults nodes know of in themselves. A pause or a crash they cannot tell.',
+    title: 'Active faults',
+    description: 'The number of injected faults that the nodes report. A paused or crashed node cannot report its fault.',
     queries: [{ expr: 'sum(lockstep_faults_active)', legend: 'faults' }],
     steps: [
       { color: 'green', value: null },
@@ -55,97 +55,109 @@ const headline = [
     ],
   }),
   stat({
-    title: 'Stood still',
-    description: 'Times in the last five minutes that a process did not run for half a second or more.',
+    title: 'Process stalls',
+    description: 'How often a process did not run for half a second or more in the last five minutes.',
     queries: [{ expr: 'sum(increase(lockstep_stalls_total[5m]))', legend: 'stalls' }],
     decimals: 0,
     steps: none,
   }),
 ];
 
-const hears = history({
-  title: 'Who hears $node',
-  description: 'Green: the node named in the row is connected to it, and does not suspect it.',
+const hears = timeline({
+  title: 'Links to $node',
+  description:
+    'Each row is a peer of this node. Up means that the peer is connected to the node and does not suspect it. A gap means that the peer was down.',
   queries: [{ expr: 'lockstep_peer_up{peer=~"$node"}', legend: '{{node}}' }],
-  yes: 'hears it',
-  no: 'does not',
+  states: [
+    { text: 'down', color: 'red' },
+    { text: 'up', color: 'green' },
+  ],
 });
 
 const means = timeSeries({
-  title: 'True one-way delay of each link',
-  description: 'Mean over ten seconds. The two directions of a link need not be equal, which no node can measure alone.',
+  title: 'One-way delay by link',
+  description:
+    "The true delay, averaged over ten seconds, in the sender's colour. The two directions of a link can differ, and the nodes cannot measure this difference.",
   queries: [{ expr: averaged(`rate(${delay}_sum{${node}}[10s]) / (rate(${delay}_count{${node}}[10s]) > 0)`), legend: '{{peer}} to {{node}}' }],
   unit: 's',
   min: 0,
 });
 
 const delays = heatmap({
-  title: 'True one-way delays',
-  description: 'All links of the chosen nodes together. From these a node must guess the time of another.',
+  title: 'One-way delay distribution',
+  description:
+    'Frames per second by true one-way delay, on all links to the selected nodes. Variation in delay limits the accuracy of clock synchronisation.',
   queries: [{ expr: `sum by (le) (rate(${delay}_bucket{${node}}[$__rate_interval]))`, legend: '{{le}}' }],
   unit: 's',
 });
 
 const roundTrips = timeSeries({
-  title: 'Round trip by peer',
-  description: 'The last probe of each peer. Only who reads a clock probes: the leader under Berkeley, everybody under Cristian.',
-  queries: [{ expr: `lockstep_peer_round_trip_seconds{${node}}`, legend: '{{node}} to {{peer}} and back' }],
+  title: 'Round-trip time by link',
+  description:
+    "The round-trip time of the last clock request to each peer, in the requester's colour. With the Berkeley algorithm the leader sends the requests; with Cristian's algorithm the followers do.",
+  queries: [{ expr: `lockstep_peer_round_trip_seconds{${node}}`, legend: '{{node}} to {{peer}}' }],
   unit: 's',
   min: 0,
 });
 
 const kinds = timeSeries({
-  title: 'Messages by kind',
-  description: 'Delivered per second, of all nodes together. Heartbeats keep the cluster together, and are not counted.',
+  title: 'Messages by type',
+  description: 'Messages delivered per second, from all nodes. Heartbeats are not counted.',
   queries: [{ expr: averaged('cluster:lockstep_messages:rate5s{outcome="delivered"}'), legend: '{{kind}}' }],
   min: 0,
 });
 
 const lost = timeSeries({
-  title: 'Messages not delivered',
-  description: 'In ten seconds, by sender: dropped by a loss or a cut link, or sent to a process that had crashed.',
+  title: 'Undelivered messages',
+  description:
+    'Messages in the last ten seconds, by sender. Solid: dropped by packet loss or a cut link. Dashed: unanswered because the receiver had crashed.',
   queries: [{ expr: counted(`lockstep_messages_total{${node},outcome=~"dropped|unanswered"}`, 'node, outcome'), legend: '{{node}} {{outcome}}' }],
   min: 0,
+  overrides: [dashed('/ unanswered$/')],
 });
 
 const rejected = timeSeries({
-  title: 'Frames not used',
-  description: 'In ten seconds, by why. Stale ones are what a change of leader leaves behind; malformed ones are an attack or a fault.',
+  title: 'Rejected frames',
+  description:
+    'Frames rejected in the last ten seconds, by reason. Stale frames are normal after a change of leader. Malformed frames indicate a fault or an attack.',
   queries: [
     { expr: counted(`lockstep_frames_rejected_total{${node}}`, 'reason'), legend: '{{reason}}' },
-    { expr: counted(`lockstep_frame_fields_ignored_total{${node}}`), legend: 'only fields of a newer version' },
+    { expr: counted(`lockstep_frame_fields_ignored_total{${node}}`), legend: 'unknown fields ignored' },
   ],
   min: 0,
 });
 
 const links = timeSeries({
-  title: 'Links opened again, and peers refused',
-  description: 'In ten seconds. A peer that is refused could not prove who it is.',
+  title: 'Reconnections and failed handshakes',
+  description: 'Links that each node reopened in the last ten seconds. Dashed: handshakes that were rejected, by reason.',
   queries: [
-    { expr: counted(`lockstep_peer_reconnects_total{${node}}`, 'node'), legend: '{{node}} again' },
-    { expr: counted('lockstep_peer_auth_failures_total', 'reason'), legend: 'refused: {{reason}}' },
+    { expr: counted(`lockstep_peer_reconnects_total{${node}}`, 'node'), legend: '{{node}} reconnections' },
+    { expr: counted('lockstep_peer_auth_failures_total', 'reason'), legend: 'rejected: {{reason}}' },
   ],
   min: 0,
+  overrides: [dashed('/^rejected: /')],
 });
 
 const queue = timeSeries({
   title: 'Send queues',
-  description: 'Bytes that wait in the socket to a peer that does not read: of one that is paused they pile up.',
+  description:
+    "Bytes waiting to be sent to each peer, in the sender's colour. The queue grows if the peer does not read, for example while it is paused.",
   queries: [{ expr: `lockstep_peer_send_queue_bytes{${node}}`, legend: '{{node}} to {{peer}}' }],
   unit: 'bytes',
   min: 0,
 });
 
 const faults = timeSeries({
-  title: 'Faults in force',
-  description: 'By kind, as the nodes know them: what was done to their clocks, what they are made to say, what their links lose.',
-  queries: [{ expr: `sum by (node, kind) (lockstep_faults_active{${node}}) > 0`, legend: '{{node}}: {{kind}}' }],
+  title: 'Active faults by node',
+  description: 'Injected faults that each node reports, by type: clock faults, false clock readings and packet loss.',
+  queries: [{ expr: `sum by (node, kind) (lockstep_faults_active{${node}}) > 0`, legend: '{{node}} {{kind}}' }],
   min: 0,
+  noValue: 'None',
 });
 
 const lag = timeSeries({
-  title: 'Event-loop lag, 99 %',
-  description: 'How late a program comes to its work. Above 10 ms the host is overloaded, and timings do not count.',
+  title: 'Event loop lag',
+  description: 'How late each process runs its timers (99th percentile). Above 10 ms the host is overloaded, and timing measurements are unreliable.',
   // From one look at the clock to the next: a tenth of a second, where it is not late (`services/node/metrics.ts`).
   queries: [{ expr: 'clamp_min(nodejs_eventloop_lag_p99_seconds{job="lockstep"} - 0.1, 0)', legend: '{{node}}' }],
   unit: 's',
@@ -161,15 +173,16 @@ const stalled =
   'max_over_time(sum by (node) (clamp_min(lockstep_stalls_total - last_over_time(lockstep_stalls_total[10m] offset 10s), 0))[$__interval:1s])';
 
 const stalls = timeSeries({
-  title: 'Stood still',
-  description: 'Gaps of half a second or more in ten seconds: paused, frozen, or blocked. A node that is paused tells of it afterwards.',
+  title: 'Process stalls by node',
+  description:
+    'How often each process did not run for half a second or more in the last ten seconds. A paused node reports the stall after it resumes.',
   queries: [{ expr: stalled, legend: '{{node}}' }],
   min: 0,
 });
 
 const memory = timeSeries({
   title: 'Resident memory',
-  description: 'Of each program. A container is given 192 MB.',
+  description: 'The memory that each process uses. The limit of each container is 192 MiB.',
   queries: [{ expr: 'process_resident_memory_bytes{job="lockstep"}', legend: '{{node}}' }],
   unit: 'bytes',
   min: 0,
@@ -177,18 +190,19 @@ const memory = timeSeries({
 
 const ntp = timeSeries({
   title: 'NTP requests',
-  description: 'In ten seconds, by what became of them. Nodes answer ordinary NTP clients with their disciplined clock.',
+  description: 'Requests from NTP clients in the last ten seconds, by result. A node answers with its synchronised clock.',
   queries: [{ expr: counted(`lockstep_ntp_requests_total{${node}}`, 'result'), legend: '{{result}}' }],
   min: 0,
 });
 
 const viewers = timeSeries({
-  title: 'The control room',
-  description: 'Pages connected; frames that slow pages were spared, and events of nodes that could not be read, in ten seconds.',
+  title: 'Web UI',
+  description:
+    'The number of connected browsers. Also, for the last ten seconds: updates skipped for slow browsers, and node events that the console could not read.',
   queries: [
-    { expr: 'lockstep_console_viewers', legend: 'pages' },
-    { expr: counted('lockstep_console_frames_dropped_total'), legend: 'frames not sent' },
-    { expr: counted('lockstep_console_events_unreadable_total'), legend: 'events left out' },
+    { expr: 'lockstep_console_viewers', legend: 'browsers' },
+    { expr: counted('lockstep_console_frames_dropped_total'), legend: 'skipped updates' },
+    { expr: counted('lockstep_console_events_unreadable_total'), legend: 'unreadable events' },
   ],
   min: 0,
 });
@@ -196,7 +210,7 @@ const viewers = timeSeries({
 export const network = dashboard({
   uid: 'lockstep-network',
   title: 'Network and processes',
-  description: 'What became of the frames, and are the programs themselves well?',
+  description: 'Link delays, message delivery, injected faults and process health.',
   rows: [
     { height: 4, panels: headline },
     { height: 8, panels: [means, delays, roundTrips] },
@@ -204,6 +218,6 @@ export const network = dashboard({
     { height: 7, panels: [links, queue, faults] },
     { height: 7, panels: [lag, stalls, memory] },
     { height: 6, panels: [ntp, viewers] },
-    { height: 6, panels: [repeated(hears, 'node', 4)] },
+    { height: 9, panels: [repeated(hears, 'node', 4)] },
   ],
 });

@@ -5,18 +5,15 @@
  * They write the classic model, which is the one that file provisioning takes. Nothing here reads a clock or draws a
  * number: the same source gives the same bytes, and a test compares them with the committed files.
  */
+import { nodeOverrides } from './colours.ts';
 import type { Defaults, Kind, Options, Override, Panel, Step, Target } from './schema.ts';
 
 const DATASOURCE = { type: 'prometheus', uid: 'prometheus' } as const;
 
 export interface Query {
   readonly expr: string;
-  /** What one series is called. Series of the same name have the same colour in every panel. */
+  /** The series name. A series whose name starts with `{{node}}` or `{{peer}}` has the colour of that node. */
   readonly legend: string;
-}
-
-interface Placed extends Panel {
-  readonly id: number;
 }
 
 interface About {
@@ -48,36 +45,51 @@ const panel = <K extends Kind>(type: K, about: About, defaults: Defaults<K>, opt
   options,
 });
 
-const byName = { mode: 'palette-classic-by-name' } as const;
+const coloursOf = ({ queries }: About): readonly Override[] =>
+  queries.some(({ legend }) => /^\{\{(node|peer)\}\}/.test(legend)) ? nodeOverrides : [];
+
 const legend = { displayMode: 'list', placement: 'bottom', showLegend: true, calcs: [] } as const;
+
+/** `symlog` is logarithmic on both sides of zero and linear near it, so that 1 s and 0.3 ms are readable on one axis. */
+const axes = {
+  'from-zero': { axisSoftMin: 0, axisSoftMax: 0 },
+  fitted: {},
+  symlog: { scaleDistribution: { type: 'symlog', log: 10, linearThreshold: 0.0001 } },
+} as const;
 
 interface Lines extends About {
   readonly overrides?: readonly Override[];
-  /** Drawn as dashed lines, so that a reader sees what is much. */
+  /** Drawn as dashed lines. */
   readonly thresholds?: readonly Step[];
   readonly decimals?: number;
   readonly min?: number;
+  readonly axis?: keyof typeof axes;
+  /** Replaces "No data", for a panel that is empty in a healthy cluster. */
+  readonly noValue?: string;
 }
 
-/** Lines over time. Gaps stay gaps: a node that is down says nothing. */
-export function timeSeries({ overrides, thresholds, decimals, min, ...about }: Lines): Panel {
+/** Lines over time, with a gap while a node is down. */
+export function timeSeries({ overrides = [], thresholds, decimals, min, axis = 'from-zero', noValue, ...about }: Lines): Panel {
   const defaults: Defaults<'timeseries'> = {
-    color: byName,
+    // `palette-classic-by-name` hashes the series name, and can give two series of one panel the same colour.
+    color: { mode: 'palette-classic' },
     ...(decimals === undefined ? {} : { decimals }),
     ...(min === undefined ? {} : { min }),
+    ...(noValue === undefined ? {} : { noValue }),
     ...(thresholds === undefined ? {} : { thresholds: { mode: 'absolute', steps: thresholds } }),
     custom: {
       drawStyle: 'line',
       lineWidth: 1,
       fillOpacity: 0,
-      showPoints: 'never',
+      // With `never`, a single sample between two gaps is invisible.
+      showPoints: 'auto',
+      pointSize: 3,
       spanNulls: false,
-      axisSoftMin: 0,
-      axisSoftMax: 0,
+      ...axes[axis],
       thresholdsStyle: { mode: thresholds === undefined ? 'off' : 'dashed' },
     },
   };
-  return panel('timeseries', about, defaults, { legend, tooltip: { mode: 'multi', sort: 'desc' } }, overrides);
+  return panel('timeseries', about, defaults, { legend, tooltip: { mode: 'multi', sort: 'desc' } }, [...coloursOf(about), ...overrides]);
 }
 
 interface Stat extends About {
@@ -95,17 +107,23 @@ export function stat({ steps, decimals, shows = 'value', ...about }: Stat): Pane
     ...(decimals === undefined ? {} : { decimals }),
     thresholds: { mode: 'absolute', steps },
   };
-  return panel('stat', about, defaults, {
-    colorMode: 'value',
-    graphMode: 'none',
-    justifyMode: 'center',
-    orientation: 'auto',
-    textMode: shows,
-    wideLayout: true,
-    showPercentChange: false,
-    percentChangeColorMode: 'standard',
-    reduceOptions: { calcs: ['lastNotNull'], fields: '', values: false },
-  });
+  return panel(
+    'stat',
+    about,
+    defaults,
+    {
+      colorMode: 'value',
+      graphMode: 'none',
+      justifyMode: 'center',
+      orientation: 'auto',
+      textMode: shows,
+      wideLayout: true,
+      showPercentChange: false,
+      percentChangeColorMode: 'standard',
+      reduceOptions: { calcs: ['lastNotNull'], fields: '', values: false },
+    },
+    coloursOf(about),
+  );
 }
 
 /** A band of colour for each series; equal neighbours are merged, and a gap means that the node was down. */
@@ -114,24 +132,17 @@ export function timeline(about: About & { readonly states: readonly { readonly t
   return panel(
     'state-timeline',
     about,
-    { mappings: [{ type: 'value', options }], custom: { fillOpacity: 75, lineWidth: 0 } },
+    // Grafana's default colour mode for this panel is a continuous one, for which it draws no legend.
+    { color: { mode: 'fixed', fixedColor: 'gray' }, mappings: [{ type: 'value', options }], custom: { fillOpacity: 75, lineWidth: 0 } },
     { mergeValues: true, showValue: 'auto', alignValue: 'left', rowHeight: 0.85, legend, tooltip: { mode: 'single', sort: 'none' } },
   );
 }
 
-/** A square for each scrape: what was so, and what was not. */
-export function history(about: About & { readonly yes: string; readonly no: string }): Panel {
-  const options = { 0: { text: about.no, color: 'red', index: 0 }, 1: { text: about.yes, color: 'green', index: 1 } };
-  return panel(
-    'status-history',
-    about,
-    { mappings: [{ type: 'value', options }], custom: { fillOpacity: 75, lineWidth: 0 } },
-    { showValue: 'never', rowHeight: 0.85, legend, tooltip: { mode: 'single', sort: 'none' } },
-  );
-}
-
-/** Buckets of a histogram over time, on the scale by which the buckets grow. */
-export function heatmap(about: About & { readonly unit: string }): Panel {
+/**
+ * Histogram buckets over time, one row for each bucket. `rowsFrame.yBucketScale` must stay unset: with it Grafana takes each `le` label as
+ * the lower bound of its cell, and draws every count one bucket too high.
+ */
+export function heatmap({ unit, ...about }: About & { readonly unit: string }): Panel {
   return panel(
     'heatmap',
     about,
@@ -143,10 +154,10 @@ export function heatmap(about: About & { readonly unit: string }): Panel {
       exemplars: { color: 'rgba(255,0,255,0.7)' },
       filterValues: { le: 1e-9 },
       legend: { show: true },
-      rowsFrame: { layout: 'auto', yBucketScale: { type: 'log', log: 2 } },
+      rowsFrame: { layout: 'auto' },
       showValue: 'never',
       tooltip: { mode: 'single', showColorScale: false, yHistogram: true },
-      yAxis: { axisPlacement: 'left', reverse: false, unit: about.unit },
+      yAxis: { axisPlacement: 'left', reverse: false, unit },
     },
   );
 }
@@ -164,25 +175,3 @@ export const repeated = (each: Panel, variable: string, maxPerRow: number): Pane
   repeatDirection: 'h',
   maxPerRow,
 });
-
-export interface Row {
-  readonly height: number;
-  readonly panels: readonly Panel[];
-}
-
-const WIDTH = 24;
-
-/** Rows from top to bottom, each shared evenly by its panels; ids count from 1 in reading order. */
-export function layout(rows: readonly Row[]): Placed[] {
-  const placed: Placed[] = [];
-  let y = 0;
-  for (const { height, panels } of rows) {
-    const w = WIDTH / panels.length;
-    if (!Number.isInteger(w)) throw new Error(`${panels.length} panels do not share a row of ${WIDTH} evenly`);
-    panels.forEach((each, at) => {
-      placed.push({ id: placed.length + 1, gridPos: { h: height, w, x: at * w, y }, ...each });
-    });
-    y += height;
-  }
-  return placed;
-}

@@ -9,7 +9,6 @@ import type * as heatmap from '@grafana/grafana-foundation-sdk/heatmap';
 import type * as prometheus from '@grafana/grafana-foundation-sdk/prometheus';
 import type * as stat from '@grafana/grafana-foundation-sdk/stat';
 import type * as stateTimeline from '@grafana/grafana-foundation-sdk/statetimeline';
-import type * as statusHistory from '@grafana/grafana-foundation-sdk/statushistory';
 import type * as timeSeries from '@grafana/grafana-foundation-sdk/timeseries';
 
 /** What is declared, as a file holds it: words instead of members of enums, and no functions. */
@@ -29,15 +28,10 @@ type Written<T> = unknown extends T
 
 /** The options of each kind of panel that is used, and what it adds to those of every field. */
 interface Kinds {
-  readonly heatmap: { readonly options: Written<heatmap.Options> & Rows; readonly custom: Written<heatmap.FieldConfig> };
+  readonly heatmap: { readonly options: Written<heatmap.Options>; readonly custom: Written<heatmap.FieldConfig> };
   readonly stat: { readonly options: Written<stat.Options>; readonly custom: Record<never, never> };
   readonly 'state-timeline': { readonly options: Written<stateTimeline.Options>; readonly custom: Written<stateTimeline.FieldConfig> };
-  readonly 'status-history': { readonly options: Written<statusHistory.Options>; readonly custom: Written<statusHistory.FieldConfig> };
   readonly timeseries: { readonly options: Written<timeSeries.Options>; readonly custom: Written<timeSeries.FieldConfig> };
-}
-/** Grafana 13 reads it, and its schema has yet to say so. */
-interface Rows {
-  readonly rowsFrame?: { readonly yBucketScale?: NonNullable<Written<heatmap.YAxisConfig>['scaleDistribution']> };
 }
 
 export type Kind = keyof Kinds;
@@ -57,4 +51,5 @@ export type Target = Written<prometheus.Dataquery>;
 export type Variable = Written<dashboards.VariableModel>;
 export type Link = Written<dashboards.DashboardLink>;
 export type Panel = Omit<Written<dashboards.Panel>, 'targets'> & { readonly targets: readonly Target[] };
-export type Dashboard = Omit<Written<dashboards.Dashboard>, 'panels'> & { readonly panels: readonly Panel[] };
+export type RowPanel = Omit<Written<dashboards.RowPanel>, 'panels'> & { readonly panels: readonly Panel[] };
+export type Dashboard = Omit<Written<dashboards.Dashboard>, 'panels'> & { readonly panels: readonly (Panel | RowPanel)[] };

@@ -173,7 +173,7 @@ describe('a story', () => {
     }
     if (last?.verdict.verdict !== 'holds') throw new Error('no election to which the closed form applies');
     expect(await changes(), 'the same leader is no other one').toBe(changed);
-    const panel = asked.find(({ panel, legend }) => panel === 'lockstep-elections: Messages of elections, delivered' && legend === '{{kind}}');
+    const panel = asked.find(({ panel, legend }) => panel === 'lockstep-elections: Election messages by type' && legend === '{{kind}}');
     const costs = Object.entries(last.messages).map(([kind, { delivered }]) => ({ kind, delivered }));
     await eventually(
       'the same cost on its panel',

@@ -1,5 +1,5 @@
 /** What real Prometheus answers, and whether that has the shape that a panel needs. */
-import { files } from '../../grafana/build/files.ts';
+import { dashboards, panelsOf } from '../unit/dashboards.ts';
 import { chosen } from '../unit/expressions.ts';
 import { json } from './cluster.ts';
 
@@ -53,23 +53,7 @@ export function prometheusAt(url: string): Prometheus {
   };
 }
 
-interface Panel {
-  readonly type: string;
-  readonly title: string;
-  readonly repeat?: string;
-  readonly targets: readonly { readonly expr: string; readonly legendFormat: string }[];
-  readonly fieldConfig: { readonly defaults: { readonly mappings?: readonly { readonly options: Readonly<Record<string, unknown>> }[] } };
-}
-interface Dashboard {
-  readonly uid: string;
-  readonly panels: readonly Panel[];
-  readonly annotations: { readonly list: readonly { readonly name: string; readonly expr: string }[] };
-  readonly templating: { readonly list: readonly { readonly name: string; readonly definition: string }[] };
-}
-
-export const dashboards: readonly Dashboard[] = files.map(([, text]) => JSON.parse(text));
-
-export { chosen };
+export { chosen, dashboards };
 
 export interface Asked {
   readonly panel: string;
@@ -80,10 +64,10 @@ export interface Asked {
   readonly states: readonly string[] | undefined;
 }
 
-export const asked: readonly Asked[] = dashboards.flatMap(({ uid, panels }) =>
-  panels.flatMap(({ title, type, repeat, targets, fieldConfig }) =>
+export const asked: readonly Asked[] = dashboards.flatMap((dashboard) =>
+  panelsOf(dashboard).flatMap(({ title, type, repeat, targets, fieldConfig }) =>
     targets.map(({ expr, legendFormat }) => ({
-      panel: `${uid}: ${title}`,
+      panel: `${dashboard.uid}: ${title}`,
       expr: chosen(expr, repeat !== undefined),
       legend: legendFormat,
       type,

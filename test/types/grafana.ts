@@ -5,7 +5,7 @@ export const rejected = [
   // @ts-expect-error a word that the option does not have
   { custom: { drawStyle: 'curve' } } satisfies Defaults<'timeseries'>,
   // @ts-expect-error an option of another kind of panel
-  { showValue: 'never', colorMode: 'value' } satisfies Partial<Options<'status-history'>>,
+  { showValue: 'never', colorMode: 'value' } satisfies Partial<Options<'state-timeline'>>,
   // @ts-expect-error an option that is misspelt where some series depart from the others
   { id: 'custom.lineStile', value: { fill: 'dash' } } satisfies Override['properties'][number],
   // @ts-expect-error a link that leaves out what Grafana needs

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { type Metric, metrics } from '../../shared/metrics.ts';
+import { allValues } from './dashboards.ts';
 
 interface Rule {
   readonly record?: string;
@@ -51,8 +52,7 @@ export const chosen = (expr: string, repeated = false, step = 1): string =>
   expr
     .replaceAll('$__rate_interval', `${Math.max(4, step + 1)}s`)
     .replaceAll('$__interval', `${step}s`)
-    .replaceAll('$node', repeated ? 'mit' : '.+')
-    .replaceAll(/\$\w+/g, '.+');
+    .replaceAll(/\$([a-z]+)/g, (_, name) => (repeated && name === 'node' ? 'mit' : allValues[name]));
 
 /** A counter may also be held against itself, as it was. */
 const held = (expr: string, selector: string): boolean => expr.includes(`${selector} - last_over_time(${selector}[`);

@@ -6,35 +6,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { files } from '../../grafana/build/files.ts';
-import { layout, timeSeries } from '../../grafana/build/panels.ts';
+import { layout } from '../../grafana/build/layout.ts';
+import { timeSeries } from '../../grafana/build/panels.ts';
 import { type MetricName, metrics } from '../../shared/metrics.ts';
+import { dashboards, panels, panelsOf } from './dashboards.ts';
 import { alerts, metricsIn, recording, wrong } from './expressions.ts';
 
 const at = (path: string): URL => new URL(`../../${path}`, import.meta.url);
 const yaml = (path: string) => parse(readFileSync(at(path), 'utf8'), { merge: true });
-
-interface Panel {
-  readonly id: number;
-  readonly type: string;
-  readonly title: string;
-  readonly description: string;
-  readonly datasource: { readonly uid: string };
-  readonly options: { readonly textMode?: string };
-  readonly gridPos: { readonly x: number; readonly y: number; readonly w: number; readonly h: number };
-  readonly targets: readonly { readonly expr: string; readonly datasource: { readonly uid: string } }[];
-}
-interface Dashboard {
-  readonly uid: string;
-  readonly schemaVersion: number;
-  readonly refresh: string;
-  readonly panels: readonly Panel[];
-  readonly annotations: { readonly list: readonly { readonly name: string; readonly expr: string }[] };
-  readonly templating: { readonly list: readonly { readonly name: string; readonly definition: string }[] };
-  readonly links: readonly { readonly type: string; readonly url?: string; readonly keepTime?: boolean; readonly tags?: readonly string[] }[];
-}
-
-const dashboards: Dashboard[] = files.map(([, text]) => JSON.parse(text));
-const panels = dashboards.flatMap((dashboard) => dashboard.panels);
 
 const marks = dashboards.flatMap(({ annotations }) => annotations.list.map(({ expr }) => expr));
 
@@ -122,17 +101,23 @@ describe('dashboards', () => {
 
   test.each(dashboards.map((dashboard) => [dashboard.uid, dashboard] as const))(
     '%s: every panel has an id, a place and an explanation',
-    (_, { panels }) => {
-      expect(new Set(panels.map(({ id }) => id)).size).toBe(panels.length);
-      const taken = new Map<string, string>();
-      for (const { title, description, gridPos } of panels) {
-        expect(description).not.toBe('');
-        for (let x = gridPos.x; x < gridPos.x + gridPos.w; x += 1)
-          for (let y = gridPos.y; y < gridPos.y + gridPos.h; y += 1) {
-            expect(x).toBeLessThan(24);
-            expect(taken.get(`${x},${y}`), `${title} lies on another panel`).toBeUndefined();
-            taken.set(`${x},${y}`, title);
-          }
+    (_, dashboard) => {
+      const rows = dashboard.panels.filter(({ type }) => type === 'row');
+      const all = [...rows, ...panelsOf(dashboard)];
+      expect(new Set(all.map(({ id }) => id)).size).toBe(all.length);
+      expect(new Set(all.map(({ title }) => title)).size).toBe(all.length);
+      for (const { title, description } of panelsOf(dashboard)) expect(description, title).toMatch(/\.$/);
+      // An expanded row pushes the rows below it down, so its panels can only collide with what is above them.
+      const views = [dashboard.panels, ...rows.map((row) => [...dashboard.panels.slice(0, dashboard.panels.indexOf(row) + 1), ...row.panels])];
+      for (const view of views) {
+        const taken = new Map<string, string>();
+        for (const { title, gridPos } of view)
+          for (let x = gridPos.x; x < gridPos.x + gridPos.w; x += 1)
+            for (let y = gridPos.y; y < gridPos.y + gridPos.h; y += 1) {
+              expect(x).toBeLessThan(24);
+              expect(taken.get(`${x},${y}`), `${title} lies on another panel`).toBeUndefined();
+              taken.set(`${x},${y}`, title);
+            }
       }
     },
   );
@@ -150,8 +135,10 @@ describe('dashboards', () => {
   test('where what is shown belongs to an algorithm, that can be chosen too, by a name that no other dashboard has for others', () => {
     const everywhere = ['node', 'console', '__interval', '__rate_interval'];
     const choices = dashboards.map(({ templating }) => templating.list.map(({ name }) => name).filter((name) => !everywhere.includes(name)));
-    const asked = dashboards.map(({ panels }) => {
-      const text = panels.flatMap(({ targets }) => targets.map(({ expr }) => expr)).join();
+    const asked = dashboards.map((dashboard) => {
+      const text = panelsOf(dashboard)
+        .flatMap(({ targets }) => targets.map(({ expr }) => expr))
+        .join();
       return [...new Set([...text.matchAll(/\$(\w+)/g)].map(([, name = '']) => name))].filter((name) => !everywhere.includes(name));
     });
     expect(choices).toEqual([['clock'], ['election'], ['mutex'], []]);
@@ -188,6 +175,8 @@ describe('provisioning', () => {
     expect(prometheus.global).toEqual({ scrape_interval: '1s', scrape_timeout: '900ms', evaluation_interval: '1s' });
     expect(datasources[0].jsonData.timeInterval).toBe(prometheus.global.scrape_interval);
   });
+
+  test('does not cache the values of variables', () => expect(datasources[0].jsonData.cacheLevel).toBe('None'));
 
   test('mounts what it reads, opens with a dashboard that exists, and lets nobody edit it', () => {
     const { volumes, environment } = services.grafana;

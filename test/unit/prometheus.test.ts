@@ -11,6 +11,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { counted, orNobody } from '../../grafana/build/expressions.ts';
 import { files } from '../../grafana/build/files.ts';
+import { panels, panelsOf } from './dashboards.ts';
 import { alerts, chosen, recording, wrong } from './expressions.ts';
 
 const folder = fileURLToPath(new URL('../../grafana/prometheus', import.meta.url));
@@ -25,11 +26,6 @@ function promtool(...args: readonly string[]): string {
 interface Case {
   readonly alert_rule_test?: readonly { readonly eval_time: string; readonly alertname: string; readonly exp_alerts: readonly unknown[] }[];
   readonly promql_expr_test?: readonly { readonly expr: string }[];
-}
-interface Asking {
-  readonly type: string;
-  readonly title: string;
-  readonly targets: readonly { readonly expr: string }[];
 }
 const { tests }: { tests: Case[] } = parse(readFileSync(join(folder, 'alerts.test.yml'), 'utf8'));
 const played = tests.flatMap(({ alert_rule_test = [] }) => alert_rule_test);
@@ -74,11 +70,8 @@ describe.skipIf(!has)(`promtool${why}`, () => {
   test('finds that every alert fires and heals as its test says', () => expect(promtool('test', 'rules', 'alerts.test.yml')).toBe('ok'));
 
   test.each(files)('reads every query of %s', (_, text) => {
-    const { panels, annotations } = JSON.parse(text) as {
-      panels: { targets: { expr: string }[] }[];
-      annotations: { list: { expr: string }[] };
-    };
-    const queries = [...panels.flatMap(({ targets }) => targets), ...annotations.list].map(({ expr }) => expr);
+    const dashboard = JSON.parse(text);
+    const queries = [...panelsOf(dashboard).flatMap(({ targets }) => targets), ...dashboard.annotations.list].map(({ expr }) => expr);
     expect(queries.length).toBeGreaterThan(10);
     expect(check(queries)).toBe('ok');
   });
@@ -152,7 +145,6 @@ describe.skipIf(!has)(`promtool${why}`, () => {
 
   /** What the graph of that title asks. */
   function asks(graph: string): string {
-    const panels = files.flatMap(([, text]) => (JSON.parse(text) as { readonly panels: readonly Asking[] }).panels);
     return chosen(panels.find(({ type, title }) => type === 'timeseries' && title === graph)?.targets[0]?.expr ?? '');
   }
 
@@ -160,7 +152,7 @@ describe.skipIf(!has)(`promtool${why}`, () => {
     const course = { 'lockstep_stalls_total{node="mit"}': '2x20 stale _x38 3x30', 'lockstep_stalls_total{node="kmc"}': '4x20 stale _x5 0x80' };
     const stood = (mit: number, kmc: number) => ({ '{node="mit"}': mit, '{node="kmc"}': kmc });
     expect(
-      answers(asks('Stood still'), course, {
+      answers(asks('Process stalls by node'), course, {
         '15500ms': stood(0, 0),
         '30500ms': { '{node="kmc"}': 0 },
         '61500ms': stood(1, 0),
@@ -204,7 +196,7 @@ describe.skipIf(!has)(`promtool${why}`, () => {
       'lockstep_election_is_leader{node="mit"}': '0x60',
       'lockstep_election_is_leader{node="master"}': '1x60',
     };
-    expect(answers(asks('Since the last accepted round'), course, { '20s': { '{node="mit"}': 2, '{node="mobile"}': 1 } })).toBe('ok');
+    expect(answers(asks('Time since the last synchronisation'), course, { '20s': { '{node="mit"}': 2, '{node="mobile"}': 1 } })).toBe('ok');
   });
 
   test('names who leads, and nobody where nobody does', () => {

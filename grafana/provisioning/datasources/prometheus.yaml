@@ -9,4 +9,5 @@ datasources:
     isDefault: true
     editable: false
     # timeInterval is the scrape interval: Grafana derives $__rate_interval from it.
-    jsonData: {timeInterval: 1s, httpMethod: POST}
+    # Without cacheLevel, the lists of nodes and algorithms are cached for a minute.
+    jsonData: {timeInterval: 1s, httpMethod: POST, cacheLevel: None}

@@ -1,5 +1,6 @@
 /** The page's one store, and what the page needs to know of its own surroundings. */
 import { computed, effect, signal } from '@preact/signals';
+import { assignHues, ledgerHue } from './hues.ts';
 import { formatPlace, type Place, parsePlace, type View } from './place.ts';
 import type { View as StripView } from './spacetime/view.ts';
 import { createStore } from './store.ts';
@@ -12,17 +13,12 @@ export const store = createStore(isSimulated ? () => playheadOf(reach) : undefin
 export const runText = signal(parsePlace(location.hash).run);
 
 /** Who has a clock to show, members first, and the number of the colour each is known by. */
-export const clocks = computed(() =>
-  [...(store.hello.value?.cluster ?? [])]
-    .filter((n) => n.role !== 'ledger')
-    .sort((a, b) => Number(a.role === 'device') - Number(b.role === 'device') || a.id - b.id)
-    .map((n, i) => ({ ...n, hue: (i % 12) + 1 })),
-);
+export const clocks = computed(() => assignHues(store.hello.value?.cluster ?? []));
 
 /** Everybody who says something, in the order in which they stand beneath each other. */
 export const everybody = computed(() => [
   ...clocks.value,
-  ...(store.hello.value?.cluster ?? []).filter(({ role }) => role === 'ledger').map((node) => ({ ...node, hue: 0 })),
+  ...(store.hello.value?.cluster ?? []).filter(({ role }) => role === 'ledger').map((node) => ({ ...node, hue: ledgerHue })),
 ]);
 
 /** How many minutes the viewer's local time is ahead of UTC. */

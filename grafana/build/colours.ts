@@ -1,0 +1,41 @@
+/** Series colours. Node colours come from the web UI: its style sheet has the values, and `assignHues` decides which node gets which. */
+import { readFileSync } from 'node:fs';
+import { assignHues, ledgerHue } from '../../services/console/page/hues.ts';
+import { electionKinds, electionNames } from '../../shared/elections/index.ts';
+import type { Override } from './schema.ts';
+
+const styleSheet = readFileSync(new URL('../../services/console/page/styles/tokens.css', import.meta.url), 'utf8');
+
+/** The first definition of a property belongs to the dark theme, which is also Grafana's default. */
+function cssColour(property: string): string {
+  const value = new RegExp(`--${property}: (#[0-9a-f]{6});`).exec(styleSheet)?.[1];
+  if (value === undefined) throw new Error(`tokens.css does not define the colour --${property}`);
+  return value;
+}
+
+export const colour = (pattern: string, fixedColor: string): Override => ({
+  matcher: { id: 'byRegexp', options: pattern },
+  properties: [{ id: 'color', value: { mode: 'fixed', fixedColor } }],
+});
+
+/** The nodes of docker-compose.yml with the profile `ten`. Grafana expands no variables in a matcher, so the names must be listed. */
+const cluster = [
+  ...['kmc', 'mit', 'tapmi', 'sols', 'master', 'p6', 'p7', 'p8', 'p9', 'p10'].map((name, id) => ({ name, id, role: 'member' })),
+  ...['mobile', 'laptop'].map((name, id) => ({ name, id, role: 'device' })),
+];
+
+/** Gives a series the colour of the node that its name starts with. */
+export const nodeOverrides: readonly Override[] = [
+  ...assignHues(cluster).map(({ name, hue }) => ({ name, property: `hue-${hue}` })),
+  { name: 'ledger', property: `hue-${ledgerHue}` },
+  { name: 'console', property: 'text' },
+].map(({ name, property }) => colour(`/^${name}( |$)/`, cssColour(property)));
+
+const kindColours = ['blue', 'green', 'orange', 'purple', 'yellow', 'red', 'text', 'gray'];
+const kindsByAlgorithm = electionNames.map((name) => [...new Set([...electionKinds(name, 'classic'), ...electionKinds(name, 'safe')])]);
+
+/** Gives the measured and the expected count of a message kind one colour, which no other kind of that algorithm has. */
+export const electionKindOverrides: readonly Override[] = kindColours.map((fixedColor, i) => {
+  const kinds = kindsByAlgorithm.flatMap((each) => each[i]?.replace('.', '[.]') ?? []);
+  return colour(`/^(${kinds.join('|')})( |$)/`, fixedColor);
+});

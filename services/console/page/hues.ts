@@ -1,0 +1,26 @@
+/**
+ * Assigns each node a colour, as the N of `--hue-N` in styles/tokens.css. The Grafana dashboards use the same assignment. They can select
+ * colours only by node name, so adding members to the default cluster must not change the colours of its devices.
+ */
+interface Node {
+  readonly id: number;
+  readonly role: string;
+}
+
+const hueCount = 12;
+/** Reserved for the first two devices. */
+const deviceHues = [6, 7];
+export const ledgerHue = 0;
+
+/** Returns the members, then the devices, each in order of id. Hues repeat if there are more than twelve nodes. */
+export function assignHues<T extends Node>(cluster: readonly T[]): (T & { readonly hue: number })[] {
+  const withRole = (role: string): T[] => cluster.filter((node) => node.role === role).sort((a, b) => a.id - b.id);
+  const [members, devices] = [withRole('member'), withRole('device')];
+  const reserved = deviceHues.slice(0, devices.length);
+  const free = Array.from({ length: hueCount }, (_, i) => i + 1).filter((hue) => !reserved.includes(hue));
+  const freeHue = (i: number): number => free[i % free.length] ?? ledgerHue;
+  return [
+    ...members.map((node, i) => ({ ...node, hue: freeHue(i) })),
+    ...devices.map((node, i) => ({ ...node, hue: reserved[i] ?? freeHue(members.length + i - reserved.length) })),
+  ];
+}
