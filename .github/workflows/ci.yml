@@ -1,4 +1,5 @@
-# Runs .ci/run on every push and pull request. After a green run on main, it publishes the site from the same commit.
+# Runs .ci/run on every push and pull request, and opens the dashboards in real Grafana. After a green .ci/run on main, it publishes the
+# site from the same commit.
 name: ci
 on:
   push:
@@ -23,6 +24,28 @@ jobs:
           node-version: 24
           cache: npm
       - run: bash .ci/run
+  grafana:
+    runs-on: ubuntu-latest
+    timeout-minutes: 25
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - name: Open every dashboard in a browser
+        env:
+          CHROMIUM: /usr/bin/google-chrome
+        run: node test/e2e/grafana.ts
+      - name: Upload the screenshots
+        if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: grafana-screenshots
+          path: dist/grafana/
   pages:
     needs: test
     if: github.ref == 'refs/heads/main'
