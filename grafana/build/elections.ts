@@ -71,7 +71,7 @@ const leadership = timeline({
 
 const knows = timeline({
   title: 'Leader known',
-  description: 'Whether each node knows a leader. Without a leader, a node cannot synchronise its clock. A gap means that the node was down.',
+  description: 'Whether each node knows a leader. A gap means that the node was down.',
   queries: [{ expr: `lockstep_election_has_leader{${node}}`, legend: '{{node}}' }],
   states: [
     { text: 'no leader', color: 'red' },
