@@ -2,8 +2,10 @@
  * A helper on the host of the containers, `lab hands`, which may do to them what nobody inside may: it dials `/hands` with the
  * operator's token, and is asked as a launcher would be. No container ever reaches the engine.
  */
+
 import type { IncomingHttpHeaders } from 'node:http';
 import type { WebSocket } from 'ws';
+import { parseJson } from '../../shared/formats/json.ts';
 import { keepAlive, patiently } from '../node/liveness.ts';
 import { type Access, bearer, mayCommand } from './access.ts';
 import { type ActLine, actLine } from './act-line.ts';
@@ -39,7 +41,7 @@ export class Hands implements Door {
     this.#held = { socket, line };
     keepAlive(socket, patiently(this.#pingMs));
     socket.on('error', () => socket.terminate());
-    socket.on('message', (data) => line.hear(parse(String(data))));
+    socket.on('message', (data) => line.hear(parseJson(String(data))));
     socket.on('close', () => {
       line.lost();
       if (this.#held?.socket === socket) this.#held = undefined;
@@ -48,13 +50,5 @@ export class Hands implements Door {
 
   close(): void {
     this.#held?.socket.close(replaced, 'the console ends');
-  }
-}
-
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
   }
 }

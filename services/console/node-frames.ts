@@ -5,7 +5,9 @@
  * not fit the schema of its kind never reaches a checker: it is left out, counted and named, and so the history has a gap where it
  * was, which weakens what rests on it.
  */
+
 import { z } from 'zod';
+import { parseJson } from '../../shared/formats/json.ts';
 import { anyone, count, nullable } from '../../shared/model/schema.ts';
 import type { TrueTime } from '../../shared/time.ts';
 import { type EventRead, readEvent, type Telling } from '../../shared/wire/events.ts';
@@ -71,7 +73,7 @@ const frame = z.discriminatedUnion('type', [
 
 /** `undefined` for what is no frame at all. */
 export function decodeNodeFrame(raw: string, speaker: Speaker): NodeFrame | undefined {
-  const parsed = frame.safeParse(parse(raw)).data;
+  const parsed = frame.safeParse(parseJson(raw)).data;
   if (parsed?.type === 'events') {
     const read = parsed.events.map((event) => translated(readEvent(event, speaker), speaker));
     return {
@@ -94,12 +96,4 @@ function translated(read: EventRead, speaker: Speaker): EventRead {
   const trueUs = (read.event.trueUs - aheadUs) as TrueTime;
   if (trueUs > nowUs + toleranceUs(speaker)) return { ok: false, kind: read.event.kind, why: 'is yet to come' };
   return aheadUs === 0 ? read : { ok: true, event: { ...read.event, trueUs } };
-}
-
-function parse(raw: string): unknown {
-  try {
-    return JSON.parse(raw);
-  } catch {
-    return undefined;
-  }
 }

@@ -4,7 +4,9 @@
  * Version 1 (commit 0913cc4) and version 2 (release 0.1.0, which adds `frequency`) have no marker. From version 3 on, a file has the keys
  * `format` and `version`. The reader checks the marker first, because it must not mistake a file of a later version for a damaged one.
  */
+
 import { z } from 'zod';
+import { parseJson } from '../../shared/formats/json.ts';
 import { beyond, furthest } from '../../shared/wire/plausible.ts';
 
 const format = 'lockstep-state';
@@ -61,11 +63,3 @@ export function parseState(text: string, wallUs: number): ParsedState {
 }
 
 export const serializeState = (state: NodeState): string => JSON.stringify({ format, version: stateVersion, ...state });
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}

@@ -1,5 +1,7 @@
 /** TUNING: what scenarios change about the clock rules, as JSON. Times are in microseconds and rates in parts per million, as in the library. */
+
 import { z } from 'zod';
+import { parseJson } from '../../shared/formats/json.ts';
 import { clockRules } from '../../shared/scenario-fields.ts';
 import type { Tuning } from '../../shared/tuning.ts';
 
@@ -11,16 +13,8 @@ export const tuning = z
   .string()
   .max(4_096)
   .transform((text, context): Tuned => {
-    const parsed = schema.safeParse(read(text));
+    const parsed = schema.safeParse(parseJson(text));
     if (parsed.success) return parsed.data as Tuned;
     context.addIssue('no tuning');
     return {};
   });
-
-function read(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}

@@ -1,4 +1,5 @@
 /** The one reader of history files, for the command line and the web UI. It reads every version and validates every line. */
+
 import type { z } from 'zod';
 import { type HistoryEvent, noteKinds } from '../history.ts';
 import { whole } from '../model/schema.ts';
@@ -6,6 +7,7 @@ import { eventSchema } from '../wire/event-schema.ts';
 import { events } from '../wire/events.ts';
 import type { HistoryFile, HistoryHeader } from './history.ts';
 import { type Fields, isObject, looksLikeVersion1, migrateVersion1, version1Schemas } from './history-v1.ts';
+import { parseJson } from './json.ts';
 import type { RunRecord } from './run-record.ts';
 import { runRecord } from './run-record-schema.ts';
 import { historyFormat, savedRunFormat, versionError } from './version.ts';
@@ -56,14 +58,6 @@ function parseLines(text: string): readonly Line[] {
     if (error !== undefined) throw new LineError(i + 1, error);
     return [{ number: i + 1, fields }];
   });
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 function markerError({ format, version, edits }: Fields): string | undefined {
