@@ -4,8 +4,10 @@
  * Types only, so that the page, which may hold no schema compiler, shares them with the server that checks the frames.
  * Every number of one state belongs to one instant of true time. `null` means that nothing is claimed or known.
  */
+
 import type { Status } from '../../shared/clocks/sync-state.ts';
 import type { Algorithm, Mode } from '../../shared/elections/config.ts';
+import type { RunInfo } from '../../shared/formats/run-record.ts';
 import type { Catalogue } from '../../shared/node/catalogue.ts';
 import type { Choice } from '../../shared/node.ts';
 import type { LockStructure } from '../../shared/view.ts';
@@ -222,6 +224,15 @@ export interface HistoryEvent {
   readonly hybrid?: { readonly l: number; readonly c: number };
   readonly kind: string;
   readonly [field: string]: unknown;
+}
+
+/** The response to `GET /api/history`. `run` and `completeUntilUs` come only with `since=0`, and not from a console of release 0.1.0. */
+export interface HistoryResponse<Event = HistoryEvent> {
+  readonly events: readonly Event[];
+  /** The value of `since` for the next page. */
+  readonly next: number;
+  readonly run?: RunInfo;
+  readonly completeUntilUs?: number;
 }
 
 /** First, and again whenever the host's wall clock was set, or commands are carried out by somebody else. */

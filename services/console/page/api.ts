@@ -1,7 +1,7 @@
 /** What the page asks of the control room beside its live stream. */
 import { type HistoryHeader, headerOf } from '../../../shared/formats/history.ts';
 import type { RunInfo } from '../../../shared/formats/run-record.ts';
-import type { HistoryEvent } from '../live-frames.ts';
+import type { HistoryEvent, HistoryResponse } from '../live-frames.ts';
 import { takeToken } from './token.ts';
 
 const most = 1_000;
@@ -36,23 +36,16 @@ export async function historyOf(fromUs: number, toUs: number): Promise<Span> {
 const askWorker = async (fromUs: number, toUs: number): Promise<Span> =>
   inPage.history?.(fromUs, toUs) ?? { events: [], header: headerOf(undefined) };
 
-interface Page {
-  readonly events: readonly HistoryEvent[];
-  readonly next: number;
-  readonly run?: RunInfo;
-  readonly completeUntilUs?: number;
-}
-
 async function askConsole(fromUs: number, toUs: number): Promise<Span> {
   const token = takeToken();
   const headers: Record<string, string> = token === undefined ? {} : { authorization: `Bearer ${token}` };
   const found: HistoryEvent[] = [];
-  let first: Page | undefined;
+  let first: HistoryResponse | undefined;
   for (let since = 0; ; ) {
     const asked = new URLSearchParams({ from: `${Math.max(0, Math.floor(fromUs))}`, to: `${Math.ceil(toUs)}`, since: `${since}`, limit: `${most}` });
     const answer = await fetch(`api/history?${asked}`, { headers });
     if (!answer.ok) throw new Error(`the control room answered ${answer.status}`);
-    const page = (await answer.json()) as Page;
+    const page = (await answer.json()) as HistoryResponse;
     found.push(...page.events);
     first ??= page;
     // A page of large events ends before it has as many as were asked for.

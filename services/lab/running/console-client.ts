@@ -1,8 +1,7 @@
 /** Asks a running console over HTTP: what the other verbs and tests see is what the page sees. */
-import type { RunInfo } from '../../../shared/formats/run-record.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Command } from '../../console/commands.ts';
-import type { StateView } from '../../console/live-frames.ts';
+import type { HistoryResponse, StateView } from '../../console/live-frames.ts';
 import type { Result } from '../../console/outside.ts';
 import { Failure } from '../failure.ts';
 import { type Answer, type Asked, ask, parsed } from './request.ts';
@@ -49,19 +48,12 @@ export async function fetchHistory(place: Place, after = 0): Promise<readonly Hi
 export const newestEvent = async (place: Place): Promise<number> => (await historyPage(place, 999_999_999_999_999, 1)).next;
 
 /** What a history file records beside the events, and the instant up to which the console has every node's events. */
-export const fetchRunInfo = (place: Place): Promise<Pick<HistoryPage, 'run' | 'completeUntilUs'>> => historyPage(place, 0, 1);
+export const fetchRunInfo = (place: Place): Promise<Pick<HistoryResponse, 'run' | 'completeUntilUs'>> => historyPage(place, 0, 1);
 
-interface HistoryPage {
-  readonly events: readonly HistoryEvent[];
-  readonly next: number;
-  readonly run?: RunInfo;
-  readonly completeUntilUs?: number;
-}
-
-async function historyPage(place: Place, since: number, limit: number): Promise<HistoryPage> {
+async function historyPage(place: Place, since: number, limit: number): Promise<HistoryResponse<HistoryEvent>> {
   const { status, body } = await asked(place, `/api/history?since=${since}&limit=${limit}`, { headers: bearer(place) });
   if (status !== 200) throw new Failure(`the console at ${place.consoleUrl} answered with status ${status}`);
-  return parsed(body) as HistoryPage;
+  return parsed(body) as HistoryResponse<HistoryEvent>;
 }
 
 export interface Answered extends Result {
