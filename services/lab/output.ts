@@ -2,12 +2,32 @@
  * Files that a verb writes when it is done. They are opened before it begins, so that nobody waits for a long run to hear that its
  * history cannot be kept; and where the writing itself fails, what was found is printed all the same.
  */
-import { closeSync, ftruncateSync, openSync, writeSync } from 'node:fs';
-import { Failure, reasonOf } from './failure.ts';
+import { type BigIntStats, closeSync, fstatSync, ftruncateSync, openSync, statSync, writeSync } from 'node:fs';
+import { Failure, misused, reasonOf } from './failure.ts';
 
 export interface Output {
   /** What went wrong, where something did. */
   write(text: string): string | undefined;
+}
+
+/**
+ * Throws if `output` is the file `input`, however the two are named: by another spelling, a symbolic link or a hard link. A number is a
+ * file descriptor, such as that of a redirected standard stream.
+ */
+export function refuseToOverwrite(input: string | number, output: string | number): void {
+  const [read, written] = [input, output].map(statOf);
+  // A terminal or a pipe can be both, and some file systems report no inode numbers.
+  if (read?.isFile() !== true || read.ino === 0n || read.dev !== written?.dev || read.ino !== written.ino) return;
+  throw misused(`${typeof output === 'string' ? output : 'standard output'} is also the input, which would be lost. Write to another file.`);
+}
+
+/** `undefined` if there is no such file. Reading or writing it reports the reason. */
+function statOf(file: string | number): BigIntStats | undefined {
+  try {
+    return typeof file === 'number' ? fstatSync(file, { bigint: true }) : statSync(file, { bigint: true });
+  } catch {
+    return undefined;
+  }
 }
 
 export function openOutput(path: string): Output {

@@ -1,15 +1,17 @@
 /** `lockstep run`: a named scenario, played in one of the worlds and judged. The exit code is the judgement. */
+
 import { Argument, type Command, Option } from 'commander';
 import { writeHistory } from '../../../shared/formats/history.ts';
 import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
 import { type Judgement, judge, type Run } from '../../../shared/scenario.ts';
+import { scenarios } from '../../../shared/scenarios/index.ts';
 import { play } from '../../../shared/sim/play.ts';
 import { report } from '../../../shared/sim/report.ts';
 import { version } from '../../node/package.ts';
 import { exitCodes } from '../failure.ts';
 import { exitWhenInterrupted } from '../interrupts.ts';
 import { seed } from '../options.ts';
-import { openOutput } from '../output.ts';
+import { openOutput, refuseToOverwrite } from '../output.ts';
 import { scenarioArgument, scenarioNamed } from '../stage/named.ts';
 import { perform } from '../stage/stage.ts';
 
@@ -45,6 +47,7 @@ export function registerRun(program: Command): void {
     .option('--json', 'print one JSON object')
     .action(async (name: string, flags: Flags, command: Command) => {
       const scenario = scenarioNamed(name);
+      if (flags.history !== undefined && !scenarios.includes(scenario)) refuseToOverwrite(name, flags.history);
       const output = flags.history === undefined ? undefined : openOutput(flags.history);
       const used = flags.seed ?? scenario.seed;
       if (flags.on !== 'simulator') exitWhenInterrupted();
