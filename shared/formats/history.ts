@@ -18,6 +18,10 @@ export type HistoryFile = HistoryHeader & {
   readonly events: readonly HistoryEvent[];
 };
 
+/** The lines of a file can be in any order. Within one microsecond, `seq` gives the order in which the events were recorded. */
+export const inTimeOrder = (events: readonly HistoryEvent[]): readonly HistoryEvent[] =>
+  events.toSorted((a, b) => a.trueUs - b.trueUs || a.seq - b.seq);
+
 export function writeHistory({ version, run }: HistoryHeader, events: readonly object[]): string {
   const header = { format: historyFormat.id, version, ...(run && { eventCount: events.length, run }) };
   return events.map((event, i) => `${JSON.stringify(i === 0 ? { ...header, ...event } : event)}\n`).join('');

@@ -47,7 +47,7 @@ const kindsIn = (history: readonly HistoryEvent[]): ReadonlySet<string> =>
 const firstDeviceId = 101;
 
 /** A node whose start is not in the history is named after its id. */
-function nodesIn(history: readonly HistoryEvent[]): readonly ScenarioNode[] {
+export function nodesIn(history: readonly HistoryEvent[]): readonly ScenarioNode[] {
   const nodes = new Map<NodeId, Pick<ScenarioNode, 'name' | 'role'>>();
   for (const event of history) {
     const { node: id, kind } = event;

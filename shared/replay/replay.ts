@@ -3,7 +3,7 @@ import { settleOf } from '../checkers/election.ts';
 import type { Verdict } from '../checkers/verdict.ts';
 import { isElectionKind } from '../elections/index.ts';
 import { parseDelay } from '../faults/delay.ts';
-import type { HistoryFile } from '../formats/history.ts';
+import { type HistoryFile, inTimeOrder } from '../formats/history.ts';
 import type { RunRecord } from '../formats/run-record.ts';
 import { isNote } from '../history.ts';
 import { type Judgement, judgementOf, type Run, type Scenario, verdictsOf } from '../scenario.ts';
@@ -30,7 +30,7 @@ const beginsLate = 'the history does not include the start of every node';
 /** `given` replaces the scenario that the file records. */
 export function replayOf(file: HistoryFile, given?: Scenario): Replay {
   const { run: record } = file;
-  const sorted = file.events.toSorted((a, b) => a.trueUs - b.trueUs);
+  const sorted = inTimeOrder(file.events);
   const recorded = sorted.filter(({ kind }) => !isNote(kind));
   const own = record === undefined ? guessScenario(sorted) : recordedScenario(record);
   const history = addStarts(addStops(recorded, silentNodes(sorted)), own.nodes, record?.switches);

@@ -19,7 +19,7 @@ export function hosts(events: readonly HistoryEvent[], names: Names): (event: Hi
   for (const { node, incarnation } of events) starts.set(node, (starts.get(node) ?? new Set()).add(incarnation));
   return ({ node, incarnation }) => {
     const nth = [...(starts.get(node) ?? [])].indexOf(incarnation) + 1;
-    const name = nameOf(names, node).replaceAll(/\s/g, '-');
+    const name = nameOf(names, node);
     return nth > 1 ? `${name}#${nth}` : name;
   };
 }

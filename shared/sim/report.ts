@@ -1,7 +1,7 @@
 /** A whole run, printed: its course, how the clocks ended, what the checkers found, and the lab sheet's words for it. */
 import { finalClocks, type Judgement, namesOf, type Run } from '../scenario.ts';
 import { type Duration, format, formatBound } from '../time.ts';
-import { nameOf, transcript } from './transcript.ts';
+import { nameOf, nameWidth, printable, transcript } from './transcript.ts';
 
 export interface Detail {
   /** Every message and event, not only the findings. */
@@ -30,17 +30,17 @@ export function report(run: Run, judgement: Judgement, { course, stamps = false 
       ? []
       : ['', `Messages took up to ${format(jitter).slice(1)} longer than their links: numbers worked out by hand may be off by as much.`]),
     ...(scenario.labSheet === undefined ? [] : section('As on the lab sheet', scenario.labSheet(run))),
-  ];
+  ].map(printable);
 }
 
 const section = (heading: string, lines: readonly string[]): readonly string[] => ['', `## ${heading}`, '', ...lines];
 
 function clocks(run: Run): readonly string[] {
   const names = namesOf(run.scenario);
-  const width = Math.max(...[...names.values()].map((n) => n.length));
+  const width = nameWidth(names);
   return [...finalClocks(run)].map(([id, { errorUs, offsetUs, trueOffsetUs, boundUs }]) => {
     const claim = boundUs === null ? 'claims nothing' : `offset ${signed(offsetUs)} ${formatBound(boundUs)}, truly ${signed(trueOffsetUs)}`;
-    return `${nameOf(names, id).padEnd(width)} error ${format(errorUs)}, ${claim}`;
+    return `${printable(nameOf(names, id)).padEnd(width)} error ${format(errorUs)}, ${claim}`;
   });
 }
 

@@ -13,10 +13,10 @@ export type Names = ReadonlyMap<NodeId, string>;
 
 /** Renders `history`, which begins at `from`, in seconds since then. */
 export function transcript(history: readonly HistoryEvent[], names: Names, from: TrueTime, { stamps = false } = {}): readonly string[] {
-  const width = Math.max(...[...names.values()].map((n) => n.length));
+  const width = nameWidth(names);
   return history.map((event) => {
     const stamp = stamps ? `  ${stampOf(event, names, from)}` : '';
-    return `${since(from, event.trueUs)} ${nameOf(names, event.node).padEnd(width)} ${describeEvent(event, names)}${stamp}`;
+    return `${since(from, event.trueUs)} ${printable(nameOf(names, event.node)).padEnd(width)} ${printable(describeEvent(event, names))}${stamp}`;
   });
 }
 
@@ -26,6 +26,15 @@ function stampOf({ lamport, vector, hybrid }: Header, names: Names, from: TrueTi
 }
 
 export const nameOf = (names: Names, id: NodeId): string => names.get(id) ?? `node ${id}`;
+
+export const nameWidth = (names: Names): number => [...names.values()].reduce((width, name) => Math.max(width, printable(name).length), 0);
+
+/** Control characters, line separators, halves of surrogate pairs, the overrides of text direction, and two characters that XML forbids. */
+const unprintable = /[\p{Cc}\p{Zl}\p{Zp}\p{Cs}\u202a-\u202e\u2066-\u2069\ufffe\uffff]/gu;
+
+/** Keeps text from a file or a URL on one line, and keeps it from controlling a terminal: a newline becomes `\n`, and ESC becomes `\u001b`. */
+export const printable = (text: string): string =>
+  text.replaceAll(unprintable, (character) => (character === '\n' ? '\\n' : `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`));
 
 const since = (from: TrueTime, at: TrueTime): string => (elapsed(from, at) / 1e6).toFixed(6).padStart(11);
 

@@ -1,87 +1,110 @@
-/** `lockstep export`: the course of a run for other programs, from a file that `run --history` wrote or from the cluster that runs now. */
+/** `lockstep export`: writes a history for another program, from a history file or from the running cluster. */
 import { type Command, Option } from 'commander';
-import { headerOf, writeHistorySpan } from '../../../shared/formats/history.ts';
+import { type Excerpt, type Exported, type ExportedNode, eventsInSpan, nodeEvents } from '../../../shared/exports/excerpt.ts';
+import { type ExportFormatName, exportFormatNames, exportFormats } from '../../../shared/exports/formats.ts';
+import { headerOf, inTimeOrder, writeHistorySpan } from '../../../shared/formats/history.ts';
 import { type HistoryEvent, isNote } from '../../../shared/history.ts';
-import type { NodeId } from '../../../shared/protocol.ts';
-import { silentNodes } from '../../../shared/replay/inferred-events.ts';
-import { replayOf } from '../../../shared/replay/replay.ts';
-import { namesOf } from '../../../shared/scenario.ts';
-import { shiviz } from '../../../shared/sim/shiviz.ts';
-import type { Names } from '../../../shared/sim/transcript.ts';
-import { Failure } from '../failure.ts';
-import { openOutput } from '../output.ts';
+import { nodesIn } from '../../../shared/replay/guess.ts';
+import type { Duration } from '../../../shared/time.ts';
+import { Failure, misused } from '../failure.ts';
+import { duration } from '../options.ts';
+import { openOutput, refuseToOverwrite } from '../output.ts';
 import { fetchHistory, fetchRunInfo, fetchState } from '../running/console-client.ts';
 import { findCluster } from '../running/find.ts';
-import { commonSpan, courseOf } from '../stage/course.ts';
+import { commonSpan } from '../stage/course.ts';
 import { loadHistory } from '../stage/history-file.ts';
 
-interface Flags {
-  readonly shiviz?: boolean;
-  readonly jsonl?: boolean;
+type FormatName = ExportFormatName | 'jsonl';
+const formatNames: readonly FormatName[] = ['jsonl', ...exportFormatNames];
+
+interface Flags extends Readonly<Partial<Record<FormatName, boolean>>> {
+  readonly from?: Duration;
+  readonly until?: Duration;
   readonly to?: string;
   readonly project?: string;
 }
 
-interface Course {
-  readonly history: readonly HistoryEvent[];
-  readonly names: Names;
+interface Source {
+  /** In the order of true time; at least one. */
+  readonly events: readonly HistoryEvent[];
+  readonly nodes: readonly ExportedNode[];
+  /** The end of the run, which can be later than its last event. */
+  readonly endUs: number | undefined;
   readonly jsonl: () => string;
 }
 
 const examples = `
 Examples:
-  npx lockstep export --shiviz > run.log                       the cluster that runs now
-  npx lockstep run member-returns --history history.jsonl
-  npx lockstep export history.jsonl --shiviz --to run.log         a run that is over
+  npx lockstep export --shiviz > run.log                  the running cluster
   npx lockstep export --jsonl > history.jsonl
+  npx lockstep run member-returns --history history.jsonl
+  npx lockstep export history.jsonl --csv --to events.csv
+  npx lockstep export history.jsonl --svg --from 2s --until 4s --to diagram.svg
 
-ShiViz draws who could have caused what: open https://bestchai.bitbucket.io/shiviz/ and upload the log.
+To view a ShiViz log, open https://bestchai.bitbucket.io/shiviz/ and upload it.
 `;
 
 export function registerExport(program: Command): void {
-  program
+  const exportCommand = program
     .command('export')
-    .description('hand the course of a run to another program')
+    .description('write a history as JSONL, CSV, a ShiViz or TSViz log, or a diagram')
     .addHelpText('before', examples)
-    .argument('[history]', 'what `run --history` wrote, - for standard input (default: what the console keeps of the running cluster)')
-    .addOption(
-      new Option('--shiviz', 'a log for ShiViz: every event but the lines of the clocks, with vectors over what it holds').conflicts('jsonl'),
-    )
-    .option('--jsonl', 'the events as they are, one JSON object a line, in the order of true time')
+    .argument('[history]', 'a history file, or - for standard input (default: the events that the console of the running cluster retains)');
+  for (const name of formatNames) {
+    const description = name === 'jsonl' ? 'the history itself, one JSON object a line' : exportFormats[name].description;
+    exportCommand.addOption(new Option(`--${name}`, description).conflicts(formatNames.filter((other) => other !== name)));
+  }
+  exportCommand
+    .addOption(new Option('--from <time>', 'start this long after the first event (default: 0s)').argParser(duration).conflicts('jsonl'))
+    .addOption(new Option('--until <time>', 'end this long after the first event (default: at the end)').argParser(duration).conflicts('jsonl'))
     .option('--project <name>', 'the running cluster is this Compose project, whichever folder started it')
-    .option('--to <file>', 'write it there (default: standard output)')
+    .option('--to <file>', 'write to this file (default: standard output)')
     .action(async (path: string | undefined, flags: Flags, command: Command) => {
-      if (flags.shiviz !== true && flags.jsonl !== true) command.error('say what to write: --shiviz or --jsonl');
-      const output = flags.to === undefined ? undefined : openOutput(flags.to);
-      const { history, names, jsonl } = path === undefined ? await fromConsole(flags.project) : fromFile(path);
-      const text = flags.shiviz === true ? textOf(shiviz(history, names)) : jsonl();
-      if (output === undefined) process.stdout.write(text);
-      const unwritten = output?.write(text);
-      if (unwritten !== undefined) throw new Failure(unwritten);
+      const format = formatNames.find((name) => flags[name] === true);
+      if (format === undefined) return command.error(`choose a format: ${formatNames.map((name) => `--${name}`).join(', ')}`);
+      if (path !== undefined) refuseToOverwrite(path === '-' ? 0 : path, flags.to ?? 1);
+      const source = path === undefined ? await fromConsole(flags.project) : fromFile(path);
+      const { text, warning }: Exported = format === 'jsonl' ? { text: source.jsonl() } : exportFormats[format].write(excerptOf(source, flags));
+      if (flags.to === undefined) process.stdout.write(`${text}\n`);
+      else {
+        const error = openOutput(flags.to).write(`${text}\n`);
+        if (error !== undefined) throw new Failure(error);
+      }
+      if (warning !== undefined) console.error(`${warning} Use --from and --until.`);
     });
 }
 
-const textOf = (lines: readonly string[]): string => `${lines.join('\n')}\n`;
+function excerptOf({ events, nodes, endUs = 0 }: Source, { from, until }: Flags): Excerpt {
+  const firstUs = events[0]?.trueUs ?? 0;
+  const lengthUs = Math.max(endUs, events.at(-1)?.trueUs ?? 0) - firstUs;
+  if (from !== undefined && until !== undefined && from >= until) throw misused('--from must be earlier than --until');
+  const excerpt = { events, nodes, fromUs: firstUs + (from ?? 0), untilUs: firstUs + Math.min(until ?? lengthUs, lengthUs) };
+  if (eventsInSpan(excerpt).length === 0) throw misused(`there is no event between --from and --until. The history is ${lengthUs / 1e6}s long.`);
+  return excerpt;
+}
 
-async function fromConsole(project: string | undefined): Promise<Course> {
+async function fromConsole(project: string | undefined): Promise<Source> {
   const { console: place } = findCluster(project);
   const { nodes } = await fetchState(place);
   // A console of release 0.1.0 reports neither of these.
-  const { run, completeUntilUs = Number.POSITIVE_INFINITY } = await fetchRunInfo(place);
+  const { run, completeUntilUs } = await fetchRunInfo(place);
+  const untilUs = completeUntilUs ?? Number.POSITIVE_INFINITY;
   // Later events have arrived from some nodes only: an entry without the exit before it would look like an overlap.
-  const collected = (await fetchHistory(place)).filter(({ trueUs }) => trueUs <= completeUntilUs).sort((a, b) => a.trueUs - b.trueUs);
-  const history = courseOf(collected, silentNodes(collected));
-  const jsonl = (): string => {
-    const events = commonSpan(history, nodes, run?.switches);
-    if (events.length === 0) throw new Failure('the console has not received any event yet. Try again in a moment.');
-    return writeHistorySpan({ header: headerOf(run), events, untilUs: completeUntilUs });
-  };
-  return { history, names: new Map(nodes.map(({ id, name }) => [id as NodeId, name])), jsonl };
+  const events = inTimeOrder((await fetchHistory(place)).filter(({ trueUs }) => trueUs <= untilUs));
+  if (events.every(({ kind }) => isNote(kind))) throw new Failure('the console has not received any event yet. Try again in a moment.');
+  const jsonl = (): string =>
+    writeHistorySpan({ header: headerOf(run), events: commonSpan(nodeEvents(events), nodes, run?.switches), untilUs }).trimEnd();
+  return { events, nodes, endUs: completeUntilUs, jsonl };
 }
 
 /** As JSONL a file keeps its version and its lines: an older one lacks facts that a newer version must have. */
-function fromFile(path: string): Course {
+function fromFile(path: string): Source {
   const { file, text } = loadHistory(path);
-  const jsonl = (): string => textOf(text.split('\n').flatMap((line) => line.trim() || []));
-  return { history: file.events.filter(({ kind }) => !isNote(kind)), names: namesOf(replayOf(file).run.scenario), jsonl };
+  const events = inTimeOrder(file.events);
+  const jsonl = (): string =>
+    text
+      .split('\n')
+      .flatMap((line) => line.trim() || [])
+      .join('\n');
+  return { events, nodes: file.run?.config.nodes ?? nodesIn(events), endUs: file.run?.untilUs, jsonl };
 }

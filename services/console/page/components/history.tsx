@@ -2,34 +2,21 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { HistoryEvent } from '../../live-frames.ts';
-import { historyOf } from '../api.ts';
 import { choose } from '../choice.ts';
-import { download, formats } from '../exports.ts';
 import { span, timeOfDay } from '../format.ts';
 import { east, everybody, store } from '../model.ts';
 import { every } from '../motion.ts';
-import { marksOf } from '../spacetime/axis.ts';
-import { sceneOf } from '../spacetime/scene.ts';
-import { svgOf } from '../spacetime/svg.ts';
 import type { Message } from '../time/messages.ts';
 import { type Row, rowsOf } from '../time/rows.ts';
 import { why } from '../why.ts';
 import { describe } from '../words.ts';
-import { isSimulated } from '../world/simulated.ts';
-import { Choice } from './choice.tsx';
 import { nameOf, reasonFor } from './deeds.tsx';
+import { SaveHistory } from './save-history.tsx';
 
 const rowHeights = { phone: 44, otherwise: 26 };
 /** Rows that are drawn above and below what is seen. */
 const spare = 6;
 const renewMs = 1_000;
-const spans = [
-  { value: 1, text: '1 s' },
-  { value: 10, text: '10 s' },
-  { value: 60, text: '60 s' },
-  // A run in the page is kept from its start, and so opens in the lab again.
-  ...(isSimulated ? [{ value: 3_600, text: 'all' }] : []),
-];
 
 const wordsOf = {
   event: (event: HistoryEvent): string => describe(event, nameOf)?.text ?? why(event, { nameOf, cause: undefined, setup: null }) ?? '',
@@ -94,7 +81,7 @@ export function History() {
         <label>
           <input type="checkbox" checked={withMessages.value} onChange={(e) => (withMessages.value = e.currentTarget.checked)} /> messages
         </label>
-        <Save />
+        <SaveHistory />
       </div>
       <section
         ref={host}
@@ -144,65 +131,4 @@ function Details({ row: { event, message } }: { readonly row: Row }) {
       <code>{JSON.stringify(event ?? message)}</code>
     </aside>
   );
-}
-
-/** What is saved is fetched from the control room, which keeps more of each event than the page. */
-function Save() {
-  const seconds = useSignal<number>(10);
-  const failed = useSignal('');
-
-  async function save(name: string): Promise<void> {
-    const toUs = store.playback.at(performance.now());
-    const fromUs = toUs - seconds.peek() * 1e6;
-    const stamp = timeOfDay((store.hello.peek()?.wallUs ?? 0) + toUs, east())
-      .replaceAll(':', '-')
-      .slice(0, 8);
-    if (name === 'svg') {
-      download(drawing(fromUs, toUs), `lockstep-${stamp}.svg`, 'image/svg+xml');
-      return;
-    }
-    const format = formats[name];
-    if (format === undefined) return;
-    try {
-      const { events: found, header, completeUntilUs = Number.POSITIVE_INFINITY } = await historyOf(fromUs, toUs);
-      // The playhead runs ahead of a stalled node for a moment.
-      const untilUs = Math.min(Math.ceil(toUs), completeUntilUs);
-      const events = found.filter(({ trueUs }) => trueUs <= untilUs);
-      if (events.length === 0) {
-        failed.value = 'Nothing happened in that time. Choose a longer one.';
-        return;
-      }
-      const names = new Map(everybody.peek().map((one) => [one.id, one.name]));
-      download(format.write(events, names, { header, untilUs }), `lockstep-${stamp}.${format.ending}`, format.type);
-      failed.value = '';
-    } catch (error) {
-      failed.value = String(error);
-    }
-  }
-
-  return (
-    <fieldset class="save">
-      <legend class="unseen">Save</legend>
-      save the last
-      <Choice label="How much is saved" options={spans} chosen={seconds.value} choose={(value) => (seconds.value = value)} />
-      as
-      {[...Object.entries(formats).map(([name, { title }]) => [name, title] as const), ['svg', 'SVG'] as const].map(([name, title]) => (
-        <button key={name} type="button" onClick={() => void save(name)}>
-          {title}
-        </button>
-      ))}
-      {failed.value !== '' && <span role="alert">{failed.value}</span>}
-    </fieldset>
-  );
-}
-
-const size = { width: 1_200, height: 300, axis: 20 } as const;
-
-function drawing(fromUs: number, toUs: number): string {
-  const view = { fromUs, usPerPx: (toUs - fromUs) / size.width, width: size.width };
-  const each = (size.height - size.axis) / everybody.peek().length;
-  const rows = everybody.peek().map(({ id, name, hue }, i) => ({ id, name, hue, y: Math.round(each * (i + 0.72)) }));
-  const wallUs = store.hello.peek()?.wallUs ?? 0;
-  const { messages, lanes, moments } = store;
-  return svgOf(sceneOf(view, rows, { messages, lanes, moments, wallUs }), rows, marksOf(view, wallUs, east()), size.width, size.height);
 }

@@ -1,0 +1,18 @@
+/** Events as CSV, quoted as in RFC 4180. */
+import { nameOf } from '../sim/transcript.ts';
+import { type Excerpt, type Exported, eventsInSpan, namesIn } from './excerpt.ts';
+
+export function csv(excerpt: Excerpt): Exported {
+  const names = namesIn(excerpt);
+  const rows = eventsInSpan(excerpt).map(({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, kind, ...details }) =>
+    // `join` writes the `null` clock of a console's note as an empty field.
+    [seq, trueUs, clockUs, textField(nameOf(names, node)), kind, lamport, textField(JSON.stringify(details))].join(),
+  );
+  return { text: ['seq,trueUs,clockUs,node,kind,lamport,details', ...rows].join('\n') };
+}
+
+/** A spreadsheet evaluates a field that starts like a formula, even in quotes. An apostrophe in front makes it text. */
+function textField(value: string): string {
+  const text = /^\s*[=+\-@]|^[\t\r]/.test(value) ? `'${value}` : value;
+  return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+}

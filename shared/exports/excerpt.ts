@@ -1,0 +1,45 @@
+/** The input and the result of an export. The command line and the web UI build the same input, so they write the same files. */
+import { type HistoryEvent, isNote } from '../history.ts';
+import type { NodeId } from '../protocol.ts';
+import { addStops, silentNodes } from '../replay/inferred-events.ts';
+import type { Names } from '../sim/transcript.ts';
+
+export interface ExportedNode {
+  readonly id: number;
+  readonly name: string;
+  readonly role: string;
+}
+
+/** A history, and the span of true time to export. Both ends belong to the span. */
+export interface Excerpt {
+  /** In the order of true time, with the console's notes. Events outside the span tell the state at its ends. */
+  readonly events: readonly HistoryEvent[];
+  readonly nodes: readonly ExportedNode[];
+  readonly fromUs: number;
+  readonly untilUs: number;
+}
+
+export interface Exported {
+  /** Without a final newline. */
+  readonly text: string;
+  /** For the user: the file is incomplete or hard to read. */
+  readonly warning?: string;
+}
+
+export const eventsInSpan = ({ events, fromUs, untilUs }: Excerpt): readonly HistoryEvent[] =>
+  events.filter(({ trueUs }) => trueUs >= fromUs && trueUs <= untilUs);
+
+/** Replaces the console's notes with the crashes that they imply. */
+export const nodeEvents = (events: readonly HistoryEvent[]): readonly HistoryEvent[] =>
+  addStops(
+    events.filter(({ kind }) => !isNote(kind)),
+    silentNodes(events),
+  );
+
+export const namesIn = ({ nodes }: Excerpt): Names => new Map(nodes.map(({ id, name }) => [id as NodeId, name]));
+
+/** The order in which diagrams show nodes: members, then devices, then the ledger. */
+export function inDisplayOrder<T extends ExportedNode>(nodes: readonly T[]): readonly T[] {
+  const rank = ({ role }: T): number => ['member', 'device', 'ledger'].indexOf(role);
+  return nodes.toSorted((a, b) => rank(a) - rank(b) || a.id - b.id);
+}

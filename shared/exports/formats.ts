@@ -1,0 +1,43 @@
+/** The formats that a history can be exported to, beside its own JSONL. docs/reference/exports.md describes them. */
+import { shiviz, tsviz } from '../sim/shiviz.ts';
+import { csv } from './csv.ts';
+import { type Excerpt, type Exported, eventsInSpan, namesIn, nodeEvents } from './excerpt.ts';
+import { mermaid } from './mermaid.ts';
+import { type SvgStyle, svg } from './svg.ts';
+
+export interface ExportFormat {
+  readonly title: string;
+  /** For `lockstep export --help`. */
+  readonly description: string;
+  readonly extension: string;
+  readonly mediaType: string;
+  write(excerpt: Excerpt, style?: SvgStyle): Exported;
+}
+
+const logBy =
+  (write: typeof shiviz) =>
+  (excerpt: Excerpt): Exported => ({ text: write(eventsInSpan({ ...excerpt, events: nodeEvents(excerpt.events) }), namesIn(excerpt)).join('\n') });
+
+/** By the name of the flag. */
+export const exportFormats = {
+  csv: { title: 'CSV', description: 'a table with one row for each event', extension: 'csv', mediaType: 'text/csv', write: csv },
+  shiviz: {
+    title: 'ShiViz',
+    description: 'a log for ShiViz, which draws the happened-before relation',
+    extension: 'shiviz.log',
+    mediaType: 'text/plain',
+    write: logBy(shiviz),
+  },
+  tsviz: {
+    title: 'TSViz',
+    description: 'a log for TSViz, which adds a time axis',
+    extension: 'tsviz.log',
+    mediaType: 'text/plain',
+    write: logBy(tsviz),
+  },
+  mermaid: { title: 'Mermaid', description: 'a Mermaid sequence diagram of the messages', extension: 'mmd', mediaType: 'text/plain', write: mermaid },
+  svg: { title: 'SVG', description: 'a space-time diagram', extension: 'svg', mediaType: 'image/svg+xml', write: svg },
+} as const satisfies Readonly<Record<string, ExportFormat>>;
+
+export type ExportFormatName = keyof typeof exportFormats;
+export const exportFormatNames = Object.keys(exportFormats) as readonly ExportFormatName[];

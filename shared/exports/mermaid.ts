@@ -1,0 +1,48 @@
+/** Messages as a Mermaid sequence diagram. */
+import type { HistoryEvent } from '../history.ts';
+import { printable } from '../sim/transcript.ts';
+import { type Excerpt, type Exported, eventsInSpan, inDisplayOrder } from './excerpt.ts';
+
+/** Mermaid's default `maxTextSize`: it shows an error instead of a longer diagram. */
+export const maxMermaidLength = 50_000;
+/** Room for the note about omitted messages. */
+const noteLength = 200;
+const separator = '\n  ';
+
+export function mermaid(excerpt: Excerpt): Exported {
+  const nodes = inDisplayOrder(excerpt.nodes);
+  // A name can be a keyword such as `end`, or contain an arrow, so it appears only as a label.
+  const lines = ['sequenceDiagram', ...nodes.map(({ id, name }) => `participant n${id} as ${label(name.trim() === '' ? `node ${id}` : name)}`)];
+  const arrows = eventsInSpan(excerpt).flatMap(arrowOf);
+  let room = maxMermaidLength - noteLength - lines.join(separator).length;
+  let shown = 0;
+  for (const arrow of arrows) {
+    room -= separator.length + arrow.length;
+    if (room < 0) break;
+    lines.push(arrow);
+    shown += 1;
+  }
+  if (shown === arrows.length) return { text: lines.join(separator) };
+  const omission = `Only the first ${shown} of ${arrows.length} messages are shown`;
+  lines.push(`Note over n${nodes[0]?.id},n${nodes.at(-1)?.id}: ${omission}`);
+  return {
+    text: lines.join(separator),
+    warning: `${omission}, because Mermaid draws at most ${maxMermaidLength} characters. Choose a shorter span.`,
+  };
+}
+
+function arrowOf(event: HistoryEvent): readonly string[] {
+  switch (event.kind) {
+    case 'message.received':
+      return [`n${event.from}->>n${event.node}: ${event.message.kind}`];
+    case 'message.dropped':
+      return [`n${event.node}-xn${event.to}: ${event.message.kind} (${event.why})`];
+    case 'message.unanswered':
+      return [`n${event.node}-xn${event.to}: ${event.message.kind} (unanswered)`];
+    default:
+      return [];
+  }
+}
+
+/** Writes punctuation as Mermaid's entity codes, such as `#59;` for a semicolon. */
+const label = (name: string): string => printable(name).replaceAll(/[^\p{L}\p{M}\p{N} ._-]/gu, (character) => `#${character.codePointAt(0)};`);

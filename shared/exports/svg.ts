@@ -1,0 +1,185 @@
+/** A space-time diagram as SVG, for slides and papers. True time runs to the right, and each node has a lane. */
+import type { HistoryEvent } from '../history.ts';
+import { catalogue } from '../node/catalogue.ts';
+import { addStarts } from '../replay/inferred-events.ts';
+import { printable } from '../sim/transcript.ts';
+import { type Activity, type ActivityKind, activitiesIn, activityKinds } from './activities.ts';
+import { type Excerpt, type Exported, inDisplayOrder, nodeEvents } from './excerpt.ts';
+import { lightPalette } from './palette.ts';
+
+export interface Tick {
+  /** From 0 to `plotWidth`. */
+  readonly x: number;
+  readonly text: string;
+}
+
+/** The web UI passes the colours and the time axis that it shows. */
+export interface SvgStyle {
+  /** Resolves the name of a CSS variable, such as `lock`. Default: the light theme. */
+  readonly colour?: (name: string) => string;
+  /** By node id, the N of the colour `hue-N`. */
+  readonly hues?: ReadonlyMap<number, number>;
+  /** Default: seconds since the first event of the history. */
+  readonly ticks?: readonly Tick[];
+}
+
+/** Lengths are in pixels. */
+export const plotWidth = 1_200;
+const laneHeight = 44;
+const footerHeight = 44;
+const margin = 24;
+const characterWidth = 7;
+const minTickDistance = 90;
+const maxLabelLength = 32;
+/** With more messages, the arrows merge into an area. */
+const maxLegibleArrows = 2_500;
+
+const families = ['clock', 'election', 'lock', 'ledger'] as const;
+const familyByKind = new Map(Object.values(catalogue).flatMap(({ family, purposes }) => Object.keys(purposes).map((kind) => [kind, family])));
+
+/** `top` is relative to the lane's line. A bar without a colour has that of its node. */
+const bars: Readonly<Record<ActivityKind, { readonly title: string; readonly colour?: string; readonly top: number; readonly height: number }>> = {
+  up: { title: 'running', top: -1.5, height: 3 },
+  stalled: { title: 'paused', colour: 'ground', top: -1.5, height: 3 },
+  leads: { title: 'leader', colour: 'election', top: -4, height: 2 },
+  election: { title: 'in an election', colour: 'election', top: -11, height: 6 },
+  round: { title: 'Berkeley round', colour: 'clock', top: -14, height: 2 },
+  wanted: { title: 'waits for the lock', colour: 'lock', top: -11, height: 6 },
+  held: { title: 'holds the lock', colour: 'lock', top: -11, height: 6 },
+  lapsed: { title: 'lease expired', colour: 'warn', top: -11, height: 6 },
+};
+
+interface Arrow {
+  readonly kind: string;
+  readonly outcome: string;
+  readonly from: number;
+  readonly to: number;
+  readonly sentUs: number;
+  readonly endUs: number;
+}
+
+export function svg(excerpt: Excerpt, style: SvgStyle = {}): Exported {
+  const { fromUs, untilUs } = excerpt;
+  const { colour = (name) => lightPalette[name] ?? 'none', ticks = secondTicks(excerpt) } = style;
+  const lanes = new Map(
+    inDisplayOrder(excerpt.nodes).map(({ id, name, role }, i) => {
+      const hue = style.hues?.get(id) ?? (role === 'ledger' ? 0 : (i % 12) + 1);
+      return [id, { label: shorten(name), colour: colour(`hue-${hue}`), y: laneHeight * (i + 0.75) }];
+    }),
+  );
+  const xOf = (atUs: number): number => ((atUs - fromUs) / Math.max(1, untilUs - fromUs)) * plotWidth;
+  const history = addStarts(nodeEvents(excerpt.events), excerpt.nodes);
+  const activities = activitiesIn(history).filter((activity) => activity.untilUs > fromUs && activity.fromUs <= untilUs);
+  const arrows = history.flatMap(arrowOf).filter(({ sentUs, endUs }) => endUs >= fromUs && sentUs <= untilUs);
+
+  function drawBar({ kind, node, ...span }: Activity): string {
+    const lane = lanes.get(node);
+    if (lane === undefined) return '';
+    const x = Math.max(0, xOf(span.fromUs));
+    const width = Math.max(1, Math.min(plotWidth, xOf(span.untilUs)) - x);
+    return element('rect', { x, y: lane.y + bars[kind].top, width, ...barStyle(kind, lane.colour) }, title(bars[kind].title));
+  }
+
+  function barStyle(kind: ActivityKind, nodeColour: string): Attributes {
+    const { colour: name, height } = bars[kind];
+    const fill = name === undefined ? nodeColour : colour(name);
+    if (kind === 'stalled') return { height, fill, stroke: colour('soft'), 'stroke-dasharray': '3 3' };
+    return kind === 'wanted' ? { height, fill: 'none', stroke: fill } : { height, fill };
+  }
+
+  function drawArrow({ kind, outcome, from, to, sentUs, endUs }: Arrow): string {
+    const [y1, y2] = [lanes.get(from)?.y, lanes.get(to)?.y];
+    if (y1 === undefined || y2 === undefined) return '';
+    const family = familyByKind.get(kind) ?? 'ledger';
+    const end = outcome === 'received' ? { 'marker-end': `url(#${family})` } : { 'stroke-dasharray': '3 3' };
+    return element('line', { x1: xOf(sentUs), y1, x2: xOf(endUs), y2, stroke: colour(family), ...end }, title(`${kind}, ${outcome}`));
+  }
+
+  const plotHeight = laneHeight * lanes.size;
+  const left = [...lanes.values()].reduce((widest, { label }) => Math.max(widest, label.length * characterWidth), 0) + margin;
+  const [width, height] = [left + plotWidth + margin, plotHeight + footerHeight];
+  const text = (x: number, y: number, content: string, more: Attributes = {}): string =>
+    element('text', { x, y, fill: colour('soft'), ...more }, escapeXml(content));
+
+  function drawLegend(): readonly string[] {
+    const y = height - 9;
+    const usedFamilies = new Set(arrows.map(({ kind }) => familyByKind.get(kind) ?? 'ledger'));
+    const line = (more: Attributes) => (x: number) => element('line', { x1: x, y1: y - 4, x2: x + 16, y2: y - 4, ...more });
+    const bar = (kind: ActivityKind) => (x: number) => element('rect', { x, y: y - 4 - bars[kind].height / 2, width: 16, ...barStyle(kind, '') });
+    const entries = [
+      ...families
+        .filter((family) => usedFamilies.has(family))
+        .map((family) => ({ label: family, draw: line({ stroke: colour(family), 'marker-end': `url(#${family})` }) })),
+      ...(arrows.some(({ outcome }) => outcome !== 'received')
+        ? [{ label: 'not delivered', draw: line({ stroke: colour('soft'), 'stroke-dasharray': '3 3' }) }]
+        : []),
+      ...activityKinds
+        .filter((kind) => kind !== 'up' && activities.some((activity) => activity.kind === kind))
+        .map((kind) => ({ label: bars[kind].title, draw: bar(kind) })),
+    ];
+    let next = 0;
+    return entries.map(({ label, draw }) => {
+      const x = next;
+      next += 32 + label.length * (characterWidth - 1);
+      return draw(x) + text(x + 21, y, label);
+    });
+  }
+
+  const marker = { viewBox: '0 0 6 6', refX: 6, refY: 3, markerWidth: 6, markerHeight: 6, orient: 'auto' };
+  const content = [
+    '<defs>',
+    ...families.map((id) => element('marker', { id, ...marker }, element('path', { d: 'M0 0L6 3L0 6Z', fill: colour(id) }))),
+    element('clipPath', { id: 'plot' }, element('rect', { width: plotWidth, height: plotHeight })),
+    '</defs>',
+    element('rect', { x: -left, width, height, fill: colour('ground') }),
+    ...ticks.map(({ x }) => element('line', { x1: x, y1: 0, x2: x, y2: plotHeight, stroke: colour('grid') })),
+    '<g clip-path="url(#plot)">',
+    ...activityKinds.flatMap((kind) => activities.filter((activity) => activity.kind === kind).map(drawBar)),
+    ...arrows.map(drawArrow),
+    '</g>',
+    ...[...lanes.values()].map((lane) => text(-8, lane.y + 4, lane.label, { fill: lane.colour, 'text-anchor': 'end' })),
+    ...ticks.map((tick) => text(tick.x, plotHeight + 13, tick.text, { 'text-anchor': 'middle' })),
+    ...drawLegend(),
+  ];
+  const root = { xmlns: 'http://www.w3.org/2000/svg', viewBox: `${-left} 0 ${width} ${height}` };
+  const drawing = element('svg', { ...root, 'font-family': 'system-ui, sans-serif', 'font-size': 11 }, `\n${content.join('\n')}\n`);
+  if (arrows.length <= maxLegibleArrows) return { text: drawing };
+  return { text: drawing, warning: `The diagram has all ${arrows.length} messages, which is too many to tell apart. Choose a shorter span.` };
+}
+
+function arrowOf(event: HistoryEvent): readonly Arrow[] {
+  const { node, trueUs: endUs } = event;
+  if (event.kind === 'message.received')
+    return [{ kind: event.message.kind, outcome: 'received', from: event.from, to: node, sentUs: endUs - event.delayUs, endUs }];
+  if (event.kind !== 'message.dropped' && event.kind !== 'message.unanswered') return [];
+  const outcome = event.kind === 'message.dropped' ? event.why : 'unanswered';
+  return [{ kind: event.message.kind, outcome, from: node, to: event.to, sentUs: endUs, endUs }];
+}
+
+/** Ticks at multiples of 1, 2 or 5 times a power of ten. */
+function secondTicks({ events, fromUs, untilUs }: Excerpt): readonly Tick[] {
+  const originUs = events[0]?.trueUs ?? fromUs;
+  const usPerPixel = Math.max(1, untilUs - fromUs) / plotWidth;
+  let stepUs = 1;
+  for (let i = 0; stepUs < minTickDistance * usPerPixel; i++) stepUs *= i % 3 === 1 ? 2.5 : 2;
+  const ticks: Tick[] = [];
+  for (let us = Math.ceil((fromUs - originUs) / stepUs) * stepUs; originUs + us <= untilUs; us += stepUs)
+    ticks.push({ x: (originUs + us - fromUs) / usPerPixel, text: `${us / 1e6} s` });
+  return ticks;
+}
+
+function shorten(name: string): string {
+  const characters = [...printable(name)];
+  return characters.length > maxLabelLength ? `${characters.slice(0, maxLabelLength - 1).join('')}…` : characters.join('');
+}
+
+type Attributes = Readonly<Record<string, string | number>>;
+
+/** Escapes the attributes. `content` is markup. */
+function element(name: string, attributes: Attributes, content = ''): string {
+  const pairs = Object.entries(attributes).map(([key, value]) => ` ${key}="${typeof value === 'number' ? +value.toFixed(1) : escapeXml(value)}"`);
+  return `<${name}${pairs.join('')}${content === '' ? '/>' : `>${content}</${name}>`}`;
+}
+
+const title = (text: string): string => element('title', {}, escapeXml(text));
+const escapeXml = (text: string): string => text.replaceAll(/[&<>"]/g, (character) => `&#${character.codePointAt(0)};`);
