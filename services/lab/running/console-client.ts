@@ -15,6 +15,8 @@ const commandMs = 20_000;
 export interface Place {
   readonly consoleUrl: string;
   readonly token?: string | undefined;
+  /** The Host header, if it differs from the host of `consoleUrl`. */
+  readonly host?: string;
   /** A process that listens there after the console has ended is a stranger, and is asked nothing. */
   readonly ended?: boolean;
 }
@@ -68,10 +70,10 @@ export async function sendCommand(place: Place, command: Command): Promise<Answe
   return status === 400 ? { ...result, isMisuse: true } : result;
 }
 
-async function asked({ consoleUrl, ended }: Place, path: string, how: Partial<Asked> = {}): Promise<Answer> {
+async function asked({ consoleUrl, ended, host }: Place, path: string, how: Partial<Asked> = {}): Promise<Answer> {
   if (ended === true) throw new Failure('the control room of this cluster has ended: npx lockstep restart console');
   try {
-    return await ask(`${consoleUrl}${path}`, { withinMs: answerMs(), ...how });
+    return await ask(`${consoleUrl}${path}`, { withinMs: answerMs(), ...how, headers: { ...how.headers, ...(host && { host }) } });
   } catch (error) {
     const isGone = (error as NodeJS.ErrnoException).code === 'ECONNREFUSED';
     throw new (isGone ? Failure : Silence)(`the console at ${consoleUrl} does not answer`);
