@@ -13,7 +13,7 @@ const format = 'lockstep-state';
 /** The version that this build writes, and the newest that it reads. */
 export const stateVersion = 3;
 
-const term = z.strictObject({ number: z.int().min(0), node: z.int().min(1).max(9_999), incarnation: z.int().min(0) });
+const term = z.strictObject({ number: z.int().min(0), node: z.int().min(0).max(9_999), incarnation: z.int().min(0) });
 const register = z.strictObject({
   value: z.int().min(0),
   generation: z.int().min(0),
