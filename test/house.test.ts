@@ -10,14 +10,23 @@ import { type Ban, bannedThings, circles, type House, importBreaches, tooLong, u
 import { filesUnder, load, type Sources } from './house/sources.ts';
 
 /** Anyone may build on these. */
-const foundations = ['shared/maths.ts', 'shared/time.ts', 'shared/random.ts', 'shared/protocol.ts', 'shared/model/'];
+const foundations = ['shared/maths.ts', 'shared/time.ts', 'shared/random.ts', 'shared/protocol.ts', 'shared/names.ts', 'shared/model/'];
 /** The algorithms. They are siblings, and never import each other. */
 const algorithms = ['shared/clocks/', 'shared/detector/', 'shared/elections/', 'shared/locks/', 'shared/register/', 'shared/logical/'];
 /** A clock as it is, and as it is corrected: what worlds are built from. No algorithm may know the first. */
 const instruments = ['shared/clocks/oscillator.ts', 'shared/clocks/disciplined.ts'];
 /** What was seen, and what was true. No algorithm may know either. */
 const records = ['shared/history.ts', 'shared/oracle.ts'];
-const scenarios = ['shared/scenario.ts', 'shared/scenario-fields.ts', 'shared/scenario-file.ts', 'shared/scenario-text.ts', 'shared/scenarios/'];
+const scenarios = [
+  'shared/scenario.ts',
+  'shared/scenario-fields.ts',
+  'shared/scenario-file.ts',
+  'shared/scenario-file/',
+  'shared/scenario-text.ts',
+  'shared/command-parser.ts',
+  'shared/timeline.ts',
+  'shared/scenarios/',
+];
 /** All that a program may run. Algorithms reach it through `node.ts`, as one composition. */
 const forPrograms = [
   ...foundations,
@@ -49,6 +58,7 @@ const room = ['services/console/room/', 'services/console/outside.ts'];
 
 const house: House = {
   'shared/': { says: 'The library: pure TypeScript that runs in a container, a simulator and a browser alike.' },
+  'shared/names.ts': { says: 'Matches names as people type them, and suggests near ones.', imports: [] },
   'shared/maths.ts': { says: 'Logarithm, power and sine, the same in every engine.', imports: [] },
   'shared/time.ts': { says: 'Instants, durations, rates and their arithmetic.', imports: [] },
   'shared/random.ts': { says: 'Seeded streams of chance.', imports: ['shared/maths.ts'], packages: ['pure-rand'] },
@@ -166,13 +176,24 @@ const house: House = {
       'shared/scenario.ts',
       'shared/wire.ts',
       'shared/scenario-fields.ts',
+      'shared/scenario-file/',
       'shared/scenario-text.ts',
+      'shared/command-parser.ts',
+      'shared/timeline.ts',
     ],
     packages: ['zod'],
   },
   'shared/scenario-text.ts': {
     says: 'A scenario in writing.',
-    imports: [...foundations, 'shared/faults/', 'shared/tuning.ts', 'shared/scenario.ts'],
+    imports: [...foundations, 'shared/faults/', 'shared/node/', 'shared/tuning.ts', 'shared/scenario.ts'],
+  },
+  'shared/command-parser.ts': {
+    says: 'The parser of commands for a cluster.',
+    imports: [...foundations, 'shared/faults/', 'shared/node/', 'shared/scenario.ts'],
+  },
+  'shared/timeline.ts': {
+    says: 'The lines of a timeline.',
+    imports: [...foundations, 'shared/faults/', 'shared/scenario.ts', 'shared/command-parser.ts'],
   },
   'shared/formats/': {
     says: 'Stored formats: version markers, readers, writers and migrations.',
@@ -273,10 +294,11 @@ const house: House = {
   'services/console/fates.ts': { says: 'What becomes of messages, for console and page alike.', imports: [] },
   'services/console/page/': {
     says: 'The page, which also runs the library in the browser.',
-    imports: [...forPrograms, ...forBoth, ...room],
+    imports: [...forPrograms, ...forBoth, ...room, 'services/console/page/hues.ts'],
     packages: ['preact', '@preact/signals'],
     typesAreFree: true,
   },
+  'services/console/page/hues.ts': { says: 'The colour of each node, in the web UI and in Grafana.', imports: [] },
   'services/console/page/components/': { says: 'What the page is made of, one visible thing a file.' },
   'services/console/page/world/': {
     says: 'The cluster that runs in the page itself: what is run, its control room, and the worker that both are in.',
@@ -306,7 +328,11 @@ const house: House = {
   },
 
   'grafana/': { says: 'What Prometheus scrapes and Grafana shows.' },
-  'grafana/build/': { says: 'Writes the dashboards from the registry of metrics.', imports: ['shared/metrics.ts'], packages: 'any' },
+  'grafana/build/': {
+    says: 'Generates the dashboards.',
+    imports: ['shared/metrics.ts', 'shared/elections/', 'shared/locks/', 'services/console/page/hues.ts'],
+    packages: 'any',
+  },
   'grafana/dashboards/': { says: 'The dashboards, as written by the build.' },
   'grafana/provisioning/': { says: 'What Grafana is given at its start.' },
   'grafana/provisioning/dashboards/': { says: 'Where Grafana finds the dashboards.' },
