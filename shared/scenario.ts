@@ -130,7 +130,7 @@ export const assumedBy = (scenario: Scenario): Assumed => assumedByNode(configOf
 
 export function assumedByNode(config: Pick<NodeConfig, 'clock' | 'cristian' | 'berkeley'>): Assumed {
   const { rho, period } = config[config.clock];
-  return { rho, period, leastDelay: config.cristian.leastDelay, average: config.berkeley.average };
+  return { rho, period, leastDelay: config.cristian.leastDelay, average: config.berkeley.average, gamma: config.berkeley.gamma };
 }
 
 /** Every checker that has something to say of a scenario, told of its events one by one, in the order of true time. */

@@ -1,5 +1,6 @@
 /** Judges the clocks of a run, simulated or real, by the oracle's lines. Events must come in the order of true time. */
 import type { Average } from '../clocks/agreement.ts';
+import { defaults as berkeleyDefaults } from '../clocks/berkeley/vocabulary.ts';
 import type { HistoryEvent } from '../history.ts';
 import { type Duration, microseconds, none, type Ppm, seconds, type TrueTime } from '../time.ts';
 import { average, unguarded } from './clock/average.ts';
@@ -16,6 +17,8 @@ export interface Assumed {
   /** No frame takes less. */
   readonly leastDelay?: Duration;
   readonly average?: Average;
+  /** Berkeley's tolerance: clocks within it of each other belong together. */
+  readonly gamma?: Duration;
   /** From one reading to the next; two seconds, where nothing is said. */
   readonly period?: Duration;
 }
@@ -33,7 +36,7 @@ export class ClockJudge {
   readonly #tell: Hears;
   #now = 0 as TrueTime;
 
-  constructor({ rho, leastDelay = none, average: rule = 'gamma', period = seconds(2) }: Assumed) {
+  constructor({ rho, leastDelay = none, average: rule = 'gamma', gamma = berkeleyDefaults.gamma, period = seconds(2) }: Assumed) {
     const { hosts } = this;
     const observer = new Observer({
       aftermath: microseconds(readingsLast * period),
@@ -45,7 +48,7 @@ export class ClockJudge {
     this.observer = observer;
     this.bound = bounds(observer, hosts);
     const { lines } = this.bound;
-    this.#rules = together([monotonic(lines, observer), average(lines, hosts, observer)]);
+    this.#rules = together([monotonic(lines, observer), average(lines, hosts, observer, { configured: rule, gamma })]);
     this.#tell = telling([...observer.folds, ...this.#rules.folds, this.bound.on, observer.cluster.on]);
   }
 

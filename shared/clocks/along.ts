@@ -2,6 +2,7 @@
 import { elapsed, type Ppm, type RawTime } from '../time.ts';
 import type { Line } from './disciplines/descriptor.ts';
 import { type Discipline, disciplines } from './disciplines/index.ts';
+import { type Prediction, withHoldover } from './holdover.ts';
 import { type Steady, steadily } from './steady-rates.ts';
 import { aged, type Sure } from './sure.ts';
 import type { Track } from './track.ts';
@@ -16,11 +17,14 @@ interface Along {
   readonly ahead: number;
 }
 
-/** Lays the line anew. There is none before the first exchange, nor where readings correct the time alone. */
-export function readAlong(discipline: Discipline, track: Track, now: RawTime, rho: Ppm): Along | undefined {
-  const [first, ...rest] = track.exchanges;
-  if (discipline === 'offset' || first === undefined) return undefined;
-  const line = disciplines[discipline].fit([first, ...rest], track.expected);
+/** Fits a line to the track. There is none before the first exchange, or if readings correct only the time. */
+export function fitLine(discipline: Discipline, { exchanges: [first, ...rest], expected }: Track): Line | undefined {
+  return discipline === 'offset' || first === undefined ? undefined : disciplines[discipline].fit([first, ...rest], expected);
+}
+
+/** Reads the other clock along `measured`, a result of `fitLine`. During holdover, the line is first combined with the `prediction`. */
+export function readAlong(discipline: Discipline, measured: Line, track: Track, now: RawTime, rho: Ppm, prediction?: Prediction): Along {
+  const line = prediction === undefined || discipline === 'offset' ? measured : withHoldover(disciplines[discipline], measured, track, prediction);
   const sure = aged(track.sure, now, rho);
   // No line is believed beyond what is sure.
   const ahead = Math.min(Math.max(line.ahead + (line.rate * elapsed(line.at, now)) / 1e6, sure.low), sure.high);

@@ -27,6 +27,8 @@ const panic = seconds(1000);
 /** Nor is one of the first few beyond a day: clocks of this lab start at most two hours apart. */
 const panicWhileEarly = seconds(24 * 3_600);
 
+export const beyondPanicLimit = 'a correction beyond the panic limit was refused';
+
 /** How a correction of `by` is to be made; `undefined` where it is too large to be believed. */
 export function correction(s: SyncState, by: Duration, policy: CorrectionPolicy): Adjustment | undefined {
   const early = s.updates < policy.stepsWithin;

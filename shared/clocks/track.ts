@@ -31,7 +31,7 @@ export interface Track {
 }
 
 /** A minute of four exchanges a second: crystals wander too much for older ones to tell anything. */
-const most = 256;
+export const maxExchanges = 256;
 const untilTrusted = 8;
 const nothingSure = (at: RawTime): Sure => ({ at, high: Number.POSITIVE_INFINITY, low: Number.NEGATIVE_INFINITY });
 
@@ -55,11 +55,16 @@ export function heard(track: Track, exchange: Exchange, rho: Ppm): Track {
   const before = aged(track.sure, at, rho);
   const sure = { at, high: Math.min(high, before.high), low: Math.max(low, before.low) };
   if (sure.low <= sure.high) {
-    const exchanges = [...track.exchanges, exchange].slice(-most);
-    const wary = exchanges.length === most ? untilTrusted : track.wary;
+    const exchanges = [...track.exchanges, exchange].slice(-maxExchanges);
+    const wary = exchanges.length === maxExchanges ? untilTrusted : track.wary;
     return { ...track, exchanges, sure, contradicted: false, doubts: Math.max(0, track.doubts - 1), wary };
   }
-  const anew = { ...begun(at, track.line?.rate ?? track.expected), contradicted: true, doubts: track.wary, wary: Math.min(2 * track.wary, most) };
+  const anew = {
+    ...begun(at, track.line?.rate ?? track.expected),
+    contradicted: true,
+    doubts: track.wary,
+    wary: Math.min(2 * track.wary, maxExchanges),
+  };
   // One that contradicts itself was taken of a clock that jumped meanwhile, and says nothing at all.
   return low > high ? anew : { ...anew, exchanges: [exchange], sure: { at, high, low } };
 }

@@ -166,9 +166,10 @@ function exchangeable(config: NodeConfig): Exchangeable {
     return part === 'ledger' || isOfLock(state.setup, input, name) ? inMutex(state, input, now) : foreign(state, input);
   }
 
-  /** How fast the clock rule slews a leader that others follow: Cristian's server is corrected by nobody. */
-  function selfSlew({ setup }: MemberState, now: Reading): Ppm {
-    return setup.clock === 'berkeley' ? ppm(config.berkeley.policy.leader + Math.abs(now.frequency)) : ppm(0);
+  /** How fast the clock rule slews a leader that others follow: Cristian's server slews only while it adopts the group's time. */
+  function selfSlew({ setup, clock }: MemberState, now: Reading): Ppm {
+    const slews = clock.rule === 'berkeley' || (clock.rule === 'cristian' && clock.state.adoption !== undefined);
+    return slews ? ppm(Math.max(config[setup.clock].policy.leader, now.slewing) + Math.abs(now.frequency)) : ppm(0);
   }
 }
 

@@ -74,7 +74,7 @@ export interface ClockFigures {
 export function measure(experiment: Experiment): Measured {
   const { seed, runs } = experiment;
   const seeds = stream(seed, 'runs');
-  const judge = new ClockJudge({ rho: rhoOf(experiment), leastDelay: experiment.leastDelay, average: experiment.average });
+  const judge = new ClockJudge({ rho: rhoOf(experiment), leastDelay: experiment.leastDelay, average: experiment.average, gamma: experiment.gamma });
   const readings = new Readings(judge);
   const messages: Record<string, MessageCount> = {};
   let leader: NodeId | null = null;

@@ -10,7 +10,7 @@ import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import { type ClockLine, errorAt, pendingAt } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
-import { type Duration, format, longest, milliseconds, minus, none, shortest, sum } from '../../time.ts';
+import { type Duration, format, longest, minus, none, shortest, sum } from '../../time.ts';
 import { forever } from '../breaches.ts';
 import { type Hosts, withinHosts } from '../hosts.ts';
 import type { Observer } from '../observer.ts';
@@ -20,13 +20,16 @@ import type { Line, Lines } from './bound.ts';
 
 /** What a clock is that a round can rely on. */
 const reliable = ['honest-clocks', 'bounded-drift', 'continuous-clocks'] as const;
-/** Clocks that truly lie within this of each other belong together. */
-const near = milliseconds(20);
 export const unguarded: readonly Average[] = ['mean', 'historical'];
 /** Rules that speak for the largest set of clocks that lie together. */
 const majoritarian: readonly Average[] = ['gamma', 'historical'];
 
-export function average(lines: Lines, hosts: Hosts, observer: Observer): Rule {
+interface Settings {
+  readonly configured: Average;
+  readonly gamma: Duration;
+}
+
+export function average(lines: Lines, hosts: Hosts, observer: Observer, { configured, gamma }: Settings): Rule {
   const { cluster } = observer;
   const findings = observer.findings('berkeley.average', clocks.average);
   /** By coordinator: how wrong the readings of the round under way may be. */
@@ -38,10 +41,13 @@ export function average(lines: Lines, hosts: Hosts, observer: Observer): Rule {
   /** The number of the round under way. */
   let round = 0;
   let rounds = 0;
+  /** Rounds that took the median although another rule is configured. */
+  let fallbacks = 0;
   const disturb = ({ node }: HistoryEvent): unknown => disturbed.add(node);
 
   function judge(event: EventOf<'berkeley.round-finished'>): void {
     const { node: coordinator, averaged, trueUs: at, average: moved, rule } = event;
+    if (rule !== configured) fallbacks += 1;
     const own = lines.get(coordinator);
     const averages = averaged.flatMap((id) => lines.get(id) ?? []);
     if (own === undefined || averages.length < averaged.length || [coordinator, ...averaged].some((id) => disturbed.has(id))) return;
@@ -52,7 +58,7 @@ export function average(lines: Lines, hosts: Hosts, observer: Observer): Rule {
     // What may be otherwise, as clocks were compared across hosts, is no room for the round, and proves nothing against it.
     const apart = longest(none, ...averaged.map((id) => hosts.apart(coordinator, id)));
     const misread = minus(misreadings.get(coordinator) ?? none, apart);
-    const width = sum(near, misread, misread);
+    const width = sum(gamma, misread, misread);
     const together = majorities(offsets, width);
     // What was heard of a clock is remembered for some rounds, also where it was told falsely then.
     const isKept = (id: NodeId, assumptions: readonly Assumption[]): boolean =>
@@ -85,6 +91,11 @@ export function average(lines: Lines, hosts: Hosts, observer: Observer): Rule {
     broke(`its sound clocks lie in [${format(low)}, ${format(high)}], misread by at most ${format(misread)}`, isPulled);
   }
 
+  function fallbackNote(): string {
+    const reason = configured === 'gamma' ? 'no majority of the clocks was within gamma' : 'too few clocks had a vote';
+    return fallbacks === 0 ? '' : `; ${fallbacks} used the median, because ${reason}`;
+  }
+
   return {
     on: {
       'node.started': disturb,
@@ -104,7 +115,8 @@ export function average(lines: Lines, hosts: Hosts, observer: Observer): Rule {
       },
       'berkeley.round-finished': judge,
     },
-    verdicts: (at) => (rounds === 0 ? [] : [findings.verdict(at, `${rounds} rounds${findings.unless(' kept to their sound clocks')}`)]),
+    verdicts: (at) =>
+      rounds === 0 ? [] : [findings.verdict(at, `${rounds} rounds${findings.unless(' kept to their sound clocks')}${fallbackNote()}`)],
   };
 }
 

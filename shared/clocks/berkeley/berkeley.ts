@@ -25,6 +25,7 @@ export const berkeley = (config: Config = defaults): Protocol<Berkeley> =>
       round: 0,
       gathering: undefined,
       followed: new Map(),
+      holdover: undefined,
       trusts: new Map(),
       completed: undefined,
       reported: undefined,

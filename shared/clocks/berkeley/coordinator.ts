@@ -8,7 +8,7 @@ import { median } from '../agreement.ts';
 import { correction, steered } from '../correction.ts';
 import { fitted } from '../disciplines/index.ts';
 import { correctedBy, isNewer, isStale, reference, statusChange, targetOf } from '../sync-state.ts';
-import { average, eligibleClocks } from './eligible.ts';
+import { decide } from './decision.ts';
 import type { Report, Unfinished } from './messages.ts';
 import { changes, judged, type Trusts } from './outliers.ts';
 import { type PeerReading, peerReading, probed } from './probes.ts';
@@ -80,7 +80,7 @@ export function gathered(config: Config, state: State, now: Reading): Step<Berke
 function finish(config: Config, state: State, now: Reading): Step<Berkeley> {
   const { gathering, sync, round } = state;
   if (gathering === undefined) return { state, effects: [] };
-  const lines = steady.read(config, state, now);
+  const { lines, held } = steady.read(config, state, now);
   const idle: State = { ...state, gathering: undefined };
   const span = elapsed(gathering.sent.raw, now.raw);
   // Delays that add up to less than nothing belong to a clock that jumped in the middle of the round.
@@ -89,18 +89,18 @@ function finish(config: Config, state: State, now: Reading): Step<Berkeley> {
       ? [...gathering.probed].map(([of, p]) => peerReading(of, p, span, config.rho)).filter((r) => r.error > 0)
       : lines.map(({ reading }) => reading);
   if (readings.length === 0 && peers(state.member).length > 0) return refuse(idle, 'no peer answered');
-  const { voters, atFirst } = eligibleClocks(config, state, readings);
-  const { rule, agreement } = average(config, voters, readings.length + 1, atFirst);
+  const { voters, rule, agreement } = decide(config, state, readings, held?.adopted === true, now);
   if (agreement.kind === 'refused') return refuse(idle, agreement.reason);
   const frequency = steady.commonRate(
     readings,
     voters.map(({ of }) => of),
+    held,
     config,
   );
   const decided = correction(sync, agreement.average, config.policy);
   if (decided === undefined) return refuse(idle, 'the average lies beyond the panic limit');
   // Slew and frequency together are no more than others are told.
-  const own = decided.how === 'step' ? decided : { ...decided, rate: ppm(decided.rate - Math.abs(frequency)) };
+  const own = decided.how === 'step' ? decided : { ...decided, rate: ppm(ownSlewRate(config, state, decided.by, now) - Math.abs(frequency)) };
 
   // The coordinator is in step with the group where it could read most of the group well enough.
   const error = readings.length > 0 ? median(readings.map((r) => r.error)) : none;
@@ -135,12 +135,25 @@ function finish(config: Config, state: State, now: Reading): Step<Berkeley> {
   };
 }
 
+/**
+ * How fast the coordinator slews itself: at the leader's slow rate, unless that would take longer than a period and no peer relies on it. That is so
+ * before it serves its clock, and while a faster slew is still under way, because every bound given out meanwhile allows for that rate.
+ */
+function ownSlewRate({ period, policy }: Config, { sync }: State, by: Duration, now: Reading): Ppm {
+  const needed = Math.ceil((Math.abs(by + now.pending) * 1e6) / period);
+  const allowed = sync.status === 'synchronized' ? now.slewing : policy.follower;
+  return ppm(Math.max(policy.leader, Math.min(needed, allowed)));
+}
+
+/** A coordinator that was corrected under an earlier leader serves its clock even so, because there is no better one. */
 function refuse(state: State, reason: string): Step<Berkeley> {
+  const sync = state.sync.updates > 0 && state.sync.status !== 'synchronized' ? reference(state.sync) : state.sync;
   return {
-    state,
+    state: { ...state, sync },
     effects: [
       { kind: 'clear-timer', timer: 'berkeley.gather' },
       { kind: 'emit', event: { kind: 'berkeley.round-refused', round: state.round, reason } },
+      ...statusChange(state.sync, sync),
     ],
   };
 }

@@ -1,5 +1,5 @@
 /**
- * Who has a say in the average, and what average they come to.
+ * Which clocks have a vote in the average.
  *
  * Gamma tells a wild clock from a sound one only among clocks that were in step with each other, and those are the ones that
  * were last corrected in the same round. One that was never corrected, that may have been read too badly when it was, that
@@ -9,13 +9,12 @@
  */
 import { compareTerms, type NodeId, type Reading, type Term } from '../../protocol.ts';
 import { atMost, elapsed, magnitude, none, sum } from '../../time.ts';
-import { type Agreement, type Average, agree, fewest, median } from '../agreement.ts';
 import { apart, ledBy, type Round, type SyncState } from '../sync-state.ts';
 import { isExcluded } from './outliers.ts';
 import type { PeerReading } from './probes.ts';
 import type { Config, State } from './vocabulary.ts';
 
-type Voter = Pick<PeerReading, 'of' | 'offset'>;
+export type Voter = Pick<PeerReading, 'of' | 'offset'>;
 
 /** The round in which the clock was last corrected, if it was within gamma of its leader's then, as far as it could be read. */
 export const inStepSince = ({ gamma }: Config, { corrected }: SyncState): Round | undefined =>
@@ -62,23 +61,4 @@ export function eligibleClocks(
   if (voters.length > 0 && isRepresentative) return { voters, atFirst: false };
   const mayBeInStep = ({ offset, error }: PeerReading): boolean => magnitude(offset) <= sum(error, config.gamma);
   return { voters: [own, ...(completed === undefined ? readings : readings.filter(mayBeInStep))], atFirst: true };
-}
-
-/**
- * A group that is not in step lies so far apart that no tolerance could hold, so its median is taken. It is taken as well
- * where enough clocks were read, but too few of them have a say: a group of three would otherwise refuse for ever once one
- * of them has started anew.
- */
-export function average(
-  config: Config,
-  voters: readonly Voter[],
-  read: number,
-  atFirst: boolean,
-): { readonly rule: Average; readonly agreement: Agreement } {
-  const rule = config.average;
-  const offsets = voters.map((v) => v.offset);
-  const tooFew = offsets.length < fewest(rule) && read >= fewest(rule);
-  if (tooFew || (atFirst && rule === 'gamma'))
-    return { rule: 'median', agreement: { kind: 'agreed', average: median(offsets), agreeing: offsets.length } };
-  return { rule, agreement: agree(rule, offsets, config.gamma) };
 }

@@ -3,7 +3,7 @@
  */
 import type { NodeId, Reading, Step } from '../../protocol.ts';
 import { atMost, type Duration, elapsed, minus, ppm, type RawTime, sum } from '../../time.ts';
-import { correction, steered } from '../correction.ts';
+import { beyondPanicLimit, correction, steered } from '../correction.ts';
 import { apart, contradiction, correctedBy, disrupted, isNewer, isStale, type SyncState, sampled, statusChange, targetOf } from '../sync-state.ts';
 import { follow, inStepSince } from './eligible.ts';
 import type { Adjust, Poll } from './messages.ts';
@@ -50,7 +50,7 @@ export function obey(config: Config, state: State, from: NodeId, adjust: Adjust,
   if (!isOurs || isNewer(sync, adjust.term)) return ignored(state, 'unasked', from);
   if (adjust.round !== reported.round || reported.adjusted) return ignored(state, 'stale-round', from);
   const adjustment = correction(sync, adjust.by, config.policy);
-  if (adjustment === undefined) return ignored(state, 'panic', from);
+  if (adjustment === undefined) return refuseAdjustment(state, from);
 
   const corrected = claimed(config, sync, adjust, now);
   return {
@@ -62,6 +62,12 @@ export function obey(config: Config, state: State, from: NodeId, adjust: Adjust,
       { kind: 'set-timer', timer: 'berkeley.silence', after: (3 * config.period) as Duration },
     ],
   };
+}
+
+/** A correction that is too large to believe still proves that this clock or the coordinator's is wrong, so the bound is withdrawn. */
+function refuseAdjustment(state: State, from: NodeId): Step<Berkeley> {
+  const sync = { ...disrupted(state.sync, beyondPanicLimit), corrected: undefined };
+  return { state: { ...state, sync }, effects: [...ignored(state, 'panic', from).effects, ...statusChange(state.sync, sync)] };
 }
 
 /** The coordinator's clock as it was read at `asOf`: a claim, unless it contradicts what was read before. */

@@ -6,13 +6,15 @@
  */
 import { type NodeId, peers, type Reading, type Step } from '../../protocol.ts';
 import { type Duration, elapsed, microseconds, minus, none, type Ppm, ppm, type RawTime } from '../../time.ts';
-import { readAlong } from '../along.ts';
+import { fitLine, readAlong } from '../along.ts';
 import type { Line } from '../disciplines/descriptor.ts';
 import type { Exchange } from '../exchange.ts';
+import { isHoldoverOver } from '../holdover.ts';
 import { exchangeOf, farthest, growthOf, keepingUp, targetAt, toldBy } from '../remote-target.ts';
 import { ratesOf, steadilyAged } from '../steady-rates.ts';
 import { type SteadyBound, targetOf } from '../sync-state.ts';
 import { begun, heard } from '../track.ts';
+import { type GroupClock, groupClock } from './holdover.ts';
 import type { Report } from './messages.ts';
 import type { PeerReading, SteadyReading } from './probes.ts';
 import type { Berkeley, Config, Followed, State } from './vocabulary.ts';
@@ -73,9 +75,14 @@ export function follow(config: Config, known: Followed | undefined, report: Repo
   const track = before?.track ?? begun(now.raw, ppm(now.frequency - report.frequency));
   const roundTrip = elapsed(report.origin, now.raw);
   const isFirst = before === undefined || before.round !== report.round;
+  const after = heard(track, exchangeOf(report, departed, now.raw, none), config.rho);
+  const told = toldBy(report);
+  const held = before === undefined && report.inStep !== null ? { clock: told, since: report.inStep } : before?.held;
   return {
-    track: heard(track, exchangeOf(report, departed, now.raw, none), config.rho),
-    told: toldBy(report),
+    track: after,
+    told,
+    jumped: after.contradicted || before?.jumped === true,
+    held: isHoldoverOver(after) ? undefined : held,
     start: report.incarnation,
     round: report.round,
     roundTrip: isFirst ? roundTrip : (Math.min(before.roundTrip, roundTrip) as Duration),
@@ -84,14 +91,19 @@ export function follow(config: Config, known: Followed | undefined, report: Repo
 }
 
 /** How far each peer that was heard in this round is from the coordinator's target clock. */
-export function read(config: Config, { followed, round }: State, now: Reading): readonly Steady[] {
-  return [...followed].flatMap(([of, peer]) => (peer.round === round ? readOne(config, of, peer, now) : []));
+export function read(config: Config, state: State, now: Reading): { readonly lines: readonly Steady[]; readonly held: GroupClock | undefined } {
+  const measured = [...state.followed].flatMap(([of, peer]) => {
+    const line = peer.round === state.round ? fitLine(config.discipline, peer.track) : undefined;
+    return line === undefined ? [] : [{ of, peer, line }];
+  });
+  const held = groupClock(config, state, measured, now);
+  return { lines: measured.map(({ of, peer, line }) => readOne(config, of, peer, line, held, now)), held };
 }
 
-function readOne({ discipline, rho }: Config, of: NodeId, { track, told, roundTrip, fresh }: Followed, now: Reading): readonly Steady[] {
-  const along = readAlong(discipline, track, now.raw, rho);
-  if (along === undefined) return [];
-  const { line, sure, steady, ahead } = along;
+function readOne({ discipline, rho }: Config, of: NodeId, peer: Followed, measured: Line, held: GroupClock | undefined, now: Reading): Steady {
+  const { track, told, roundTrip, fresh } = peer;
+  const prediction = held && peer.held && { ...held, remote: peer.held.clock };
+  const { line, sure, steady, ahead } = readAlong(discipline, measured, track, now.raw, rho, prediction);
   const narrower = steady && steadilyAged(steady, sure);
   const target = microseconds(targetAt(told, now.raw, ahead));
   const offset = minus(target, (targetOf(now) - now.raw) as Duration);
@@ -101,7 +113,7 @@ function readOne({ discipline, rho }: Config, of: NodeId, { track, told, roundTr
     ...{ of, offset, error: farthest(sure, told, target), roundTrip, asOf, rate: line.rate },
     steady: narrower && { error: farthest(narrower, told, target), rates: ratesOf(steady) },
   };
-  return [{ reading, line, heard: track.exchanges.slice(-fresh) }];
+  return { reading, line, heard: track.exchanges.slice(-fresh) };
 }
 
 /** Lines are laid until the next round. */
@@ -110,18 +122,18 @@ export const laid = (followed: State['followed'], lines: readonly Steady[]): Sta
     ...followed,
     ...lines.flatMap(({ reading: { of }, line }) => {
       const peer = followed.get(of);
-      return peer === undefined ? [] : [[of, { ...peer, fresh: 0, track: { ...peer.track, line } }] as const];
+      return peer === undefined ? [] : [[of, { ...peer, fresh: 0, jumped: false, track: { ...peer.track, line } }] as const];
     }),
   ]);
 
 /**
  * How fast the group is to run against the coordinator's raw clock: at the mean rate of those that are averaged, its own included. Any rate would
- * do, as long as it is common to all; a moderate one leaves room to slew.
+ * do, as long as it is common to all; a moderate one leaves room to slew. During holdover the group keeps the rate that it had.
  */
-export function commonRate(readings: readonly PeerReading[], averaged: readonly NodeId[], { policy }: Config): Ppm {
+export function commonRate(readings: readonly PeerReading[], averaged: readonly NodeId[], held: GroupClock | undefined, { policy }: Config): Ppm {
   const rates = readings.filter(({ of }) => averaged.includes(of)).map(({ rate }) => rate);
   const mean = rates.reduce((sum, rate) => sum + rate, 0) / (rates.length + 1);
-  return ppm(Math.min(Math.max(mean, -policy.leader / 2), policy.leader / 2));
+  return ppm(Math.min(Math.max(held?.group.rate ?? mean, -policy.leader / 2), policy.leader / 2));
 }
 
 /** The frequency at which a clock that gains `rate` on the coordinator's raw one runs at the common rate. */

@@ -6,6 +6,7 @@ import { type Duration, milliseconds, type Ppm, ppm, type RawTime, seconds } fro
 import type { Average } from '../agreement.ts';
 import { type CorrectionPolicy, defaultPolicy } from '../correction.ts';
 import type { Discipline, Fitted } from '../disciplines/index.ts';
+import type { Holdover } from '../holdover.ts';
 import type { Told } from '../remote-target.ts';
 import type { Round, StatusChanged, SyncState } from '../sync-state.ts';
 import type { Track } from '../track.ts';
@@ -87,6 +88,10 @@ export interface Followed {
   readonly roundTrip: Duration;
   /** How many exchanges there were with it since its line was last laid. */
   readonly fresh: number;
+  /** Whether an exchange contradicted the earlier ones since its clock was last adjusted. */
+  readonly jumped: boolean;
+  /** During holdover: its target clock as the previous coordinator left it, and the round of that correction. */
+  readonly held: { readonly clock: Told; readonly since: Round } | undefined;
 }
 
 export interface Gathering {
@@ -107,6 +112,8 @@ export interface State {
   readonly gathering: Gathering | undefined;
   /** What the coordinator knows of each peer's raw clock. */
   readonly followed: ReadonlyMap<NodeId, Followed>;
+  /** When this node became coordinator, and its own clock at that time if that was in step. */
+  readonly holdover: { readonly began: RawTime; readonly own: (Holdover & { readonly since: Round }) | undefined } | undefined;
   /** Whom the coordinator trusts, and when its last round was completed on its raw clock. */
   readonly trusts: Trusts;
   readonly completed: RawTime | undefined;

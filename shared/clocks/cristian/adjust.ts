@@ -1,7 +1,7 @@
 /** The end of a reading: the clock is corrected by what its samples come to, or it is told why not. */
 import type { NodeId, Reading, Step } from '../../protocol.ts';
 import { type Duration, minus } from '../../time.ts';
-import { correction, steered } from '../correction.ts';
+import { beyondPanicLimit, correction, steered } from '../correction.ts';
 import { fitted } from '../disciplines/index.ts';
 import { correctedBy, disrupted, sampled, statusChange, targetOf } from '../sync-state.ts';
 import * as alongLine from './along-line.ts';
@@ -25,12 +25,12 @@ export function finish(
     config.discipline === 'offset'
       ? conclude(config.estimator, samples, newest, sync, now, assumptions)
       : alongLine.conclude(config, state, samples.at(-1) ?? first, newest, now);
-  if (conclusion.kind === 'contradiction') return contradicted(state, of, conclusion);
+  if (conclusion.kind === 'contradiction') return withdrawn(state, 'contradiction', of, conclusion);
 
   const target = (targetOf(now) - now.raw) as Duration;
   const by = minus(conclusion.sample.correction, target);
   const adjustment = correction(sync, by, config.policy);
-  if (adjustment === undefined) return failed(state, 'panic', of);
+  if (adjustment === undefined) return withdrawn(state, 'panic', of, { why: beyondPanicLimit });
   const { errorBound, sample, line, frequency, steady } = conclusion;
   const isDoubted = track !== undefined && track.doubts > 0;
   const corrected = isDoubted ? correctedBy(sync, errorBound) : sampled(sync, errorBound, sample);
@@ -58,9 +58,10 @@ export function finish(
   };
 }
 
-function contradicted(state: State, of: NodeId, { why, sample }: Contradiction): Step<Cristian> {
+/** The reading failed in a way that proves the bound false. */
+function withdrawn(state: State, reason: 'panic' | 'contradiction', of: NodeId, { why, sample }: Omit<Contradiction, 'kind'>): Step<Cristian> {
   const sync = disrupted(state.sync, why, sample);
-  const { effects } = failed(state, 'contradiction', of);
+  const { effects } = failed(state, reason, of);
   return { state: { ...state, sync }, effects: [...effects, ...statusChange(state.sync, sync)] };
 }
 

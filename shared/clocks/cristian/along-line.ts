@@ -5,7 +5,8 @@
  */
 import type { Reading } from '../../protocol.ts';
 import { atMost, type Duration, elapsed, microseconds, type Ppm, ppm, type RawTime, sum } from '../../time.ts';
-import { readAlong } from '../along.ts';
+import { fitLine, readAlong } from '../along.ts';
+import { isHoldoverOver, ownEstimate } from '../holdover.ts';
 import { exchangeOf, farthest, growthOf, keepingUp, steadyBound, targetAt, toldBy } from '../remote-target.ts';
 import type { Steady } from '../steady-rates.ts';
 import type { Sure } from '../sure.ts';
@@ -20,7 +21,8 @@ import type { Config, State } from './vocabulary.ts';
 export function hear(config: Config, state: State, sample: Sample, reply: Reply, departed: RawTime, now: Reading): State {
   const before = state.track ?? begun(now.raw, ppm(now.frequency - reply.frequency));
   const track = heard(before, exchangeOf(reply, departed, sample.received, state.leastDelay), config.rho);
-  return { ...state, track, sync: claimed(config, state.sync, track, sample, reply, now) };
+  const holdover = isHoldoverOver(track) ? undefined : state.holdover;
+  return { ...state, track, holdover, sync: claimed(config, state.sync, track, sample, reply, now) };
 }
 
 function claimed(config: Config, sync: SyncState, { sure, steady, contradicted }: Track, sample: Sample, reply: Reply, now: Reading): SyncState {
@@ -54,9 +56,11 @@ function boundOf({ rho }: Config, { sure, steady }: Known, sample: Sample, reply
 
 /** What a reading comes to whose last sample and answer these are. */
 export function conclude(config: Config, state: State, last: Sample, newest: Reply, now: Reading): Conclusion {
-  const along = state.track && readAlong(config.discipline, state.track, now.raw, config.rho);
-  if (along === undefined) return { kind: 'contradiction', why: 'the last exchange contradicts itself' };
-  const { line, sure, steady, ahead } = along;
+  const { track, holdover } = state;
+  const measured = track && fitLine(config.discipline, track);
+  if (track === undefined || measured === undefined) return { kind: 'contradiction', why: 'the last exchange contradicts itself' };
+  const prediction = holdover && { remote: toldBy(newest), group: ownEstimate(holdover.clock), evidence: holdover.evidence };
+  const { line, sure, steady, ahead } = readAlong(config.discipline, measured, track, now.raw, config.rho, prediction);
   const correction = microseconds(targetAt(toldBy(newest), now.raw, ahead));
   const frequency = keepingUp(newest.frequency, line.rate);
   const errorBound = boundOf(config, { sure, steady }, last, newest, correction, frequency);

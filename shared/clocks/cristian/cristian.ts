@@ -8,12 +8,12 @@
  */
 import { inTurn, type Protocol, type Reading, type Step, unchanged } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
-import { clockRule, uncorrected } from '../rule.ts';
-import { unheard } from '../sync-state.ts';
+import { clockRule, type Paper, uncorrected } from '../rule.ts';
 import { finish } from './adjust.ts';
+import { withAdoption } from './adopt.ts';
 import { follow, withdraw } from './leader-change.ts';
 import { recordReply, refuse } from './samples.ts';
-import { type Config, type Cristian, defaults, type State } from './vocabulary.ts';
+import { type Config, type Cristian, defaults, initialState, type State } from './vocabulary.ts';
 
 export { type Config, type Cristian, defaults } from './vocabulary.ts';
 
@@ -52,8 +52,8 @@ export function cristian(config: Config = defaults): Protocol<Cristian> {
     return isEnough(state) ? finish(config, state, state.exchanges, now) : ask(state);
   }
 
-  return clockRule<Cristian>({
-    initial: (member) => ({ member, sync: unheard, attempt: 0, exchanges: undefined, track: undefined, leastDelay: config.leastDelay }),
+  const client: Paper<Cristian> = {
+    initial: (member) => initialState(config, member),
     timers: {
       'cristian.reading': read,
       'cristian.attempt': next,
@@ -64,10 +64,11 @@ export function cristian(config: Config = defaults): Protocol<Cristian> {
     receive(state, from, message, departed, now) {
       if (message.kind !== 'cristian.reply') return unchanged(state);
       const goOn = (taken: State): Step<Cristian> => (isEven(state) && !isEnough(taken) ? unchanged(taken) : next(taken, now));
-      return refuse(state, from, message) ?? inTurn(recordReply(config, state, from, message, departed, now), goOn);
+      return refuse(config, state, from, message, now) ?? inTurn(recordReply(config, state, from, message, departed, now), goOn);
     },
 
     led: (state, leader, now) => follow(config, state, leader, now),
     deposed: withdraw,
-  });
+  };
+  return clockRule(withAdoption(config, client));
 }

@@ -10,14 +10,14 @@ import { disproves } from './reading.ts';
 import type { Config, Cristian, Event, Exchanges, State } from './vocabulary.ts';
 
 /** What becomes of a reply that says nothing of the leader's clock, or answers no request that is waited for; `undefined` for one that counts. */
-export function refuse(state: State, from: NodeId, reply: Reply): Step<Cristian> | undefined {
+export function refuse(config: Config, state: State, from: NodeId, reply: Reply, now: Reading): Step<Cristian> | undefined {
   const { sync, exchanges } = state;
   // A leader that was succeeded tells its successor's time, in the new term: what it says is no claim about its own clock.
   if (from !== sync.leader || from !== reply.term.node) return ignored(state, 'not-leader', from);
   if (isStale(sync, reply.term)) return ignored(state, 'stale-term', from);
   if (exchanges === undefined || reply.attempt !== exchanges.awaited || reply.incarnation !== state.member.incarnation)
     return ignored(state, 'unasked', from);
-  return reply.synchronized ? undefined : unsynchronized(state, from, reply);
+  return reply.synchronized ? undefined : unsynchronized(config, state, from, reply, now);
 }
 
 /** Tells of the sample that a reply makes, and takes it into the reading under way. */
@@ -45,7 +45,7 @@ function take(
   // Samples from before the server restarted, or corrected itself, were taken of another clock.
   const sameClock = !isNewer(state.sync, reply.term) && exchanges.newest?.updates === reply.updates;
   const samples = sameClock ? [...exchanges.samples, sample] : [sample];
-  const taken = { ...led(state, from, reply.term), exchanges: { ...exchanges, samples, newest: reply } };
+  const taken = { ...led(config, state, from, reply.term, now), exchanges: { ...exchanges, samples, newest: reply } };
   const heard = config.discipline === 'offset' ? taken : alongLine.hear(config, taken, sample, reply, departed, now);
   return { state: heard, effects: statusChange(state.sync, heard.sync) };
 }

@@ -7,7 +7,7 @@
  */
 import type { Reading } from '../../protocol.ts';
 import { type Duration, none, type Ppm, ppm, type RawTime } from '../../time.ts';
-import { boundOf, type SyncState, targetOf } from '../sync-state.ts';
+import { boundOf, reference, type SyncState, targetOf } from '../sync-state.ts';
 import type { Reply, Request } from './messages.ts';
 
 /**
@@ -36,3 +36,9 @@ export function answer(sync: SyncState, { attempt, incarnation }: Request, origi
   // A follower's target is the leader's, as far as it knows; what leads from there to the leader's clock is the leader's.
   return { ...common, pending: errorBound.leaderPending, bound, limit: errorBound.growth, synchronized: true };
 }
+
+/** The state of a leader that serves its clock: it is in step with itself. */
+export const serving = (sync: SyncState, now: Pick<Reading, 'raw'>): SyncState => ({
+  ...reference(sync),
+  corrected: { error: none, asOf: now.raw, in: sync.term && { term: sync.term, round: 0 } },
+});

@@ -5,7 +5,9 @@ import type { Member, NodeId, Protocol } from '../../protocol.ts';
 import { type ClockTime, type Duration, milliseconds, ppm, seconds } from '../../time.ts';
 import { type CorrectionPolicy, defaultPolicy } from '../correction.ts';
 import type { Discipline, Fitted } from '../disciplines/index.ts';
-import type { StatusChanged, SyncState } from '../sync-state.ts';
+import type { Holdover } from '../holdover.ts';
+import type { Told } from '../remote-target.ts';
+import { type StatusChanged, type SyncState, unheard } from '../sync-state.ts';
 import type { Track } from '../track.ts';
 import type { Assumptions, Estimator, Sample } from './estimators.ts';
 import type { Reply, Request } from './messages.ts';
@@ -89,6 +91,24 @@ export interface Exchanges {
   readonly newest: Reply | undefined;
 }
 
+/** A member whose clock was corrected under an earlier leader. */
+interface Source {
+  readonly track: Track;
+  /** Its target clock at its first reply. Later ones contain corrections by this leader, which must not follow itself. */
+  readonly clock: Told;
+  /** False once its raw clock has jumped. */
+  readonly sound: boolean;
+}
+
+export interface Adoption {
+  readonly sources: ReadonlyMap<NodeId, Source>;
+  /** The members that have no time to offer, because they were never corrected either. */
+  readonly uncorrected: ReadonlySet<NodeId>;
+  /** How many readings are complete, and how many requests each member was sent in the current one. */
+  readonly readings: number;
+  readonly requests: number;
+}
+
 export interface State {
   readonly member: Member;
   readonly sync: SyncState;
@@ -97,6 +117,21 @@ export interface State {
   readonly exchanges: Exchanges | undefined;
   /** What is known of the server's raw clock; nothing before the first exchange with it. */
   readonly track: Track | undefined;
+  /** The clock as it was at the last change of leader, while that is still better known than the new leader's. */
+  readonly holdover: Holdover | undefined;
+  /** Set while this node leads and takes its time from the other members. */
+  readonly adoption: Adoption | undefined;
   /** The minimum delay that is still assumed. */
   readonly leastDelay: Duration;
 }
+
+export const initialState = ({ leastDelay }: Config, member: Member): State => ({
+  member,
+  sync: unheard,
+  attempt: 0,
+  exchanges: undefined,
+  track: undefined,
+  holdover: undefined,
+  adoption: undefined,
+  leastDelay,
+});

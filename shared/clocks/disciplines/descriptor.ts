@@ -27,4 +27,6 @@ export interface AboutDiscipline {
   /** Authors, year and place. */
   readonly source: string;
   readonly fit: Fit;
+  /** The typical error in the middle of a line through so many exchanges, as a share of the mean delay beyond the minimum. */
+  readonly scatter: (exchanges: number) => number;
 }

@@ -1,7 +1,7 @@
 /** The end of a survey: the clock is corrected to the interval that was selected, or it is told why not. */
 import { peers, type Reading, type Step } from '../../protocol.ts';
 import { atMost, type Duration, half, longest, minus, type Ppm, ppm, type RawTime, sum } from '../../time.ts';
-import { correction } from '../correction.ts';
+import { beyondPanicLimit, correction } from '../correction.ts';
 import { apart, contradiction, disrupted, sampled, statusChange, targetOf } from '../sync-state.ts';
 import { select } from './selection.ts';
 import type { Config, Marzullo, State } from './vocabulary.ts';
@@ -28,7 +28,7 @@ export function finish(config: Config, state: State, now: Reading): Step<Marzull
   const by = minus(middle, (targetOf(now) - now.raw) as Duration);
   const adjustment = why === undefined ? correction(sync, by, config.policy) : undefined;
   if (adjustment === undefined) {
-    const doubted = disrupted(sync, why ?? 'a correction beyond the panic limit was refused', sample);
+    const doubted = disrupted(sync, why ?? beyondPanicLimit, sample);
     return {
       state: { ...idle, sync: doubted },
       effects: [cleared, { kind: 'emit', event: { kind: 'marzullo.refused', reason: doubted.why } }, ...statusChange(sync, doubted)],

@@ -35,6 +35,14 @@ describe('a Berkeley peer', () => {
     expect([peer.sent, peer.adjustments]).toEqual([[], []]);
   };
 
+  const panics = () => {
+    expect(peer.events).toEqual([
+      { kind: 'berkeley.ignored', reason: 'panic', from: five },
+      { kind: 'clock.status', status: 'disrupted', why: 'a correction beyond the panic limit was refused' },
+    ]);
+    expect([peer.sent, peer.adjustments, peer.state.sync.errorBound]).toEqual([[], [], undefined]);
+  };
+
   it('reports its target clock to the coordinator, and that it was never corrected', () => {
     peer.give({ kind: 'message', from: five, message: poll(), departed: 700 as RawTime }, 0, reading(1_000_000, 300, 7_000));
     const clocks = { origin: 700, arrived: 1_000_000, clock: 1_007_300, corrected: 7_300, frequency: 0 };
@@ -138,13 +146,13 @@ describe('a Berkeley peer', () => {
 
   it('does not obey a first correction either that no two clocks of this lab are apart', () => {
     peer.hear(five, poll(), 10).hear(five, adjust({ by: seconds(90_000) }), 20);
-    ignores('panic');
+    panics();
   });
 
   it('does not obey a correction beyond belief, once it has made a few', () => {
     for (const round of [1, 2, 3]) peer.hear(five, poll({ round }), round * 2e6).hear(five, adjust({ round, by: us(5) }), round * 2e6 + 30_000);
     peer.hear(five, poll({ round: 4 }), 8e6).hear(five, adjust({ by: seconds(1_001) }), 8_030_000);
-    ignores('panic');
+    panics();
   });
 
   it('withdraws its claim where the adjustment contradicts the last one, but moves as told', () => {

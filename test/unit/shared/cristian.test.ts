@@ -219,7 +219,9 @@ describe("Cristian's client", () => {
     ask();
     const far = () => ({ clock: (now + 20_000 + seconds(1_001)) as ClockTime });
     hear(far());
-    untouched(() => hear(far()));
+    hear(far());
+    expect(client.adjustments).toEqual([]);
+    expect(claims(client.state.sync)).toBe('disrupted, claims nothing');
     expect(client.event('cristian.failed')).toMatchObject({ reason: 'panic' });
   });
 
@@ -254,7 +256,8 @@ describe("Cristian's client", () => {
     expect(client.state.sync.errorBound).toBeUndefined();
   });
 
-  it('is the reference at once when it leads itself, asks nobody any more, and claims an offset of zero', () => {
+  it('is the reference at once when it leads with a corrected clock, asks nobody any more, and claims an offset of zero', () => {
+    read();
     client.follow(four, term(four, 7, 2), now);
     expect(client.timers('clear-timer')).toContain('cristian.reading');
     expect([offsetOf(client.state.sync, reading(0)), boundOf(client.state.sync, reading(0))]).toEqual([0, 0]);

@@ -114,3 +114,8 @@ describe('the widest strip', () => {
     expect(widestStrip(busy, ppm(0)).exchanges).toBe(256);
   });
 });
+
+it.each([-20_000, 20_000])('the widest strip finds the rate although %d ppm were expected', (expected) => {
+  const heard = exchanges(64, () => 50, uniform);
+  expect(Math.abs(widestStrip(heard, ppm(expected)).rate - 50)).toBeLessThan(200);
+});

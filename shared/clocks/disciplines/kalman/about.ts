@@ -7,4 +7,5 @@ export const kalman = {
   title: 'Kalman filter',
   source: 'R. Kalman 1960, J. Basic Eng. 82(1):35-45; the Pendulum project, ntpd-rs',
   fit,
+  scatter: (exchanges: number): number => 0.5 / Math.sqrt(exchanges),
 } as const satisfies AboutDiscipline;

@@ -7,4 +7,5 @@ export const regression = {
   title: 'Regression',
   source: 'R. Curnow and M. Lichvar, chrony: regress.c, sourcestats.c',
   fit,
+  scatter: (exchanges: number): number => 0.5 / Math.sqrt(exchanges),
 } as const satisfies AboutDiscipline;

@@ -6,20 +6,22 @@
  * requests lie above the truth and replies below it, and the line in the middle of the widest strip that is free of both is the likeliest
  * where delays beyond the least one are exponential. It errs by 1/n of their mean, where an average of n errs by 1/sqrt(n).
  */
-import { elapsed, type Ppm } from '../../../time.ts';
+import { elapsed, type Ppm, ppm } from '../../../time.ts';
 import type { Exchange } from '../../exchange.ts';
 import type { Line } from '../descriptor.ts';
 import { edge, hull, type Point, peak } from '../edges.ts';
 import { between, largest, likelihood, mean, type Strip } from './likelihood.ts';
 
 /** A crystal's rate wanders: by so many parts per million in a second, and by the root of the time in longer. */
-const wander = 0.5;
+export const wander = 0.5;
 /** A line has bent where its newest exchanges alone are so much likelier, as a logarithm; fewer than these cannot tell. */
 const bent = 24;
 const fewest = 8;
 
 /** The line through as many exchanges as lie along one. */
-export function widestStrip(exchanges: readonly [Exchange, ...Exchange[]], expected: Ppm): Line {
+export function widestStrip(exchanges: readonly [Exchange, ...Exchange[]], before: Ppm): Line {
+  // Rates are searched only up to `largest`. An expectation beyond it would make the weights of the mean overflow.
+  const expected = ppm(Math.min(Math.max(before, -largest), largest));
   const strips = [widest(exchanges, expected)];
   for (let newest = fewest; 2 * newest <= exchanges.length; newest *= 2) strips.push(widest(exchanges.slice(-newest), expected));
   const straight = strips.filter((strip) => strips.every((recent) => recent.exchanges >= strip.exchanges || !isBent(strip, recent, exchanges)));

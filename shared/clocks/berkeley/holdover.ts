@@ -1,0 +1,37 @@
+/** Holdover under Berkeley's algorithm: a new coordinator reads its peers as clocks that still agree with each other. */
+import { compareTerms, type Reading } from '../../protocol.ts';
+import type { Line } from '../disciplines/descriptor.ts';
+import { type ClockEstimate, type Evidence, evidenceOf, medianEstimate, ownEstimate, remoteEstimate } from '../holdover.ts';
+import type { Round } from '../sync-state.ts';
+import type { Config, Followed, State } from './vocabulary.ts';
+
+/** The clock that the group had under the previous coordinator. */
+export interface GroupClock {
+  readonly group: ClockEstimate;
+  readonly evidence: Evidence;
+  /** True if the coordinator was not part of the group, and knows its time only by reading the peers. */
+  readonly adopted: boolean;
+}
+
+/** A coordinator that fails in the middle of a round has adjusted only some peers, and an adjustment may be lost. */
+const missedRounds = 3;
+
+const isBehind = (own: Round, other: Round): boolean => (compareTerms(other.term, own.term) || other.round - own.round - missedRounds) > 0;
+
+/** `undefined` if no peer is in holdover. `measured` are the peers that answered in this round, with their lines. */
+export function groupClock(
+  { period, probes }: Config,
+  { holdover }: State,
+  measured: readonly { readonly peer: Followed; readonly line: Line }[],
+  now: Reading,
+): GroupClock | undefined {
+  const held = measured.flatMap(({ peer, line }) => (peer.held === undefined ? [] : [{ ...peer.held, line }]));
+  if (holdover === undefined || held.length === 0) return undefined;
+  const { own, began } = holdover;
+  if (own !== undefined && !held.some(({ since }) => isBehind(own.since, since)))
+    return { group: ownEstimate(own.clock), evidence: own.evidence, adopted: false };
+  const estimates = held.map(({ clock, line }) => remoteEstimate(clock, line));
+  // Peers do not report how long they were measured. If it was only briefly, the readings contradict the prediction and outweigh it.
+  const evidence = evidenceOf({ period, perPeriod: probes }, Number.POSITIVE_INFINITY, began);
+  return { group: medianEstimate(estimates, now.raw), evidence, adopted: true };
+}

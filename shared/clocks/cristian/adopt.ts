@@ -1,0 +1,158 @@
+/**
+ * A leader that has just started adopts the group's time before it serves it.
+ *
+ * Its own clock was never corrected, so serving it would pull every client away. It reads the other members as a client would, and steps to
+ * their median. One short reading cannot give a rate, so it goes on reading them, and slews, until its lines are as good as theirs were.
+ */
+import { type NodeId, peers, type Reading, type Step, unchanged } from '../../protocol.ts';
+import { type Duration, longest, microseconds, minus, none, ppm, type RawTime, sum } from '../../time.ts';
+import { fitLine } from '../along.ts';
+import { correction, steered } from '../correction.ts';
+import { width } from '../exchange.ts';
+import { medianEstimate, remoteEstimate } from '../holdover.ts';
+import { exchangeOf, farthest, toldBy } from '../remote-target.ts';
+import type { Paper } from '../rule.ts';
+import { aged } from '../sure.ts';
+import { correctedBy, statusChange, targetOf } from '../sync-state.ts';
+import { begun, heard, maxExchanges } from '../track.ts';
+import type { Reply } from './messages.ts';
+import { serving } from './time-server.ts';
+import type { Adoption, Config, Cristian, State } from './vocabulary.ts';
+
+/** The first reading is short, because nobody is served until it is over. Its requests take one `answerWithin`, and the last replies another. */
+const firstReading = ({ answerWithin }: Config): Duration => (2 * answerWithin) as Duration;
+
+/** The first reading ends when the cluster has settled: that is when clients that were never corrected begin to ask. */
+export function beginAdoption(config: Config, state: State): Step<Cristian> {
+  const wait = longest(none, minus(config.settle, firstReading(config)));
+  return {
+    state: { ...state, adoption: { sources: new Map(), uncorrected: new Set(), readings: 0, requests: 0 } },
+    effects: [
+      { kind: 'set-timer', timer: 'cristian.attempt', after: wait },
+      { kind: 'set-timer', timer: 'cristian.reading', after: sum(wait, firstReading(config)) },
+    ],
+  };
+}
+
+/** Cristian's client, except that its timers and replies belong to the adoption while there is one. */
+export function withAdoption(config: Config, client: Paper<Cristian>): Paper<Cristian> {
+  const { timers, receive } = client;
+  return {
+    ...client,
+    timers: {
+      ...timers,
+      'cristian.reading': (state, now) =>
+        state.adoption === undefined ? timers['cristian.reading'](state, now) : finishReading(config, state, state.adoption, now),
+      'cristian.attempt': (state, now) =>
+        state.adoption === undefined ? timers['cristian.attempt'](state, now) : askMembers(config, state, state.adoption),
+    },
+    receive: (state, from, message, departed, now) =>
+      state.adoption !== undefined && message.kind === 'cristian.reply'
+        ? handleMemberReply(config, state, state.adoption, from, message, departed, now)
+        : receive(state, from, message, departed, now),
+  };
+}
+
+function beginReading(config: Config, state: State, adoption: Adoption): Step<Cristian> {
+  const asked = askMembers(config, state, { ...adoption, requests: 0 });
+  return { state: asked.state, effects: [{ kind: 'set-timer', timer: 'cristian.reading', after: config.period }, ...asked.effects] };
+}
+
+function askMembers(config: Config, state: State, adoption: Adoption): Step<Cristian> {
+  const attempt = state.attempt + 1;
+  const requests = adoption.requests + 1;
+  const message = { kind: 'cristian.request', attempt, incarnation: state.member.incarnation } as const;
+  const asked = adoption.readings === 0 ? peers(state.member) : [...adoption.sources.keys()];
+  const after = Math.ceil((adoption.readings === 0 ? config.answerWithin : config.period) / config.samples) as Duration;
+  return {
+    state: { ...state, attempt, adoption: { ...adoption, requests } },
+    effects: [
+      ...asked.map((to) => ({ kind: 'send', to, message }) as const),
+      ...(requests < config.samples ? [{ kind: 'set-timer', timer: 'cristian.attempt', after } as const] : []),
+    ],
+  };
+}
+
+function handleMemberReply(
+  config: Config,
+  state: State,
+  adoption: Adoption,
+  from: NodeId,
+  reply: Reply,
+  departed: RawTime,
+  now: Reading,
+): Step<Cristian> {
+  if (reply.incarnation !== state.member.incarnation) return unchanged(state);
+  const known = adoption.sources.get(from);
+  if (known === undefined && adoption.readings > 0) return unchanged(state);
+  if (known === undefined && reply.updates === 0) {
+    const uncorrected = new Set(adoption.uncorrected).add(from);
+    return uncorrected.size === peers(state.member).length
+      ? endAdoption(state, now)
+      : unchanged({ ...state, adoption: { ...adoption, uncorrected } });
+  }
+  const before = known ?? { track: begun(now.raw, ppm(now.frequency - reply.frequency)), clock: toldBy(reply), sound: true };
+  const track = heard(before.track, exchangeOf(reply, departed, now.raw, state.leastDelay), config.rho);
+  const sources = new Map(adoption.sources).set(from, { ...before, track, sound: before.sound && !track.contradicted });
+  return unchanged({ ...state, adoption: { ...adoption, sources } });
+}
+
+/** The share of the leader's slew limit that its frequency may take. The rest is left for slewing. */
+const frequencyShare = 0.9;
+
+/** Corrects the leader's clock to the median of its sources, and begins the next reading. */
+function finishReading(config: Config, state: State, adoption: Adoption, now: Reading): Step<Cristian> {
+  const { discipline, policy, rho, samples } = config;
+  const sources = [...adoption.sources].filter(([, { sound }]) => sound);
+  const [first] = sources;
+  if (first === undefined) return endAdoption(state, now);
+  const estimates = sources.flatMap(([, { clock, track }]) => {
+    const line = fitLine(discipline === 'offset' ? 'strip' : discipline, track);
+    return line === undefined ? [] : [remoteEstimate(clock, line)];
+  });
+  const group = medianEstimate(estimates, now.raw);
+  const target = microseconds(group.ahead);
+  const decided = correction(state.sync, minus(target, (targetOf(now) - now.raw) as Duration), policy);
+  if (decided === undefined) return endAdoption(state, now);
+
+  const limit = frequencyShare * policy.leader;
+  const frequency = ppm(discipline === 'offset' ? 0 : Math.min(Math.max(group.rate, -limit), limit));
+  const adjustment = decided.how === 'step' ? decided : { ...decided, rate: ppm(policy.leader - Math.abs(frequency)) };
+  const [of, { track, clock }] = first;
+  const error = farthest(aged(track.sure, now.raw, rho), clock, target);
+  const roundTrip = microseconds(Math.max(0, Math.min(...track.exchanges.map(width))));
+  const sync = serving(correctedBy(state.sync, { error, asOf: now.raw }), now);
+  const readings = adoption.readings + 1;
+  const isOver = discipline === 'offset' || readings * samples >= maxExchanges;
+  const next = isOver ? endAdoption({ ...state, sync }, now) : beginReading(config, { ...state, sync }, { ...adoption, readings });
+  const read = {
+    of,
+    by: adjustment.by,
+    how: adjustment.how,
+    error,
+    roundTrip,
+    samples: Math.min(samples, track.exchanges.length),
+    attempts: samples,
+  };
+  return {
+    state: next.state,
+    effects: [
+      { kind: 'emit', event: { kind: 'cristian.read', ...read } },
+      { kind: 'adjust-clock', adjustment: steered(adjustment, frequency, now) },
+      ...statusChange(state.sync, sync),
+      ...next.effects,
+    ],
+  };
+}
+
+function endAdoption(state: State, now: Reading): Step<Cristian> {
+  const sync = serving(state.sync, now);
+  return {
+    state: { ...state, sync, adoption: undefined },
+    effects: [
+      { kind: 'clear-timer', timer: 'cristian.reading' },
+      { kind: 'clear-timer', timer: 'cristian.attempt' },
+      ...statusChange(state.sync, sync),
+    ],
+  };
+}

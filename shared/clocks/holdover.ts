@@ -1,0 +1,156 @@
+/**
+ * Holdover: after a change of leader, a clock keeps the time and rate that it had, until the new measurements are better.
+ *
+ * The first exchanges with a new leader give a poor line, but the group's clocks still agree from the old one. These are two independent
+ * estimates of the same clock. They are combined like a prediction and a measurement in a Kalman filter, each weighted by its precision. The
+ * error bounds do not depend on this: they come from `track.ts`, and are computed for wherever the clock is put.
+ */
+import { square } from '../maths.ts';
+import type { Reading } from '../protocol.ts';
+import { type Duration, elapsed, type Ppm, ppm, type RawTime } from '../time.ts';
+import type { AboutDiscipline, Line } from './disciplines/descriptor.ts';
+import { wander } from './disciplines/strip/strip.ts';
+import { type Exchange, width } from './exchange.ts';
+import { keepingUp, type Told, targetAt } from './remote-target.ts';
+import { type SyncState, targetOf } from './sync-state.ts';
+import { maxExchanges, type Track } from './track.ts';
+
+/** The measurements behind the group's time: so many exchanges, one every `spacing`, the last at `until` on our raw clock. */
+export interface Evidence {
+  readonly exchanges: number;
+  readonly spacing: Duration;
+  readonly until: RawTime;
+}
+
+/** Our own target clock at the change of leader, as a function of our raw clock. */
+export interface Holdover {
+  readonly clock: Told;
+  readonly evidence: Evidence;
+}
+
+/** A clock as a line over our raw clock: `ahead` of it at `at`, in microseconds, and gaining on it by `rate`. */
+export type ClockEstimate = Pick<Line, 'at' | 'ahead' | 'rate'>;
+
+/** How often a clock algorithm measures: `perPeriod` exchanges for each correction. */
+export interface Schedule {
+  readonly period: Duration;
+  readonly perPeriod: number;
+}
+
+export const evidenceOf = ({ period, perPeriod }: Schedule, corrections: number, until: RawTime): Evidence => ({
+  exchanges: Math.min(corrections * perPeriod, maxExchanges),
+  spacing: (period / perPeriod) as Duration,
+  until,
+});
+
+/** `undefined` for a clock that was never corrected, or that is known to be faulty. */
+export function holdoverOf({ status, updates, corrected }: SyncState, schedule: Schedule, now: Reading): Holdover | undefined {
+  if (updates === 0 || corrected === undefined || status === 'disrupted') return undefined;
+  const clock = { corrected: (targetOf(now) - now.raw) as Duration, frequency: now.frequency, asOf: now.raw };
+  return { clock, evidence: evidenceOf(schedule, updates, corrected.asOf) };
+}
+
+/** Holdover ends when the track is full, because the new measurements are then as good as any, or when a clock has jumped. */
+export const isHoldoverOver = ({ exchanges, contradicted }: Track): boolean => contradicted || exchanges.length >= maxExchanges;
+
+const aheadAt = ({ at, ahead, rate }: ClockEstimate, when: RawTime): number => ahead + (rate * elapsed(at, when)) / 1e6;
+
+export const ownEstimate = ({ asOf, corrected, frequency }: Told): ClockEstimate => ({ at: asOf, ahead: corrected, rate: frequency });
+
+/** Another node's target clock, if its raw clock follows `line`. */
+export const remoteEstimate = (told: Told, line: ClockEstimate): ClockEstimate => ({
+  at: line.at,
+  ahead: targetAt(told, line.at, line.ahead),
+  rate: keepingUp(told.frequency, line.rate),
+});
+
+/** The median time and the median rate, so that a minority of wrong clocks has no influence. `estimates` must not be empty. */
+export const medianEstimate = (estimates: readonly ClockEstimate[], at: RawTime): ClockEstimate => ({
+  at,
+  ahead: median(estimates.map((estimate) => aheadAt(estimate, at))),
+  rate: ppm(median(estimates.map(({ rate }) => rate))),
+});
+
+function median(values: readonly number[]): number {
+  const sorted = values.toSorted((a, b) => a - b);
+  return ((sorted[Math.floor((sorted.length - 1) / 2)] as number) + (sorted[Math.floor(sorted.length / 2)] as number)) / 2;
+}
+
+/** What holdover predicts: the remote node's target clock, `remote`, shows the time of the `group`. */
+export interface Prediction {
+  readonly remote: Told;
+  readonly group: ClockEstimate;
+  readonly evidence: Evidence;
+}
+
+/** The squared Mahalanobis distance beyond which a measurement contradicts the prediction: by chance, about one in three thousand does. */
+const implausible = 16;
+/** A contradicted prediction is trusted less, by this factor of its variance at a time. After so many steps it is dropped. */
+const [distrust, maxDistrustSteps] = [4, 12];
+
+/** Moves `line`, the measured line of a remote raw clock, towards what holdover predicts. */
+export function withHoldover({ scatter }: AboutDiscipline, line: Line, { exchanges }: Track, { remote, group, evidence }: Prediction): Line {
+  const used = exchanges.slice(-line.exchanges);
+  const jitter = jitterOf(used, line.rate);
+  const span = elapsed((used[0] as Exchange).at, line.at) / 1e6;
+  const measured = lineCovariance(scatter(used.length) * jitter, span, 0);
+  const age = Math.max(0, elapsed(evidence.until, line.at) / 1e6);
+  const oneClock = sum(
+    lineCovariance(scatter(evidence.exchanges) * jitter, (evidence.exchanges * evidence.spacing) / 1e6, age),
+    wanderCovariance(age),
+  );
+  const seen = remoteEstimate(remote, line);
+  const surprise: Pair = [seen.ahead - aheadAt(group, line.at), seen.rate - group.rate];
+  // Both clocks followed the old leader, each with an error of its own.
+  for (let steps = 0, predicted = scaled(oneClock, 2); steps <= maxDistrustSteps; steps += 1, predicted = scaled(predicted, distrust)) {
+    const weighted = solve(sum(predicted, measured), surprise);
+    if (surprise[0] * weighted[0] + surprise[1] * weighted[1] > implausible) continue;
+    const [timeNoise, rateNoise] = times(measured, weighted);
+    // The rate stays between the measured and the predicted one. A clock that has jumped would otherwise be taken for one that races.
+    const rateChange = median([0, rateNoise, surprise[1]]);
+    return { ...line, ahead: line.ahead - timeNoise, rate: ppm(line.rate - rateChange) };
+  }
+  return line;
+}
+
+/**
+ * How much longer a typical message takes than the fastest one, in microseconds. A few exchanges may all be slow, so a share of their
+ * delay is added.
+ */
+function jitterOf(exchanges: readonly Exchange[], rate: Ppm): number {
+  const drift = ({ at }: Exchange): number => (rate * elapsed((exchanges[0] as Exchange).at, at)) / 1e6;
+  const fastest = Math.min(...exchanges.map((e) => e.high - drift(e))) - Math.max(...exchanges.map((e) => e.low - drift(e)));
+  const typical = 2 * median(exchanges.map(width));
+  return Math.max(1, (typical - fastest + Math.max(0, fastest) / exchanges.length) / 2);
+}
+
+/** A time in microseconds, and a rate in parts per million. */
+type Pair = readonly [time: number, rate: number];
+
+/** The covariance matrix of a `Pair`. */
+interface Covariance {
+  readonly time: number;
+  readonly both: number;
+  readonly rate: number;
+}
+
+/** Exchanges that span less than this many seconds say nothing about a rate. */
+const minSpan = 0.001;
+
+/** The covariance of a line, `age` seconds after the last of its exchanges. They span `span` seconds, and its middle is wrong by about `error`. */
+function lineCovariance(error: number, span: number, age: number): Covariance {
+  const rate = (12 * square(error)) / square(Math.max(span, minSpan));
+  const lever = span / 2 + age;
+  return { time: square(error) + rate * square(lever), both: rate * lever, rate };
+}
+
+/** What a rate that follows a random walk adds in `age` seconds. */
+const wanderCovariance = (age: number): Covariance => scaled({ time: (square(age) * age) / 3, both: square(age) / 2, rate: age }, square(wander));
+
+const sum = (a: Covariance, b: Covariance): Covariance => ({ time: a.time + b.time, both: a.both + b.both, rate: a.rate + b.rate });
+const scaled = ({ time, both, rate }: Covariance, by: number): Covariance => ({ time: time * by, both: both * by, rate: rate * by });
+const times = ({ time, both, rate }: Covariance, [x, y]: Pair): Pair => [time * x + both * y, both * x + rate * y];
+
+function solve({ time, both, rate }: Covariance, pair: Pair): Pair {
+  return times(scaled({ time: rate, both: -both, rate: time }, 1 / (time * rate - square(both))), pair);
+}
