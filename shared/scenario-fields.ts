@@ -1,110 +1,162 @@
-/** What may stand in a scenario's file, field by field, in the words in which people write it. */
+/** The schema of a scenario file. docs/reference/scenario.schema.json is generated from it, descriptions included. */
 import { z } from 'zod';
 import type { Finding } from './checkers/verdict.ts';
-import { type Delay, delayExamples, parseDelay } from './faults/delay.ts';
-import { nodeId } from './protocol.ts';
-import { type Duration, parseDuration, ppm } from './time.ts';
+import { didYouMean, listChoices, matchName } from './names.ts';
+import { nodesField } from './scenario-file/nodes.ts';
+import {
+  anyForm,
+  choice,
+  delay,
+  duration,
+  durationRange,
+  integer,
+  isOff,
+  line,
+  list,
+  mapping,
+  mismatch,
+  nodeReference,
+  onOrOff,
+  positiveDuration,
+  probability,
+  rate,
+  scalar,
+  signedDuration,
+  thinkTime,
+} from './scenario-file/values.ts';
 import type { Tuning } from './tuning.ts';
 import { choices } from './wire.ts';
 
-const read = <T>(parse: (text: string) => T | undefined, wanted: string) =>
-  z.string({ error: `give ${wanted}` }).transform((text, context): T => {
-    const value = parse(text);
-    if (value === undefined) context.addIssue(`${text} is none: give ${wanted}`);
-    return value as T;
+/** A file of a later version is refused. */
+export const fileVersion = 1;
+
+/** A section that may be shortened to the name of its algorithm, or be `off`, which reads as `null`. */
+const algorithmSection = <T>(names: readonly string[], section: z.ZodType<T>): z.ZodType<T | null> =>
+  anyForm<T | null>({
+    scalar: scalar(
+      `${listChoices([...names, 'off'])}, or a mapping with the key algorithm`,
+      { enum: [...names, 'off'] },
+      (text) => (isOff(text) ? null : matchName(text, names) && section.parse({ algorithm: text })) as T | null | undefined,
+      (text) => didYouMean(text, names),
+    ),
+    mapping: section,
   });
-const duration = read(parseDuration, 'a duration such as 250us, 20ms or 10s');
-const wait = read((text) => {
-  const time = parseDuration(text);
-  return time !== undefined && time > 0 ? time : undefined;
-}, 'a duration above nought, such as 250us, 20ms or 10s');
-const delay = read<Delay>(parseDelay, delayExamples);
-const span = read<readonly [Duration, Duration]>((text) => {
-  const [shortest, longest = shortest] = text.split(':').map(parseDuration);
-  return shortest === undefined || longest === undefined || shortest > longest ? undefined : [shortest, longest];
-}, 'the shortest and the longest stay, such as 20ms:100ms');
-const rate = read((text) => (/^-?\d+(?:\.\d+)?ppm$/.test(text) ? ppm(Number.parseFloat(text)) : undefined), 'a rate such as 80ppm');
-const node = z.strictObject({
-  id: z.int().min(1).max(9_999).optional(),
-  role: z.enum(['member', 'device', 'ledger']).default('member'),
-  offset: duration.prefault('0ms'),
-  drift: rate.prefault('0ppm'),
-});
-const findings = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'] as const satisfies readonly Finding[];
 
-const election = z.strictObject({
-  algorithm: z.enum(choices.election).default('bully'),
-  mode: z.enum(choices.mode).default('classic'),
-  begins: z.enum(['by-itself', 'when-told']).default('by-itself'),
-  detector: z.strictObject({ every: wait, missed: z.int().min(1).default(3) }).optional(),
-  listen: wait.optional(),
-  answerWithin: wait.optional(),
-  coordinatorWithin: wait.optional(),
-  lease: wait.optional(),
-});
-export type ElectionFields = z.output<typeof election>;
-
-const mutex = z.strictObject({
-  algorithm: z.enum(choices.mutex),
-  think: z.union([z.enum(['saturated', 'off']), duration]).optional(),
-  hold: span.prefault('50ms:200ms'),
-  lease: duration.optional(),
-  idlePause: wait.optional(),
-  onCrash: z.enum(['block', 'suspect']).optional(),
-  quorums: z.union([z.enum(['grid', 'plane']), z.array(z.array(z.int().transform(nodeId)))]).optional(),
-  yields: z.boolean().optional(),
-  tree: z.enum(['star', 'binary', 'line']).optional(),
-  links: z.enum(['perfect', 'fair-loss']).optional(),
+const splitNodes = (text: string): readonly string[] => text.split(',').map((name) => name.trim());
+const nodeList = anyForm({
+  scalar: scalar('a list of nodes, such as [c, b, a]', { type: 'string' }, splitNodes),
+  list: list(nodeReference, 'a list of nodes'),
 });
 
-const count = z.int().min(1).max(10_000);
-const rho = z.number().min(0).max(100_000);
-const average = z.enum(['mean', 'gamma', 'median', 'trimmed', 'historical']);
-const discipline = z.enum(choices.discipline);
-const estimator = z.enum(['single', 'min-rtt', 'intersection']);
+const election = mapping({
+  algorithm: choice(choices.election).prefault('bully'),
+  mode: choice(choices.mode).prefault('classic').describe('safe: a leader needs the votes of a majority. Only for bully.'),
+  begins: choice(['by-itself', 'when-told'])
+    .prefault('by-itself')
+    .describe('when-told: the highest member leads, and only `elect` starts an election.'),
+  ring: nodeList.optional().describe('Every member once, in the direction of the ring. Default: ascending ids.'),
+  detector: mapping({
+    every: positiveDuration.prefault('250ms').describe('The time between heartbeats.'),
+    missed: integer(1).prefault(3).describe('A node is suspected after this many missed heartbeats.'),
+  }).optional(),
+  listen: positiveDuration.optional().describe('How long a starting node listens for a leader.'),
+  answerWithin: positiveDuration.optional().describe('The time-out for an answer.'),
+  coordinatorWithin: positiveDuration.optional().describe('The time-out for the announcement of the winner.'),
+  lease: positiveDuration.optional().describe('The lease of a leader in safe mode.'),
+});
 
-/** What can be changed about the clock rules, by `time` as it is written there. */
-export function clockRules<T extends z.ZodType>(time: T) {
+const shapes = ['grid', 'plane'] as const;
+const quorums = anyForm<(typeof shapes)[number] | readonly (readonly string[])[]>({
+  scalar: scalar(
+    'grid, plane, or one quorum for each member, such as [[1, 2], [2, 3], [3, 1]]',
+    { anyOf: [{ enum: shapes }, { type: 'string', pattern: '/' }] },
+    (text) => (text.includes('/') ? text.split('/').map(splitNodes) : matchName(text, shapes)),
+    (text) => didYouMean(text, shapes),
+  ),
+  list: list(list(nodeReference, 'a quorum: a list of nodes'), 'a list of quorums'),
+});
+
+const mutex = mapping({
+  algorithm: choice(choices.mutex),
+  think: thinkTime.optional().describe('The mean time from leaving to the next request. Default: 2s, or off if the timeline has an `enter`.'),
+  hold: durationRange.prefault('50ms:200ms').describe('The time inside the critical section.'),
+  lease: signedDuration.optional().describe('How long a grant of central-lease lasts.'),
+  idlePause: positiveDuration.optional().describe('How long an unused token of token-ring rests at a node.'),
+  onCrash: choice(['block', 'suspect']).optional().describe('Whether to wait for a suspected node or to go on without it.'),
+  quorums: quorums.optional().describe('The quorums of maekawa.'),
+  yields: onOrOff.optional().describe('Whether maekawa takes back grants to avoid deadlock.'),
+  tree: choice(['star', 'binary', 'line']).optional().describe('The tree of raymond.'),
+  links: choice(['perfect', 'fair-loss']).optional().describe('perfect: messages of the lock are resent and ordered.'),
+});
+
+const count = integer(1, 10_000);
+const rho = rate(0, 100_000);
+const average = choice(['mean', 'gamma', 'median', 'trimmed', 'historical']);
+const discipline = choice(choices.discipline);
+const estimator = choice(['single', 'min-rtt', 'intersection']);
+
+type Fields<C> = Partial<Record<keyof NonNullable<C>, z.ZodType>>;
+const optionalFields = (shape: Readonly<Record<string, z.ZodType>>): z.ZodType<object | undefined> =>
+  mapping(Object.fromEntries(Object.entries(shape).map(([key, type]) => [key, type.optional()]))).optional();
+
+/** The settings of the clock algorithms. `time` is the type of a duration, which differs between a file and the variable TUNING. */
+export function clockRules(time: z.ZodType<number>, period: z.ZodType<number> = time.refine((us) => us > 0)) {
   const cristian = {
-    ...{ period: time, settle: time, answerWithin: time, acceptWithin: time, leastDelay: time, voidAfter: time },
+    ...{ period, settle: time, answerWithin: time, acceptWithin: time, leastDelay: time, voidAfter: time },
     ...{ samples: count, attempts: count, rho, estimator, discipline },
   } satisfies Fields<Tuning['cristian']>;
   const berkeley = {
-    ...{ period: time, settle: time, gather: time, gamma: time, voidAfter: time },
+    ...{ period, settle: time, gather: time, gamma: time, voidAfter: time },
     ...{ probes: count, rho, average, discipline },
   } satisfies Fields<Tuning['berkeley']>;
-  return { cristian: z.strictObject(cristian).partial().optional(), berkeley: z.strictObject(berkeley).partial().optional() };
+  return { cristian: optionalFields(cristian), berkeley: optionalFields(berkeley) };
 }
-type Fields<C> = Partial<Record<keyof NonNullable<C>, z.ZodType>>;
 
-export const file = z.strictObject({
-  lockstep: z.int(),
-  name: z.string().regex(/^[a-z0-9][\w-]{0,63}$/, 'give a name of letters, digits and dashes'),
-  title: z.string().max(256).default(''),
-  seed: z.int().min(0).max(0xffff_ffff).default(1),
-  nodes: z.union([z.int().min(1).max(20), z.record(z.string().regex(/^[a-z][\w-]{0,31}$/), node.nullable())]).default(5),
-  clock: z.enum(choices.clock).default('berkeley'),
-  tuning: z.strictObject({ ...clockRules(duration), servers: z.enum(['leader', 'all']).optional() }).optional(),
-  election: z.union([z.enum(choices.election).transform((algorithm) => ({ algorithm })), election]).optional(),
-  mutex: z.union([z.enum(choices.mutex).transform((algorithm) => mutex.parse({ algorithm })), mutex]).optional(),
-  fencing: z.boolean().optional(),
-  delay: delay.optional(),
-  loss: z.number().min(0).max(1).default(0),
-  links: z.array(z.string()).default([]),
-  span: duration.prefault('30s'),
-  timeline: z.array(z.string()).default([]),
-  expect: z
-    .strictObject({
-      leader: z.string().optional(),
-      leaders: z.int().min(0).optional(),
-      entries: z.int().min(0).optional(),
-      verdicts: z.record(z.string(), z.enum(findings)).default({}),
-    })
-    .prefault({}),
+const findings = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'] as const satisfies readonly Finding[];
+const expectations = mapping({
+  leader: nodeReference.optional().describe('The node that every running member follows at the end, or nobody.'),
+  leaders: integer(0).optional().describe('The highest number of leaders at one time.'),
+  entries: integer(0).optional().describe('The least number of entries into the critical section.'),
+  verdicts: z
+    .record(z.string(), choice(findings), { error: ({ input }) => mismatch(input, 'a mapping such as { election.one-leader: expected-violation }') })
+    .default({})
+    .describe('By invariant, the verdict that is expected instead of holds.'),
 });
+
+const namePattern = /^[A-Za-z0-9][\w-]{0,63}$/;
+const lines = list(line, 'a list of lines, each after a dash and a space').default([]);
+
+export const fields = {
+  lockstep: scalar(`the format version ${fileVersion}`, { const: fileVersion }, (text) => (/^-?\d+$/.test(text) ? Number(text) : undefined)),
+  name: scalar('a name of up to 64 ASCII letters, digits, - and _, such as my-split', { type: 'string', pattern: namePattern.source }, (text) =>
+    namePattern.test(text) ? text : undefined,
+  ),
+  title: scalar('text of up to 256 characters', { type: 'string', maxLength: 256 }, (text) => (text.length <= 256 ? text : undefined)).optional(),
+  seed: integer(0, 0xffff_ffff).prefault(1).describe('The same seed gives the same run in the simulator.'),
+  nodes: nodesField.prefault(5).describe('A number of members, a list of nodes, or a mapping from names to settings.'),
+  clock: choice(choices.clock).prefault('berkeley').describe('The clock synchronisation algorithm.'),
+  tuning: mapping({ ...clockRules(signedDuration, positiveDuration), servers: choice(['leader', 'all']).optional() })
+    .optional()
+    .describe('Settings of the clock algorithms.'),
+  election: algorithmSection(choices.election, election).optional().describe('Without an election, the highest member leads for the whole run.'),
+  mutex: algorithmSection(choices.mutex, mutex).optional().describe('The mutual exclusion algorithm. Default: off.'),
+  fencing: onOrOff.optional().describe('Whether the ledger refuses writes with a stale fencing token. Default: on.'),
+  delay: delay.prefault('uniform:2ms:8ms').describe('The one-way delay of every link.'),
+  loss: probability.prefault(0).describe('The share of messages that every link loses.'),
+  links: lines.describe('Link faults that last for the whole run, such as: delay kmc:mit constant:50ms'),
+  span: duration.prefault('30s').describe('The length of the run.'),
+  timeline: lines.describe('A time and a command on each line, such as: 3s kill master'),
+  expect: expectations.prefault({}).describe('What must be true for the run to pass.'),
+};
+
+export const file = mapping(fields);
 export type File = z.output<typeof file>;
 
-/** What the words of a timeline rest on: where this much can be read, they are judged also where something else is wrong. */
-export const course = z.object(file.pick({ nodes: true, seed: true, links: true, timeline: true }).shape);
-/** Of a node of which nothing is said. */
-export const anyNode = node.parse({});
+/** Reads the valid fields of a file that has mistakes, so that these can be checked against each other too. The others are `undefined`. */
+export function validFields(value: Readonly<Record<string, unknown>>): Partial<File> {
+  const known = Object.entries(fields).map(([key, type]: [string, z.ZodType]) => {
+    const typed = matchName(key, Object.keys(value));
+    return [key, type.safeParse((typed && value[typed]) ?? undefined).data];
+  });
+  return Object.fromEntries(known);
+}

@@ -1,32 +1,19 @@
-/** Which scenario is meant: one of the lab's own by its name, or a file that somebody has written. */
-import { readFileSync } from 'node:fs';
-import { basename } from 'node:path';
-import { parse } from 'yaml';
+/** Finds the scenario that an argument means: a built-in one by its name, or a file. */
+import { existsSync } from 'node:fs';
+import { matchName } from '../../../shared/names.ts';
 import type { Scenario } from '../../../shared/scenario.ts';
-import { scenarioOf } from '../../../shared/scenario-file.ts';
 import { scenarios } from '../../../shared/scenarios/index.ts';
-import { misused, reasonOf } from '../failure.ts';
 import { oneOf } from '../options.ts';
+import { readScenarioFile } from './scenario-source.ts';
 
-const isFile = (text: string): boolean => /[./\\]/.test(text);
 const names = scenarios.map(({ name }) => name);
-const among = oneOf(names, 'See npx lockstep scenarios.');
+const builtInName = oneOf(names, 'See npx lockstep scenarios.');
 
-/** Reads the argument of a command line. Nothing is read of a file yet. */
-export const scenarioArgument = (text: string): string => (isFile(text) ? text : among(text));
-
-export const scenarioNamed = (text: string): Scenario => scenarios.find(({ name }) => name === text) ?? fromFile(text);
-
-/** Throws everything that is wrong with it, a line each. */
-function fromFile(path: string): Scenario {
-  let value: unknown;
-  try {
-    value = parse(readFileSync(path, 'utf8'));
-  } catch (error) {
-    const [first = ''] = reasonOf(error).split('\n');
-    throw misused(`${path} is no scenario: ${first}`);
-  }
-  const read = scenarioOf(value);
-  if (!read.ok) throw misused(read.errors.map((error) => `${basename(path)}: ${error}`).join('\n'));
-  return read.scenario;
+/** Parses the argument of a command line, without reading a file. A file may be named without its ending, unless a built-in scenario has that name. */
+export function scenarioArgument(text: string): string {
+  if (/[./\\]/.test(text)) return text;
+  const files = matchName(text, names) === undefined ? ['.yaml', '.yml', '.json'].map((ending) => text + ending) : [];
+  return files.find((file) => existsSync(file)) ?? builtInName(text);
 }
+
+export const scenarioNamed = (text: string): Scenario => scenarios.find(({ name }) => name === text) ?? readScenarioFile(text);

@@ -81,7 +81,7 @@ describe('a scenario in a file', () => {
 
   it('that is wrong in many ways is told all of them', () => {
     const wrong = { lockstep: 1, name: 'My Split', nodes: { kmc: { offset: 5 }, bad: { role: 'boss' } }, loss: 2, span: 'soon', colour: 'red' };
-    expect(refused(wrong).map((error) => error.split(':')[0])).toEqual(['name', 'nodes.kmc.offset', 'nodes.bad.role', 'loss', 'span', 'the file']);
+    expect(refused(wrong).map((error) => error.split(':')[0])).toEqual(['name', 'nodes.kmc.offset', 'nodes.bad.role', 'loss', 'span', 'colour']);
     expect(refused({ lockstep: 1, name: 'My Split', nodes: 3, timeline: ['3s kill nobody'] })).toHaveLength(2);
     const lines = ['partition kmc', '3s partition kmc/kmc', '3s lose kmc/mit 2', '3s kill nobody', '4s dance kmc', '3s drop bully.ok'];
     expect(refused({ lockstep: 1, name: 'x', nodes: 3, timeline: lines })).toHaveLength(lines.length);
