@@ -156,9 +156,10 @@ export function election(config: ElectionConfig): ElectionProtocol {
       case 'election.retry': {
         const { putOff } = state.calls;
         const ready = { ...state, calls: { ...state.calls, putOff: undefined } };
-        return putOff === undefined || (leader !== undefined && (about.anyLeads === true || leader >= member.self))
-          ? { state: ready, effects: [] }
-          : begin(ready, putOff, now);
+        if (putOff === undefined) return { state: ready, effects: [] };
+        const isUnchanged = putOff.followed !== undefined && isFollowed(state.leadership, putOff.followed);
+        const isDecided = leader !== undefined && !isUnchanged && (about.anyLeads === true || leader >= member.self);
+        return isDecided ? { state: ready, effects: [] } : begin(ready, putOff.why, now);
       }
       default:
         return late(state, timer, now) ?? finish(state, variant.expire(state, timer, now), now);
@@ -233,7 +234,9 @@ export function election(config: ElectionConfig): ElectionProtocol {
     if (variant.isBusy(state.progress) || calls.putOff !== undefined || !mayElect(state.leadership)) return { state, effects: [] };
     const after = delayOf(calls, config.coordinatorWithin, now);
     if (after === 0) return begin(state, why, now);
-    return { state: { ...state, calls: { ...calls, putOff: why } }, effects: [{ kind: 'set-timer', timer: 'election.retry', after }] };
+    const { leader, term } = state.leadership;
+    const putOff = { why, followed: leader === undefined ? undefined : term };
+    return { state: { ...state, calls: { ...calls, putOff } }, effects: [{ kind: 'set-timer', timer: 'election.retry', after }] };
   }
 
   function begin(state: ElectionState, why: string, now: Reading): Step<Election> {

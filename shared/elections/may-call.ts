@@ -2,14 +2,20 @@
  * How soon a process may call for another election. Calls that follow each other closely are put off, longer each time and by a
  * random part, so that a link that is open in one direction only makes no storm of them.
  */
-import type { Reading } from '../protocol.ts';
+import type { Reading, Term } from '../protocol.ts';
 import { type Duration, elapsed, type MonoTime, microseconds, none, seconds, shortest } from '../time.ts';
 
 /** Calls of this process that followed each other closely, when the last one was, and why one is put off, if one is. */
 export interface Calls {
   readonly streak: number;
   readonly last: MonoTime | undefined;
-  readonly putOff: string | undefined;
+  readonly putOff: PostponedCall | undefined;
+}
+
+interface PostponedCall {
+  readonly why: string;
+  /** The term that the process followed when it called. That leader may be down, so following it does not make the call unnecessary. */
+  readonly followed: Term | undefined;
 }
 
 /** After so long without a call the next one is the first again. */

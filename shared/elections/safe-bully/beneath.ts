@@ -10,7 +10,7 @@ import { initialVotes } from './votes.ts';
 import type { Context, SafeBully, Turn } from './words.ts';
 
 export function withVotes(bully: Algorithm<Bully>, config: ElectionOptions): Algorithm<SafeBully> {
-  const lifted = ({ votes }: SafeBully['state'], [next, ...acts]: Move<Bully>): Move<SafeBully> => [{ bully: next, votes }, ...acts];
+  const lifted = (s: SafeBully['state'], [next, ...acts]: Move<Bully>): Move<SafeBully> => [{ ...s, bully: next }, ...acts];
   return {
     initial: { bully: bully.initial, votes: initialVotes(config, { mono: 0 as MonoTime }, undefined) },
     isBusy: ({ bully: s, votes }) => bully.isBusy(s) || votes.seeking !== undefined,
@@ -19,7 +19,7 @@ export function withVotes(bully: Algorithm<Bully>, config: ElectionOptions): Alg
     expire: (s, timer, view) => lifted(s, bully.expire(s.bully, timer as Bully['timer'], view)),
     decided(s) {
       const [next, ...acts] = lifted(s, bully.decided(s.bully));
-      return [{ ...next, votes: { ...s.votes, seeking: undefined } }, ...acts, { clear: 'bully.votes' }, { clear: 'bully.propose' }];
+      return [{ bully: next.bully, votes: { ...s.votes, seeking: undefined } }, ...acts, { clear: 'bully.votes' }, { clear: 'bully.propose' }];
     },
     announce: (s, term, view) => lifted(s, bully.announce?.(s.bully, term, view) ?? [s.bully]),
   };
@@ -37,7 +37,7 @@ export function answer({ leadership, progress }: Context, from: NodeId, number: 
 /** Neither in an election nor asking for votes. */
 export const idle = ({ leadership, progress }: Context): Context => ({
   leadership,
-  progress: { bully: { ...progress.bully, phase: 'idle' }, votes: { ...progress.votes, seeking: undefined } },
+  progress: { ...progress, bully: { ...progress.bully, phase: 'idle' }, votes: { ...progress.votes, seeking: undefined } },
 });
 
 /** No winner has announced itself in time. `undefined` where votes are no reason for that, and Bully's own step is due. */

@@ -85,7 +85,7 @@ export function candidacy(config: ElectionOptions, assume: (context: Context, no
     const { bully: s, votes } = context.progress;
     const after = microseconds(Math.max(0, elapsed(now.mono, until)) + now.chance * config.answerWithin * waitSpread);
     const seeking = { number: votes.seeking?.number ?? s.number, phase: 'waiting' } as const;
-    const progress = { bully: s, votes: { ...votes, seeking } };
+    const progress = { ...context.progress, votes: { ...votes, seeking } };
     return { ...context, progress, effects: [{ kind: 'set-timer', timer: 'bully.propose', after }] };
   }
 }

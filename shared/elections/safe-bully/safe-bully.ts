@@ -17,8 +17,9 @@ import { andThen, carryOut, following, informed, still, type Variant } from '../
 import { answer, awaitVotes, withVotes } from './beneath.ts';
 import { candidacy } from './candidate.ts';
 import { isLapsed, lapse, leased, renewed } from './leader-lease.ts';
+import { answered, hearsMajority, withoutDeafPeers } from './one-way-links.ts';
 import { voting } from './voter.ts';
-import { initialVotes, majority } from './votes.ts';
+import { initialVotes } from './votes.ts';
 import type { Context, SafeBully, Turn } from './words.ts';
 
 export function safe(bully: Algorithm<Bully>, config: ElectionOptions): Variant<SafeBully> {
@@ -49,14 +50,17 @@ export function safe(bully: Algorithm<Bully>, config: ElectionOptions): Variant<
       if (message.kind === 'bully.accept') return candidate.count(context, from, message, now);
       const leadership = informed(context.leadership, message);
       if (message.kind === 'bully.refuse') return candidate.postpone({ ...context, leadership }, message, now);
-      const answered = message.kind === 'bully.election' ? answer({ ...context, leadership }, from, message.number) : undefined;
-      return answered ?? run(leadership, paper.receive(context.progress, from, message, leadership), now);
+      if (message.kind === 'bully.election' && !hearsMajority(leadership)) return still(context);
+      const reply = message.kind === 'bully.election' ? answer({ ...context, leadership }, from, message.number) : undefined;
+      const progress = message.kind === 'bully.ok' ? answered(context.progress) : context.progress;
+      return reply ?? run(leadership, paper.receive(progress, from, message, leadership), now);
     },
 
     expire(context, timer, now) {
       if (timer === 'bully.votes') return candidate.timeOut(context, now);
       if (timer === 'bully.propose') return candidate.retry(context, now);
       if (timer === 'bully.lease') return lapse(context, now);
+      if (timer === 'bully.answer') return run(context.leadership, withoutDeafPeers(config, paper, context, now), now);
       const waited = timer === 'bully.coordinator' ? awaitVotes(config, context, now) : undefined;
       return waited ?? run(context.leadership, paper.expire(context.progress, timer, context.leadership), now);
     },
@@ -65,7 +69,7 @@ export function safe(bully: Algorithm<Bully>, config: ElectionOptions): Variant<
     decided: ({ leadership, progress }) => carryOut(paper, leadership, paper.decided(progress), still),
     heard: (context, from, beat, now) =>
       beat.kind === 'heartbeat.beat' ? voter.renew(context, from, beat, now) : renewed(config, context, from, beat, now),
-    mayElect: ({ member, suspects }) => member.members.length - suspects.size >= majority(member.members.length),
+    mayElect: hearsMajority,
     lapsed: (context, now) => (isLapsed(context, now) ? 'bully.lease' : undefined),
     resumed: (context, now) => ({ ...context, effects: leased(context, now) }),
   };

@@ -44,7 +44,7 @@ describe('a call that was put off', () => {
   });
   it('is let be where any may lead, and somebody does', () => {
     const timed = led();
-    timed.state = { ...timed.state, calls: { streak: 2, last: 500_000 as MonoTime, putOff: 'a call' } };
+    timed.state = { ...timed.state, calls: { streak: 2, last: 500_000 as MonoTime, putOff: { why: 'a call', followed: undefined } } };
     expect(timed.ring('election.retry', 9_000_000).effects).toEqual([]);
   });
 });

@@ -1,0 +1,34 @@
+/**
+ * Elections in safe mode when a high process can send but not receive.
+ *
+ * Its heartbeats arrive, so nobody suspects it, but it cannot collect votes. Two rules keep it from blocking the connected majority: a
+ * process that hears no majority does not answer ELECTION, and a caller waits for an OK for one lease at most. Neither affects safety,
+ * which depends only on the votes.
+ */
+import type { Leadership } from '../../detector/leadership.ts';
+import type { Reading } from '../../protocol.ts';
+import { elapsed } from '../../time.ts';
+import type { Algorithm, Move } from '../algorithm.ts';
+import type { ElectionOptions } from '../options.ts';
+import { majority } from './votes.ts';
+import type { Context, SafeBully } from './words.ts';
+
+type Progress = SafeBully['state'];
+
+export const hearsMajority = ({ member, suspects }: Leadership): boolean => member.members.length - suspects.size >= majority(member.members.length);
+
+/** An OK has arrived, so a higher process can receive. */
+export const answered = ({ bully, votes }: Progress): Progress => ({ bully, votes });
+
+/** Bully's step when T_ok expires. A lease is longer than the detector's time-out, so a process that has crashed is suspected first. */
+export function withoutDeafPeers(
+  { lease }: ElectionOptions,
+  bully: Algorithm<SafeBully>,
+  { leadership, progress }: Context,
+  now: Reading,
+): Move<SafeBully> {
+  const since = progress.unansweredSince ?? now.mono;
+  const view = elapsed(since, now.mono) < lease ? leadership : { ...leadership, suspects: new Set(leadership.member.members) };
+  const [next, ...acts] = bully.expire(progress, 'bully.answer', view);
+  return [next.bully.phase === 'asking' ? { ...next, unansweredSince: since } : next, ...acts];
+}
