@@ -6,6 +6,7 @@ import { type Config as BerkeleyConfig, defaults as berkeleyDefaults } from './c
 import { type Config as CristianConfig, defaults as cristianDefaults } from './clocks/cristian/cristian.ts';
 import { type Config as MarzulloConfig, defaults as marzulloDefaults } from './clocks/marzullo/marzullo.ts';
 import { allowingFor, answeredWithin, type ElectionConfig, electionDefaults } from './elections/config.ts';
+import type { LinkDeed } from './faults/deeds.ts';
 import { type Delay, longestOf, usualOf } from './faults/delay.ts';
 import { type MutexConfig, mutexDefaults } from './locks/config.ts';
 import type { ClockRule, NodeConfig, Role } from './node.ts';
@@ -36,12 +37,30 @@ export const nodeConfig = (
   ...(marzullo === undefined ? {} : { marzullo: { ...marzulloDefaults, ...marzullo } }),
 });
 
+/** The links of a cluster as configured: the default delay, and the exceptions to it. */
+export interface Network {
+  readonly delay?: Delay | undefined;
+  readonly links?: readonly LinkDeed<unknown>[] | undefined;
+}
+
+/**
+ * The delays that time-outs must allow for. A delay that is limited to some messages or to some time is an injected fault, and
+ * time-outs do not follow it.
+ */
+export const delaysOf = ({ delay, links = [] }: Network): readonly Delay[] => [
+  ...(delay === undefined ? [] : [delay]),
+  ...links.flatMap((link) => (link.verb === 'delay' && (link.message ?? link.nth ?? link.lasts) === undefined ? [link.delay] : [])),
+];
+
+type Delays = Delay | readonly Delay[];
+const slowest = (delays: Delays, measure: (delay: Delay) => Duration): Duration => longest(none, ...[delays].flat().map(measure));
+
 /**
  * Clocks wait for answers as long as links usually take, and ask no more often than they are answered. What `tuning` says stays as it is, and
  * so does everything where links are fast.
  */
-export function atPaceOf(delay: Delay, tuning: Tuning = {}): Tuning {
-  const wait = answeredWithin(usualOf(delay));
+export function atPaceOf(delays: Delays, tuning: Tuning = {}): Tuning {
+  const wait = answeredWithin(slowest(delays, usualOf));
   if (wait <= cristianDefaults.acceptWithin) return tuning;
   const { cristian, berkeley, marzullo } = tuning;
   const every = (defaults: { readonly period: Duration }, asked: number): Duration => longest(defaults.period, microseconds(asked * wait));
@@ -54,13 +73,13 @@ export function atPaceOf(delay: Delay, tuning: Tuning = {}): Tuning {
 }
 
 /** Time-outs that are not said are long enough for its links. */
-export function electionOf({ election, delay }: { readonly election?: Partial<ElectionConfig>; readonly delay?: Delay }): ElectionConfig {
+export function electionOf({ election, ...network }: Network & { readonly election?: Partial<ElectionConfig> }): ElectionConfig {
   const config = { ...electionDefaults, ...election };
-  return delay === undefined || election?.answerWithin !== undefined ? config : allowingFor(longestOf(delay), config);
+  return election?.answerWithin !== undefined ? config : allowingFor(slowest(delaysOf(network), longestOf), config);
 }
 
 /** A grant that took longer than the margin of its lease would count for longer than its coordinator waits. */
-export function mutexOf(mutex: Partial<MutexConfig>, delay?: Delay): MutexConfig {
-  const margin = delay === undefined ? none : microseconds(1.25 * longestOf(delay));
+export function mutexOf(mutex: Partial<MutexConfig>, delays: Delays = []): MutexConfig {
+  const margin = microseconds(1.25 * slowest(delays, longestOf));
   return { ...mutexDefaults, leaseMargin: longest(mutexDefaults.leaseMargin, margin), ...mutex };
 }

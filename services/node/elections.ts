@@ -3,9 +3,10 @@ import type { ElectionConfig } from '../../shared/elections/config.ts';
 import { microseconds } from '../../shared/time.ts';
 import { electionOf } from '../../shared/tuning.ts';
 import { isVariant, whichIsSafe } from '../../shared/wire.ts';
+import { type NetworkValues, networkOf } from './network.ts';
 import type { Values } from './variables.ts';
 
-type ElectionValues = Pick<Values, 'ELECTION' | 'ELECTION_BEGINS' | 'MODE' | 'HEARTBEAT_MS' | 'ELECTION_OK_MS' | 'LINK_DELAY'>;
+type ElectionValues = Pick<Values, 'ELECTION' | 'ELECTION_BEGINS' | 'ELECTION_RING' | 'MODE' | 'HEARTBEAT_MS' | 'ELECTION_OK_MS'> & NetworkValues;
 
 /**
  * Faster or slower than by default, in the proportions of the lab's own. A node that starts listens for two heartbeats; a
@@ -14,14 +15,14 @@ type ElectionValues = Pick<Values, 'ELECTION' | 'ELECTION_BEGINS' | 'MODE' | 'HE
  */
 export function electionConfig(values: ElectionValues): ElectionConfig {
   const { ELECTION: algorithm = 'bully', ELECTION_BEGINS: begins = 'by-itself', MODE: mode = 'classic' } = values;
-  const { HEARTBEAT_MS, ELECTION_OK_MS, LINK_DELAY } = values;
-  const isUntold = ELECTION_OK_MS === undefined && LINK_DELAY;
-  const election = electionOf({ election: { algorithm, begins, mode }, ...(isUntold && { delay: LINK_DELAY }) });
+  const { HEARTBEAT_MS, ELECTION_OK_MS } = values;
+  const election = electionOf({ election: { algorithm, begins, mode }, ...(ELECTION_OK_MS === undefined && networkOf(values)) });
   const { detector, listen, lease, answerWithin, coordinatorWithin } = election;
   const beats = (HEARTBEAT_MS ?? detector.every) / detector.every;
   const answers = (ELECTION_OK_MS ?? answerWithin) / answerWithin;
   return {
     ...election,
+    ...(values.ELECTION_RING && { ring: values.ELECTION_RING }),
     detector: { ...detector, every: microseconds(beats * detector.every) },
     listen: microseconds(beats * listen),
     lease: microseconds(beats * lease),

@@ -1,17 +1,17 @@
 /** How the critical section is guarded, as the environment says: the same for the nodes, which take it, and the console, which judges them. */
 import type { MutexConfig } from '../../shared/locks/config.ts';
-import { mutexOf } from '../../shared/tuning.ts';
+import { quorumsOf } from '../../shared/locks/maekawa/quorums.ts';
+import { delaysOf, mutexOf } from '../../shared/tuning.ts';
 import { type Cluster, ledgerOf, membersOf } from './cluster.ts';
+import { type NetworkValues, networkOf } from './network.ts';
 import type { Values } from './variables.ts';
 
-export type MutexValues = Pick<
-  Values,
-  'LINK_DELAY' | 'MUTEX' | 'MUTEX_THINK_MS' | 'MUTEX_HOLD_MS' | 'MUTEX_LEASE_MS' | 'MUTEX_ON_CRASH' | 'MUTEX_QUORUMS' | 'MUTEX_YIELDS' | 'MUTEX_TREE'
->;
+export type MutexValues = NetworkValues &
+  Pick<Values, 'MUTEX' | 'MUTEX_THINK_MS' | 'MUTEX_HOLD_MS' | 'MUTEX_LEASE_MS' | 'MUTEX_ON_CRASH' | 'MUTEX_QUORUMS' | 'MUTEX_YIELDS' | 'MUTEX_TREE'>;
 
 /** `undefined` where nobody wants the critical section. */
 export function mutexConfig(values: MutexValues, cluster: Cluster): MutexConfig | undefined {
-  const { workload, ...rest } = mutexOf({}, values.LINK_DELAY ?? undefined);
+  const { workload, ...rest } = mutexOf({}, delaysOf(networkOf(values)));
   const { MUTEX: algorithm = rest.algorithm, MUTEX_HOLD_MS: stay } = values;
   if (algorithm === 'off') return undefined;
   const ledger = ledgerOf(cluster);
@@ -41,7 +41,13 @@ export function unguarded({ MUTEX_QUORUMS }: MutexValues, cluster: Cluster | und
   if (cluster !== undefined && typeof MUTEX_QUORUMS === 'object') {
     const fits = MUTEX_QUORUMS.length === ids.length && MUTEX_QUORUMS.flat().every((id) => ids.includes(id));
     const text = MUTEX_QUORUMS.map((quorum) => quorum.join()).join('/');
-    return fits ? [] : [`MUTEX_QUORUMS=${text} is refused with the members ${ids.join(', ')}: give one quorum for each of them, of their ids`];
+    if (!fits) return [`MUTEX_QUORUMS=${text} is refused with the members ${ids.join(', ')}: give one quorum for each of them, of their ids`];
+    try {
+      quorumsOf(MUTEX_QUORUMS, ids);
+      return [];
+    } catch (error) {
+      return [`MUTEX_QUORUMS=${text} is refused: ${(error as Error).message}`];
+    }
   }
   if (cluster === undefined || MUTEX_QUORUMS !== 'plane' || planes.includes(ids.length)) return [];
   return [`MUTEX_QUORUMS=plane is refused with ${ids.length} members: a plane has ${planes.join(' or ')} points, and grid suits any number`];

@@ -9,7 +9,7 @@ import { catalogue } from '../../../../shared/node/catalogue.ts';
 import { switchable } from '../../../../shared/node/switching.ts';
 import { assumedBy, type Scenario } from '../../../../shared/scenario.ts';
 import { type Duration, later, milliseconds, type TrueTime } from '../../../../shared/time.ts';
-import { electionOf, mutexOf } from '../../../../shared/tuning.ts';
+import { delaysOf, electionOf, mutexOf } from '../../../../shared/tuning.ts';
 import { structureOf } from '../../../../shared/view.ts';
 import type { HelloFrame, ServerFrame, SetupView, HistoryEvent as Told, VerdictView } from '../../live-frames.ts';
 import { ControlRoom } from '../../room/control-room.ts';
@@ -69,7 +69,7 @@ export class Listener {
     const elects: ElectionConfig | undefined = election && electionOf(scenario);
     this.#scenario = scenario;
     this.#qualify = qualify;
-    this.room = new ControlRoom(nodes, 'browser', assumedBy(scenario), elects, mutex && { ...mutexOf(mutex, scenario.delay), fencing }, {
+    this.room = new ControlRoom(nodes, 'browser', assumedBy(scenario), elects, mutex && { ...mutexOf(mutex, delaysOf(scenario)), fencing }, {
       history: new WholeHistory(),
       origin: { release, config: scenarioConfigOf(scenario) },
     });
