@@ -7,7 +7,8 @@ import type { Verdict } from '../checkers/verdict.ts';
 import type { HistoryEvent } from '../history.ts';
 import { formatTerm } from '../protocol.ts';
 import type { Judgement, Run } from '../scenario.ts';
-import { elapsed, type TrueTime } from '../time.ts';
+import { elapsed, later, type TrueTime } from '../time.ts';
+import { Waits } from './waits.ts';
 
 export interface Figures {
   /** Delivered, by kind. */
@@ -18,16 +19,21 @@ export interface Figures {
   /** In milliseconds: how long live members did not all follow one leader who lives, at most and in all. */
   readonly leaderless: { readonly longestMs: number; readonly totalMs: number };
   readonly entries: number;
-  readonly waits: { readonly meanMs: number; readonly longestMs: number };
+  /** Of all requests. Those that are `pending` count with their wait until the end of the run. */
+  readonly waits: { readonly meanMs: number; readonly longestMs: number; readonly pending: number };
   readonly verdicts: Readonly<Record<string, Verdict['verdict']>>;
 }
 
-export function figuresOf({ history, from }: Pick<Run, 'history' | 'from'>, { verdicts }: Pick<Judgement, 'verdicts'>): Figures {
+export function figuresOf(
+  { history, from, scenario }: Pick<Run, 'history' | 'from' | 'scenario'>,
+  { verdicts }: Pick<Judgement, 'verdicts'>,
+): Figures {
   const received = history.filter((event) => event.kind === 'message.received');
   const messages = Object.fromEntries(
     [...Map.groupBy(received, ({ message }) => message.kind)].map(([kind, events]) => [kind, events.length]).sort(),
   );
-  const waits = history.flatMap((event) => (event.kind === 'mutex.entered' ? [event.waited / 1e3] : []));
+  // A cluster that is stuck records no events, so the last event can be long before the end.
+  const end = Math.max(later(from, scenario.span), history.at(-1)?.trueUs ?? from) as TrueTime;
   return {
     messages,
     delivered: received.length,
@@ -35,14 +41,25 @@ export function figuresOf({ history, from }: Pick<Run, 'history' | 'from'>, { ve
     // Told by those who lead: a process that is appointed in a configuration is followed before it is known which start of it leads.
     elections: new Set(history.flatMap((event) => (event.kind === 'election.elected' && event.leader === event.node ? [formatTerm(event.term)] : [])))
       .size,
-    leaderless: leaderless(history, from),
-    entries: waits.length,
-    waits: { meanMs: waits.length === 0 ? 0 : waits.reduce((a, b) => a + b, 0) / waits.length, longestMs: Math.max(0, ...waits) },
+    leaderless: leaderless(history, from, end),
+    entries: history.filter(({ kind }) => kind === 'mutex.entered').length,
+    waits: waitsOf(history, end),
     verdicts: Object.fromEntries(verdicts.map(({ rule, verdict }) => [rule, verdict])),
   };
 }
 
-function leaderless(history: readonly HistoryEvent[], from: TrueTime): Figures['leaderless'] {
+function waitsOf(history: readonly HistoryEvent[], end: TrueTime): Figures['waits'] {
+  const waits = new Waits();
+  for (const event of history) waits.observe(event);
+  const ms = waits.durations(end).map((us) => us / 1e3);
+  return {
+    meanMs: ms.length === 0 ? 0 : ms.reduce((a, b) => a + b, 0) / ms.length,
+    longestMs: ms.reduce((a, b) => Math.max(a, b), 0),
+    pending: waits.pending,
+  };
+}
+
+function leaderless(history: readonly HistoryEvent[], from: TrueTime, end: TrueTime): Figures['leaderless'] {
   const cluster = new Cluster();
   let since: TrueTime | undefined = from;
   let longestMs = 0;
@@ -62,6 +79,6 @@ function leaderless(history: readonly HistoryEvent[], from: TrueTime): Figures['
     if (isLed) over(event.trueUs);
     since = isLed ? undefined : (since ?? event.trueUs);
   }
-  over(history.at(-1)?.trueUs ?? from);
+  over(end);
   return { longestMs, totalMs };
 }

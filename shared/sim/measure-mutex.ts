@@ -23,6 +23,7 @@ import { rulesOf } from '../scenario.ts';
 import { type Duration, later, microseconds, milliseconds, none, ppm, seconds, sum, type TrueTime } from '../time.ts';
 import { Simulator } from './simulator.ts';
 import { added, nothing, worse } from './tally.ts';
+import { Waits } from './waits.ts';
 
 export interface MutexExperiment {
   /** The algorithm, and how it departs from the defaults. A section takes 20 ms, and everyone wants in at once, unless this says otherwise. */
@@ -55,7 +56,8 @@ export interface MutexFigures {
   /** Messages delivered per undisturbed entry. If every entry was disturbed, the mean over all entries. */
   readonly messagesPerEntry: number;
   readonly expected: Cost;
-  readonly waits: Times;
+  /** Of all requests. Those that are `pending` count with their wait until the end of their run. */
+  readonly waits: Times & { readonly pending: number };
   readonly holds: Times;
   /** How often others entered while one waited. */
   readonly bypass: { readonly largest: number; readonly mean: number };
@@ -80,17 +82,20 @@ export function measureMutex(experiment: MutexExperiment, observe: (event: Histo
   const found = new Map<string, Verdict>();
   const waits: number[] = [];
   const holds: number[] = [];
-  const totals = { entries: 0, overlaps: 0, judged: 0, cost: 0, largest: 0, bypassed: 0 };
+  const totals = { entries: 0, overlaps: 0, judged: 0, cost: 0, largest: 0, bypassed: 0, pending: 0 };
   for (let run = 0; run < runs; run++) {
     const judge = new MutexJudge(lock);
+    const requests = new Waits();
     const { counts, at } = enterOften({ ...experiment, seed: Math.floor(seeds() * 0x1_0000_0000) }, lock, (event) => {
       judge.observe(event);
       observe(event);
-      if (event.kind === 'mutex.entered') waits.push(event.waited);
+      requests.observe(event);
       if (event.kind === 'mutex.exited') holds.push(event.held);
     });
     for (const [kind, count] of counts) messages[kind] = added(messages[kind] ?? nothing, count);
     for (const verdict of judge.verdicts(at)) found.set(verdict.rule, worse(found.get(verdict.rule), verdict));
+    for (const waited of requests.durations(at)) waits.push(waited);
+    totals.pending += requests.pending;
     totals.entries += judge.entries;
     totals.overlaps += judge.overlaps;
     totals.judged += judge.cost.entries;
@@ -110,7 +115,7 @@ export function measureMutex(experiment: MutexExperiment, observe: (event: Histo
       overlaps: totals.overlaps,
       messagesPerEntry: totals.judged > 0 ? totals.cost / totals.judged : totals.entries > 0 ? delivered / totals.entries : 0,
       expected: expectedOf(lock, nodes, alive.length),
-      waits: timesOf(waits),
+      waits: { ...timesOf(waits), pending: totals.pending },
       holds: timesOf(holds),
       bypass: { largest: totals.largest, mean: totals.bypassed },
     },

@@ -14,6 +14,7 @@ export function rowsOf(runs: readonly (readonly [name: string, figures: Figures]
     row('longest without one leader of all, ms', (f) => f.leaderless.longestMs.toFixed(0)),
     row('in all without one leader of all, ms', (f) => f.leaderless.totalMs.toFixed(0)),
     row('entries', (f) => `${f.entries}`),
+    row('still waiting at the end', (f) => `${f.waits.pending}`),
     row('wait for an entry, mean, ms', (f) => f.waits.meanMs.toFixed(1)),
     row('longest wait, ms', (f) => f.waits.longestMs.toFixed(0)),
     ...kinds.map((kind) => row(`  ${kind}`, (f) => `${f.messages[kind] ?? '-'}`)),

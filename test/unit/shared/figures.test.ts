@@ -1,9 +1,13 @@
 /** The figures by which runs are laid side by side. */
 import { expect, it } from 'vitest';
+import { constant } from '../../../shared/faults/delay.ts';
 import { judge } from '../../../shared/scenario.ts';
+import { scenarioOf } from '../../../shared/scenario-file.ts';
 import { scenarios } from '../../../shared/scenarios/index.ts';
 import { figuresOf } from '../../../shared/sim/figures.ts';
+import { measureMutex } from '../../../shared/sim/measure-mutex.ts';
 import { play } from '../../../shared/sim/play.ts';
+import { milliseconds } from '../../../shared/time.ts';
 
 const played = (name: string) => {
   const run = play(scenarios.find((scenario) => scenario.name === name) ?? expect.fail(name));
@@ -17,4 +21,31 @@ it('count as many leaderships as the checkers', () => {
   const { verdicts, leaderships } = played('split-classic');
   expect(leaderships).toBeGreaterThan(1);
   expect(verdicts.find(({ rule }) => rule === 'election.one-per-term')?.detail).toContain(`terms led: ${leaderships},`);
+});
+
+function figuresOfFile(fields: object) {
+  const read = scenarioOf({ lockstep: 1, name: 'stuck', nodes: 3, span: '30s', ...fields });
+  const run = play(read.ok ? read.scenario : expect.fail(read.errors.join()));
+  return figuresOf(run, judge(run));
+}
+
+it('count a pending request until the end of the run', () => {
+  const { entries, waits } = figuresOfFile({ election: 'bully', mutex: 'ricart-agrawala', timeline: ['4s kill mit', '10s enter kmc'] });
+  expect({ entries, waits }).toEqual({ entries: 0, waits: { meanMs: 20_000, longestMs: 20_000, pending: 1 } });
+});
+
+it('count the request of a node that crashes until the crash', () => {
+  const { waits } = figuresOfFile({ election: 'bully', mutex: 'ricart-agrawala', timeline: ['4s kill mit', '10s enter kmc', '15s kill kmc'] });
+  expect(waits).toEqual({ meanMs: 5_000, longestMs: 5_000, pending: 0 });
+});
+
+it('count the time without a leader until the end of the run, not until the last event', () => {
+  expect(figuresOfFile({ timeline: ['10s kill tapmi'] }).leaderless.longestMs).toBe(20_000);
+});
+
+it('count pending requests in a measurement too', () => {
+  const lock = { algorithm: 'ricart-agrawala' } as const;
+  const { mutex } = measureMutex({ lock, nodes: 3, down: [2], entries: 5, delay: constant(milliseconds(5)), loss: 0, runs: 1, seed: 1 });
+  expect(mutex).toMatchObject({ entries: 0, waits: { pending: 2 } });
+  expect(mutex.waits.p50Ms).toBeGreaterThanOrEqual(30_000);
 });

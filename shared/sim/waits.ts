@@ -1,0 +1,37 @@
+/** How long requests for the critical section waited, including those that were never granted. */
+import type { HistoryEvent } from '../history.ts';
+import type { NodeId } from '../protocol.ts';
+import { type Duration, elapsed, type TrueTime } from '../time.ts';
+
+export class Waits {
+  readonly #ended: Duration[] = [];
+  /** By node, since when it waits. */
+  readonly #pending = new Map<NodeId, TrueTime>();
+
+  observe(event: HistoryEvent): void {
+    const { node, trueUs } = event;
+    const since = this.#pending.get(node);
+    // A node that waits during a switch of the lock requests again.
+    if (event.kind === 'mutex.requested') this.#pending.set(node, since ?? trueUs);
+    else if (event.kind === 'mutex.entered') this.#end(node, event.waited);
+    else if (since !== undefined && abandonsRequest(event)) this.#end(node, elapsed(since, trueUs));
+  }
+
+  /** The number of nodes that still wait. */
+  get pending(): number {
+    return this.#pending.size;
+  }
+
+  /** One duration a request. A pending request counts until `end`, so its duration is a lower bound. */
+  durations(end: TrueTime): readonly Duration[] {
+    return [...this.#ended, ...[...this.#pending.values()].map((since) => elapsed(since, end))];
+  }
+
+  #end(node: NodeId, waited: Duration): void {
+    this.#pending.delete(node);
+    this.#ended.push(waited);
+  }
+}
+
+const abandonsRequest = (event: HistoryEvent): boolean =>
+  event.kind === 'node.stopped' || event.kind === 'node.started' || (event.kind === 'node.switched' && event.mutex === null);
