@@ -13,7 +13,7 @@ import { type Duration, milliseconds, minus, ppm, seconds } from '../../../share
 import { choices } from '../../../shared/wire.ts';
 import { exitCodes, misused } from '../failure.ts';
 import { clusterOf } from '../launcher/cluster.ts';
-import { duration, listOf, seed, whole } from '../options.ts';
+import { listOf, seed, span, whole } from '../options.ts';
 
 interface Flags {
   readonly election?: readonly Algorithm[];
@@ -44,15 +44,19 @@ export function registerCompare(program: Command): void {
     .addOption(new Option('--mutex <names>', 'locks, by commas').argParser(listOf(choices.mutex)))
     .option('--kinds <names>', `misfortunes, by commas, of ${misfortunes.join(', ')}`, listOf(misfortunes))
     .option('--nodes <n>', 'members', whole(2, 20), 5)
-    .addOption(new Option('--for <time>', 'how long each run lasts').argParser(duration).default(seconds(60), '60s'))
+    .addOption(new Option('--for <time>', 'how long each run lasts').argParser(span).default(seconds(60), '60s'))
     .option('--seed <n>', 'same seed, same misfortunes', seed, 1)
     .option('--json', 'print one JSON object')
     .action((flags: Flags) => {
       const { election, mutex, json } = flags;
-      if (flags.for < calm + aftermath) throw misused(`--for: give at least ${(calm + aftermath) / 1e6}s, so that there is time for misfortunes`);
+      if (flags.for <= calm + aftermath) throw misused(`--for: give more than ${(calm + aftermath) / 1e6}s, so that there is time for faults`);
       const names = election ?? mutex;
       if (names === undefined) throw misused('say what to compare: --election bully,ring or --mutex maekawa,raymond');
       const base = scenarioOf(flags);
+      if (base.timeline.length === 0)
+        throw misused(
+          `seed ${flags.seed} draws no fault in a run of ${flags.for / 1e6}s, whose first ${calm / 1e6}s and last ${aftermath / 1e6}s are kept free of faults: give a longer --for or another --seed`,
+        );
       const runs = names.map((name): readonly [string, Figures] => {
         const run = play({
           ...base,
@@ -68,7 +72,7 @@ export function registerCompare(program: Command): void {
     });
 }
 
-function scenarioOf({ nodes: count, for: span, seed: used, kinds }: Flags): Scenario {
+function scenarioOf({ nodes: count, for: length, seed: used, kinds }: Flags): Scenario {
   const nodes = clusterOf(count)
     .filter(({ role }) => role !== 'device')
     .map(({ id, name, role, offsetMs, driftPpm }) => ({ id: nodeId(id), name, role, offset: milliseconds(offsetMs), drift: ppm(driftPpm) }));
@@ -83,8 +87,8 @@ function scenarioOf({ nodes: count, for: span, seed: used, kinds }: Flags): Scen
     mutex: { workload: { think: milliseconds(500), shortest: milliseconds(20), longest: milliseconds(100) } },
     delay: uniform(milliseconds(2), milliseconds(8)),
     loss: 0,
-    span,
-    timeline: nemesis({ seed: used, nodes: names, from: calm, until: minus(span, aftermath), kinds }),
+    span: length,
+    timeline: nemesis({ seed: used, nodes: names, from: calm, until: minus(length, aftermath), kinds }),
     expectations: [],
   };
 }
