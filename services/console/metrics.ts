@@ -3,6 +3,8 @@
  * fare. Clocks of two targets must never be subtracted in a query, since they are scraped up to a second apart; the
  * console has them for the same instant.
  */
+
+import { invariants } from '../../shared/checkers/invariants.ts';
 import { costOf, quorumSize } from '../../shared/checkers/mutex/cost.ts';
 import type { MutexAlgorithm } from '../../shared/locks/config.ts';
 import { labelsOf } from '../../shared/metrics/kinds.ts';
@@ -25,7 +27,7 @@ export function consoleMetrics(
   live: Pick<Live, 'viewers' | 'dropped'>,
   own: { readonly version: string; readonly url: string },
 ): Scrape {
-  const listed = () => ({ ...labelsOf('console', room.running), rules: room.picture.state.verdicts.map(({ rule }) => rule) });
+  const listed = () => ({ ...labelsOf('console', room.running), rules: invariants });
   const made = meters('console', { ...listed(), peers: [], members: [] });
   const raised = new Map<string, number>();
   let theory: Readonly<Record<string, number>> = {};
@@ -53,7 +55,8 @@ export function consoleMetrics(
       {},
       room.nodes.reduce((sum, { unreadable }) => sum + unreadable, 0),
     );
-    for (const { rule, verdict } of verdicts) {
+    for (const rule of invariants) {
+      const verdict = verdicts.find((found) => found.rule === rule)?.verdict;
       for (const word of words) made.set('lockstep_rule_verdict', { rule, verdict: word }, word === verdict ? 1 : 0);
       for (const word of violations) raise('lockstep_rule_violations_total', { rule, verdict: word }, room.violations(rule, word));
     }

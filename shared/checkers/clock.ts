@@ -6,6 +6,7 @@ import { type Duration, microseconds, none, type Ppm, seconds, type TrueTime } f
 import { average, unguarded } from './clock/average.ts';
 import { bounds } from './clock/bound.ts';
 import { monotonic } from './clock/monotonic.ts';
+import { type ProgressLimits, progress } from './clock/progress.ts';
 import { Hosts } from './hosts.ts';
 import { Observer } from './observer.ts';
 import { type Hears, type Rules, telling, together } from './rule.ts';
@@ -21,6 +22,8 @@ export interface Assumed {
   readonly gamma?: Duration;
   /** From one reading to the next; two seconds, where nothing is said. */
   readonly period?: Duration;
+  /** Without these, `clock.progress` is not checked. */
+  readonly progress?: ProgressLimits;
 }
 
 /** So many periods do readings last that were taken of a clock which something was wrong with. */
@@ -36,7 +39,7 @@ export class ClockJudge {
   readonly #tell: Hears;
   #now = 0 as TrueTime;
 
-  constructor({ rho, leastDelay = none, average: rule = 'gamma', gamma = berkeleyDefaults.gamma, period = seconds(2) }: Assumed) {
+  constructor({ rho, leastDelay = none, average: rule = 'gamma', gamma = berkeleyDefaults.gamma, period = seconds(2), progress: limits }: Assumed) {
     const { hosts } = this;
     const observer = new Observer({
       aftermath: microseconds(readingsLast * period),
@@ -48,7 +51,11 @@ export class ClockJudge {
     this.observer = observer;
     this.bound = bounds(observer, hosts);
     const { lines } = this.bound;
-    this.#rules = together([monotonic(lines, observer), average(lines, hosts, observer, { configured: rule, gamma })]);
+    this.#rules = together([
+      monotonic(lines, observer),
+      ...(limits === undefined ? [] : [progress(lines, observer, limits)]),
+      average(lines, hosts, observer, { configured: rule, gamma }),
+    ]);
     this.#tell = telling([...observer.folds, ...this.#rules.folds, this.bound.on, observer.cluster.on]);
   }
 

@@ -27,5 +27,16 @@ export const clocks = {
   bound,
   steady: [...bound, 'steady-rates'],
   monotonic: ['continuous-clocks'],
+  progress: [
+    'no-crash',
+    'stable-leader',
+    'no-loss',
+    'bounded-delay',
+    'no-long-pause',
+    'accurate-detector',
+    'agreeing-clocks',
+    'bounded-drift',
+    'continuous-clocks',
+  ],
   average: ['guarded-average'],
 } as const satisfies Readonly<Record<string, readonly Assumption[]>>;

@@ -128,6 +128,15 @@ export class Findings {
     return worst ?? this.#found(told, undefined, risk ?? this.#breaches.ever('complete-history'));
   }
 
+  /**
+   * The verdict, unless it would be `holds` without evidence. `checked` counts the cases that the invariant was checked on, such as
+   * entries or terms.
+   */
+  verdicts(at: TrueTime, checked: number, told: string): readonly Verdict[] {
+    const found = this.verdict(at, told);
+    return checked === 0 && found.verdict === 'holds' ? [] : [found];
+  }
+
   /** What was heard to be broken of that on which the rule rests explains more than that something else was not heard, or late. */
   #excuseOf({ unsure, or, ...violation }: Violation): Breach | undefined {
     const broken = (of?: readonly Assumption[]): Breach | undefined => {

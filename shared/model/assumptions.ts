@@ -25,6 +25,7 @@ export const assumptions = {
   'steady-rates': 'the rate of a raw clock wanders, and does not jump',
   'continuous-clocks': 'no raw clock jumps',
   'honest-clocks': 'every process tells the clock that it has',
+  'agreeing-clocks': 'enough clocks are synchronized and agree for a correction, and it is within the panic limit',
   fencing: 'the resource refuses tokens that are older than the newest it has seen',
   inquiry: "Maekawa's arbiters ask a grant back where a better request comes later",
   'guarded-average': 'the averaging rule leaves out clocks that lie far from the majority',

@@ -14,6 +14,7 @@ export const rules: Readonly<Record<string, Rule>> = {
     source: 'after Huygens, Geng et al. 2018',
   },
   'clock.monotonic': { demands: 'No clock goes back, apart from steps that its node tells of.', source: 'Gusella and Zatti 1989' },
+  'clock.progress': { demands: 'Every running follower is corrected at least once in five periods.', source: 'after Cristian 1989' },
   'berkeley.average': { demands: 'No round carries the group out of the range of its sound clocks.', source: 'Gusella and Zatti 1989' },
   'detector.suspicions': {
     demands: 'Once all is quiet, who has crashed is suspected by everybody, and who lives by nobody.',

@@ -14,7 +14,6 @@ import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import type { ElectionConfig } from '../../../shared/elections/config.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Assumption } from '../../../shared/model/assumptions.ts';
-import { catalogue } from '../../../shared/node/catalogue.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../shared/time.ts';
 import type { ElectionView, HistoryEvent as Told } from '../live-frames.ts';
@@ -42,13 +41,11 @@ export class Judge {
   /** When the control room woke, having stood still, and since when it catches up. */
   #woke: TrueTime | undefined;
   #severalHosts = false;
-  readonly #promised: readonly string[];
 
   constructor(clocks: Assumed, nodes: readonly Watched[], election?: ElectionConfig, mutex?: JudgedMutex) {
     const members = nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
     // Nobody waits for devices that start, so what their clocks did before they were heard is told late.
     this.#silent = new Set(nodes.flatMap(({ id, role }) => (role === 'device' ? [id] : [])));
-    this.#promised = ['berkeley.average', ...(election && catalogue[election.algorithm]?.topology === 'ring' ? ['ring.winner', 'ring.hops'] : [])];
     this.#clocks = new ClockJudge(clocks);
     this.#elections = new ElectionJudge(election, { equalDelays: false, members });
     this.#exclusion = new MutexJudge(mutex, election?.detector.every);
@@ -103,16 +100,11 @@ export class Judge {
     this.#up = up;
   }
 
-  /** Rules of which there is nothing to say yet are there from the start, as their metrics are. */
+  /** An invariant with nothing to check yet has no verdict. */
   verdicts(): readonly Verdict[] {
     const { at } = this.#order;
     this.#clocks.bound.judge(at);
-    const found = [...this.#clocks.verdicts(at), ...this.#elections.verdicts(at), ...this.#exclusion.verdicts(at)];
-    const missing = this.#promised.filter((rule) => !found.some((verdict) => verdict.rule === rule));
-    return [
-      ...found,
-      ...missing.map((rule) => ({ rule, verdict: this.#severalHosts ? 'inconclusive' : 'holds', detail: 'nothing to judge yet' }) as const),
-    ];
+    return [...this.#clocks.verdicts(at), ...this.#elections.verdicts(at), ...this.#exclusion.verdicts(at)];
   }
 
   /** The last election that is over; `null` for none yet. */

@@ -26,7 +26,7 @@ export function bounds(observer: Observer, hosts: Hosts) {
   const claims = [
     { findings: observer.findings('clock.bound', clocks.bound), of: ({ boundUs }: ClockAt) => boundUs, memory: none },
     { findings: observer.findings('clock.steady', clocks.steady), of: ({ steadyUs }: ClockAt) => steadyUs ?? null, memory: remembered },
-  ].map((claim) => ({ ...claim, judged: 0, contained: 0 }));
+  ].map((claim) => ({ ...claim, judged: 0, contained: 0, ofFollowers: 0 }));
   const leaderOf = ({ leader }: Line): ClockLine | undefined => (leader === null ? undefined : lines.get(leader));
 
   function judgeLine(line: Line, at: TrueTime): void {
@@ -40,6 +40,8 @@ export function bounds(observer: Observer, hosts: Hosts) {
       const bound = claim.of(clock);
       if (bound === null) continue;
       claim.judged += 1;
+      // The leader's offset to itself is zero by definition, and is no evidence.
+      if (leader !== node) claim.ofFollowers += 1;
       if (holds({ offsetUs, trueOffsetUs, boundUs: minus(bound, apart) })) claim.contained += 1;
       else {
         const unsure = holds({ offsetUs, trueOffsetUs, boundUs: sum(bound, apart) }) ? { unsure: withinHosts(of, at, apart) } : {};
@@ -87,6 +89,8 @@ export function bounds(observer: Observer, hosts: Hosts) {
     verdicts: (at: TrueTime): readonly Verdict[] =>
       claims
         .filter(({ judged }, i) => i === 0 || judged > 0)
-        .map(({ findings, judged, contained }) => findings.verdict(at, `${contained} of ${judged} readings contained`)),
+        .flatMap(({ findings, judged, contained, ofFollowers }) =>
+          findings.verdicts(at, ofFollowers, `${contained} of ${judged} readings contained`),
+        ),
   };
 }

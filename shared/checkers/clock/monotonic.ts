@@ -34,6 +34,6 @@ export function monotonic(lines: Lines, observer: Observer): Rule {
         if (back > rounding && !isRecorded) broke(`went back by ${ms(back)}`);
       },
     },
-    verdicts: (at) => [findings.verdict(at, `${bends} lines joined${findings.unless(' without a step back')}`)],
+    verdicts: (at) => findings.verdicts(at, bends, `${bends} lines joined${findings.unless(' without a step back')}`),
   };
 }

@@ -30,9 +30,9 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
   /** Since when somebody is gone, and nobody has called; from the start on, nobody has. */
   let uncalled: TrueTime | undefined = 0 as TrueTime;
 
-  function agree(at: TrueTime): Verdict {
+  function agree(at: TrueTime): readonly Verdict[] {
     const { live, members, follows } = cluster;
-    if (live.length === 0) return agreed.verdict(at, 'nobody lives');
+    if (live.length === 0) return agreed.verdicts(at, 0, 'nobody lives');
     const leaderOf = (id: NodeId | undefined): NodeId | undefined => (id === undefined ? undefined : follows.get(id)?.leader);
     const name = (id: NodeId | undefined): string => (id === undefined ? 'nobody' : cluster.name(id));
     const elected = leaderOf(live[0]);
@@ -40,14 +40,18 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
     const isMinority = mode === 'safe' && live.length < majority(members.size);
     const astray = live.filter((id) => (isMinority ? leaderOf(id) === id : leaderOf(id) !== leader));
     if (astray.length === 0)
-      return agreed.verdict(at, isMinority ? 'a minority lives, and nobody leads' : `all ${live.length} who live follow ${name(leader)}`);
+      return agreed.verdicts(
+        at,
+        live.length,
+        isMinority ? 'a minority lives, and nobody leads' : `all ${live.length} who live follow ${name(leader)}`,
+      );
     const followed = astray.map((id) => `${name(id)} follows ${name(leaderOf(id))}`).join(', ');
     const says = isMinority ? followed : `${followed}, and not ${name(leader)}`;
     // Where nobody calls unless told to, nobody has been told since.
     const since = begins !== 'by-itself' && uncalled !== undefined ? uncalled : ((at - laps()) as TrueTime);
     // What was disturbed may have been put off before it is tried again.
     const putOff = { at, since: (since - longestDelay) as TrueTime, rests: disturbances };
-    return agreed.verdict(at, '', { at, since, or: putOff, says, proof: [] });
+    return [agreed.verdict(at, '', { at, since, or: putOff, says, proof: [] })];
   }
 
   return {
@@ -65,6 +69,6 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
         if (recent.length > calm) calmly.broke(event, says, { after: recent[0] });
       },
     },
-    verdicts: (at) => [agree(at), calmly.verdict(at, `calls: ${count}${calmly.unless(', no storm')}`)],
+    verdicts: (at) => [...agree(at), ...calmly.verdicts(at, count, `calls: ${count}${calmly.unless(', no storm')}`)],
   };
 }

@@ -54,7 +54,7 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
     verdicts(at) {
       judge(at);
       const sound = together > 0 ? `, two at once for ${ms(together)}, no longer than an election takes` : ', one at a time';
-      return [findings.verdict(at, `leaders: ${cluster.led.size}${findings.unless(sound)}`)];
+      return findings.verdicts(at, cluster.led.size, `leaders: ${cluster.led.size}${findings.unless(sound)}`);
     },
   };
 }

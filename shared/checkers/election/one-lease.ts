@@ -40,7 +40,7 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Rul
           findings.broke(event, `${cluster.nameLeader({ node: event.node, term })} sent ${event.message.kind} without a lease`, { after: lease });
       },
     },
-    verdicts: (at) => [findings.verdict(at, `leases: ${count}${findings.unless(', one holder at a time')}`)],
+    verdicts: (at) => findings.verdicts(at, count, `leases: ${count}${findings.unless(', one holder at a time')}`),
   };
 }
 

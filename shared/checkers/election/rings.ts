@@ -82,7 +82,7 @@ export function rings(observer: Observer): Rule {
     verdicts(at) {
       if (hopsAt.size === 0) return [];
       return [
-        winner.verdict(at, `lists closed: ${outcomes.size}${winner.unless(', each won by its highest')}`),
+        ...winner.verdicts(at, outcomes.size, `lists closed: ${outcomes.size}${winner.unless(', each won by its highest')}`),
         far.verdict(at, `hops of the farthest frame: ${farthest} of ${most()} allowed`),
       ];
     },

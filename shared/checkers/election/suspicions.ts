@@ -24,16 +24,19 @@ export function suspicions(observer: Observer, detector: DetectorConfig): Rule {
     });
   }
 
+  /** How many opinions of one member about another there are to check. */
+  const pairs = (): number => cluster.live.length * (cluster.members.size - 1);
+
   return {
     on: {},
     verdicts(at) {
       const says = wrong().join('; ');
-      if (says === '') return [findings.verdict(at, 'every process that is down is suspected, and no other')];
+      if (says === '') return findings.verdicts(at, pairs(), 'every process that is down is suspected, and no other');
       const since = (at - limit) as TrueTime;
       // A process that has crashed or stood still a moment ago is still to be noticed, or to be heard again. And where a link loses anything, it may lose
       // heartbeats, of which histories do not tell.
       const isSettled = breaches.before(detectors, { at, since }) === undefined && observer.disturbed < since;
-      return [isSettled ? findings.verdict(at, '', { at, since, says, proof: [] }) : findings.verdict(at, 'not quiet for long enough to tell')];
+      return isSettled ? [findings.verdict(at, '', { at, since, says, proof: [] })] : findings.verdicts(at, 0, 'not quiet for long enough to tell');
     },
   };
 }

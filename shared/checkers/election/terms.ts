@@ -78,9 +78,9 @@ export function terms(observer: Observer): Rule {
       'cristian.read': obey,
     },
     verdicts: (at) => [
-      onePerTerm.verdict(at, `terms led: ${leaders.size}${onePerTerm.unless(', one leader each')}`),
-      order.verdict(at, `leaderships accepted: ${elected}${order.unless(', none older than the last')}`),
-      noStaleCommand.verdict(at, `commands obeyed: ${obeyed}${noStaleCommand.unless(', none of an older term')}`),
+      ...onePerTerm.verdicts(at, leaders.size, `terms led: ${leaders.size}${onePerTerm.unless(', one leader each')}`),
+      ...order.verdicts(at, elected, `leaderships accepted: ${elected}${order.unless(', none older than the last')}`),
+      ...noStaleCommand.verdicts(at, obeyed, `commands obeyed: ${obeyed}${noStaleCommand.unless(', none of an older term')}`),
     ],
   };
 }

@@ -74,9 +74,8 @@ export function bypass({ about, observer, cluster, wanting, isCounted, purposeOf
         }
       },
     },
-    verdicts: (at: TrueTime) => [
-      findings.verdict(at, `passed by at most ${largest} times${limit() < Number.POSITIVE_INFINITY ? `, ${limit()} allowed` : ''}`),
-    ],
+    verdicts: (at: TrueTime) =>
+      findings.verdicts(at, entered, `passed by at most ${largest} times${limit() < Number.POSITIVE_INFINITY ? `, ${limit()} allowed` : ''}`),
     /** How often others entered while one waited. */
     figures: () => ({ largest, mean: entered === 0 ? 0 : sum / entered }),
   };

@@ -24,6 +24,6 @@ export function entries({ observer, cluster, wanting }: LockRun): Rule {
       },
       'mutex.exited': (event) => judge(event, inside.get(event.node)?.request === event.request, 'left and was not inside'),
     },
-    verdicts: (at) => [findings.verdict(at, `entries: ${count}${findings.unless(', each asked for')}`)],
+    verdicts: (at) => findings.verdicts(at, count, `entries: ${count}${findings.unless(', each asked for')}`),
   };
 }

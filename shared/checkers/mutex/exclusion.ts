@@ -122,7 +122,7 @@ export function exclusion(config: MutexConfig, observer: Observer, runs: (node: 
     on,
     verdicts(at: TrueTime) {
       const { entries, overlaps } = figures;
-      return [findings.verdict(at, overlaps === 0 ? `entries: ${entries}, no overlap` : `overlaps: ${overlaps} in ${entries} entries`)];
+      return findings.verdicts(at, entries, overlaps === 0 ? `entries: ${entries}, no overlap` : `overlaps: ${overlaps} in ${entries} entries`);
     },
     figures,
     /** What the last overlap of these two may be blamed on. */

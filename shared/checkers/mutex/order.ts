@@ -25,6 +25,6 @@ export function order({ lock, observer, cluster, wanting }: LockRun): Rule {
         findings.broke(event, says, { since, of: [node, earlier.node], proof: [earlier, own, event] });
       },
     },
-    verdicts: (at) => [findings.verdict(at, `entries out of order: ${findings.count} of ${entries}`)],
+    verdicts: (at) => findings.verdicts(at, entries, `entries out of order: ${findings.count} of ${entries}`),
   };
 }

@@ -106,7 +106,9 @@ export function progress(run: LockRun, tokens: Tokens | undefined, heartbeat: Du
         const on = blocked.get(node) ?? [];
         return on.length === 0 ? [] : [`${cluster.name(node)} waits for ${cluster.named(on)}`];
       });
-      return [findings.verdict(at, [`entered: ${entered}, after ${ms(longest)} at most; waiting: ${wanting.size}`, ...waits].join('; '))];
+      const oldest = Math.min(...[...wanting.values()].map(({ trueUs }) => trueUs));
+      const waiting = `waiting: ${wanting.size}${at - oldest > longest ? `, for up to ${ms(at - oldest)}` : ''}`;
+      return findings.verdicts(at, entered, [`entered: ${entered}, after ${ms(longest)} at most`, waiting, ...waits].join('; '));
     },
   };
 }

@@ -168,7 +168,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
     },
     verdicts(at) {
       const told = `tokens: one in each of ${places.size} epochs, handed over ${transfers} times${findings.unless(', never taken twice')}`;
-      return [findings.verdict(at, [told, ...renewals].join('; '))];
+      return findings.verdicts(at, places.size, [told, ...renewals].join('; '));
     },
     newest,
     isRenewed: () => places.size > 1,

@@ -98,7 +98,7 @@ export function votes({ lock, observer, cluster, wanting, queue, purposeOf }: Lo
       // One that stands since an inquiry or a yielding was lost is undone when it is asked for again.
       const since = (at - queue() - limit) as TrueTime;
       if (says !== undefined) findings.violated({ at, since, rests: restsOf(lock).liveness, says, proof: [] });
-      return [findings.verdict(at, `grants: ${grants}${findings.unless(', one at a time by each arbiter')}`)];
+      return findings.verdicts(at, grants, `grants: ${grants}${findings.unless(', one at a time by each arbiter')}`);
     },
   };
 }

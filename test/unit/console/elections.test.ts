@@ -32,10 +32,12 @@ describe('a cluster that agrees', () => {
   it('is found to', () => {
     const room = newRoom();
     following(room);
-    for (const rule of ['one-per-term', 'term-order', 'no-stale-command', 'one-leader', 'agreement', 'calm']) {
+    for (const rule of ['one-per-term', 'term-order', 'one-leader', 'agreement']) {
       expect(found(room, `election.${rule}`), rule).toMatchObject({ verdict: 'holds' });
     }
     expect(found(room, 'election.agreement')?.detail).toBe('all 3 who live follow master');
+    // Nobody has obeyed a command or called an election.
+    expect([found(room, 'election.no-stale-command'), found(room, 'election.calm')]).toEqual([undefined, undefined]);
   });
 
   it('agrees on somebody else once its leader was killed, which is no bug of anybody', () => {

@@ -128,10 +128,10 @@ describe('clock.monotonic', () => {
     const room = newRoom();
     const cast = steady(room, {});
     cast.kmc?.event('berkeley.adjusted', { how: 'step', by: -500 });
-    cast.kmc?.bend({ trueUs: 50_000, errorUs: -500 });
+    cast.kmc?.bend({ trueUs: 150_000, errorUs: -500 });
     cast.mit?.hello(2);
-    cast.mit?.bend({ trueUs: 50_000, errorUs: -9_000 });
-    room.tick(100_000);
+    cast.mit?.bend({ trueUs: 150_000, errorUs: -9_000 });
+    all(cast, room, 200_000);
     expect(verdict(room, 'clock.monotonic')?.verdict).toBe('holds');
   });
 });
@@ -196,8 +196,9 @@ describe('doubt', () => {
 
   it('is said where nodes run on several hosts', () => {
     const room = newRoom();
-    const cast = steady(room, {});
-    cast.kmc?.hello(2, 'elsewhere');
+    const cast = steady(room, {}, 'kmc');
+    cast.kmc?.hello(1, 'elsewhere');
+    cast.kmc?.bend({ offsetUs: null, boundUs: null });
     all(cast, room, 200_000);
     // What those who share a host claim of each other is as sure as ever, and whether a clock runs back its own host knows.
     const sure = room.picture.state.verdicts.filter((v) => v.verdict !== 'inconclusive').map((v) => `${v.rule} ${v.verdict}`);

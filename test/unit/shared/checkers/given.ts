@@ -83,6 +83,6 @@ export class Given<J extends Pick<MutexJudge, 'observe' | 'verdicts'> = MutexJud
     return found ?? expect.fail(`no verdict on ${rule}`);
   }
   rules(): readonly string[] {
-    return this.#judge.verdicts().map(({ rule }) => rule);
+    return this.#judge.verdicts((this.#ms * 1_000) as TrueTime).map(({ rule }) => rule);
   }
 }

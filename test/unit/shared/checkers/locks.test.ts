@@ -64,7 +64,12 @@ describe('a lock that was switched on', () => {
       [3, 'maekawa'],
     ] as const)
       given.says(node, { kind: 'node.switched', number: 1, generation: 1, mutex } as never);
-    expect(given.says(2, { kind: 'node.opened', number: 1 }).rules()).toContain('mutex.votes');
+    expect(
+      given
+        .says(2, { kind: 'node.opened', number: 1 })
+        .sends(2, 3, { kind: 'maekawa.grant', setup: 1 } as never)
+        .rules(),
+    ).toContain('mutex.votes');
   });
   it('knows who is gone, and names it where it is waited for', () => {
     const given = switched(under('central').takesTurn(1).says(2, dies), 'maekawa', [1, 3]).after(1).wants(1).after(30_000);
@@ -79,7 +84,7 @@ describe('a lock that was switched on', () => {
   it('lets a wait last for as long as it takes to miss somebody, where heartbeats are rare', () => {
     const waiting = (ms: number, heartbeat?: Duration): string =>
       found(
-        new Given({ algorithm: 'central' }, 3, new MutexJudge({ algorithm: 'central' }, heartbeat)).after(60_000).wants(1).after(ms),
+        new Given({ algorithm: 'central' }, 3, new MutexJudge({ algorithm: 'central' }, heartbeat)).after(60_000).takesTurn(2).wants(1).after(ms),
         'mutex.progress',
       );
     expect([waiting(30_000), waiting(30_000, seconds(15)), waiting(700_000, seconds(15))]).toEqual(['bug', 'holds', 'bug']);

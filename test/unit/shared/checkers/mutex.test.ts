@@ -85,7 +85,7 @@ describe('mutex.progress', () => {
 
   it('is a bug where one waits in vain, and everyone lives', () => {
     const given = settled({ algorithm: 'ricart-agrawala' }).wants(1);
-    expect(found(given.after(11_000), 'mutex.progress')).toBe('holds');
+    expect(given.after(11_000).rules()).not.toContain('mutex.progress');
     expect(given.after(1_000).verdict('mutex.progress')).toMatchObject({
       verdict: 'bug',
       detail: expect.stringContaining('p1 waited for 12000.0 ms, longer than 11200.0 ms'),
@@ -94,7 +94,7 @@ describe('mutex.progress', () => {
   it('allows for sections that are long, and for everyone ahead', () => {
     const workload = { think: seconds(1), shortest: seconds(5), longest: seconds(20) };
     const given = settled({ algorithm: 'ricart-agrawala', workload }).wants(1).after(130_000);
-    expect(found(given, 'mutex.progress')).toBe('holds');
+    expect(given.rules()).not.toContain('mutex.progress');
     expect(found(given.after(1), 'mutex.progress')).toBe('bug');
   });
   it.each([

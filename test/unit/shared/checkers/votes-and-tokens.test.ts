@@ -65,7 +65,7 @@ describe('mutex.votes', () => {
   };
 
   it('draws a circle that is older than a second', () => {
-    expect(circle(true).after(900).verdict('mutex.votes').verdict).toBe('holds');
+    expect(circle(true).after(900).rules()).not.toContain('mutex.votes');
     expect(circle(true).after(1_100).verdict('mutex.votes')).toMatchObject({
       verdict: 'bug',
       detail: expect.stringMatching(/p1 -> p2 -> p3 -> p1 wait/),

@@ -1,0 +1,100 @@
+/**
+ * Liveness of clock synchronisation: every running follower is corrected within a few periods.
+ *
+ * A follower that misses this deadline is overdue. That is a bug if no assumption was broken for it or its leader meanwhile. Otherwise the
+ * invariant is at risk until the next correction. If no follower at all was ever corrected, the run has tested nothing of the algorithm,
+ * and the invariant counts as violated even with a broken assumption.
+ */
+import { defaults as marzulloDefaults } from '../../clocks/marzullo/marzullo.ts';
+import type { EventOf, HistoryEvent } from '../../history.ts';
+import type { NodeConfig } from '../../node.ts';
+import type { NodeId } from '../../protocol.ts';
+import { type Duration, half, longest, microseconds, shortest, type TrueTime } from '../../time.ts';
+import type { Observer } from '../observer.ts';
+import type { Rule } from '../rule.ts';
+import { finding, type Verdict } from '../verdict.ts';
+import type { Lines } from './bound.ts';
+import { type Obstacle, obstacles } from './obstacles.ts';
+
+export interface ProgressLimits {
+  /** The wait before the first reading. */
+  readonly settle: Duration;
+  /** From the start of one reading or round to the next, at most. */
+  readonly period: Duration;
+  /** The longest one-way delay that the time-outs allow for. */
+  readonly longestDelay: Duration;
+}
+
+/** Members and devices run different algorithms at once, and both can be switched, so the most lenient value of each setting applies. */
+export function progressLimitsOf(config: Pick<NodeConfig, 'cristian' | 'berkeley' | 'marzullo'>): ProgressLimits {
+  const { cristian, berkeley, marzullo = marzulloDefaults } = config;
+  return {
+    settle: longest(cristian.settle, berkeley.settle, marzullo.settle),
+    period: longest(cristian.period, microseconds(cristian.attempts * cristian.answerWithin), berkeley.period, berkeley.gather, marzullo.period),
+    longestDelay: half(shortest(cristian.answerWithin, cristian.acceptWithin, cristian.period, berkeley.gather, berkeley.period, marzullo.gather)),
+  };
+}
+
+/** A follower is overdue after so many periods without a correction. */
+const periods = 5;
+
+export function progress(lines: Lines, observer: Observer, limits: ProgressLimits): Rule {
+  const { cluster } = observer;
+  // The assumptions are checked by `obstacles`, and only for a follower that is overdue.
+  const findings = observer.findings('clock.progress', []);
+  const window = microseconds(periods * limits.period);
+  const hindrances = obstacles(lines, observer, limits);
+  /** By running member or device, its start or its last correction. */
+  const latest = new Map<NodeId, HistoryEvent>();
+  /** Those of `latest` that were reported as a bug. */
+  const reported = new WeakSet<HistoryEvent>();
+  let corrections = 0;
+
+  const leads = (node: NodeId): boolean => lines.get(node)?.leader === node;
+  const isOverdue = ({ node, trueUs }: HistoryEvent, at: TrueTime): boolean => at - trueUs > limits.settle + window && !leads(node);
+  const describe = ({ node, trueUs }: HistoryEvent, at: TrueTime): string =>
+    `${cluster.name(node)} was not corrected for ${((at - trueUs) / 1e6).toFixed(1)} s`;
+
+  /** Why an overdue follower could not be corrected. Without a reason, a violation is recorded. */
+  function check(last: HistoryEvent, at: TrueTime): Obstacle | undefined {
+    const since = (at - window) as TrueTime;
+    const obstacle = hindrances.find(last.node, since, at);
+    if (obstacle === undefined && !reported.has(last)) {
+      reported.add(last);
+      findings.violated({ at, since, says: describe(last, at), proof: [last] });
+    }
+    return obstacle;
+  }
+
+  function correct(event: EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected'>): void {
+    if (!leads(event.node)) corrections += 1;
+    latest.set(event.node, event);
+  }
+
+  function verdicts(at: TrueTime): readonly Verdict[] {
+    const overdue = [...latest.values()].filter((last) => isOverdue(last, at)).map((last) => ({ last, obstacle: check(last, at) }));
+    const told = `corrections of followers: ${corrections}`;
+    const found = findings.verdicts(at, corrections, told);
+    const [first] = overdue;
+    if (first?.obstacle === undefined || found.some(({ verdict }) => verdict !== 'holds')) return found;
+    const detail = `${told}; ${describe(first.last, at)}; ${first.obstacle.says}`;
+    return [{ rule: 'clock.progress', verdict: finding(corrections === 0, first.obstacle.assumption), detail }];
+  }
+
+  return {
+    on: {
+      ...hindrances.on,
+      each: (event) => {
+        const last = latest.get(event.node);
+        if (last !== undefined && isOverdue(last, event.trueUs)) check(last, event.trueUs);
+        hindrances.on.each(event);
+      },
+      'node.started': (event) => event.role !== 'ledger' && latest.set(event.node, event),
+      'node.stopped': ({ node }) => latest.delete(node),
+      'berkeley.adjusted': correct,
+      'cristian.read': correct,
+      'marzullo.selected': correct,
+    },
+    verdicts,
+  };
+}
