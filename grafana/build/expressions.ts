@@ -53,12 +53,14 @@ export const stateOf = (metric: string, label: string, states: readonly string[]
     .map(({ series, value }) => (value === 1 ? series : `(${value} * ${series})`))
     .join(` + on (${by}) `);
 
-/** The verdicts on rules, as a timeline reads them. */
-export const verdictsOn = (rules: string): string =>
-  stateOf('lockstep_rule_verdict', 'verdict', ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'], 'rule', `rule=~"${rules}"`);
+/** The verdict on each invariant as a number. All series of an invariant are 0 until it has been checked; that is a gap, not `holds`. */
+export function verdictsOn(rules: string): string {
+  const verdicts = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
+  return `(${stateOf('lockstep_rule_verdict', 'verdict', verdicts, 'rule', `rule=~"${rules}"`)}) and on (rule) (lockstep_rule_verdict == 1)`;
+}
 
 export const verdictsDescription =
-  'The verdict of the checker on each invariant. An expected violation means that an assumption of the invariant was broken, for example by an injected fault. A bug is a violation with all assumptions intact.';
+  'The verdict of the checker on each invariant. An expected violation means that an assumption of the invariant was broken, for example by an injected fault. A bug is a violation with all assumptions intact. A gap means that there was nothing to check yet.';
 
 export const verdictStates = [
   { text: 'holds', color: 'green' },

@@ -137,7 +137,7 @@ beforeAll(async () => {
   prometheus = prometheusAt(here.prometheus);
   await led('master');
   // The narrower claim needs some exchanges before there is one to judge.
-  const steady = () => prometheus.query('lockstep_rule_verdict{rule="clock.steady"}');
+  const steady = () => prometheus.query('lockstep_rule_verdict{rule="clock.steady"} == 1');
   await eventually('every rule has something to judge', 60 * SECOND, steady, (found) => found.length > 0);
   began = now();
   token = [...(await here.compose('logs', '--no-log-prefix', 'console')).matchAll(/#token=([0-9a-f]{32})/g)].at(-1)?.[1] ?? '';

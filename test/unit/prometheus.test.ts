@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { counted, orNobody } from '../../grafana/build/expressions.ts';
+import { counted, orNobody, verdictsOn } from '../../grafana/build/expressions.ts';
 import { files } from '../../grafana/build/files.ts';
 import { panels, panelsOf } from './dashboards.ts';
 import { alerts, chosen, recording, wrong } from './expressions.ts';
@@ -168,6 +168,14 @@ describe.skipIf(!has)(`promtool${why}`, () => {
     );
     return chosen(file?.annotations.list.find((each) => each.name === name)?.expr ?? '');
   };
+
+  test('shows no verdict on an invariant that has not been checked', () => {
+    const values = { holds: '0x10 1x10 0x10', 'at-risk': '0x32', 'expected-violation': '0x32', bug: '0x21 1x10', inconclusive: '0x32' };
+    const course = Object.fromEntries(
+      Object.entries(values).map(([verdict, each]) => [`lockstep_rule_verdict{rule="a",verdict="${verdict}"}`, each]),
+    );
+    expect(answers(verdictsOn('a'), course, { '5s': {}, '15s': { '{rule="a"}': 0 }, '25s': { '{rule="a"}': 3 } })).toBe('ok');
+  });
 
   test('marks every node that is down, by a value above nought', () => {
     const course = { 'up{job="lockstep",node="mit"}': '1x20 0x5 1x30', 'up{job="lockstep",node="kmc"}': '1x60' };
