@@ -3,6 +3,8 @@ import { clockRules } from '../clocks/index.ts';
 import type { MutexConfig } from '../locks/config.ts';
 import { locks } from '../locks/index.ts';
 import type { Assumption } from '../model/assumptions.ts';
+import type { TrueTime } from '../time.ts';
+import type { Cause } from './breaches.ts';
 
 interface Rests {
   readonly safety: readonly Assumption[];
@@ -14,6 +16,9 @@ export function restsOf({ algorithm, onCrash }: Pick<MutexConfig, 'algorithm' | 
   const { safety, liveness } = locks[algorithm];
   return { safety: onCrash === 'suspect' ? ['all-permissions', ...safety] : safety, liveness };
 }
+
+/** Over links without sessions, one reordering can leave a lock stuck for good, as when a request overtakes the release before it. */
+export const anyReordering = (at: TrueTime): Cause => ({ at, since: 0 as TrueTime, rests: ['fifo'] });
 
 /** Before a lock opens that was switched on, everybody has left the one before, apart from those who are taken for crashed. */
 export const switching: readonly Assumption[] = ['no-long-pause', 'accurate-detector', 'stable-membership', 'no-loss', 'one-coordinator'];

@@ -11,7 +11,7 @@
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
-import { restsOf } from '../rests.ts';
+import { anyReordering, restsOf } from '../rests.ts';
 import type { Rule } from '../rule.ts';
 import type { LockRun } from './run.ts';
 
@@ -97,7 +97,7 @@ export function votes({ lock, observer, cluster, wanting, queue, purposeOf }: Lo
       const says = circle(at);
       // One that stands since an inquiry or a yielding was lost is undone when it is asked for again.
       const since = (at - queue() - limit) as TrueTime;
-      if (says !== undefined) findings.violated({ at, since, rests: restsOf(lock).liveness, says, proof: [] });
+      if (says !== undefined) findings.violated({ at, since, rests: restsOf(lock).liveness, or: anyReordering(at), says, proof: [] });
       return findings.verdicts(at, grants, `grants: ${grants}${findings.unless(', one at a time by each arbiter')}`);
     },
   };
