@@ -36,7 +36,12 @@ export const mutants: readonly Mutant<Algorithm<Timed>>[] = [
     name: 'timed/stands-at-once',
     says: 'nobody waits for its own time: all stand together, refuse each other, and do so again',
     rule: 'election.agreement',
-    plant: (page) => ({ ...page, call: (s, view, why) => page.call(s, view, why, 0) }),
+    plant: (page) => ({
+      ...page,
+      call: (s, view, why) => page.call(s, view, why, 0),
+      // A repeated call is postponed by a random time, which would break the tie.
+      expire: (s, timer, view) => (s.phase === 'yielding' ? page.call({ ...s, accepted: undefined }, view, s.why, 0) : page.expire(s, timer, view)),
+    }),
     where: { initiators: [1, 2, 3, 4, 5, 6, 7, 8, 9] },
   },
 ];
