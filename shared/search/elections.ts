@@ -10,7 +10,7 @@ import { isPassedOn } from '../elections/index.ts';
 import { type ClockReadings, type Input, incarnation, type NodeId, nodeId, type PersistentState, type Reading, type Step } from '../protocol.ts';
 import { none, ppm, type RawTime } from '../time.ts';
 import { endsOf, explore, linkOf, type Model, type OnTheWay, type Reached, removeMessage, type Searched, sent } from './explore.ts';
-import { timelineOf } from './replay.ts';
+import { type Timeline, timelinesOf } from './replay.ts';
 
 type Timer = { readonly timer: Election['timer']; readonly after: number };
 interface Site {
@@ -47,7 +47,7 @@ export function searchElection(
   algorithm: Algorithm,
   mode: Mode,
   { nodes, mostStates, ...bounds }: ElectionBounds,
-): Searched & { readonly timeline?: readonly string[] } {
+): Searched & { readonly timelines: readonly Timeline[] } {
   const protocol = election({ ...electionDefaults, algorithm, mode, begins: 'when-told' });
   const members = Array.from({ length: nodes }, (_, i) => nodeId(i + 1));
   const live = members.slice(0, -1);
@@ -76,11 +76,11 @@ export function searchElection(
     },
   };
   const { way, ...searched } = explore(model, mostStates);
-  const timeline = timelineOf(way, 'elect', {
+  const timelines = timelinesOf(way, 'elect', {
     kinds: ({ links }) => Object.fromEntries(Object.entries(links).map(([link, messages]) => [link, messages.map(({ kind }) => kind)])),
-    timers: ({ sites }, id) => sites[id - 1]?.timers.map(({ timer }) => timer) ?? [],
+    timers: ({ sites }, id) => sites[id - 1]?.timers ?? [],
   });
-  return { ...searched, ...(searched.violation !== null && timeline && { timeline }) };
+  return { ...searched, timelines };
 
   function ofSite(world: World, id: NodeId, isQuiet: boolean): readonly Reached<World>[] {
     const site = world.sites[id - 1] as Site;
@@ -99,9 +99,10 @@ export function searchElection(
       const rest = { ...site, timers: site.timers.filter((other) => other.timer !== timer) };
       const later = { ...world, sites: world.sites.with(id - 1, rest), ...(early && { timers: world.timers - 1, isTroubled: true }) };
       const says = `${id} has waited long enough (${timer})${early ? ', although something is still on its way' : ''}`;
-      return [[{ says, waited: { node: id, timer, after } }, take(later, id, { kind: 'timer', timer })]];
+      return [[{ says, expires: { node: id, timer } }, take(later, id, { kind: 'timer', timer })]];
     });
-    const restarts: readonly Reached<World>[] = world.crashes > 0 ? [[{ says: `${id} crashes and starts anew` }, restarted(world, id)]] : [];
+    const restarts: readonly Reached<World>[] =
+      world.crashes > 0 ? [[{ says: `${id} crashes and starts anew`, crashes: id }, restarted(world, id)]] : [];
     return [...calls, ...expirations, ...restarts];
   }
 
@@ -113,7 +114,7 @@ export function searchElection(
       const input: Input<Election> = { kind: 'message', from, message, departed: 0 as RawTime };
       const arrives: Reached<World> = [{ says: `${to} hears ${message.kind} of ${from}`, arrives: { link, place: 0 } }, take(rest, to, input)];
       const lost: Reached<World> = [
-        { says: `${message.kind} from ${from} to ${to} is lost` },
+        { says: `${message.kind} from ${from} to ${to} is lost`, loses: { link, place: 0 } },
         { ...rest, losses: world.losses - 1, isTroubled: true },
       ];
       return world.losses > 0 ? [arrives, lost] : [arrives];

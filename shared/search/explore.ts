@@ -16,8 +16,12 @@ export interface Happening {
   readonly acts?: number;
   /** The message at this place on this link arrives. */
   readonly arrives?: { readonly link: string; readonly place: number };
-  /** A time-out of this process runs out, after this long. */
-  readonly waited?: { readonly node: number; readonly timer: string; readonly after: number };
+  /** The message at this place on this link is lost. */
+  readonly loses?: { readonly link: string; readonly place: number };
+  /** A timer of this process expires. */
+  readonly expires?: { readonly node: number; readonly timer: string };
+  /** A process that crashes and restarts. */
+  readonly crashes?: number;
 }
 export type Reached<W> = readonly [by: Happening, world: W];
 

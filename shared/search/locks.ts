@@ -9,9 +9,10 @@ import type { Context, Lock, LockEffect, Meeting, Move } from '../locks/lock.ts'
 import { type QuorumChoice, quorumsOf } from '../locks/maekawa/quorums.ts';
 import { asItIs, type Plant } from '../locks/options.ts';
 import { incarnation, type NodeId, nodeId } from '../protocol.ts';
-import type { MonoTime } from '../time.ts';
+import { type Duration, type MonoTime, milliseconds } from '../time.ts';
 import { endsOf, explore, linkOf, type OnTheWay, type Reached, removeMessage, type Searched, sent } from './explore.ts';
-import { timelineOf } from './replay.ts';
+import { type Timeline, timelinesOf } from './replay.ts';
+import type { Timer } from './trace.ts';
 
 export { quorumsOf };
 
@@ -24,7 +25,7 @@ interface Site {
   /** How often it still wants to enter, and its Lamport time. */
   readonly left: number;
   readonly clock: number;
-  readonly timers: readonly string[];
+  readonly timers: readonly Timer[];
 }
 interface World {
   readonly sites: readonly Site[];
@@ -47,6 +48,8 @@ export interface LockBounds {
   readonly yields?: boolean;
   /** Whom each asks under Maekawa's lock. */
   readonly quorums?: QuorumChoice;
+  /** How long a process stays inside when a counterexample is played. */
+  readonly hold?: Duration;
   readonly mostStates: number;
 }
 type AnyLock = Lock<unknown, Message>;
@@ -55,7 +58,7 @@ type AnyLock = Lock<unknown, Message>;
 export const searchable = (name: MutexAlgorithm): boolean => locks[name].topology !== 'ring';
 
 /** Searches the paper of a lock alone: what lies beside it, such as the making of a new token, is not there. */
-export function searchLock(name: MutexAlgorithm, bounds: LockBounds, plant: Plant = asItIs): Searched & { readonly timeline?: readonly string[] } {
+export function searchLock(name: MutexAlgorithm, bounds: LockBounds, plant: Plant = asItIs): Searched & { readonly timelines: readonly Timeline[] } {
   let found: AnyLock | undefined;
   const plants: Plant = (of, paper) => {
     const planted = plant(of, paper);
@@ -69,9 +72,11 @@ export function searchLock(name: MutexAlgorithm, bounds: LockBounds, plant: Plan
 
 function search(
   lock: AnyLock,
-  { nodes, entries, crashes, losses, timers = 0, reorder = false, mostStates }: LockBounds,
+  { nodes, entries, crashes, losses, timers = 0, reorder = false, hold = milliseconds(500), mostStates }: LockBounds,
 ): ReturnType<typeof searchLock> {
   const ids = Array.from({ length: nodes }, (_, i) => nodeId(i + 1));
+  /** In a run, leaving is scheduled like a timer. */
+  const section: Timer = { timer: 'leave', after: hold };
   const root = ids.at(-1) ?? nodeId(1);
   const others = (id: NodeId): readonly NodeId[] => ids.filter((other) => other !== id);
   const siteOf = ({ sites }: World, id: NodeId): Site => sites[id - 1] as Site;
@@ -90,20 +95,27 @@ function search(
     },
     mostStates,
   );
-  const timeline = timelineOf(way, 'enter', {
+  const timelines = timelinesOf(way, 'enter', {
     kinds: ({ links }) => Object.fromEntries(Object.entries(links).map(([link, messages]) => [link, messages.map(({ message }) => message.kind)])),
-    timers: () => [],
+    timers: ({ sites }, id) => [...(sites[id - 1]?.timers ?? []), ...(sites[id - 1]?.phase === 'held' ? [section] : [])],
   });
-  return { ...searched, ...(searched.violation !== null && timeline && { timeline }) };
+  return { ...searched, timelines };
 
   function ofSite(world: World, id: NodeId): readonly Reached<World>[] {
     const site = siteOf(world, id);
     const { state, phase, left, clock } = site;
-    const restarts: readonly Reached<World>[] = world.crashes > 0 ? [[{ says: `${id} crashes and starts anew` }, restarted(world, id)]] : [];
-    const expirations = world.timers === 0 ? [] : site.timers.map((timer) => expired(world, id, timer));
+    const restarts: readonly Reached<World>[] =
+      world.crashes > 0 ? [[{ says: `${id} crashes and starts anew`, crashes: id }, restarted(world, id)]] : [];
+    const expirations = world.timers === 0 ? [] : site.timers.map(({ timer }) => expired(world, id, timer));
     const beside = [...expirations, ...restarts];
     if (phase === 'held')
-      return [[{ says: `${id} leaves` }, moved(world, id, lock.release(state, here({ ...site, phase: 'idle' })), { phase: 'idle' })], ...beside];
+      return [
+        [
+          { says: `${id} leaves`, expires: { node: id, timer: section.timer } },
+          moved(world, id, lock.release(state, here({ ...site, phase: 'idle' })), { phase: 'idle' }),
+        ],
+        ...beside,
+      ];
     if (phase === 'wanted') return beside;
     if (left === 0) return expirations;
     const asking: Site = { ...site, phase: 'wanted', left: left - 1, clock: clock + 1 };
@@ -112,9 +124,12 @@ function search(
 
   function expired(world: World, id: NodeId, timer: string): Reached<World> {
     const site = siteOf(world, id);
-    const rest = { ...site, timers: site.timers.filter((other) => other !== timer) };
+    const rest = { ...site, timers: site.timers.filter((other) => other.timer !== timer) };
     const move = lock.expire?.(site.state, timer, here(site)) ?? [site.state];
-    return [{ says: `the time of ${id} is up (${timer})` }, { ...moved(world, id, move, rest), timers: world.timers - 1 }];
+    return [
+      { says: `the time of ${id} is up (${timer})`, expires: { node: id, timer } },
+      { ...moved(world, id, move, rest), timers: world.timers - 1 },
+    ];
   }
 
   function arrivals(world: World): readonly Reached<World>[] {
@@ -129,7 +144,10 @@ function search(
           { says, arrives: { link, place } },
           moved(rest, to, lock.receive(site.state, from, message, here(site)), site),
         ];
-        const lost: Reached<World> = [{ says: `${message.kind} from ${from} to ${to} is lost` }, { ...rest, losses: world.losses - 1 }];
+        const lost: Reached<World> = [
+          { says: `${message.kind} from ${from} to ${to} is lost`, loses: { link, place } },
+          { ...rest, losses: world.losses - 1 },
+        ];
         return world.losses > 0 ? [arrives, lost] : [arrives];
       }),
     );
@@ -155,8 +173,11 @@ function search(
     for (let effect = queue.shift(); effect !== undefined; effect = queue.shift()) {
       if ('set' in effect || 'clear' in effect) {
         const timer = 'set' in effect ? effect.set : effect.clear;
-        const rest = site.timers.filter((other) => other !== timer);
-        site = { ...site, timers: 'set' in effect ? [...rest, timer].toSorted() : rest };
+        const rest = site.timers.filter((other) => other.timer !== timer);
+        site = {
+          ...site,
+          timers: 'set' in effect ? [...rest, { timer, after: effect.after }].toSorted((a, b) => (a.timer < b.timer ? -1 : 1)) : rest,
+        };
       }
       if (!('to' in effect)) continue;
       const { to, message } = effect;

@@ -1,72 +1,64 @@
 /**
- * A way that a search has found, as a scenario in which it happens again: everything is done at its own instant, and each message takes
- * exactly as long as it took until it was heard. What was never heard is on its way for long, and whatever is said behind it.
+ * Turns a counterexample into timelines for a scenario: each command and crash at its own instant, and each message with its own delay or loss.
+ *
+ * A search runs the algorithm alone, and a scenario runs whole nodes. So a timeline is only a candidate until it has been played (`reproduce.ts`).
  */
 import { deedArguments } from '../faults/deed-text.ts';
+import type { LinkDeed } from '../faults/deeds.ts';
 import { constant } from '../faults/delay.ts';
-import { type Duration, milliseconds, seconds, sum } from '../time.ts';
-import { endsOf, type OnTheWay, type Reached } from './explore.ts';
+import { type Duration, seconds } from '../time.ts';
+import { endsOf, type Reached } from './explore.ts';
+import { schedule, tick } from './schedule.ts';
+import { type Inspector, type Trace, type TracedMessage, traceOf } from './trace.ts';
 
-export interface Watched<W> {
-  /** What is on its way, by the kind of each message. */
-  kinds(world: W): OnTheWay<string>;
-  /** The time-outs that a process waits for. */
-  timers(world: W, node: number): readonly string[];
-}
-interface Sent {
-  readonly kind: string;
-  readonly nth: number;
-  readonly at: Duration;
-}
+export type Timeline = readonly string[];
 
 /** Long enough for the processes of a cluster to have met. */
 const begins = seconds(4);
-const step = milliseconds(2);
-const never = seconds(3);
+/** The delay of a message that the counterexample never delivers, and the length of a pause. Longer than any election takes to settle. */
+const never = seconds(5);
 
-/** Lines of a timeline, in which the process that acts does `verb`; `undefined` where a way has a step that no scenario can repeat. */
-export function timelineOf<W>(way: readonly Reached<W>[], verb: 'elect' | 'enter', { kinds, timers }: Watched<W>): readonly string[] | undefined {
-  const onTheWay = new Map<string, Sent[]>();
-  const counts = new Map<string, number>();
-  const set = new Map<string, Duration>();
-  const acts: string[] = [];
-  const delays: string[] = [];
-  let now = begins;
+const faultLine = (at: number, fault: LinkDeed<string>): string => [`${at}us`, fault.verb, ...deedArguments(fault)].join(' ');
 
-  const ends = (link: string) => {
-    const [from, to] = endsOf(link);
-    return { from: [`p${from}`], to: [`p${to}`] };
-  };
-  const takes = (link: string, { kind, nth }: Sent, delay: Duration): void => {
-    const args = deedArguments({ verb: 'delay', links: ends(link), delay: constant(delay), message: kind, nth });
-    delays.push([`${begins - seconds(1)}us`, 'delay', ...args].join(' '));
-  };
+function linksOf(link: string) {
+  const [from, to] = endsOf(link);
+  return { from: [`p${from}`], to: [`p${to}`] };
+}
 
-  for (const [{ acts: actor, arrives, waited }, world] of way) {
-    const due = waited && sum(set.get(`${waited.node} ${waited.timer}`) ?? begins, waited.after as Duration);
-    // Something else must have happened before, and it took longer than that time-out.
-    if ((due !== undefined && due < now) || (actor ?? arrives ?? waited) === undefined) return undefined;
-    now = due ?? sum(now, step);
-    if (actor !== undefined) acts.push(`${now}us ${verb} p${actor}`);
-    if (arrives !== undefined) {
-      const [message] = onTheWay.get(arrives.link)?.splice(arrives.place, 1) ?? [];
-      if (message !== undefined) takes(arrives.link, message, (now - message.at) as Duration);
-    }
-    for (const [link, messages] of Object.entries(kinds(world))) {
-      const before = onTheWay.get(link) ?? [];
-      for (const kind of messages.slice(before.length)) {
-        const nth = (counts.get(`${link} ${kind}`) ?? 0) + 1;
-        counts.set(`${link} ${kind}`, nth);
-        before.push({ kind, nth, at: now });
-      }
-      onTheWay.set(link, before);
-    }
-    const node = actor ?? waited?.node ?? (arrives && endsOf(arrives.link)[1]) ?? 0;
-    for (const timer of timers(world, node)) if (!set.has(`${node} ${timer}`)) set.set(`${node} ${timer}`, now);
+/** The candidates, the simplest first. There is none if the timers cannot expire in the order of the counterexample. */
+export function timelinesOf<W>(way: readonly Reached<W>[], command: 'elect' | 'enter', inspector: Inspector<W>): readonly Timeline[] {
+  const trace = traceOf(way, inspector);
+  const inOrder = way.slice(1).map((_, step) => ({ earlier: step, later: step + 1, gap: tick }));
+  // Steps of different nodes that do not depend on each other may be swapped.
+  const schedules = [[...trace.constraints, ...inOrder], trace.constraints].map((constraints) => schedule(way.length, constraints, begins));
+  const timelines = schedules.flatMap((times) => (times === undefined ? [] : [timelineOf(way, command, trace, times)]));
+  // A search has no heartbeats. In a run they spread news of a leader, and advance Lamport clocks.
+  const silence = faultLine(begins - tick, { verb: 'lose', links: {}, probability: 1, message: 'heartbeat.beat', lasts: never });
+  return [...timelines, ...timelines.map((timeline) => [...timeline, silence])];
+}
+
+function timelineOf<W>(way: readonly Reached<W>[], command: string, { messages, nodes }: Trace, times: readonly Duration[]): Timeline {
+  const timeOf = (step: number): number => times[step] ?? begins;
+  const end = Math.max(...times);
+
+  function fate({ link, kind, nth, sent, outcome }: TracedMessage): string {
+    const which = { links: linksOf(link), message: kind, nth };
+    const delay = typeof outcome === 'number' ? ((timeOf(outcome) - timeOf(sent)) as Duration) : never;
+    const fault: LinkDeed<string> =
+      outcome === 'lost' ? { verb: 'lose', probability: 1, ...which } : { verb: 'delay', delay: constant(delay), ...which };
+    return faultLine(begins - seconds(1), fault);
   }
-  const unheard = [...onTheWay].filter(([, messages]) => messages.length > 0);
-  for (const [link, messages] of unheard) for (const message of messages) takes(link, message, never);
-  // A link keeps its order: no heartbeat overtakes what is to be heard before it.
-  const held = unheard.map(([link]) => [`${now}us hold`, ...deedArguments({ verb: 'hold', links: ends(link), lasts: never })].join(' '));
-  return [...delays, ...acts, ...held];
+
+  const commands = way.flatMap(([{ acts, crashes }], step) => [
+    ...(acts === undefined ? [] : [`${timeOf(step)}us ${command} p${acts}`]),
+    ...(crashes === undefined ? [] : ['kill', 'restart'].map((verb) => `${timeOf(step)}us ${verb} p${crashes}`)),
+  ]);
+  // A node whose timer is due before the end, and does not expire in the counterexample, is paused.
+  const pauses = [...nodes].flatMap(([node, { last, timers }]) =>
+    [...timers].some(([{ after }, set]) => timeOf(set) + after <= end) ? [`${timeOf(last) + tick / 2}us pause p${node} ${never}us`] : [],
+  );
+  // Nothing may overtake a message that is still in flight.
+  const blocked = new Set(messages.flatMap(({ link, outcome }) => (outcome === 'in-flight' ? [link] : [])));
+  const holds = [...blocked].map((link) => faultLine(end, { verb: 'hold', links: linksOf(link), lasts: never }));
+  return [...messages.map(fate), ...commands, ...pauses, ...holds];
 }

@@ -7,13 +7,14 @@ import type { Algorithm, Mode } from '../../../shared/elections/config.ts';
 import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
 import { locksOn } from '../../../shared/node/catalogue.ts';
 import { type NodeId, nodeId } from '../../../shared/protocol.ts';
-import { judge } from '../../../shared/scenario.ts';
 import { scenarioOf } from '../../../shared/scenario-file.ts';
 import { searchElection } from '../../../shared/search/elections.ts';
 import type { Searched } from '../../../shared/search/explore.ts';
 import { type LockBounds, quorumsOf, searchable, searchLock } from '../../../shared/search/locks.ts';
 import { searchRegister } from '../../../shared/search/register.ts';
-import { play } from '../../../shared/sim/play.ts';
+import type { Timeline } from '../../../shared/search/replay.ts';
+import { reproduce } from '../../../shared/search/reproduce.ts';
+import { milliseconds } from '../../../shared/time.ts';
 import { choices, isVariant, whichIsSafe } from '../../../shared/wire.ts';
 import { exitCodes, Failure, misused, reasonOf } from '../failure.ts';
 import { bugsOf, plantOf } from '../mutants/planted.ts';
@@ -31,6 +32,9 @@ Examples:
   npx lockstep search register --unfenced
 `;
 
+/** Shorter than half a lease, so that a holder leaves before it has to renew. */
+const hold = milliseconds(200);
+
 interface Flags {
   readonly nodes: number;
   readonly entries: number;
@@ -47,7 +51,7 @@ interface Flags {
   readonly scenario?: string;
   readonly json?: boolean;
 }
-type Found = Searched & { readonly timeline?: readonly string[] };
+type Found = Searched & { readonly timelines?: readonly Timeline[] };
 
 export function registerSearch(program: Command): void {
   program
@@ -69,7 +73,7 @@ export function registerSearch(program: Command): void {
     .option('--scenario <file>', 'write the way to the violation there, as a scenario that `run` plays again')
     .option('--json', 'print one JSON object')
     .action((name: string, flags: Flags, command: Command) => {
-      const { timeline, ...found } = searched(name, flags);
+      const { timelines, ...found } = searched(name, flags);
       for (const line of idle(command, [name], listeners)) console.error(line);
       const { states, complete, violation } = found;
       const told =
@@ -81,7 +85,8 @@ export function registerSearch(program: Command): void {
             ];
       // What was found is said also where no scenario can be made of it.
       if (flags.json !== true) console.log(told.join('\n'));
-      if (flags.scenario !== undefined && violation !== null) write(flags.scenario, name, flags, violation.rule, timeline);
+      if (flags.scenario !== undefined && violation !== null) write(flags.scenario, name, flags, violation.rule, timelines);
+      if (flags.scenario !== undefined && violation === null) console.error(`${flags.scenario} was not written: no violation was found`);
       if (flags.json === true) console.log(JSON.stringify(found));
       process.exitCode = violation === null && complete ? exitCodes.held : exitCodes.failed;
     });
@@ -118,7 +123,7 @@ function searched(name: string, { states: mostStates, mode, ...flags }: Flags): 
   if (!searchable(lock)) throw misused(`${name} rests on timers, and time does not pass in a search`);
   const plant = flags.planted === undefined ? undefined : plantOf(lock, flags.planted);
   if (flags.planted !== undefined && plant === undefined) throw misused(`--planted: ${lock} has ${bugsOf(lock).join(', ')}`);
-  return searchLock(lock, { ...flags, ...quorumsFor(lock, flags), mostStates }, plant);
+  return searchLock(lock, { ...flags, ...quorumsFor(lock, flags), hold, mostStates }, plant);
 }
 
 function quorumsFor(lock: MutexAlgorithm, { nodes, quorums: asked }: Pick<Flags, 'nodes' | 'quorums'>): Pick<LockBounds, 'quorums'> {
@@ -134,33 +139,40 @@ function quorumsFor(lock: MutexAlgorithm, { nodes, quorums: asked }: Pick<Flags,
 
 const isOneOf = (names: readonly string[], name: string): boolean => names.includes(name);
 
-/** Played once, so that the file says what a run of it ends in. */
-function write(path: string, name: string, { nodes, mode, yields }: Flags, rule: string, timeline: readonly string[] | undefined): void {
-  if (timeline === undefined)
-    throw new Failure(`the way to this violation of ${rule} has a step that no scenario can repeat: crashes, losses and leases have none`);
+/** Writes the file only if a run of it violates `rule`. The file expects the verdicts of that run. */
+function write(path: string, name: string, flags: Flags, rule: string, timelines: Found['timelines']): void {
+  const found =
+    timelines === undefined
+      ? 'this search has no lock, and lets any process enter at any time; `lockstep run holder-paused-unfenced` shows a lost update'
+      : reproduce(rule, timelines, (timeline) => {
+          const read = scenarioOf(fileOf(name, flags, rule, timeline));
+          if (!read.ok) throw new Failure(read.errors.join('\n'));
+          return read.scenario;
+        });
+  if (typeof found === 'string') throw new Failure(`${path} was not written, because no scenario reproduces this violation: ${found}`);
+  const violations = found.verdicts.filter(({ verdict }) => verdict !== 'holds' && verdict !== 'at-risk');
+  const verdicts = Object.fromEntries(violations.map((each) => [each.rule, each.verdict]));
+  try {
+    writeFileSync(path, stringify({ ...fileOf(name, flags, rule, found.timeline), seed: found.seed, expect: { verdicts } }, { lineWidth: 160 }));
+  } catch (error) {
+    throw new Failure(`${path} cannot be written: ${reasonOf(error)}`);
+  }
+}
+
+function fileOf(name: string, { nodes, mode, yields, quorums: sets }: Flags, rule: string, timeline: Timeline): object {
   const ids = Array.from({ length: nodes }, (_, i) => i + 1);
   const elects = isOneOf(choices.election, name);
-  const file = {
+  const mutex = { algorithm: name, hold: `${hold / 1e3}ms`, yields, ...(sets && { quorums: sets }), links: 'fair-loss' };
+  return {
     lockstep: 1,
     name: `search-${name}`,
     title: `What a search of ${name} has found against ${rule}.`,
     nodes: Object.fromEntries(ids.map((id) => [`p${id}`, { id }])),
     election: elects ? { algorithm: name, mode, begins: 'when-told' } : { begins: 'when-told' },
-    ...(elects ? {} : { mutex: { algorithm: name, hold: '500ms', yields, links: 'fair-loss' } }),
+    ...(elects ? {} : { mutex }),
     delay: 'constant:1ms',
-    // A node that waits for ever is judged after some while.
-    span: elects ? '12s' : '20s',
+    // A wait counts as a violation only after more than 10 s.
+    span: elects ? '12s' : '30s',
     timeline: [...(elects ? [`2s kill p${nodes}`] : []), ...timeline],
   };
-  const read = scenarioOf(file);
-  if (!read.ok) throw new Failure(read.errors.join('\n'));
-  const run = play(read.scenario);
-  const verdicts = Object.fromEntries(
-    judge(run).verdicts.flatMap((v) => (v.verdict === 'holds' || v.verdict === 'at-risk' ? [] : [[v.rule, v.verdict]])),
-  );
-  try {
-    writeFileSync(path, stringify({ ...file, expect: { verdicts } }, { lineWidth: 160 }));
-  } catch (error) {
-    throw new Failure(`${path} cannot be written: ${reasonOf(error)}`);
-  }
 }

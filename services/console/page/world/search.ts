@@ -3,10 +3,13 @@ import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
 
 import type { MutexAlgorithm } from '../../../../shared/locks/config.ts';
 import { choices } from '../../../../shared/node/switching.ts';
+import type { Scenario } from '../../../../shared/scenario.ts';
 import { searchElection } from '../../../../shared/search/elections.ts';
 import type { Searched } from '../../../../shared/search/explore.ts';
 import { searchLock } from '../../../../shared/search/locks.ts';
-import type { Experiment } from './experiment.ts';
+import type { Timeline } from '../../../../shared/search/replay.ts';
+import { reproduce } from '../../../../shared/search/reproduce.ts';
+import { type Experiment, prepared } from './experiment.ts';
 
 export interface Wanted {
   readonly name: Algorithm | MutexAlgorithm;
@@ -23,16 +26,26 @@ export type Found = Searched & { readonly run?: Experiment | undefined };
 const mostStates = 200_000;
 const isElection = (name: string): name is Algorithm => (choices.election as readonly string[]).includes(name);
 
+function scenarioOf(experiment: Experiment): Scenario {
+  const found = prepared(experiment, []);
+  if (!found.ok) throw new Error(found.errors.join('\n'));
+  return { ...found.scenario, timeline: found.edits.flatMap((edit) => ('deeds' in edit ? edit.deeds : [])) };
+}
+
 export function search({ name, mode, nodes, timers, yields }: Wanted): Found {
   const bounds = { nodes, timers, crashes: 0, losses: 0, mostStates };
   const elects = isElection(name);
-  const { states, complete, violation, timeline } = elects ? searchElection(name, mode, bounds) : searchLock(name, { ...bounds, entries: 1, yields });
+  const { states, complete, violation, timelines } = elects
+    ? searchElection(name, mode, bounds)
+    : searchLock(name, { ...bounds, entries: 1, yields });
   const members = Array.from({ length: nodes }, (_, i) => [`p${i + 1}`, 'member', 0, 0] as const);
-  const run: Experiment | undefined = timeline && {
+  const experimentOf = (timeline: Timeline): Experiment => ({
     scenario: { nodes: members, delay: 'constant:1ms', spanS: elects ? 12 : 20, searched: true, yields },
     instead: elects ? { election: name, mode, mutex: null } : { mutex: name },
     edits: [...(elects ? [`2s kill p${nodes}`] : []), ...timeline],
-  };
+  });
+  const found = violation === null ? undefined : reproduce(violation.rule, timelines, (timeline) => scenarioOf(experimentOf(timeline)));
+  const run = typeof found === 'object' ? { ...experimentOf(found.timeline), seed: found.seed } : undefined;
   // By the names that they have in the run.
   const steps = violation?.steps.map((step) => step.replaceAll(/(?<![\w.-])\d+(?![\w.-])/g, 'p$&')) ?? [];
   return { states, complete, violation: violation && { ...violation, steps }, run };

@@ -27,7 +27,10 @@ describe('every course of an election', () => {
   );
 
   it('of plain Bully elects two where a time-out outruns an answer, and does so again when it is played', () => {
-    const { violation, timeline = [] } = searchElection('bully', 'classic', { ...bounds, timers: 1 });
+    const {
+      violation,
+      timelines: [timeline = []],
+    } = searchElection('bully', 'classic', { ...bounds, timers: 1 });
     expect(violation).toMatchObject({ rule: 'election.one-leader', steps: expect.objectContaining({ length: 4 }) });
     const read = scenarioOf({
       lockstep: 1,

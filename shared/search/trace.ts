@@ -1,0 +1,76 @@
+/** Follows every message and timer through the steps of a counterexample, and derives which step must come how long after which. */
+import { endsOf, type OnTheWay, type Reached } from './explore.ts';
+import { type Constraint, tick } from './schedule.ts';
+
+/** A timer that is set again must be a new object: its identity tells that it was restarted. */
+export interface Timer {
+  readonly timer: string;
+  readonly after: number;
+}
+
+/** How to read the state of a model. */
+export interface Inspector<W> {
+  /** The messages in flight, by their kinds. */
+  kinds(world: W): OnTheWay<string>;
+  timers(world: W, node: number): readonly Timer[];
+}
+
+export interface TracedMessage {
+  readonly link: string;
+  readonly kind: string;
+  /** Its place among the messages of its kind on its link, from 1. */
+  readonly nth: number;
+  readonly sent: number;
+  /** The step at which it arrives. */
+  outcome: number | 'lost' | 'in-flight';
+}
+
+export interface Trace {
+  readonly messages: readonly TracedMessage[];
+  readonly constraints: readonly Constraint[];
+  /** By node: its last step, and the timers that still run after it, each with the step that set it. */
+  readonly nodes: ReadonlyMap<number, { readonly last: number; readonly timers: ReadonlyMap<Timer, number> }>;
+}
+
+export function traceOf<W>(way: readonly Reached<W>[], inspector: Inspector<W>): Trace {
+  const messages: TracedMessage[] = [];
+  const constraints: Constraint[] = [];
+  const nodes = new Map<number, { last: number; timers: ReadonlyMap<Timer, number> }>();
+  const inFlight = (link: string): readonly TracedMessage[] => messages.filter((m) => m.link === link && m.outcome === 'in-flight');
+
+  function settle([{ arrives, loses, crashes }]: Reached<W>, step: number): void {
+    const taken = arrives ?? loses;
+    const message = taken && inFlight(taken.link)[taken.place];
+    if (message !== undefined) message.outcome = arrives === undefined ? 'lost' : step;
+    if (message !== undefined && arrives !== undefined) constraints.push({ earlier: message.sent, later: step, gap: tick });
+    for (const m of messages) if (m.outcome === 'in-flight' && endsOf(m.link).some((end) => end === crashes)) m.outcome = 'lost';
+  }
+
+  function send(world: W, step: number): void {
+    for (const [link, kinds] of Object.entries(inspector.kinds(world)))
+      for (const kind of kinds.slice(inFlight(link).length)) {
+        const nth = messages.filter((m) => m.link === link && m.kind === kind).length + 1;
+        messages.push({ link, kind, nth, sent: step, outcome: 'in-flight' });
+      }
+  }
+
+  function advance(node: number, [{ expires }, world]: Reached<W>, step: number): void {
+    const before = nodes.get(node);
+    if (before !== undefined) constraints.push({ earlier: before.last, later: step, gap: tick });
+    for (const [{ timer, after }, set] of before?.timers ?? []) {
+      const isExpiring = expires?.timer === timer;
+      if (isExpiring) constraints.push({ earlier: set, later: step, gap: after });
+      constraints.push({ earlier: step, later: set, gap: isExpiring ? -after : tick - after });
+    }
+    nodes.set(node, { last: step, timers: new Map(inspector.timers(world, node).map((timer) => [timer, before?.timers.get(timer) ?? step])) });
+  }
+
+  for (const [step, reached] of way.entries()) {
+    const [{ acts, arrives, expires, crashes }, world] = reached;
+    settle(reached, step);
+    send(world, step);
+    const node = acts ?? crashes ?? expires?.node ?? (arrives && endsOf(arrives.link)[1]);
+    if (node !== undefined) advance(node, reached, step);
+  }
+  return { messages, constraints, nodes };
+}
