@@ -7,13 +7,13 @@ import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { judge, type Scenario } from '../../../shared/scenario.ts';
 import { type Figures, figuresOf } from '../../../shared/sim/figures.ts';
-import { play } from '../../../shared/sim/play.ts';
 import { sideBySide } from '../../../shared/sim/side-by-side.ts';
 import { type Duration, milliseconds, minus, ppm, seconds } from '../../../shared/time.ts';
 import { choices } from '../../../shared/wire.ts';
 import { exitCodes, misused } from '../failure.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { listOf, seed, span, whole } from '../options.ts';
+import { playWithinLimits } from '../stage/simulated.ts';
 
 interface Flags {
   readonly election?: readonly Algorithm[];
@@ -58,12 +58,15 @@ export function registerCompare(program: Command): void {
           `seed ${flags.seed} draws no fault in a run of ${flags.for / 1e6}s, whose first ${calm / 1e6}s and last ${aftermath / 1e6}s are kept free of faults: give a longer --for or another --seed`,
         );
       const runs = names.map((name): readonly [string, Figures] => {
-        const run = play({
-          ...base,
-          ...(election === undefined
-            ? { mutex: { ...base.mutex, algorithm: name as MutexAlgorithm } }
-            : { election: { algorithm: name as Algorithm } }),
-        });
+        const run = playWithinLimits(
+          {
+            ...base,
+            ...(election === undefined
+              ? { mutex: { ...base.mutex, algorithm: name as MutexAlgorithm } }
+              : { election: { algorithm: name as Algorithm } }),
+          },
+          base.seed,
+        );
         return [name, figuresOf(run, judge(run))];
       });
       const told = [`${base.timeline.length} misfortunes in ${flags.for / 1e6} s, seed ${flags.seed}, the same for all`, '', ...sideBySide(runs)];
