@@ -1,0 +1,39 @@
+/** docs/reference/invariants.md lists every verdict, invariant and assumption. */
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { rules } from '../../../../services/console/page/rules.ts';
+import { invariants } from '../../../../shared/checkers/invariants.ts';
+import { clocks, detectors } from '../../../../shared/checkers/rests.ts';
+import { locks } from '../../../../shared/locks/index.ts';
+import { assumptions } from '../../../../shared/model/assumptions.ts';
+
+const page = readFileSync('docs/reference/invariants.md', 'utf8');
+const namesIn = (cell = ''): string[] => [...cell.matchAll(/`([\w.-]+)`/g)].map(([, name = '']) => name);
+
+/** The rows of all tables with this first heading: by the name in the first cell, the names in the last. */
+function rowsOf(heading: string): Record<string, string[]> {
+  const tables = page.split('\n\n').filter((block) => block.startsWith(`| ${heading} |`));
+  const rows = tables.flatMap((table) => table.trim().split('\n').slice(2)).map((row) => row.split('|').slice(1, -1));
+  return Object.fromEntries(rows.map((cells) => [namesIn(cells[0])[0], namesIn(cells.at(-1))]));
+}
+
+it('lists the five verdicts', () => {
+  expect(Object.keys(rowsOf('Verdict'))).toEqual(['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug']);
+});
+
+it('lists the same invariants as the metrics and the web UI', () => {
+  expect(Object.keys(rowsOf('Invariant')).toSorted()).toEqual(invariants.toSorted());
+  expect(Object.keys(rules).toSorted()).toEqual(invariants.toSorted());
+});
+
+it('lists every assumption', () => expect(Object.keys(rowsOf('Assumption'))).toEqual(Object.keys(assumptions)));
+
+it('gives the assumptions that the checkers use', () => {
+  expect(rowsOf('Lock')).toEqual(Object.fromEntries(Object.entries(locks).map(([name, { safety }]) => [name, safety])));
+  expect(rowsOf('Invariant')).toMatchObject({
+    'clock.bound': clocks.bound,
+    'clock.monotonic': clocks.monotonic,
+    'clock.progress': clocks.progress,
+    'detector.suspicions': detectors,
+  });
+});
