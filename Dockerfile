@@ -1,22 +1,24 @@
 # One image for every container that we build: node, console and the one-shot key differ only in their command.
-# There is no `# syntax=` line, so the file builds offline and uses only what the engine's own BuildKit knows.
-# A checkout may be readable by its owner alone (umask 077), and the user `node` is somebody else: what is copied gets modes of its own.
+# It uses no BuildKit feature (`# syntax=`, `COPY --chmod`, `RUN --mount`): Compose falls back to the classic builder if buildx is missing.
 ARG NODE_IMAGE=node:24-trixie-slim
 
 FROM ${NODE_IMAGE} AS base
 WORKDIR /app
-COPY --chmod=0755 package.json package-lock.json ./
+COPY package.json package-lock.json ./
 
-# The control room's page is built here and copied on; the tools that build it stay behind.
-FROM base AS page
-RUN --mount=type=cache,target=/root/.npm npm ci --ignore-scripts --no-audit --no-fund
+FROM base AS deps
+RUN npm ci --omit=dev --ignore-scripts --no-audit --no-fund && npm cache clean --force --loglevel error && chmod -R a+rX .
+
+# Builds the web UI; the tools that build it stay behind. A checkout may be readable by its owner alone (umask 077), so this stage also
+# makes the sources readable for the user `node`. The last stage copies only from other stages, which keeps these modes.
+FROM base AS sources
+RUN npm ci --ignore-scripts --no-audit --no-fund && npm cache clean --force --loglevel error
 COPY tsconfig.json ./
 COPY shared ./shared
 COPY services ./services
 RUN npm run build:page
-
-FROM base AS deps
-RUN --mount=type=cache,target=/root/.npm npm ci --omit=dev --ignore-scripts --no-audit --no-fund
+COPY grafana ./grafana
+RUN chmod -R a+rX shared services grafana dist
 
 FROM ${NODE_IMAGE} AS runtime
 # No package manager is left in the image. The directories belong to the user so that fresh volumes mounted there do.
@@ -29,10 +31,10 @@ ENV NODE_ENV=production NODE_OPTIONS="--max-old-space-size=128 --max-semi-space-
 # not answer: that takes ten seconds by default, and four such names would keep all threads from finding those who are there.
 ENV RES_OPTIONS="timeout:1 attempts:1" UV_THREADPOOL_SIZE=32
 COPY --from=deps /app ./
-COPY --chmod=0755 shared ./shared
-COPY --chmod=0755 services ./services
-COPY --chmod=0755 grafana ./grafana
-COPY --chmod=0755 --from=page /app/dist/page ./dist/page
+COPY --from=sources /app/shared ./shared
+COPY --from=sources /app/services ./services
+COPY --from=sources /app/grafana ./grafana
+COPY --from=sources /app/dist/page ./dist/page
 ARG VERSION=dev
 LABEL org.opencontainers.image.title="Lockstep" \
       org.opencontainers.image.description="A live cluster lab: clocks in step, locks that hold" \

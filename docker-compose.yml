@@ -1,9 +1,9 @@
 # The cluster: five members, two devices, the ledger that critical sections write to, the console that watches them all, and
 # Prometheus and Grafana.
 #
-#   docker compose up --build         then http://127.0.0.1:8080 and http://localhost:3000
+#   docker compose up                 then http://127.0.0.1:8080 and http://localhost:3000
 #   docker compose kill master        what happens next is the lesson; `docker compose start master` brings it back
-#   docker compose --profile ten --env-file ten.env up --build    ten members, for the lab sheet's elections
+#   docker compose --profile ten --env-file ten.env up    ten members, for the lab sheet's elections
 #   docker compose down -v            forgets everything, the cluster key included
 #
 # Published ports are on loopback, nodes publish none, and nothing here is privileged. Every setting below that reads
@@ -46,6 +46,7 @@ x-env: &env
   ELECTION: "${ELECTION:-bully}"
   MODE: "${MODE:-classic}"
   ELECTION_BEGINS:
+  ELECTION_RING:
   HEARTBEAT_MS:
   ELECTION_OK_MS:
   LINK_DELAY: "${LINK_DELAY:-uniform:2ms:8ms}"
@@ -95,6 +96,8 @@ services:
   key:
     <<: [*hardened, *program]
     build: {context: ., target: runtime, args: {VERSION: "${LOCKSTEP_VERSION:-dev}"}}
+    # Every `up` builds, so that it never runs an image of older sources. With unchanged sources the cache answers.
+    pull_policy: build
     restart: "no"
     command: ["bash", "-c", "node services/node/key.ts && cp -r grafana/. /etc/lockstep"]
     environment:
@@ -192,10 +195,13 @@ services:
     image: prom/prometheus:v3.13.2
     user: "65534:65534"
     command:
-      # PROMETHEUS_CONFIG=NAME selects grafana/prometheus/NAME.yml. The file is copied into the image, so add --build after editing it.
+      # PROMETHEUS_CONFIG=NAME selects grafana/prometheus/NAME.yml. Prometheus reads it when it starts.
       - --config.file=/etc/lockstep/prometheus/${PROMETHEUS_CONFIG:-prometheus}.yml
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=6h
+      - --log.level=warn
+      # Scrapes a new target at once. The default is to look for new targets every five seconds, the first time five seconds after the start.
+      - --scrape.discovery-reload-interval=100ms
     tmpfs: ["/tmp:size=16m,mode=1777,noexec,nosuid,nodev"]
     volumes: ["monitoring:/etc/lockstep:ro", "prometheus-data:/prometheus"]
     depends_on: {key: {condition: service_completed_successfully}}
@@ -212,6 +218,8 @@ services:
     tmpfs: ["/var/lib/grafana:size=64m,mode=1777", "/tmp:size=16m,mode=1777,noexec,nosuid,nodev"]
     volumes: ["monitoring:/etc/lockstep:ro"]
     environment:
+      # At `info`, Grafana logs every database migration on every start, which buries the nodes' lines.
+      GF_LOG_LEVEL: warn
       GF_PATHS_PROVISIONING: /etc/lockstep/provisioning
       GF_DASHBOARDS_MIN_REFRESH_INTERVAL: 1s
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/lockstep/dashboards/clocks.json

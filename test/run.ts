@@ -1,5 +1,5 @@
 /**
- * Starts a suite that needs more than npm: `node test/run.ts browser`, `e2e` or `matrix`. What is missing is said before anything
+ * Starts a suite that needs more than npm: `node test/run.ts browser`, `e2e`, `matrix` or `package`. What is missing is said before anything
  * runs, with what would cure it: a suite that is skipped in silence looks like one that passed.
  */
 import { spawnSync } from 'node:child_process';
@@ -23,6 +23,7 @@ const suites: Readonly<Record<string, Suite>> = {
   },
   e2e: { missing: missingForContainers, prepare: [] },
   matrix: { missing: missingForContainers, prepare: [], part: ['e2e', 'test/e2e/matrix.test.ts'], env: { MATRIX: 'all' } },
+  package: { missing: missingForContainers, prepare: [], part: ['endurance', 'test/endurance/installed.test.ts'], env: { INSTALL: 'all' } },
 };
 
 /** Where chromium is: the one that CHROMIUM names, and no other, or else the first on the path. */

@@ -38,16 +38,36 @@ function broughtNode() {
   return fs.existsSync(path.join(folder, 'node')) ? path.join(folder, 'node') : undefined;
 }
 
-/** Has npm fetch one into its cache, where it stays. */
-function fetchedNode() {
-  process.stderr.write(
-    'Lockstep runs on Node ' + needed + ', and this is ' + process.versions.node + ': npm fetches one, which takes a while the first time\n'
-  );
+/** Returns the path of the Node in npm's cache, or `undefined`. Without `--offline`, npm downloads it first. */
+function nodeOfNpm(flags) {
   var npm = process.env.npm_execpath;
-  var args = ['exec', '--yes', '--package=node@' + needed, '--', 'node', '-p', 'process.execPath'];
+  var args = ['exec', '--yes', '--package=node@' + needed].concat(flags, ['--', 'node', '-p', 'process.execPath']);
   var options = { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'], shell: !npm };
   var found = npm ? childProcess.spawnSync(process.execPath, [npm].concat(args), options) : childProcess.spawnSync('npm', args, options);
-  return found.status === 0 ? found.stdout.trim() : undefined;
+  var file = found.status === 0 ? found.stdout.trim() : undefined;
+  // Without its install script the package `node` has no binary, and npm runs this old Node instead.
+  return file === process.execPath ? undefined : file;
+}
+
+/** Asking npm takes a second, so its answer is stored in a file. The notice appears only before a download. */
+function fetchedNode() {
+  var record = path.join(root, 'node_modules', '.cache', 'lockstep', 'node-path');
+  var recorded = fs.existsSync(record) ? fs.readFileSync(record, 'utf8') : '';
+  if (fs.existsSync(recorded)) return recorded;
+  var file = nodeOfNpm(['--offline']);
+  if (!file) {
+    process.stderr.write('Lockstep runs on Node ' + needed + ', and this is ' + process.versions.node + ': npm downloads it once\n');
+    file = nodeOfNpm([]);
+  }
+  try {
+    if (file) {
+      fs.mkdirSync(path.dirname(record), { recursive: true });
+      fs.writeFileSync(record, file);
+    }
+  } catch (_) {
+    // The package is read-only, so the next command asks npm's cache again.
+  }
+  return file;
 }
 
 function missingNode() {
@@ -94,7 +114,8 @@ function handOver() {
   });
 }
 
-if (!isPacked && !has('commander')) refuse('The packages that Lockstep is built on are not installed: run npm ci in ' + root);
+if (!fs.existsSync(main)) refuse('Lockstep was installed from git without being built: install it again without --ignore-scripts');
+else if (!isPacked && !has('commander')) refuse('The packages that Lockstep is built on are not installed: run npm ci in ' + root);
 else if (Number(process.versions.node.split('.')[0]) < needed) handOver();
 else {
   endWithShell(function () {

@@ -176,7 +176,7 @@ export async function start(settings: Readonly<Record<string, string>> = {}, ...
   };
   const began = performance.now();
   try {
-    await here.compose('up', '--detach', ...services);
+    await here.compose('up', '--detach', '--no-build', ...services);
     await waitUntilHealthy(here);
   } catch (error) {
     const words = await here.compose('logs', '--no-color', '--tail', '5');

@@ -17,6 +17,7 @@ export interface Part {
 const mainContainerTests = ['test/e2e/containers.test.ts'];
 const matrix = 'test/e2e/matrix.test.ts';
 const releasedHistories = 'test/endurance/released-histories.test.ts';
+const installed = 'test/endurance/installed.test.ts';
 const upgrade = 'test/e2e/upgrade.test.ts';
 
 const testsIn = (folder: string, except: readonly string[]): readonly string[] =>
@@ -39,7 +40,12 @@ export const parts: readonly Part[] = [
   {
     name: 'endurance',
     description: 'long tests on real processes',
-    commands: [['test:endurance', ...testsIn('test/endurance', [releasedHistories])]],
+    commands: [['test:endurance', ...testsIn('test/endurance', [releasedHistories, installed])]],
+  },
+  {
+    name: 'package',
+    description: 'the package, installed from its tarball and its git URL on Node 20 and 24',
+    commands: [['test:package']],
   },
   {
     name: 'page-memory',

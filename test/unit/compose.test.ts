@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { clusterText, composeFile } from '../../services/lab/compose/compose-file.ts';
+import { clusterText, composeFile, withAbsolutePaths } from '../../services/lab/compose/compose-file.ts';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 import { variables } from '../../services/node/variables.ts';
 import { byDefault, type Compose, deviations, type Service } from './posture.ts';
@@ -61,20 +61,35 @@ describe('posture', () => {
 describe('one image', () => {
   const ours = Object.values(compose.services).filter(({ image }) => image?.startsWith('lockstep/'));
 
-  test('is built in one place and never pulled', () => {
-    expect(Object.keys(compose.services).filter((name) => compose.services[name]?.build !== undefined)).toEqual(['key']);
-    expect(new Set(ours.map(({ image, pull_policy }) => `${image} ${pull_policy}`))).toEqual(
-      new Set([`lockstep/node:\${LOCKSTEP_VERSION:-dev} never`]),
-    );
+  test('is built in one place, at every `up`, and never pulled', () => {
+    const { key, ...others } = compose.services;
+    expect(key).toMatchObject({ build: { context: '.' }, pull_policy: 'build' });
+    expect(Object.keys(others).filter((name) => others[name]?.build !== undefined)).toEqual([]);
+    expect(new Set(ours.map(({ image }) => image))).toEqual(new Set([`lockstep/node:\${LOCKSTEP_VERSION:-dev}`]));
+    expect(ours.filter((service) => service !== key && service.pull_policy !== 'never')).toEqual([]);
   });
 
+  const dockerfile = readFileSync(new URL('../../Dockerfile', import.meta.url), 'utf8');
+
   test('can be read by its user, whatever the modes of the checkout', () => {
-    const dockerfile = readFileSync(new URL('../../Dockerfile', import.meta.url), 'utf8');
-    const image = dockerfile.slice(dockerfile.lastIndexOf('\nFROM '));
-    const copied = image.split('\n').filter((line) => line.startsWith('COPY ') && !line.includes('--from=deps'));
+    const stages = dockerfile.split('\nFROM ');
+    const copied = (stages.at(-1) ?? '').split('\n').filter((line) => line.startsWith('COPY '));
     expect(copied.length).toBeGreaterThan(3);
-    expect(copied.filter((line) => !line.includes('--chmod=0755 '))).toEqual([]);
-    expect(dockerfile).toContain('COPY --chmod=0755 package.json');
+    for (const line of copied) {
+      const [, from, path = ''] = /^COPY --from=(\w+) \/app\/?([^/ ]*)/.exec(line) ?? [];
+      const stage = stages.find((text) => text.startsWith(`base AS ${from}\n`)) ?? '';
+      const [, readable = ''] = /chmod -R a\+rX (.+)$/.exec(stage.split('\n').findLast((step) => /^[A-Z]/.test(step)) ?? '') ?? [];
+      expect(readable.split(' '), line).toContain(path || '.');
+    }
+  });
+
+  test('needs no BuildKit', () => {
+    expect(dockerfile).not.toMatch(/^# *syntax=|^RUN --|^(?:COPY|ADD) .*--(?!from=|chown=)|^[A-Z]+ .*<</m);
+  });
+
+  test('has no tmpfs option that Podman rejects', () => {
+    const mounts = Object.values(compose.services).flatMap(({ tmpfs = [] }) => tmpfs as string[]);
+    expect(mounts.filter((mount) => /\b[ug]id=/.test(mount))).toEqual([]);
   });
 
   test('has an init process, and the memory that a program may need', () => {
@@ -96,6 +111,13 @@ describe('lockstep compose', () => {
   test('makes the file that is checked in, and the CLUSTER of the profile `ten`', () => {
     expect(composeFile(text, { members: 5, spare: 5 })).toBe(text);
     expect(env).toContain(`\nCLUSTER=${clusterText(clusterOf(10))}\n`);
+  });
+
+  test('points to the build context and the config files of an installed package, whatever its path', () => {
+    const folder = '/home/a b, {c}/$d';
+    const stack = readFileSync(new URL('../../docker-stack.yml', import.meta.url), 'utf8');
+    expect(parse(withAbsolutePaths(text, folder), { merge: true }).services.key.build.context).toBe('/home/a b, {c}/$$d');
+    expect(parse(withAbsolutePaths(stack, folder), { merge: true }).configs.alerts.file).toBe('/home/a b, {c}/$$d/grafana/prometheus/alerts.yml');
   });
 
   test.each([1, 5, 9, 50])('makes one of %i members that is as sound', (members) => {

@@ -39,20 +39,23 @@ async function asProcesses(scenario: Scenario, seed: number, settle: Duration): 
   };
 }
 
+/** Compose names are in lower case, and a scenario may write KMC. */
+const serviceOf = (node: string): string => node.toLowerCase();
+
 /** Containers of the project's own Compose file, under another project name, told what the scenario says. */
 async function asContainers(scenario: Scenario, seed: number, settle: Duration): Promise<Stage> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-scenario-'));
   const override = join(folder, 'override.json');
   const token = randomBytes(16).toString('hex');
   const port = await anyFree();
-  const cluster = scenario.nodes.map(({ id, name, role }) => `${id}=${name}:${role}@${name}:4100`).join(',');
+  const cluster = scenario.nodes.map(({ id, name, role }) => `${id}=${name}:${role}@${serviceOf(name)}:4100`).join(',');
   const told = labNodes(scenario).map(({ name, offsetMs, driftPpm }) => {
     const environment = { CLUSTER: cluster, ...nodesEnvironment(scenario, seed, settle), OFFSET_MS: `${offsetMs}`, DRIFT_PPM: `${driftPpm}` };
-    return [name, { environment }] as const;
+    return [serviceOf(name), { environment }] as const;
   });
   const console = { environment: { CLUSTER: cluster, ...everyonesEnvironment(scenario), OPERATOR_TOKEN: token } };
   writeFileSync(override, JSON.stringify({ services: { ...Object.fromEntries(told), console } }));
-  const project = `lockstep-${scenario.name}`;
+  const project = `lockstep-${scenario.name.toLowerCase()}`;
   const compose = composeProject(project, override, { CONSOLE_PORT: `${port}` });
   const leaveNothing = (): void => {
     compose('down', '--volumes');
@@ -63,14 +66,14 @@ async function asContainers(scenario: Scenario, seed: number, settle: Duration):
     process.off('exit', leaveNothing);
     leaveNothing();
   };
-  const { ok, error } = compose('up', '--detach', '--build', 'console', ...scenario.nodes.map((n) => n.name));
+  const { ok, error } = compose('up', '--detach', '--build', 'console', ...scenario.nodes.map(({ name }) => serviceOf(name)));
   if (!ok) {
     await stop();
     throw cannotStart(`docker compose up failed: ${error ?? 'no reason given'}`);
   }
   const nodes = containers().filter((container) => container.project === project);
   const act = async (verb: OutsideVerb, name: string): Promise<Result> => {
-    const node = nodes.find(({ service }) => service === name);
+    const node = nodes.find(({ service }) => service === serviceOf(name));
     return node === undefined ? { ok: false, error: `there is no container of ${name}` } : actOn(node, verb);
   };
   return { console: { consoleUrl: `http://${loopback}:${port}`, token }, act, stop };

@@ -59,6 +59,34 @@ it.each(['8.17.0', '24.0.0'])('says so where packages are missing, on %s', (node
   expect(start(node)).toEqual({ status: 78, said: expect.stringMatching(/^The packages .* are not installed: run npm ci in .*\n$/) });
 });
 
+it('says so if the package was installed without being built', () => {
+  rmSync(join(checkout, 'services/lab/main.ts'));
+  expect(start('24.0.0')).toEqual({ status: 78, said: expect.stringContaining('install it again without --ignore-scripts') });
+});
+
+it('announces the download of Node once, and asks npm again only if the record of its answer is lost', () => {
+  rmSync(join(checkout, 'services/lab/main.ts'));
+  mkdirSync(join(checkout, 'dist/program/services/lab'), { recursive: true });
+  writeFileSync(join(checkout, 'dist/program/services/lab/main.js'), 'process.stdout.write("runs");');
+  const [npm, calls, fetched] = ['npm.cjs', 'calls', 'node'].map((name) => join(checkout, name)) as [string, string, string];
+  const fakeNpm = `
+    const fs = require('node:fs');
+    const isOffline = process.argv.includes('--offline');
+    fs.appendFileSync(${JSON.stringify(calls)}, isOffline ? 'offline ' : 'online ');
+    if (!isOffline) fs.symlinkSync(process.execPath, ${JSON.stringify(fetched)});
+    if (!fs.existsSync(${JSON.stringify(fetched)})) process.exit(1);
+    console.log(${JSON.stringify(fetched)});`;
+  writeFileSync(npm, fakeNpm);
+  const run = () => {
+    const { stdout, stderr } = spawnSync(process.execPath, commandOn('20.20.2'), { encoding: 'utf8', env: { ...process.env, npm_execpath: npm } });
+    return stderr + stdout;
+  };
+  expect([run(), run()]).toEqual(['Lockstep runs on Node 24, and this is 20.20.2: npm downloads it once\nruns', 'runs']);
+  rmSync(join(checkout, 'node_modules'), { recursive: true });
+  expect(run()).toBe('runs');
+  expect(readFileSync(calls, 'utf8')).toBe('offline online offline ');
+});
+
 it.each(['8.17.0', '24.0.0'])('ends with the shell in which npm ran it, on %s', async (node) => {
   mkdirSync(join(checkout, 'node_modules/node/bin'), { recursive: true });
   symlinkSync(process.execPath, join(checkout, 'node_modules/node/bin/node'));

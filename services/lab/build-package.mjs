@@ -1,0 +1,34 @@
+/**
+ * Builds what the npm package holds: the web UI, the compiled programs, and the build context of the Docker image. It is JavaScript because
+ * npm may run it on Node 20.
+ *
+ * npm runs only the script `prepare` when it installs from a git URL, but it also runs that script on every `npm ci` in a checkout.
+ * With `--if-dependency`, nothing is built in the second case.
+ */
+import { spawnSync } from 'node:child_process';
+import { cpSync, realpathSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+const root = realpathSync(fileURLToPath(new URL('../..', import.meta.url)));
+
+/** npm leaves package-lock.json out of a package unless it is in a subfolder. */
+const dockerFiles = [
+  ...['Dockerfile', '.dockerignore', 'docker-compose.yml', 'docker-stack.yml'],
+  ...['package.json', 'package-lock.json', 'tsconfig.json', 'shared', 'services', 'grafana'],
+];
+
+function run(command) {
+  const { status } = spawnSync(command, { cwd: root, shell: true, stdio: ['ignore', 2, 2] });
+  if (status !== 0) process.exit(status ?? 1);
+}
+
+/** `npm_config_local_prefix` is the project that npm was started in. */
+const isDependency = realpathSync(process.env.npm_config_local_prefix ?? root) !== root;
+
+if (isDependency || !process.argv.includes('--if-dependency')) {
+  for (const folder of ['program', 'docker']) rmSync(join(root, 'dist', folder), { recursive: true, force: true });
+  run('npm run -s build:page -- --logLevel warn');
+  run('tsc -p tsconfig.package.json');
+  for (const path of dockerFiles) cpSync(join(root, path), join(root, 'dist', 'docker', path), { recursive: true });
+}
