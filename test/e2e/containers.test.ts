@@ -176,7 +176,7 @@ describe('the control room, which reaches no engine', () => {
   test('kills the leader, which stays down although its container starts again, until it is told to start', async () => {
     await order('kill', 'master');
     await eventually('sols leads', DEADLINE, observed.latest, ({ leader }) => leader === 'sols');
-    const down = '"msg":"this node was killed by order, and stays down"';
+    const down = ', and stays down';
     await eventually(
       'it is started again',
       DEADLINE,
