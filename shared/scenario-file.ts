@@ -91,7 +91,7 @@ function readTimeline(fields: Fields, nodes: readonly ScenarioNode[], isComplete
   const lockFrom = deeds.reduce((min, deed) => (deed.verb === 'switch' && deed.choice.mutex ? Math.min(min, deed.at) : min), Infinity);
   const conflictOf = (deed: Deed): string | undefined => {
     if (span !== undefined && deed.at > span)
-      return `${deed.verb} comes ${deed.at / 1e6} s after the start, and the span is ${span / 1e6} s: use an earlier time or a longer span`;
+      return `it comes ${deed.at / 1e6} s after the start, and the span is ${span / 1e6} s: use an earlier time or a longer span`;
     if (!isComplete) return undefined;
     if (deed.verb === 'enter' && !fields.mutex && deed.at < lockFrom) return 'there is no mutex: add a line such as "mutex: central"';
     const needsElection = deed.verb === 'elect' || (deed.verb === 'switch' && (deed.choice.election ?? deed.choice.mode) !== undefined);

@@ -107,6 +107,10 @@ export const variables = {
   BERKELEY_GATHER_MS: { type: duration(10, 60_000).optional(), allowed: 'milliseconds, 10 to 60000' },
   BERKELEY_GAMMA_MS: { type: duration(0, 3_600_000).optional(), allowed: 'milliseconds, 0 to 3600000' },
   SETTLE_MS: { type: duration(0, 60_000).optional(), allowed: 'milliseconds, 0 to 60000' },
+  WAIT_FOR_PROMETHEUS: {
+    type: z.union([choice(['off']).transform(() => null), z.url({ protocol: /^http$/ })]).prefault('off'),
+    allowed: 'the name of a Prometheus to wait for, as an http URL, or off',
+  },
   SERVERS: { type: choice(['leader', 'all']).optional(), allowed: 'leader or all' },
   AVERAGE: { type: choice(['mean', 'gamma', 'median', 'trimmed', 'historical']).optional(), allowed: 'mean, gamma, median, trimmed or historical' },
   DISCIPLINE: {

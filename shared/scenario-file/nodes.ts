@@ -18,7 +18,7 @@ const settings = {
     .describe('The highest member wins an election. Default: counted from 1, for devices from 101, for ledgers from 103.'),
   role: choice(['member', 'device', 'ledger']).optional().describe('Default: member.'),
   offset: signedDuration.optional().describe('How far the clock is ahead of true time at the start. Default: 0ms.'),
-  drift: rate(-999_999, 1e9).optional().describe('How much faster than true time the clock runs. Default: 0ppm.'),
+  drift: rate(-1_000_000, 1e9).optional().describe('How much faster than true time the clock runs. Default: 0ppm.'),
 };
 const nodeSettings = mapping(settings);
 

@@ -61,7 +61,7 @@ function told({ seed, leader, messages, delivered, mutex, verdicts }: MeasuredMu
     ),
     `entries   ${entries}, overlaps ${overlaps}`,
     `messages  ${rounded(messagesPerEntry)} an entry; theory: ${[limits, ...means].join(', ')}`,
-    `waited    ${times(waits)}`,
+    `waited    ${times(waits)}${waits.pending === 0 ? '' : `; ${waits.pending} still waiting at the end`}`,
     `held      ${times(holds)}`,
     `passed by at most ${bypass.largest} times, ${rounded(bypass.mean)} on average`,
     ...verdicts.map((v) => `${v.verdict.padEnd(9)} ${v.rule}: ${v.detail}`),

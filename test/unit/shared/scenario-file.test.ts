@@ -6,12 +6,13 @@ import { nodeId } from '../../../shared/protocol.ts';
 import { judgeReplay, replayOf } from '../../../shared/replay/replay.ts';
 import { judge, type Scenario, spelledOut } from '../../../shared/scenario.ts';
 import { scenarioOf } from '../../../shared/scenario-file.ts';
-import { commandOf, deedOf, fileOf } from '../../../shared/scenario-text.ts';
+import { commandOf, fileOf } from '../../../shared/scenario-text.ts';
 import { scenarios } from '../../../shared/scenarios/index.ts';
 import { anyCluster } from '../../../shared/sim/any-cluster.ts';
 import { digestOf } from '../../../shared/sim/digest.ts';
 import { play } from '../../../shared/sim/play.ts';
 import { none, seconds } from '../../../shared/time.ts';
+import { parseTimelineLine } from '../../../shared/timeline.ts';
 
 const read = (value: object): Scenario => {
   const found = scenarioOf({ lockstep: 1, name: 'mine', ...value });
@@ -83,7 +84,7 @@ describe('a scenario in a file', () => {
     const wrong = { lockstep: 1, name: 'My Split', nodes: { kmc: { offset: 5 }, bad: { role: 'boss' } }, loss: 2, span: 'soon', colour: 'red' };
     expect(refused(wrong).map((error) => error.split(':')[0])).toEqual(['name', 'nodes.kmc.offset', 'nodes.bad.role', 'loss', 'span', 'colour']);
     expect(refused({ lockstep: 1, name: 'My Split', nodes: 3, timeline: ['3s kill nobody'] })).toHaveLength(2);
-    const lines = ['partition kmc', '3s partition kmc/kmc', '3s lose kmc/mit 2', '3s kill nobody', '4s dance kmc', '3s drop bully.ok'];
+    const lines = ['partition kmc', '3s partition kmc/kmc', '3s lose kmc/mit 2', '3s kill nobody', '4s dance kmc', '3s drop bully.maybe'];
     expect(refused({ lockstep: 1, name: 'x', nodes: 3, timeline: lines })).toHaveLength(lines.length);
   });
 
@@ -93,7 +94,7 @@ describe('a scenario in a file', () => {
     [null, /this is no scenario/],
     [{ lockstep: 1, name: 'x', nodes: { a: { id: 1 }, b: { id: 1 } } }, /1 is the id of another node too/],
     [{ lockstep: 1, name: 'x', election: { algorithm: 'ring', mode: 'safe' } }, /only bully has a safe variant/],
-    [{ lockstep: 1, name: 'x', span: '10s', timeline: ['50s kill kmc'] }, /kill comes 50 s after the start, and the span is 10 s/],
+    [{ lockstep: 1, name: 'x', span: '10s', timeline: ['50s kill kmc'] }, /kill kmc": it comes 50 s after the start, and the span is 10 s/],
     [{ lockstep: 1, name: 'x', timeline: ['5s enter kmc'] }, /there is no mutex/],
     [{ lockstep: 1, name: 'x', timeline: ['5s elect kmc'] }, /there is no election/],
   ])('%j is refused in one sentence', (value, why) => expect(refused(value)).toEqual([expect.stringMatching(why)]));
@@ -112,7 +113,7 @@ describe('a nemesis', () => {
     for (const { at, ...deed } of Array.from({ length: 60 }, (_, seed) => plan(seed)).flat()) {
       const { verb, args } = commandOf({ at, ...deed });
       const line = [`${at}us`, verb, ...args].join(' ');
-      expect(deedOf(line, nodes as never, 1, () => true)).toEqual({ at, ...deed });
+      expect(parseTimelineLine(line, { nodes, seed: 1 })).toEqual({ ok: true, deeds: [{ at, ...deed }] });
     }
   });
 

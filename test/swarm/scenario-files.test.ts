@@ -1,0 +1,42 @@
+/** Every random scenario file is either played or refused with exit code 2 and a reason. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { Failure } from '../../services/lab/failure.ts';
+import { readScenarioFile } from '../../services/lab/stage/scenario-source.ts';
+import { playWithinLimits } from '../../services/lab/stage/simulated.ts';
+import { judge } from '../../shared/scenario.ts';
+import { report } from '../../shared/sim/report.ts';
+import { temporaryFolder } from '../run-command.ts';
+import { randomScenarioFile } from './scenario-generator.ts';
+import { isReplay, swarm } from './swarm.ts';
+
+/** Far below the real limits, so that a huge run is refused quickly. */
+const limits = { heapBytes: 2e9, steps: 15_000 };
+
+it('plays or refuses a random scenario file', () => {
+  const path = join(temporaryFolder(), 'random.yaml');
+  const outcomes = swarm(150, (seed) => {
+    const { text } = randomScenarioFile(seed);
+    writeFileSync(path, text);
+    try {
+      const scenario = readScenarioFile(path);
+      const run = playWithinLimits(scenario, scenario.seed, limits);
+      const judgement = judge(run);
+      expect(report(run, judgement, { course: true }).length).toBeGreaterThan(0);
+      // The locks are sound only over perfect links.
+      const isUnsound = (rule) => rule.startsWith('mutex.') && scenario.mutex?.links === 'fair-loss';
+      const bugs = judgement.verdicts.filter(({ rule, verdict }) => verdict === 'bug' && !isUnsound(rule));
+      expect(bugs, text).toEqual([]);
+      return 'played';
+    } catch (error) {
+      if (!(error instanceof Failure)) throw error;
+      expect(error.exitCode).toBe(2);
+      expect(error.message, text).toMatch(/random\.yaml, line \d+: \S+ \S+|is too large to simulate|never ends/);
+      return 'refused';
+    }
+  });
+  if (isReplay) return;
+  expect(outcomes).toContain('refused');
+  expect(outcomes.filter((outcome) => outcome === 'played').length).toBeGreaterThan(outcomes.length / 2);
+});
