@@ -126,7 +126,7 @@ const expectations = mapping({
 const namePattern = /^[A-Za-z0-9][\w-]{0,63}$/;
 const lines = list(line, 'a list of lines, each after a dash and a space').default([]);
 
-export const fields = {
+const fields = {
   lockstep: scalar(`the format version ${fileVersion}`, { const: fileVersion }, (text) => (/^-?\d+$/.test(text) ? Number(text) : undefined)),
   name: scalar('a name of up to 64 ASCII letters, digits, - and _, such as my-split', { type: 'string', pattern: namePattern.source }, (text) =>
     namePattern.test(text) ? text : undefined,

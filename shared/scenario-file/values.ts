@@ -93,7 +93,7 @@ const maxHours = 1_000_000;
 const maxDuration = seconds(maxHours * 3_600);
 const durationPattern = '[+-]?[\\d.]+ ?(us|ms|s|min|h)';
 
-export function durationHint(text: string): string {
+function durationHint(text: string): string {
   const cause = explainDuration(text);
   return cause === undefined ? '' : ` (${cause})`;
 }
