@@ -1,21 +1,21 @@
 /**
  * The mesh: one connection for each pair of nodes, dialled by the lower id, and dialled again for as long as it takes.
  *
- * A name is resolved anew at each attempt, since a container that was recreated has another address. Where a peer that
- * we still believe connected dials again, it was restarted, and the newer connection holds. Peers come and go all the
- * time; nothing that one does may end this node, unless several processes run under its id: then the earlier start ends.
+ * `redial.ts` decides when and at which address. If a peer that we still believe connected dials again, it was restarted,
+ * and the newer connection holds. Peers come and go all the time; nothing that one does may end this node, unless several
+ * processes run under its id: then the earlier start ends.
  */
 import { WebSocket } from 'ws';
 import type { NodeId } from '../../shared/protocol.ts';
 import type { Random } from '../../shared/random.ts';
 import type { TrueTime } from '../../shared/time.ts';
 import { encode, type Frame, implausible, type Roles } from '../../shared/wire.ts';
-import { backoff } from './backoff.ts';
 import { trueNow, wallNow } from './clock.ts';
 import { type Cluster, linked, type Peer, rolesOf } from './cluster.ts';
 import { Allowance, Inbox } from './flow.ts';
 import { acceptor, dialler, type Identity, type Outcome, type Refusal, SeenNonces, type Session, shake } from './handshake.ts';
 import { closeCodes, Link, type LinkEars, type RejectedFrame } from './link.ts';
+import { connectWithin, Redial } from './redial.ts';
 import { answerMs, dialLimits } from './socket-limits.ts';
 
 /** What the transport tells the node. */
@@ -23,7 +23,7 @@ export interface TransportEars {
   hear(from: NodeId, frame: Parameters<LinkEars['hear']>[0], arrived: TrueTime): void;
   up(peer: Peer, again: boolean): void;
   down(peer: Peer, why: string): void;
-  /** The connection to it closed, and the first attempt to open it again failed. */
+  /** The connection to the peer closed, and its host refused a new one: no process listens on its port. */
   unreachable(peer: Peer): void;
   rejected(peer: Peer, reason: RejectedFrame, detail: string): void;
   left(fields: number): void;
@@ -64,7 +64,7 @@ export class Transport {
 
   /** Dials everyone with a higher id. Those with a lower one dial us. */
   start(): void {
-    for (const peer of this.peers) if (peer.id > this.#self.id) this.#dial(peer, 0);
+    for (const peer of this.peers) if (peer.id > this.#self.id) this.#dial(peer, new Redial(this.#random));
   }
 
   isUp(id: NodeId): boolean {
@@ -108,21 +108,33 @@ export class Transport {
     for (const socket of this.#sockets) socket.terminate();
   }
 
-  #dial(peer: Peer, failures: number): void {
-    const socket = new WebSocket(`ws://${peer.host}:${peer.port}/peer`, dialLimits(this.#pingMs));
+  /** Dials `address` if it is given, and otherwise the peer's name. */
+  #dial(peer: Peer, redial: Redial, address?: string): void {
+    const direct = address === undefined ? {} : { createConnection: () => connectWithin(address, peer.port, this.#pingMs) };
+    const socket = new WebSocket(`ws://${peer.host}:${peer.port}/peer`, { ...dialLimits(this.#pingMs), ...direct });
     this.#keep(socket);
-    let next = failures + 1;
+    let remoteAddress: string | undefined;
+    let openedMs: number | undefined;
+    let errorCode: string | undefined;
+    socket.once('upgrade', (response) => {
+      remoteAddress = response.socket.remoteAddress;
+    });
+    socket.once('error', ({ code }: NodeJS.ErrnoException) => {
+      errorCode = code;
+    });
     const met = (outcome: Outcome): void => {
-      if (outcome.ok) next = 0;
+      if (outcome.ok) openedMs = performance.now();
       this.#met(socket, peer, outcome);
     };
     shake(socket, dialler(this.#identity, peer.id, 'peer'), met, answerMs(this.#pingMs));
     socket.once('close', (code) => {
-      if (code === closeCodes.superseded) {
-        next = failures + 1;
-        this.#ears.superseded(peer);
-      } else if (next === 1 && this.#known.has(peer.id) && !this.#ended) this.#ears.unreachable(peer);
-      if (!this.#ended) this.#later(() => this.#dial(peer, next), backoff(next, this.#random()));
+      const isSuperseded = code === closeCodes.superseded;
+      if (isSuperseded) this.#ears.superseded(peer);
+      if (this.#ended) return;
+      const next =
+        openedMs === undefined || isSuperseded ? redial.afterFailure(errorCode) : redial.afterClose(remoteAddress, performance.now() - openedMs);
+      if (next.isPeerGone) this.#ears.unreachable(peer);
+      this.#later(() => this.#dial(peer, redial, next.address), next.delayMs);
     });
   }
 
