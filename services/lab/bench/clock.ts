@@ -162,7 +162,7 @@ async function collect({ consoleUrl, place }: Launcher, told: HistoryEvent[], un
       if (!(error instanceof Silence)) throw error;
     });
     newest = events?.at(-1)?.seq ?? newest;
-    told.push(...(events ?? []).filter(({ kind }) => kind === 'clock.line' || kind === 'message.sent'));
+    for (const event of events ?? []) if (event.kind === 'clock.line' || event.kind === 'message.sent') told.push(event);
     if (last && events !== undefined) return;
     await passed(fetchEveryMs);
   }

@@ -6,12 +6,15 @@
  * run, which makes the machine the same for each of them.
  */
 
+import type { StageName } from '../stage/places.ts';
 import { type Etcd, etcd } from './etcd.ts';
 import { type Case, type Compared, compared } from './figures.ts';
-import { lockstep, settings } from './lockstep.ts';
+import { lockstep, type settings } from './lockstep.ts';
 import { faults, type Subject, type Trial } from './subject.ts';
 
 export interface Plan {
+  /** Where our clusters run. etcd always runs as processes. */
+  readonly on: StageName;
   readonly trials: number;
   readonly seed: number;
   readonly restMs: number;
@@ -25,13 +28,14 @@ export interface Measured {
 }
 
 const modes = ['classic', 'safe'] as const;
-const paces = Object.keys(settings) as (keyof typeof settings)[];
+/** Containers run only the default settings: each further cluster is six more containers on the machine that is being timed. */
+const paces: Readonly<Record<StageName, readonly (keyof typeof settings)[]>> = { processes: ['default', 'fast'], docker: ['default'] };
 
 export async function failover(plan: Plan, say: (line: string) => void): Promise<Measured> {
   const subjects: Subject[] = [];
   try {
-    for (const settings of paces) {
-      for (const mode of modes) subjects.push(await lockstep({ mode, settings, seed: plan.seed, restMs: plan.restMs }));
+    for (const settings of paces[plan.on]) {
+      for (const mode of modes) subjects.push(await lockstep({ on: plan.on, mode, settings, seed: plan.seed, restMs: plan.restMs }));
     }
     const other: Etcd | undefined = plan.etcd === undefined ? undefined : await etcd(plan.etcd);
     if (other !== undefined) subjects.push(other);

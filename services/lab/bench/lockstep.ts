@@ -1,14 +1,16 @@
 /**
- * Our own cluster under measurement: five members on loopback, links unshaped, judged by the history that its console
+ * Our own cluster under measurement: five members as processes or containers, links unshaped, judged by the history that its console
  * collects. Nodes stamp their events with the host's own counter, so collecting them takes none of the time measured.
  */
 import { type HistoryEvent, isElectionEvent } from '../../../shared/history.ts';
 import type { NodeId, Term } from '../../../shared/protocol.ts';
 import { Failure } from '../failure.ts';
 import { clusterOf } from '../launcher/cluster.ts';
-import { type Launcher, launch } from '../launcher/launcher.ts';
-import { fetchHistory } from '../running/console-client.ts';
+import { launch } from '../launcher/launcher.ts';
+import { fetchHistory, type Place } from '../running/console-client.ts';
+import type { Stage, StageName } from '../stage/places.ts';
 import { accords, successor } from './agreement.ts';
+import { startContainers } from './containers.ts';
 import { type Fault, found, type Subject, type Trial, trueNow } from './subject.ts';
 
 /** What nodes are told beside the mode. An empty variable is one that is not set, whatever the shell has. */
@@ -18,6 +20,7 @@ export const settings = {
 } as const;
 
 export interface Setup {
+  readonly on: StageName;
   readonly mode: 'classic' | 'safe';
   readonly settings: keyof typeof settings;
   readonly seed: number;
@@ -31,10 +34,22 @@ const everyone = new Set(nodes.map(({ id }) => id as NodeId));
 const nameOf = (id: NodeId): string => nodes.find((node) => node.id === id)?.name ?? `${id}`;
 const undo = { kill: 'restart', pause: 'resume' } as const;
 
-export async function lockstep({ mode, settings: pace, seed, restMs }: Setup): Promise<Subject> {
-  const env = { ELECTION: 'bully', SETTLE_MS: '', CLOCK_PERIOD_MS: '', ...settings[pace] };
-  const launcher = await launch({ nodes, mode, mutex: 'off', linkDelay: 'none', linkLoss: 0, seed, env, ports: { base: 0, console: 0 } });
-  const elections = electionsOf(launcher);
+async function startCluster({ on, mode, settings: pace, seed }: Setup): Promise<Stage> {
+  const election = { ELECTION: 'bully', MODE: mode, ...settings[pace] };
+  const env = { ...election, MUTEX: 'off', LINK_DELAY: 'none', LINK_LOSS: '0', SEED: `${seed}`, SETTLE_MS: '', CLOCK_PERIOD_MS: '' };
+  if (on === 'docker') return startContainers(`${mode}-${pace}`, nodes, env);
+  const launcher = await launch({ nodes, seed, env, ports: { base: 0, console: 0 } });
+  return {
+    console: { consoleUrl: launcher.consoleUrl, token: launcher.place.token },
+    act: (verb, name) => launcher.act(verb, name),
+    stop: () => launcher.stop(),
+  };
+}
+
+export async function lockstep(setup: Setup): Promise<Subject> {
+  const { mode, settings: pace, restMs } = setup;
+  const cluster = await startCluster(setup);
+  const elections = electionsOf(cluster.console);
   const highest = Math.max(...everyone);
   const within = restMs + 60_000;
 
@@ -53,7 +68,7 @@ export async function lockstep({ mode, settings: pace, seed, restMs }: Setup): P
     );
 
   async function act(verb: 'kill' | 'pause' | 'restart' | 'resume', name: string): Promise<void> {
-    const { ok, error } = await launcher.act(verb, name);
+    const { ok, error } = await cluster.act(verb, name);
     if (!ok) throw new Failure(`${verb} ${name}: ${error ?? 'failed'}`);
   }
 
@@ -71,15 +86,15 @@ export async function lockstep({ mode, settings: pace, seed, restMs }: Setup): P
     return { ms: (at - began) / 1_000, before: name, after: nameOf(term.node) };
   }
 
-  return { system: 'lockstep', mode, settings: pace, trial, stop: () => launcher.stop() };
+  return { system: 'lockstep', mode, settings: pace, trial, stop: () => cluster.stop() };
 }
 
 /** All that has been said of elections so far. */
-function electionsOf({ consoleUrl, place }: Launcher): () => Promise<readonly HistoryEvent[]> {
+function electionsOf(place: Place): () => Promise<readonly HistoryEvent[]> {
   let newest = 0;
   let kept: readonly HistoryEvent[] = [];
   return async () => {
-    const events = await fetchHistory({ consoleUrl, token: place.token }, newest);
+    const events = await fetchHistory(place, newest);
     newest = events.at(-1)?.seq ?? newest;
     kept = [...kept, ...events.filter(({ kind }) => isElectionEvent(kind))];
     return kept;

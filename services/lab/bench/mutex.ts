@@ -72,7 +72,7 @@ async function ours(mutex: (typeof benched)[number], entries: number, seed: numb
       `${entries} entries under ${mutex}`,
       async () => {
         const news = await fetchHistory(place, told.at(-1)?.seq ?? 0);
-        told.push(...news);
+        for (const event of news) told.push(event);
         const stays = staysOf(told);
         return stays.length >= entries ? stays.slice(0, entries) : undefined;
       },

@@ -9,6 +9,7 @@ import { type Locked, lockTable, mutexBench } from '../bench/mutex.ts';
 import { simulatorBench, warmUp } from '../bench/simulator.ts';
 import { exitWhenInterrupted } from '../interrupts.ts';
 import { seed, whole } from '../options.ts';
+import type { StageName } from '../stage/places.ts';
 import { registerClockBench } from './bench-clock.ts';
 import { machine } from './machine.ts';
 
@@ -16,6 +17,7 @@ const examples = `
 Examples:
   npx lockstep bench failover
   npx lockstep bench failover --trials 3 --with none
+  npx lockstep bench failover --on docker
   npx lockstep bench mutex
   npx lockstep bench clock
   npx lockstep bench simulator
@@ -23,6 +25,7 @@ Examples:
 `;
 
 interface Flags {
+  readonly on: StageName;
   readonly trials: number;
   readonly with: 'etcd' | 'none';
   readonly rest: number;
@@ -36,6 +39,9 @@ export function registerBench(program: Command): void {
     .command('failover')
     .description('how long a cluster of five has no leader that all follow, after its leader was killed or paused; 10 trials take 9 minutes')
     .addHelpText('before', examples)
+    .addOption(
+      new Option('--on <runtime>', 'where the nodes run; etcd always runs as processes').choices(['processes', 'docker']).default('processes'),
+    )
     .option('--trials <n>', 'how often each leader is taken away in each way', whole(1, 100), 10)
     .addOption(new Option('--with <system>', 'what to compare with, where it is installed').choices(['etcd', 'none']).default('etcd'))
     .option('--rest <seconds>', 'peace before each trial; below 20 an election puts the next one off', whole(0, 120), 21)
@@ -76,7 +82,12 @@ function benchSimulator({ clusters, slower, json }: { readonly clusters: number;
   );
 }
 
-async function benchMutex({ entries, with: other, seed: given, json }: Omit<Flags, 'trials' | 'rest'> & { readonly entries: number }): Promise<void> {
+async function benchMutex({
+  entries,
+  with: other,
+  seed: given,
+  json,
+}: Omit<Flags, 'on' | 'trials' | 'rest'> & { readonly entries: number }): Promise<void> {
   exitWhenInterrupted();
   const used = given ?? randomInt(2 ** 32);
   const version = other === 'etcd' ? etcdVersion() : undefined;
@@ -108,19 +119,20 @@ function lockText(
   ];
 }
 
-async function benchFailover({ trials, with: other, rest, seed: given, json }: Flags): Promise<void> {
+async function benchFailover({ on, trials, with: other, rest, seed: given, json }: Flags): Promise<void> {
   // Everything that was started is ended, and everything written removed, when this process exits.
   exitWhenInterrupted();
   const used = given ?? randomInt(2 ** 32);
   const version = other === 'etcd' ? etcdVersion() : undefined;
   const note = other === 'etcd' && version === undefined ? 'etcd is not installed here: ours alone' : undefined;
   const say = process.stderr.isTTY ? (line: string) => console.error(line) : () => undefined;
-  const measured = await failover({ trials, seed: used, restMs: rest * 1_000, etcd: version }, say);
-  const run = { trials, seed: used, rest, version, note, measured };
+  const measured = await failover({ on, trials, seed: used, restMs: rest * 1_000, etcd: version }, say);
+  const run = { on, trials, seed: used, rest, version, note, measured };
   console.log(json === true ? asJson(run) : asText(run).join('\n'));
 }
 
 interface Done {
+  readonly on: StageName;
   readonly trials: number;
   readonly seed: number;
   readonly rest: number;
@@ -129,30 +141,38 @@ interface Done {
   readonly measured: Measured;
 }
 
-const asJson = ({ trials, seed: used, rest, version, note, measured: { cases, resolutionMs } }: Done): string =>
+const asJson = ({ on, trials, seed: used, rest, version, note, measured: { cases, resolutionMs } }: Done): string =>
   JSON.stringify({
     ok: true,
     date: new Date().toISOString(),
     machine: machine(),
+    on,
     members: 5,
     linkDelay: 'none',
     trials,
     seed: used,
     restSeconds: rest,
     settings,
-    etcd: version === undefined ? null : { version, resolutionMs },
+    etcd: version === undefined ? null : { version, resolutionMs, on: 'processes' },
     ...(note === undefined ? {} : { note }),
     cases,
   });
 
-function asText({ trials, seed: used, version, note, measured: { cases, resolutionMs } }: Done): readonly string[] {
+function asText({ on, trials, seed: used, version, note, measured: { cases, resolutionMs } }: Done): readonly string[] {
   const { cores, memoryGb, platform, node } = machine();
   const { HEARTBEAT_MS, ELECTION_OK_MS } = settings.fast;
   return [
-    'From the signal to the leader until the last live member follows a new one',
+    'Time from the fault until the last live member follows a new leader',
     `5 members, links unshaped, ${trials} trials each, seed ${used}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
-    `fast: HEARTBEAT_MS=${HEARTBEAT_MS} ELECTION_OK_MS=${ELECTION_OK_MS}`,
-    ...(version === undefined ? [] : [`etcd ${version}, its defaults, seen to within ${resolutionMs?.toFixed(1)} ms, counted in its favour`]),
+    on === 'docker'
+      ? 'lockstep: containers of docker-compose.yml, timed from the start of `docker kill` or `docker pause`, so the time of that command is included'
+      : `lockstep: processes on loopback, timed from SIGKILL or SIGSTOP; fast is HEARTBEAT_MS=${HEARTBEAT_MS} ELECTION_OK_MS=${ELECTION_OK_MS}`,
+    ...(version === undefined
+      ? []
+      : [
+          `etcd ${version}: processes on loopback with its default settings, timed from SIGKILL or SIGSTOP`,
+          `etcd is polled; the gap between two polls, up to ${resolutionMs?.toFixed(1)} ms, is counted in its favour`,
+        ]),
     ...(note === undefined ? [] : [note]),
     '',
     ...tableOf(cases),

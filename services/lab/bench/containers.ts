@@ -1,0 +1,59 @@
+/** Runs a benchmark's cluster in containers: the project's own Compose file and image, under a project name of its own. */
+import { randomBytes } from 'node:crypto';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { bootId } from '../../node/clock.ts';
+import { clusterText } from '../compose/compose-file.ts';
+import { cannotStart } from '../failure.ts';
+import type { LabNode } from '../launcher/cluster.ts';
+import { anyFree, loopback } from '../launcher/ports.ts';
+import { fetchState } from '../running/console-client.ts';
+import { actOn, containers } from '../running/containers.ts';
+import { composeProject, docker } from '../running/docker.ts';
+import type { Stage } from '../stage/places.ts';
+import { found } from './subject.ts';
+
+/** Starts `nodes` and a console, each with `env`, and resolves when the console answers. `label` tells this process's clusters apart. */
+export async function startContainers(label: string, nodes: readonly LabNode[], env: Readonly<Record<string, string>>): Promise<Stage> {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
+  const override = join(folder, 'override.json');
+  const token = randomBytes(16).toString('hex');
+  const port = await anyFree();
+  const environment = { ...env, CLUSTER: clusterText(nodes), WAIT_FOR_PROMETHEUS: 'off' };
+  const services = {
+    ...Object.fromEntries(nodes.map(({ name }) => [name, { environment }])),
+    console: { environment: { ...environment, OPERATOR_TOKEN: token } },
+  };
+  writeFileSync(override, JSON.stringify({ services }));
+  const project = `lockstep-bench-${process.pid}-${label}`;
+  const compose = composeProject(project, override, { CONSOLE_PORT: `${port}`, LOCKSTEP_BIND: loopback, PUBLIC_URL: '' });
+  const remove = (): void => {
+    process.off('exit', remove);
+    compose('down', '--volumes');
+    rmSync(folder, { recursive: true, force: true });
+  };
+  process.once('exit', remove);
+
+  const { ok, error } = compose('up', '--detach', '--build', ...Object.keys(services));
+  if (!ok) throw cannotStart(`docker compose up failed: ${error || 'no reason given'}`);
+  const own = containers().filter((container) => container.project === project);
+  const containerOf = (name: string) => own.find(({ service }) => service === name);
+
+  // A trial starts on this process's monotonic clock and ends on a node's, so both must run on one kernel.
+  const kernel = docker(['exec', containerOf('console')?.id ?? '', 'cat', '/proc/sys/kernel/random/boot_id']);
+  if (!kernel.ok) throw cannotStart(`the console's container is not running: ${kernel.output.trim()}`);
+  if (kernel.output.trim() !== bootId())
+    throw cannotStart("--on docker needs a Docker engine on this machine's own kernel; this one runs in a virtual machine or on another host");
+
+  const place = { consoleUrl: `http://${loopback}:${port}`, token };
+  await found('the console answered', () => fetchState(place).catch(() => undefined), 200);
+  return {
+    console: place,
+    async act(verb, name) {
+      const container = containerOf(name);
+      return container === undefined ? { ok: false, error: `there is no container of ${name}` } : actOn(container, verb);
+    },
+    stop: async () => remove(),
+  };
+}
