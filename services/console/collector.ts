@@ -32,6 +32,7 @@ export interface Surroundings {
   /** From one ping to the next, on each line. */
   readonly pingMs: number;
   warn(fields: Readonly<Record<string, unknown>>, message: string): void;
+  debug?(fields: Readonly<Record<string, unknown>>, message: string): void;
   /** A node can be told things, for the first time or again. */
   joined?(node: Watched): void;
 }
@@ -58,7 +59,7 @@ const largestPast = 8 * 1024 * 1024;
 const largestPresent = 1024 * 1024;
 
 export function collect(cluster: Cluster, key: Buffer, room: ControlRoom, surroundings: Surroundings): Collector {
-  const { nowUs, bootId, isOfHosts, wallUs, chance, pingMs, warn, joined } = surroundings;
+  const { nowUs, bootId, isOfHosts, wallUs, chance, pingMs, warn, debug, joined } = surroundings;
   const identity: Identity = { key, cluster: fingerprint(cluster), id: consoleId, incarnation: Math.round(nowUs()) };
   const roles = rolesOf(cluster);
   const most = Math.floor(largestPast / cluster.length);
@@ -96,7 +97,9 @@ export function collect(cluster: Cluster, key: Buffer, room: ControlRoom, surrou
       if (!outcome.ok) {
         const { reason, detail } = outcome;
         if (reason !== 'closed')
-          sparing(`${node.name} ${reason}`, (since) => warn({ node: node.name, reason, ...since }, `${node.name} is not admitted: ${plain(detail)}`));
+          sparing(`${node.name} ${reason}`, (since) =>
+            warn({ peer: node.name, reason, ...since }, `the handshake with ${node.name} failed: ${plain(detail)}`),
+          );
         return;
       }
       failures = 0;
@@ -116,7 +119,7 @@ export function collect(cluster: Cluster, key: Buffer, room: ControlRoom, surrou
       sockets.delete(socket);
       if (lines.get(node) === socket) {
         lines.delete(node);
-        if (!ended) warn({ node: node.name, code }, `the line to ${node.name} is lost: ${plain(why ?? String(reason)) || 'it was closed'}`);
+        if (!ended) debug?.({ peer: node.name, code }, `lost the connection to ${node.name}: ${plain(why ?? String(reason)) || 'it was closed'}`);
         room.lost(node, false);
       }
       if (!ended) later(() => dial(peer, node, failures), backoff(Math.min(failures, countedFailures), chance()));
@@ -139,7 +142,7 @@ export function collect(cluster: Cluster, key: Buffer, room: ControlRoom, surrou
       const speaker = { node: node.id, cluster: roles, wallUs: wallUs(), isNewer, nowUs: nowUs(), aheadUs, isElsewhere };
       const text = String(data);
       const frame = binary ? undefined : decodeNodeFrame(text, speaker);
-      if (frame === undefined) sparing(node.name, (since) => warn({ node: node.name, ...since }, `a frame of ${node.name} is malformed`));
+      if (frame === undefined) sparing(node.name, (since) => warn({ peer: node.name, ...since }, `rejected a malformed message from ${node.name}`));
       else if (frame.type === 'result') waiting.get(frame.id)?.(frame);
       else {
         if (frame.type === 'hello') {
@@ -153,7 +156,7 @@ export function collect(cluster: Cluster, key: Buffer, room: ControlRoom, surrou
           unvouched.set(node, untold);
           if (untold > 2 * most + largestPresent) {
             node.unreadable += frame.events.length;
-            name(node, { ok: false, kind: 'one of many', why: 'and it does not say how far it has told everything' });
+            name(node, { ok: false, kind: 'any kind', why: 'the node sent too many events without a watermark' });
             return;
           }
         } else if (frame.type === 'upto') unvouched.delete(node);
@@ -166,7 +169,7 @@ export function collect(cluster: Cluster, key: Buffer, room: ControlRoom, surrou
     const once = `${node.id} ${kind}`;
     if (named.has(once) || named.size >= mostNamed) return;
     named.add(once);
-    warn({ node: node.name }, `an event of ${node.name} is left out, for it cannot be read: ${plain(`${kind}, ${why}`)}`);
+    warn({ peer: node.name }, `ignored an unreadable event from ${node.name}: ${plain(`${kind}, ${why}`)}`);
   }
 
   function tell(node: Watched, verb: string, args: Command['args']): Promise<Result> {

@@ -14,10 +14,10 @@ import { type Cluster, parseCluster } from '../node/cluster.ts';
 import { electionConfig, unheld } from '../node/elections.ts';
 import { readKey } from '../node/files.ts';
 import type { TrueTimeSource } from '../node/hosts.ts';
-import { plain } from '../node/log.ts';
+import { type LogFormat, plain } from '../node/log.ts';
 import { unguarded } from '../node/mutexes.ts';
 import { protocolConfig } from '../node/protocol-config.ts';
-import { settingOf, variables as told } from '../node/variables.ts';
+import { choice, settingOf, variables as told } from '../node/variables.ts';
 import { type Access, loopbackHosts } from './access.ts';
 
 z.config({ jitless: true });
@@ -46,6 +46,7 @@ export interface Config {
   readonly pingMs: number;
   readonly trueTime: TrueTimeSource;
   readonly logLevel: string;
+  readonly logFormat: LogFormat;
 }
 
 export type Read = { readonly ok: true; readonly config: Config } | { readonly ok: false; readonly errors: readonly string[] };
@@ -60,11 +61,12 @@ const variables = {
   LISTEN_HOST: { type: z.string().min(1).default('0.0.0.0'), allowed: 'a name or an address' },
   CONSOLE_PORT: { type: port(8080), allowed: 'a port, 1 to 65535' },
   METRICS_PORT: { type: port(4100), allowed: 'a port, 1 to 65535' },
-  WORLD: { type: z.enum(['processes', 'docker']).default('docker'), allowed: 'processes or docker' },
+  WORLD: { type: choice(['processes', 'docker']).default('docker'), allowed: 'processes or docker' },
   RHO_PPM: told.RHO_PPM,
   CLOCK_PERIOD_MS: told.CLOCK_PERIOD_MS,
   ELECTION: told.ELECTION,
   ELECTION_BEGINS: told.ELECTION_BEGINS,
+  ELECTION_RING: told.ELECTION_RING,
   MODE: told.MODE,
   MUTEX: told.MUTEX,
   MUTEX_THINK_MS: told.MUTEX_THINK_MS,
@@ -104,7 +106,8 @@ const variables = {
   PUBLIC_URL: { type: z.url({ protocol: /^https?$/ }).optional(), allowed: 'an http or https address' },
   GRAFANA_URL: { type: z.url({ protocol: /^https?$/ }).optional(), allowed: 'an http or https address' },
   PROMETHEUS_URL: { type: z.url({ protocol: /^https?$/ }).optional(), allowed: 'an http or https address' },
-  LOG_LEVEL: { type: z.enum(['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent']).default('info'), allowed: 'a level of pino' },
+  LOG_LEVEL: { type: choice(['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent']).default('info'), allowed: 'a level of pino' },
+  LOG_FORMAT: told.LOG_FORMAT,
 } as const;
 
 type Name = keyof typeof variables;
@@ -163,6 +166,7 @@ function configured(values: Values, cluster: Cluster, key: Buffer): Config {
     pingMs: values.PING_MS,
     trueTime: values.TRUE_TIME,
     logLevel: values.LOG_LEVEL,
+    logFormat: values.LOG_FORMAT,
   };
 }
 

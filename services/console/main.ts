@@ -4,13 +4,13 @@
  */
 import type { Server } from 'node:http';
 import closeWithGrace from 'close-with-grace';
-import { pino } from 'pino';
 import { catalogue } from '../../shared/node/catalogue.ts';
 import { switchable } from '../../shared/node/switching.ts';
 import { structureOf } from '../../shared/view.ts';
 import { bootId, trueNow as nowUs, wallNow } from '../node/clock.ts';
 import { membersOf } from '../node/cluster.ts';
 import { reckonBy } from '../node/hosts.ts';
+import { createLog } from '../node/log.ts';
 import { version } from '../node/package.ts';
 import { Printer } from '../node/printer.ts';
 import { WallAnchor } from '../node/wall-anchor.ts';
@@ -25,6 +25,8 @@ import { LinkFaults } from './link-faults.ts';
 import { serveLive } from './live.ts';
 import { consoleMetrics } from './metrics.ts';
 import { outside, remember } from './outside.ts';
+import { progressLogger } from './progress-log.ts';
+import { controlRoomUrl } from './report.ts';
 import { ControlRoom } from './room/control-room.ts';
 import { openDoors } from './sockets.ts';
 import { startReport } from './start-report.ts';
@@ -43,7 +45,7 @@ async function run(config: Config): Promise<void> {
   const { access, cluster, world } = config;
   reckonBy(config.trueTime);
   const printer = new Printer(1);
-  const log = pino({ level: config.logLevel, base: { node: 'console' } }, printer);
+  const log = createLog('console', config.logLevel, config.logFormat);
   const room = new ControlRoom(cluster, world, config.clocks, config.election, config.mutex, {
     origin: { release: version, config: config.recorded },
   });
@@ -55,6 +57,7 @@ async function run(config: Config): Promise<void> {
     chance: Math.random,
     pingMs: config.pingMs,
     warn: (fields, message) => log.warn(fields, message),
+    debug: (fields, message) => log.debug(fields, message),
     joined: (node) => void links.remind(node),
   });
   const links = new LinkFaults(room, collector.tell, nowUs);
@@ -97,10 +100,12 @@ async function run(config: Config): Promise<void> {
     listen(port.server, config.listenHost, config.consolePort, 'CONSOLE_PORT'),
     listen(health.server, config.listenHost, config.metricsPort, 'METRICS_PORT'),
   ]);
-  log.info({ port: config.consolePort, metrics: config.metricsPort, nodes: cluster.length }, 'the control room is open');
+  log.info({ port: config.consolePort, metrics: config.metricsPort, nodes: cluster.length }, `started, monitoring ${cluster.length} nodes`);
   launcher?.ready();
 
   const report = launcher === undefined ? startReport(config, (line) => printer.write(`${line}\n`)) : undefined;
+  const url = launcher === undefined ? controlRoomUrl({ consoleUrl: config.publicUrl, token: access.operatorToken }) : undefined;
+  const logProgress = progressLogger(log, url);
   let last = nowUs();
   const ticking = setInterval(() => {
     const now = nowUs();
@@ -108,12 +113,13 @@ async function run(config: Config): Promise<void> {
     last = now;
     room.tick(now);
     live.tick();
+    logProgress(room.picture.state);
     report?.(room.picture.state);
   }, tickMs);
 
   closeWithGrace({ delay: 3_000, logger: false }, async ({ err, signal }) => {
-    if (err !== undefined) log.fatal({ err }, 'the console failed');
-    else log.info({ signal }, 'the control room closes');
+    if (err !== undefined) log.fatal({ err }, 'exits because of an internal error');
+    else log.info({ signal }, 'stopped');
     clearInterval(ticking);
     collector.close();
     live.close();

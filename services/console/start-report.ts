@@ -19,25 +19,25 @@ export function startReport(
 ): (state: StateView) => void {
   const began = nowMs();
   const ready = new Map<string, number>();
-  let widest: number | null = null;
   let printed = false;
   let placed = false;
 
   return (state) => {
     if (printed) return;
     for (const { name, up } of state.nodes) if (up && !ready.has(name)) ready.set(name, nowMs() - began);
-    if (state.spreadUs !== null) widest = Math.max(widest ?? 0, state.spreadUs);
     const { publicUrl: consoleUrl, grafanaUrl, prometheusUrl } = config;
     const places = placesLines({ consoleUrl, token: config.access.operatorToken, grafanaUrl, prometheusUrl });
     const missing = state.nodes.filter(({ up, role, clock }) => !up || (role !== 'ledger' && clock.status !== 'synchronized'));
     if (missing.length > 0) {
       if (placed || nowMs() - began < timeoutMs) return;
       placed = true;
-      for (const line of ['', `  Not ready yet: ${missing.map(({ name }) => name).join(', ')}`, ...places, '']) print(line);
+      const down = missing.filter(({ up }) => !up).map(({ name }) => name);
+      const waiting = down.length > 0 ? `Not ready yet: ${down.join(', ')}` : 'All nodes are up. Waiting for their clocks to be synchronized.';
+      for (const line of ['', `  ${waiting}`, ...places, '']) print(line);
       return;
     }
     printed = true;
     const attempt = `docker compose kill ${state.leader ?? state.nodes[0]?.name}`;
-    for (const line of ['', readyLine([...ready], nowMs() - began), ...places, leaderLine(state, widest, attempt), '']) print(line);
+    for (const line of ['', readyLine([...ready], nowMs() - began), ...places, leaderLine(state, state.spreadUs, attempt), '']) print(line);
   };
 }

@@ -14,7 +14,7 @@ import { parseShaping } from './commands.ts';
 import { unheld } from './elections.ts';
 import { readKey, unwritable } from './files.ts';
 import type { TrueTimeSource } from './hosts.ts';
-import { plain } from './log.ts';
+import { type LogFormat, plain } from './log.ts';
 import { unguarded } from './mutexes.ts';
 import { protocolConfig } from './protocol-config.ts';
 import { type Name, readVariables, settingOf, type Values } from './variables.ts';
@@ -36,6 +36,7 @@ export interface Config {
   readonly ntpPort: number | null;
   readonly trueTime: TrueTimeSource;
   readonly logLevel: string;
+  readonly logFormat: LogFormat;
 }
 
 /** How the raw clock is wrong from the start. */
@@ -69,7 +70,7 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
 
   if (errors.length > 0 || cluster === undefined || self === undefined || typeof key !== 'object' || typeof links === 'string')
     return { ok: false, errors };
-  const { LISTEN_HOST, STATE_DIR, OFFSET_MS, DRIFT_PPM, WANDER_PPM, MODE, SEED, PING_MS, NTP_PORT, TRUE_TIME, LOG_LEVEL } =
+  const { LISTEN_HOST, STATE_DIR, OFFSET_MS, DRIFT_PPM, WANDER_PPM, MODE, SEED, PING_MS, NTP_PORT, TRUE_TIME, LOG_LEVEL, LOG_FORMAT } =
     values as Required<Values>;
   const oscillator = { offset: OFFSET_MS, drift: DRIFT_PPM, wander: WANDER_PPM };
   const seed = SEED ?? randomInt(2 ** 32);
@@ -88,6 +89,7 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
     ntpPort: NTP_PORT,
     trueTime: TRUE_TIME,
     logLevel: LOG_LEVEL,
+    logFormat: LOG_FORMAT,
   };
   return { ok: true, config };
 }

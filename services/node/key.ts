@@ -8,8 +8,18 @@
 import { randomBytes } from 'node:crypto';
 import { renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { why } from './files.ts';
+import { createLog, plain } from './log.ts';
 
 const KEY_BYTES = 32;
+
+function refuse(message: string): never {
+  process.stderr.write(`${message}\n`);
+  process.exit(78);
+}
+
+// Not read through `variables.ts`: every container waits for this program, and that module loads all the algorithms.
+const format = process.env.LOG_FORMAT?.trim().toLowerCase() || 'json';
+if (format !== 'text' && format !== 'json') refuse(`LOG_FORMAT=${plain(format)} is refused: allowed is text or json`);
 
 const file = process.env.KEY_FILE?.trim() || '/run/lockstep/cluster.key';
 const beside = `${file}.new`;
@@ -21,8 +31,10 @@ if (!kept) {
     writeFileSync(beside, randomBytes(KEY_BYTES), { mode: 0o400, flag: 'wx', flush: true });
     renameSync(beside, file);
   } catch (error) {
-    process.stderr.write(`KEY_FILE=${file} ${why(error)}; set it to a path in a directory that has room and that this program may write to\n`);
-    process.exit(78);
+    refuse(`KEY_FILE=${file} ${why(error)}; set it to a path in a directory that has room and that this program may write to`);
   }
 }
-process.stdout.write(`${JSON.stringify({ file, key: kept ? 'kept' : 'written' })}\n`);
+createLog('key', 'info', format).info(
+  { file, key: kept ? 'kept' : 'written' },
+  `${kept ? 'kept the existing' : 'wrote a new'} cluster key in ${file}`,
+);

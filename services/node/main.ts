@@ -25,7 +25,7 @@ if (!read.ok) refuse(read.errors);
 const { config } = read;
 const { port } = config.self;
 const host = reckonBy(config.trueTime);
-const log = await createLog(config.logLevel, config.self.name);
+const log = createLog(config.self.name, config.logLevel, config.logFormat);
 await staysDown(config, log);
 const node = startNode(config, version, log, host, (why) => refuse([why]));
 
@@ -40,13 +40,13 @@ node.server.once('error', (error: NodeJS.ErrnoException) => {
   refuse([`cannot listen on ${config.listenHost}:${port}: ${error.message}`]);
 });
 node.server.listen(port, config.listenHost, () => {
-  node.server.removeAllListeners('error').on('error', (error) => log.error({ error: error.message }, 'the server reports an error'));
-  log.info({ port }, `listens on ${config.listenHost}:${port}`);
+  node.server.removeAllListeners('error').on('error', (error) => log.error({ error: error.message }, `HTTP server error: ${error.message}`));
+  log.debug({ port }, `listens on ${config.listenHost}:${port}`);
   process.send?.({ type: 'ready' });
 });
 
 const grace = closeWithGrace({ delay: deadlineMs, logger: false }, async ({ err }) => {
-  if (err !== undefined) log.fatal({ err }, 'this node has a fault and ends');
+  if (err !== undefined) log.fatal({ err }, 'exits because of an internal error');
   await node.stop();
 });
 void node.superseded.then(async (why) => {

@@ -15,18 +15,20 @@ import { bootId, trueNow, wallNow } from './clock.ts';
 import { consoleId, fingerprint, membersOf } from './cluster.ts';
 import { type NodeCommand, parseNodeCommand } from './commands.ts';
 import type { Config } from './config.ts';
+import { eventLogger } from './event-log.ts';
 import { Exclusion } from './exclusion.ts';
 import { acceptor, type Identity, type Refusal, SeenNonces, shake } from './handshake.ts';
 import { History } from './history.ts';
 import { reckonBy } from './hosts.ts';
 import { serve } from './http.ts';
-import { type Logger, logEvent, plain, seldom } from './log.ts';
+import { type Logger, plain, seldom } from './log.ts';
+import { inMilliseconds } from './log-text.ts';
 import { metering } from './metering.ts';
 import { NtpServer } from './ntp.ts';
 import { prepare } from './own-process.ts';
 import { generationOf, registerOf, setupOf, shown } from './shown.ts';
 import { watchStalls } from './stalls.ts';
-import { restore, StateError } from './state.ts';
+import { type Restored, restore, StateError } from './state.ts';
 import { Transport } from './transport.ts';
 import { Watchers } from './watchers.ts';
 import { NodeWorld } from './world.ts';
@@ -50,6 +52,13 @@ const keepFrequencyEveryMs = 30_000;
 
 /** Cut off after this long, a peer that has not said goodbye in return. */
 const farewellMs = 500;
+
+const stateFound: Readonly<Record<Restored['found'], string>> = {
+  nothing: 'found no saved state',
+  'the same oscillator': 'restored its saved state',
+  'another oscillator': 'restored its saved state, but starts a new clock because the host or the clock settings changed',
+  'an unreadable file': 'found a damaged state file',
+};
 
 /** A node that comes back finds a cluster that keeps time, and has no first picture to wait for. */
 const returning = (node: NodeConfig): NodeConfig => {
@@ -88,29 +97,27 @@ export function startNode(
   };
   const start = { bootId: boot, now: trueNow(), wallUs: wallNow(), oscillator: config.oscillator, seed };
   const restored = kept(() => restore(config.stateDir, start));
-  log.info({ seed, incarnation: restored.incarnation, mode: config.mode, clock: config.node.clock }, `state: found ${restored.found}`);
+  log.info({ seed, incarnation: restored.incarnation, mode: config.mode, clock: config.node.clock }, `${stateFound[restored.found]} (SEED=${seed})`);
   if (restored.unreadable !== undefined) {
-    const register = self.role === 'ledger' ? ', its register and the highest fencing token that it had seen' : '';
-    log.warn(
-      { kept: restored.unreadable },
-      `the state of an earlier start makes no sense and is kept beside: forgotten are its term and its clock${register}`,
-    );
+    const lost = self.role === 'ledger' ? 'term, clock, register and highest fencing token' : 'term and clock';
+    log.warn({ kept: restored.unreadable }, `moved the damaged state file to ${restored.unreadable}, and starts without its saved ${lost}`);
   }
 
   const identity: Identity = { key: config.key, cluster: fingerprint(cluster), id: self.id, incarnation: restored.incarnation };
   const history = new History();
+  const logEvent = eventLogger(log, nameOf, config.node.berkeley.average);
   const sparing = seldom();
   const exclusion = new Exclusion(config.node.mutex);
   const superseded = Promise.withResolvers<string>();
   const transport: Transport = new Transport(self, cluster, identity, stream(seed, 'redial', self.id), config.pingMs, {
     hear: (from, frame, arrived) => (frame.type === 'line' ? world.heard(from, frame.line) : world.receive(from, frame, arrived)),
     up(peer, again) {
-      log.info({ peer: peer.name }, `${peer.name} is connected`);
+      log.debug({ peer: peer.name }, `connected to ${peer.name}`);
       if (again) meters.add({ metric: 'lockstep_peer_reconnects_total', labels: {}, value: 1 });
       world.connected(peer.id);
     },
     down(peer, why) {
-      log.info({ peer: peer.name }, `${peer.name} is gone: ${plain(why)}`);
+      log.debug({ peer: peer.name }, `lost the connection to ${peer.name}: ${plain(why)}`);
       metered.lost(peer);
       world.disconnected(peer.id);
     },
@@ -119,12 +126,12 @@ export function startNode(
       // A later version may say much that this one does not know.
       const level = reason === 'unknown_kind' ? 'debug' : 'warn';
       sparing(`${peer.name} ${reason}`, (since) =>
-        log[level]({ peer: peer.name, reason, ...since }, `a frame of ${peer.name} was refused: ${plain(detail)}`),
+        log[level]({ peer: peer.name, reason, ...since }, `rejected a message from ${peer.name}: ${plain(detail)}`),
       );
       meters.add({ metric: 'lockstep_frames_rejected_total', labels: { reason }, value: 1 });
     },
     left: (fields) => meters.add({ metric: 'lockstep_frame_fields_ignored_total', labels: {}, value: fields }),
-    refused: (peer, reason, detail) => refused(peer?.name ?? 'a dialler', reason, detail),
+    refused: (peer, reason, detail) => refused(peer?.name ?? 'an unknown peer', reason, detail),
     superseded(peer) {
       const who = `${self.id} (${self.name})`;
       superseded.resolve(
@@ -232,10 +239,10 @@ export function startNode(
           port: config.ntpPort,
           glance: (at) => world.glance(at),
           told: (result) => meters.add({ metric: 'lockstep_ntp_requests_total', labels: { result }, value: 1 }),
-          failed: (error) => log.error({ error: error.message }, 'the NTP socket reports an error'),
+          failed: (error) => log.error({ error: error.message }, `NTP socket error: ${error.message}`),
         });
   const unwatch = watchStalls((forUs) => {
-    log.warn({ forUs }, 'this process did not run for a while');
+    log.warn({ forUs }, `was paused or too busy to run for ${inMilliseconds(forUs)}`);
     meters.add({ metric: 'lockstep_stalls_total', labels: {}, value: 1 });
   });
   // A node that cannot listen must not take the place of the one that does.
@@ -244,13 +251,13 @@ export function startNode(
   function record(event: HistoryEvent): void {
     if (event.kind === 'node.unswitched') declined = event.why;
     history.record(event);
-    logEvent(log, event, nameOf);
+    logEvent(event);
     exclusion.observe(event);
     metered.observe(event, wallNow());
   }
 
   function refused(who: string, reason: Refusal, detail: string): void {
-    sparing(`${who} ${reason}`, (since) => log.warn({ reason, ...since }, `${who} was refused: ${plain(detail)}`));
+    sparing(`${who} ${reason}`, (since) => log.warn({ reason, ...since }, `the handshake with ${who} failed: ${plain(detail)}`));
     meters.add({ metric: 'lockstep_peer_auth_failures_total', labels: { reason }, value: 1 });
   }
 
@@ -281,7 +288,7 @@ export function startNode(
       restored.keepFrequency(world.glance().reading.frequency);
     } catch (error) {
       if (!(error instanceof StateError)) throw error;
-      sparing('drift file', (since) => log.warn(since, `the rate of this clock is not kept: ${error.message}`));
+      sparing('drift file', (since) => log.warn(since, `could not save the clock's drift estimate: ${error.message}`));
     }
   };
   const driftFile = setInterval(keepFrequency, keepFrequencyEveryMs);

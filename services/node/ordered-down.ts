@@ -52,7 +52,7 @@ export async function staysDown({ stateDir, cluster, self, key, listenHost, ping
   const until = orderedUntil(stateDir);
   if (until === undefined) return;
   const over = Promise.withResolvers<string>();
-  const late = setTimeout(() => over.resolve('its time is over'), elapsed(trueNow(), until) / 1_000);
+  const late = setTimeout(() => over.resolve('the kill has expired'), elapsed(trueNow(), until) / 1_000);
   // A user who stops the container by hand means to start it again.
   const stopped = (): void => {
     forget(stateDir);
@@ -77,14 +77,17 @@ export async function staysDown({ stateDir, cluster, self, key, listenHost, ping
           if (said?.type !== 'command') return;
           const restarts = said.verb === 'restart';
           const result = restarts ? { ok: true } : { ok: false, error: `${self.name} was killed by order: restart it first` };
-          socket.send(JSON.stringify({ type: 'result', id: said.id, ...result }), () => restarts && over.resolve('it was ordered to'));
+          socket.send(JSON.stringify({ type: 'result', id: said.id, ...result }), () => restarts && over.resolve('the operator restarted it'));
         });
       },
     );
   });
   server.once('error', (error) => over.resolve(`it cannot listen: ${error.message}`));
   server.listen(self.port, listenHost);
-  log.warn({ untilUs: until }, 'this node was killed by order, and stays down');
+  log.warn(
+    { untilUs: until },
+    `was killed by the operator, and stays down for ${Math.ceil(elapsed(trueNow(), until) / 1e6)} s or until it is restarted`,
+  );
 
   const why = await over.promise;
   clearTimeout(late);
@@ -93,5 +96,5 @@ export async function staysDown({ stateDir, cluster, self, key, listenHost, ping
   const closed = new Promise((resolve) => server.close(resolve));
   cutOff();
   await closed;
-  log.info(`this node starts again: ${why}`);
+  log.info(`starts again: ${why}`);
 }

@@ -59,6 +59,18 @@ describe('the key', () => {
     expect(readFileSync(file)).not.toEqual(first);
   });
 
+  test('logs JSON unless LOG_FORMAT is text', async () => {
+    expect(JSON.parse((await write()).out)).toMatchObject({ level: 'info', node: 'key', file, key: 'written' });
+    const { out } = await run(process.execPath, 'key.ts', { KEY_FILE: file, LOG_FORMAT: 'text' });
+    expect(out.slice('00:00:00.000 '.length)).toBe(`INFO  key: kept the existing cluster key in ${file}\n`);
+  });
+
+  test('is not written if LOG_FORMAT is invalid', async () => {
+    const ended = await run(process.execPath, 'key.ts', { KEY_FILE: file, LOG_FORMAT: 'xml' });
+    expect(ended).toEqual({ code: 78, out: '', error: 'LOG_FORMAT=xml is refused: allowed is text or json\n' });
+    expect(existsSync(file)).toBe(false);
+  });
+
   test('is not half written where it cannot be', async () => {
     expect((await makeKey(join(directory, 'missing', 'cluster.key'))).code).not.toBe(0);
   });

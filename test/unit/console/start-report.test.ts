@@ -46,3 +46,10 @@ it('says where to look also while a node is down', () => {
   report(whole);
   expect(lines.at(-3)).toContain('#token=secret');
 });
+
+it('does not name nodes that are up and only wait for their first correction', () => {
+  nowMs = 5_000;
+  report(stateView({ nodes: [kmc, nodeView('mit', { status: 'unknown' })] }));
+  expect(lines[1]).toBe('  All nodes are up. Waiting for their clocks to be synchronized.');
+  expect(links()).toBe(1);
+});

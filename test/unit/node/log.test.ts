@@ -1,44 +1,26 @@
-/** Log lines, as they are derived from events. */
+/** The text format, untrusted text, and rate-limited messages. */
 import { describe, expect, it } from 'vitest';
-import { lineOf, plain, seldom } from '../../../services/node/log.ts';
-import type { HistoryEvent } from '../../../shared/history.ts';
+import { seldom } from '../../../services/node/log.ts';
+import { inMilliseconds, plain, toText } from '../../../services/node/log-text.ts';
 
-const event = (fields: object): HistoryEvent => fields as unknown as HistoryEvent;
-const nameOf = (id: number): string => (id === 5 ? 'master' : `node ${id}`);
+const text = (fields) => toText(JSON.stringify({ level: 'info', time: '2030-01-02T03:04:05.678Z', node: 'kmc', msg: 'stopped', ...fields }));
 
-const term = { number: 2, node: 5, incarnation: 7 };
-
-describe('a log line', () => {
+describe('a text line', () => {
   it.each([
-    [{ kind: 'election.elected', leader: 5, term: { number: 2, node: 5, incarnation: 7 } }, 'info', 'master leads, term 2.5.7'],
-    [{ kind: 'clock.status', status: 'free-running', why: 'nothing was heard' }, 'info', 'clock is free-running: nothing was heard'],
-    [{ kind: 'berkeley.round-refused', round: 3, reason: 'no majority' }, 'warn', 'round 3 refused: no majority'],
-    [{ kind: 'cristian.failed', of: 5, reason: 'timeout' }, 'warn', 'reading of master failed: timeout'],
-    [{ kind: 'berkeley.adjusted', how: 'step', by: -250_000 }, 'info', 'clock corrected by -250.000ms, step'],
-    [{ kind: 'cristian.read', how: 'slew', by: 1_250 }, 'debug', 'clock corrected by +1.250ms, slew'],
-    [{ kind: 'mutex.entered', waited: 12_000, token: null }, 'debug', 'is inside the critical section after +12.000ms, no token'],
-    [{ kind: 'mutex.blocked', on: [5, 2] }, 'warn', 'cannot enter the critical section: it waits for master, node 2, who cannot be heard'],
-    [{ kind: 'mutex.recovered', from: 5, message: { kind: 'lamport.ack' } }, 'debug', 'heard lamport.ack of master when it was sent again'],
-    [{ kind: 'mutex.blocked', on: [] }, 'info', 'waits for nobody who is suspected any more'],
-    [{ kind: 'mutex.regenerated', term, instead: null }, 'info', 'makes a new token, of term 2.5.7'],
-    [
-      { kind: 'mutex.fenced', token: { term, count: 3 }, highest: { term, count: 4 } },
-      'warn',
-      'its write was refused: token 2.5.7/3, and the ledger has seen token 2.5.7/4',
-    ],
-    [
-      { kind: 'ledger.refused', from: 5, token: { term, count: 3 }, highest: { term, count: 4 } },
-      'warn',
-      'refused a late write of master: token 2.5.7/3, and it has seen token 2.5.7/4',
-    ],
-    [{ kind: 'ledger.accepted', from: 5, token: null, stale: false }, 'debug', 'ledger.accepted'],
-    [
-      { kind: 'ledger.accepted', from: 5, token: { term, count: 3 }, stale: true },
-      'warn',
-      'took a late write of master, token 2.5.7/3, since fencing is off',
-    ],
-    [{ kind: 'message.received' }, 'debug', 'message.received'],
-  ])('of %o', (fields, level, says) => expect(lineOf(event(fields), nameOf)).toEqual({ level, says }));
+    [{ event: 'node.stopped', peer: 'mit' }, '03:04:05.678 INFO  kmc: stopped\n'],
+    [{ level: 'warn', times: 12 }, '03:04:05.678 WARN  kmc: stopped (12 times since the last such line)\n'],
+    [{ level: 'debug', event: { kind: 'a', by: 1 } }, '03:04:05.678 DEBUG kmc: stopped {"kind":"a","by":1}\n'],
+    [{ level: 'fatal', err: { stack: 'Error: x\n at y' } }, '03:04:05.678 FATAL kmc: stopped\n    Error: x\n     at y\n'],
+    [{ time: undefined, node: undefined }, 'INFO  stopped\n'],
+  ])('of %o', (fields, expected) => expect(text(fields)).toBe(expected));
+
+  it('cannot be split or coloured by its message', () => {
+    expect(text({ msg: 'a\nb\u001b[31m' })).toBe('03:04:05.678 INFO  kmc: a?b?[31m\n');
+  });
+});
+
+it('writes durations in milliseconds, without a sign', () => {
+  expect([310, -42_460, 980_400].map(inMilliseconds)).toEqual(['0.31 ms', '42.5 ms', '980 ms']);
 });
 
 describe('foreign text in a log', () => {

@@ -19,3 +19,18 @@ it('loses lines where there is no room, goes on, and says how many once there is
   printer.write('fifth\n');
   expect(file).toBe('first\nseco\n{"level":"warn","msg":"2 lines could not be written here"}\nfourth\nfifth\n');
 });
+
+it('renders the notice about lost lines like any other line', () => {
+  let file = '';
+  let isFull = true;
+  const write = (_, bytes) => {
+    if (isFull) throw new Error('ENOSPC');
+    file += Buffer.from(bytes).toString();
+    return bytes.length;
+  };
+  const printer = new Printer(1, write, (line) => `${JSON.parse(line).msg}\n`);
+  printer.write('{"msg":"first"}\n');
+  isFull = false;
+  printer.write('{"msg":"second"}\n');
+  expect(file).toBe('1 lines could not be written here\nsecond\n');
+});

@@ -133,7 +133,7 @@ describe('a line to a node', () => {
     for (let i = 0; i < batches; i++) say(0, { type: 'events', events: Array.from({ length: 250 }, (_, j) => status(250 * i + j + 1)) });
     await expect.poll(() => room.history.newest + (room.nodes[0]?.unreadable ?? 0)).toBe(250 * batches);
     expect(room.nodes[0]?.unreadable).toBeGreaterThan(500);
-    expect(warned).toEqual([expect.stringMatching(/does not say how far/)]);
+    expect(warned).toEqual([expect.stringMatching(/too many events without a watermark/)]);
     say(0, { type: 'upto', trueUs: 5, messages: {} });
     say(0, { type: 'events', events: [status(250 * batches + 1)] });
     const { newest } = room.history;
@@ -149,15 +149,12 @@ describe('a line to a node', () => {
     say(0, hello());
     say(0, { type: 'upto', trueUs: 5, messages: {} });
     await expect.poll(() => room.nodes[0]?.upto).toBe(5);
-    expect(warned).toEqual([
-      expect.stringMatching(/^an event of kmc is left out, for it cannot be read: no header, /),
-      'a frame of kmc is malformed',
-    ]);
+    expect(warned).toEqual([expect.stringMatching(/^ignored an unreadable event from kmc: no header, /), 'rejected a malformed message from kmc']);
   });
 
   it('is not held to whoever does not have the key', async () => {
     begin(Buffer.alloc(32, 2));
-    await expect.poll(() => warned[0]).toMatch(/^kmc is not admitted: /);
+    await expect.poll(() => warned[0]).toMatch(/^the handshake with kmc failed: /);
     expect(lines).toEqual([]);
     expect(room.nodes[0]?.connected).toBe(false);
   });

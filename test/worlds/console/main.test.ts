@@ -72,10 +72,17 @@ describe('the console', () => {
     expect(program.lines.filter((line) => /Leader/.test(line))).toHaveLength(1);
   });
 
+  it('logs JSON in the shape of a node, or text if LOG_FORMAT says so', async () => {
+    const line = await run((await besides()).env).line(/the leader is kmc/);
+    expect(JSON.parse(line)).toMatchObject({ level: 'info', time: expect.stringMatching(/^\d{4}-.+Z$/), node: 'console', leader: 'kmc' });
+    const text = await run({ ...(await besides()).env, LOG_FORMAT: 'text' }).line(/the leader is kmc/);
+    expect(text).toMatch(/^\d\d:\d\d:\d\d\.\d{3} INFO {2}console: the leader is kmc/);
+  });
+
   it('is ready once it hears a node, and exports what the registry promises', async () => {
     const { env, metrics } = await besides();
     const program = run(env);
-    await program.line(/the control room is open/);
+    await program.line(/started, monitoring/);
     expect(await ask(metrics, '/healthz')).toMatchObject({ status: 200, text: '{"ok":true}' });
     await expect.poll(async () => (await ask(metrics, '/readyz')).status).toBe(200);
     const readiness = async () => JSON.parse((await ask(metrics, '/readyz')).text);
@@ -104,16 +111,17 @@ describe('the console', () => {
     const { env, metrics } = await besides();
     const absent = await choosePorts(nodes, { base: 0, console: 0 });
     const { CLUSTER } = consoleEnvironment(nodes, {}, { ...launcher.place, ports: absent });
-    await run({ ...env, CLUSTER }).line(/the control room is open/);
+    await run({ ...env, CLUSTER }).line(/started, monitoring/);
     const { status, text } = await ask(metrics, '/readyz');
     expect([status, JSON.parse(text)]).toMatchObject([503, { ready: false, ok: false, up: 0, nodes: nodes.length }]);
   });
 
   it('does not start with an environment that is wrong, and says all that is', async () => {
     const { env } = await besides();
-    const { code, err } = await run({ ...env, CLUSTER: 'kmc', RHO_PPM: 'some', KEY_FILE: '/nowhere/key' }).finished;
+    const { code, err } = await run({ ...env, CLUSTER: 'kmc', RHO_PPM: 'some', KEY_FILE: '/nowhere/key', LOG_FORMAT: 'xml' }).finished;
     expect(code).toBe(78);
-    expect(err.trim().split('\n')).toHaveLength(3);
+    expect(err.trim().split('\n')).toHaveLength(4);
+    expect(err).toContain('LOG_FORMAT=xml is refused: allowed is text or json');
   });
 
   it('does not start on a port that is in use', async () => {

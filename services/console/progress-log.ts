@@ -1,0 +1,75 @@
+/**
+ * Logs what only the console can know: the leader and the clock spread at intervals, nodes that go down or return, and the result
+ * of each election.
+ */
+import type { Logger } from '../node/log.ts';
+import { inMilliseconds } from '../node/log-text.ts';
+import type { ElectionView, StateView } from './live-frames.ts';
+
+const statusEveryMs = 10_000;
+/** Often enough that the URL is always on the last screen of a quiet cluster's log. */
+const urlEveryMs = 60_000;
+
+/** Returns the function to call with each state. `url` is the web UI's, or `undefined` if a launcher shows it instead. */
+export function progressLogger(log: Logger, url: string | undefined, nowMs: () => number = () => performance.now()): (state: StateView) => void {
+  const wasUp = new Map<string, boolean>();
+  let statusDueMs = nowMs() + statusEveryMs;
+  let urlDueMs = nowMs() + urlEveryMs;
+  let hasStatus = false;
+  let electionBeganUs: number | undefined;
+
+  function logNodeChanges({ nodes }: StateView): void {
+    for (const { name, up } of nodes) {
+      const before = wasUp.get(name);
+      if (before === true && !up) log.warn({ peer: name }, `${name} is down`);
+      if (before === false && up) log.info({ peer: name }, `${name} is up again`);
+      if (up || before !== undefined) wasUp.set(name, up);
+    }
+  }
+
+  return (state) => {
+    const now = nowMs();
+    logNodeChanges(state);
+
+    const election = state.elections.last;
+    if (election !== null && election.beganUs !== electionBeganUs) {
+      logElection(log, election);
+      // An election scrolls the URL off the screen. After the first one, the start report prints it.
+      if (electionBeganUs !== undefined) urlDueMs = now;
+      electionBeganUs = election.beganUs;
+    }
+
+    // The first status comes as soon as every member is seen, to show the spread before the first correction.
+    const isComplete = state.nodes.every(({ role, clock }) => role !== 'member' || clock.errorUs !== null);
+    if (now >= statusDueMs || (!hasStatus && isComplete)) {
+      logStatus(log, state);
+      hasStatus = true;
+      statusDueMs = now + statusEveryMs;
+    }
+
+    if (url !== undefined && now >= urlDueMs) {
+      log.info(`open the web UI at ${url}`);
+      urlDueMs = now + urlEveryMs;
+    }
+  };
+}
+
+function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView): void {
+  const down = nodes.filter(({ up }) => !up).map(({ name }) => name);
+  const parts = [
+    leader === null ? 'there is no leader' : `the leader is ${leader}`,
+    ...(spreadUs === null ? [] : [`the clocks are ${inMilliseconds(spreadUs)} apart (spread)`]),
+    ...(down.length === 0 ? [] : [`down: ${down.join(', ')}`]),
+  ];
+  log.info({ leader, spreadUs, down }, parts.join('; '));
+}
+
+function logElection(log: Logger, { algorithm, leader, term, durationUs, messages }: ElectionView): void {
+  const sent = Object.values(messages).reduce((sum, { attempted }) => sum + attempted, 0);
+  const outcome =
+    leader === null ? `the ${algorithm} election had no winner` : `${leader} won the ${algorithm} election (term ${term?.split('.')[0]})`;
+  log.info(
+    { algorithm, leader, term, durationUs, sent },
+    `${outcome}; it took ${inMilliseconds(durationUs)} and ${sent} message${sent === 1 ? '' : 's'}`,
+  );
+}

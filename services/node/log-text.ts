@@ -1,0 +1,39 @@
+/** The text format of the log (`LOG_FORMAT=text`), and how durations and untrusted text are written in a log message. */
+
+interface Entry {
+  readonly time?: string;
+  readonly level: string;
+  readonly node?: string;
+  readonly msg: string;
+  /** Occurrences of a rate-limited message since it was last printed. */
+  readonly times?: number;
+  /** The event's kind, or at level debug the whole event. */
+  readonly event?: unknown;
+  readonly err?: { readonly stack?: string };
+}
+
+const withoutControls = (text: string): string => text.replace(/[\p{Cc}\p{Cf}]/gu, '?');
+
+/** Makes untrusted text safe to log: removes characters that act on a terminal, and limits the length. */
+export const plain = (text: string): string => withoutControls(text).slice(0, 256);
+
+/** Turns one JSON log line into `12:00:01.250 INFO  kmc: message`. Most other keys are left out, so each message must stand alone. */
+export function toText(json: string): string {
+  const { time, level, node, msg, times, event, err } = JSON.parse(json) as Entry;
+  const parts = [
+    time?.slice(11, 23),
+    level.toUpperCase().padEnd(5),
+    node && `${node}:`,
+    msg,
+    times && `(${times} times since the last such line)`,
+    typeof event === 'object' && JSON.stringify(event),
+  ];
+  const lines = [parts.filter(Boolean).join(' '), ...(err?.stack?.split('\n').map((line) => `    ${line}`) ?? [])];
+  return `${lines.map(withoutControls).join('\n')}\n`;
+}
+
+/** The magnitude of `us` microseconds, with fewer decimals for larger values: `0.31 ms`, `42.5 ms`, `980 ms`. */
+export function inMilliseconds(us: number): string {
+  const ms = Math.abs(us) / 1_000;
+  return `${ms.toFixed(ms < 10 ? 2 : ms < 100 ? 1 : 0)} ms`;
+}
