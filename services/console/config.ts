@@ -80,6 +80,7 @@ const variables = {
   HEARTBEAT_MS: told.HEARTBEAT_MS,
   ELECTION_OK_MS: told.ELECTION_OK_MS,
   LINK_DELAY: told.LINK_DELAY,
+  LINKS: told.LINKS,
   LINK_LOSS: told.LINK_LOSS,
   CLOCK: told.CLOCK,
   SETTLE_MS: told.SETTLE_MS,

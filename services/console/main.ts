@@ -31,6 +31,7 @@ import { ControlRoom } from './room/control-room.ts';
 import { openDoors } from './sockets.ts';
 import { startReport } from './start-report.ts';
 import { playable } from './timelines.ts';
+import { writeTokenFile } from './token-file.ts';
 
 const tickMs = 100;
 /** So long between two ticks, and what was not heard meanwhile is no news of the cluster. */
@@ -101,6 +102,8 @@ async function run(config: Config): Promise<void> {
     listen(health.server, config.listenHost, config.metricsPort, 'METRICS_PORT'),
   ]);
   log.info({ port: config.consolePort, metrics: config.metricsPort, nodes: cluster.length }, `started, monitoring ${cluster.length} nodes`);
+  const unwritten = writeTokenFile(process.env, access.operatorToken);
+  if (unwritten !== undefined) log.warn(unwritten);
   launcher?.ready();
 
   const report = launcher === undefined ? startReport(config, (line) => printer.write(`${line}\n`)) : undefined;

@@ -4,8 +4,8 @@
  * Level info is what a student needs to follow the lab. Whatever happens in every round or critical section is debug.
  */
 import type { EventOf, HistoryEvent } from '../../shared/history.ts';
+import { catalogue } from '../../shared/node/catalogue.ts';
 import type { FencingToken } from '../../shared/protocol.ts';
-import { choices } from '../../shared/wire.ts';
 import { isLeaderChange, type NameOf, wordReason } from './log-reasons.ts';
 import { inMilliseconds } from './log-text.ts';
 
@@ -38,26 +38,23 @@ export const lineOf = (event: HistoryEvent, context: LineContext): LogLine =>
 export const isCorrection = (event: HistoryEvent): event is Correction =>
   event.kind === 'berkeley.adjusted' || event.kind === 'cristian.read' || event.kind === 'marzullo.selected';
 
-export const isElectionMessage = ({ kind }: Message): boolean => choices.election.some((algorithm) => kind.startsWith(`${algorithm}.`));
+/** The textbook name of each kind of election message: its last part, in capitals. */
+const messageNames: ReadonlyMap<string, string> = new Map(
+  Object.entries(catalogue)
+    .filter(([, { family }]) => family === 'election')
+    .flatMap(([algorithm, { purposes }]) => Object.keys(purposes).map((full) => [full, full.slice(algorithm.length + 1).toUpperCase()] as const)),
+);
+
+export const isElectionMessage = ({ kind }: Message): boolean => messageNames.has(kind);
 
 /** An election message under its textbook name, with the nodes that it names: `PROBE (candidate mit, phase 1)`. */
 export function describeMessage(message: Message, nameOf: NameOf): string {
-  const name = message.kind.slice(message.kind.indexOf('.') + 1).toUpperCase();
-  switch (message.kind) {
-    case 'ring.election':
-      return `${name} (list: ${message.list.map(nameOf).join(', ')})`;
-    case 'chang-roberts.election':
-      return `${name} (candidate ${nameOf(message.candidate)})`;
-    case 'hirschberg-sinclair.probe':
-    case 'hirschberg-sinclair.reply':
-      return `${name} (candidate ${nameOf(message.candidate)}, phase ${message.phase})`;
-    case 'ring.coordinator':
-    case 'chang-roberts.elected':
-    case 'hirschberg-sinclair.elected':
-      return `${name} (winner ${nameOf(message.term.node)})`;
-    default:
-      return name;
-  }
+  const name = messageNames.get(message.kind) ?? message.kind;
+  // An announcement that travels around a ring comes from a neighbour, not from the winner.
+  if ('hops' in message && 'term' in message) return `${name} (winner ${nameOf(message.term.node)})`;
+  if ('list' in message) return `${name} (list: ${message.list.map(nameOf).join(', ')})`;
+  if ('candidate' in message) return `${name} (candidate ${nameOf(message.candidate)}${'phase' in message ? `, phase ${message.phase}` : ''})`;
+  return name;
 }
 
 function nodeLine(event: HistoryEvent): LogLine | undefined {

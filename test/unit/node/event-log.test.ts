@@ -109,7 +109,7 @@ describe('election messages', () => {
 
   it.each([
     [sent(3, 'ring.election', { list: [1, 2] }), 'ELECTION (list: kmc, mit)'],
-    [sent(3, 'ring.coordinator', { term }), 'COORDINATOR (winner master)'],
+    [sent(3, 'ring.coordinator', { term, hops: 1, list: [1, 5] }), 'COORDINATOR (winner master)'],
     [sent(3, 'chang-roberts.election', { candidate: 2 }), 'ELECTION (candidate mit)'],
     [sent(3, 'hirschberg-sinclair.probe', { candidate: 2, phase: 1 }), 'PROBE (candidate mit, phase 1)'],
     [sent(3, 'timed.masterup', { term }), 'MASTERUP'],
