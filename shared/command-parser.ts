@@ -36,13 +36,12 @@ export type FaultPlan = { readonly seed: number; readonly lasts?: Duration } & (
 );
 
 /** Nodes are given by their own names, however the text spelled them. */
-export type ClusterCommand = Action | FaultPlan | { readonly verb: 'crash'; readonly node: string };
+export type ClusterCommand = Action | FaultPlan;
 
 export type ParsedCommand = { readonly ok: true; readonly command: ClusterCommand } | { readonly ok: false; readonly error: string };
 
 export const commandNames: readonly string[] = [
   ...nodeVerbs,
-  'crash',
   ...linkVerbs,
   'drop',
   'elect',
@@ -106,7 +105,7 @@ function parseArguments(verb: string, words: SplitWords, context: CommandContext
   if (verb === 'switch') return parseSwitchCommand(words, context);
   if (verb === 'nemesis') return parseNemesis(words);
   if (verb === 'profile') return parseProfile(words, context);
-  return parseRequest(verb as 'elect' | 'enter' | 'commit' | 'crash', words, context);
+  return parseRequest(verb as 'elect' | 'enter' | 'commit', words, context);
 }
 
 function withDuration(command: Result, verb: string, text: string | undefined): Result {
@@ -147,7 +146,7 @@ function parseNodeFault(verb: NodeVerb, [target, ...values]: readonly string[], 
   return parsed.ok ? parsed.deed : parsed.error;
 }
 
-function parseRequest(verb: 'elect' | 'enter' | 'commit' | 'crash', { args, options }: SplitWords, context: CommandContext): Result {
+function parseRequest(verb: 'elect' | 'enter' | 'commit', { args, options }: SplitWords, context: CommandContext): Result {
   const from = options.get('from');
   const [target, surplus] = from === undefined ? args : [from, ...args];
   if (surplus !== undefined) return tooMany(verb, surplus, verb === 'elect' ? '[--from NODE]' : 'NODE');

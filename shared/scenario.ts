@@ -10,7 +10,7 @@ import { called, ElectionJudge } from './checkers/election.ts';
 import { MutexJudge } from './checkers/mutex.ts';
 import type { Finding, Verdict } from './checkers/verdict.ts';
 import type { ElectionConfig } from './elections/config.ts';
-import { endOf, type Deed as FaultDeed, isLinkDeed, type LinkDeed } from './faults/deeds.ts';
+import type { Deed as FaultDeed, LinkDeed } from './faults/deeds.ts';
 import type { Delay } from './faults/delay.ts';
 import type { Rule } from './faults/rules.ts';
 import type { HistoryEvent } from './history.ts';
@@ -44,13 +44,18 @@ export type Use =
   /** A transaction begins there, and commits once its timestamp is surely past. */
   | { readonly verb: 'commit'; readonly node: string };
 
-/** A timeline in which every spell of a node has its end, as the deed that undoes it. Links end theirs by themselves. */
-export const spelledOut = (timeline: readonly Deed[]): readonly Deed[] =>
-  timeline.flatMap((deed) => {
-    if (isLinkDeed(deed) || isUse(deed) || !('lasts' in deed) || deed.lasts === undefined) return [deed];
-    const end = endOf(deed);
-    return end === undefined ? [deed] : [deed, { ...end, at: sum(deed.at, deed.lasts) }];
-  });
+/** The end of a timed fault of a node. What happens then depends on the node's other faults (`NodeFaults`). */
+export interface Expiry {
+  readonly at: Duration;
+  readonly verb: 'expire';
+  readonly node: string;
+}
+
+/** A timeline with an expiry after each timed fault of a node. Links end their faults by themselves. */
+export const spelledOut = (timeline: readonly Deed[]): readonly (Deed | Expiry)[] =>
+  timeline.flatMap((deed): readonly (Deed | Expiry)[] =>
+    'node' in deed && 'lasts' in deed && deed.lasts !== undefined ? [deed, { at: sum(deed.at, deed.lasts), verb: 'expire', node: deed.node }] : [deed],
+  );
 
 export const isUse = <A extends Action>(action: A): action is Extract<A, Use> => ['elect', 'enter', 'commit', 'switch'].includes(action.verb);
 

@@ -31,8 +31,6 @@ export function parseTimelineLine(line: string, context: TimelineContext): Parse
 }
 
 function scheduleCommand(command: ClusterCommand, at: Duration, { nodes, span }: TimelineContext): readonly Deed[] {
-  // Seen from the cluster, a node that ends itself is a node that was killed.
-  if (command.verb === 'crash') return [{ at, verb: 'kill', node: command.node }];
   if (command.verb !== 'nemesis' && command.verb !== 'profile') return [{ at, ...command }];
   const isInRun = span !== undefined && at < span;
   const lasts = command.lasts ?? (isInRun ? shortest(defaultPlanDuration, minus(span, at)) : defaultPlanDuration);

@@ -5,6 +5,7 @@
  * A command that arrives twice under one id is carried out once, and one that was meant for another leader's term is not at all.
  */
 import { z } from 'zod';
+import { findNode } from '../../shared/command-parser.ts';
 import { isSpell } from '../../shared/faults/deed-text.ts';
 import { isLinkVerb, type LinkVerb, linkVerbs } from '../../shared/faults/deeds.ts';
 import { type Duration, parseDuration } from '../../shared/time.ts';
@@ -65,7 +66,8 @@ export function operator(room: ControlRoom, outside: Outside, tell: Tell, shape:
   const timelines = new Timelines(room, nowUs, (verb, args) => perform({ id: '', verb, args }));
   const done = new Map<string, { readonly what: string; readonly result: Promise<Answer> }>();
 
-  async function perform({ verb, args, when }: Command): Promise<Answer> {
+  async function perform({ verb: typed, args, when }: Command): Promise<Answer> {
+    const verb = typed.toLowerCase();
     const verbs = [...outsideVerbs, ...insideVerbs, ...linkVerbs, ...timelineVerbs];
     if (!verbs.includes(verb)) return misunderstood(`there is no verb ${verb}: use one of ${verbs.join(', ')}`);
     const { leader, term } = room.picture.state;
@@ -78,8 +80,9 @@ export function operator(room: ControlRoom, outside: Outside, tell: Tell, shape:
     // Only the leader switches, so that it need not be named.
     const led = verb === 'switch' && `${args[0]}`.includes('=');
     if (led && leader === null) return { ok: false, error: 'nobody leads, and only the leader switches', understood: true };
-    const [name, ...rest] = led && leader !== null ? [leader, ...args] : args;
-    const node = room.nodes.find((n) => n.name === name || n.id === Number(name));
+    const caller = verb === 'elect' && args.length === 0 ? lowestMemberUp(room) : undefined;
+    const [name, ...rest] = led && leader !== null ? [leader, ...args] : caller === undefined ? args : [caller];
+    const node = findNode(room.nodes, `${name ?? ''}`);
     const names = room.nodes.map((n) => n.name).join(', ');
     if (name === undefined) return misunderstood(`${verb} needs a node: one of ${names}`);
     if (node === undefined) return misunderstood(`there is no node ${name}: use one of ${names}`);
@@ -131,6 +134,9 @@ function mistaken({ nodes, picture }: ControlRoom, { name, role }: Watched, verb
   if (election === undefined || mode === undefined || isVariant(election, mode)) return undefined;
   return `there is no safe variant of ${election}: ${whichIsSafe}`;
 }
+
+const lowestMemberUp = ({ picture }: ControlRoom): string | undefined =>
+  picture.state.nodes.filter(({ role, up }) => role === 'member' && up).toSorted((a, b) => a.id - b.id)[0]?.name;
 
 const misunderstood = (error: string): Answer => ({ ok: false, error, understood: false });
 

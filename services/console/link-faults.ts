@@ -8,6 +8,7 @@
 import { namesIn } from '../../shared/command-parser.ts';
 import { deedArguments, parseDeed } from '../../shared/faults/deed-text.ts';
 import { isLinkVerb, type LinkDeed, type LinkVerb, longestSpell } from '../../shared/faults/deeds.ts';
+import { overlapOf } from '../../shared/faults/overlap.ts';
 import { messageKinds } from '../../shared/wire.ts';
 import type { Answer } from './commands.ts';
 import type { FaultView } from './live-frames.ts';
@@ -15,10 +16,13 @@ import type { Tell } from './outside.ts';
 import type { ControlRoom } from './room/control-room.ts';
 import type { Watched } from './room/watched.ts';
 
-/** What lasts for a while; a node that missed a message that was held back or singled out, or a broken connection, has missed it. */
-type Lasting = Exclude<LinkDeed<string>, { verb: 'heal' | 'break' | 'hold' }>;
+/** What lasts for a while; a node that missed a message that was singled out, or a broken connection, has missed it. */
+type Lasting = Exclude<LinkDeed<string>, { verb: 'heal' | 'break' }>;
 const isLasting = (deed: LinkDeed<string>): deed is Lasting =>
-  deed.verb !== 'heal' && deed.verb !== 'break' && deed.verb !== 'hold' && !('nth' in deed);
+  deed.verb !== 'heal' && deed.verb !== 'break' && !('nth' in deed);
+
+/** A node that is down or silent gets the fault when it is back. */
+const isRefusal = ({ ok, error = '' }: Awaited<ReturnType<Tell>>): boolean => !ok && !/ (?:is down|does not answer)$/.test(error);
 
 export class LinkFaults {
   readonly #room: ControlRoom;
@@ -50,7 +54,7 @@ export class LinkFaults {
     if (deed.verb === 'heal') inForce.end(({ verb }) => isLinkVerb(verb));
     if (!isLasting(deed)) return this.#tellAll(verb, args, tell);
     const { lasts = longestSpell, ...what } = deed;
-    const fault = inForce.begin({ verb, args: deedArguments(what), untilUs: this.#nowUs() + lasts });
+    const fault = inForce.begin({ verb, args: deedArguments(what as Lasting), untilUs: this.#nowUs() + lasts }, overlapOf(deed));
     return { ...(await this.#tellAll(verb, args, tell)), fault };
   }
 
@@ -69,7 +73,7 @@ export class LinkFaults {
       return { node, ...result };
     });
     // One that is paused reads this when it goes on: nobody waits for that.
-    const missed = (await Promise.all(told.filter((_, i) => up.has(nodes[i]?.name ?? '')))).filter(({ ok }) => !ok);
+    const missed = (await Promise.all(told.filter((_, i) => up.has(nodes[i]?.name ?? '')))).filter(isRefusal);
     const error = missed.map(({ node, error: why }) => `${node.name} did not take it: ${why}`).join('; ');
     const [first] = nodes;
     const result = { ok: missed.length === 0, ...(error === '' ? {} : { error }) };

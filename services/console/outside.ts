@@ -2,7 +2,8 @@
  * Who kills, restarts, pauses and resumes a node, which its protocol cannot do: the launcher that started it, or a helper on the host
  * of its container, or else the node itself, as far as it can. Where nobody can, the answer is the line to type.
  */
-import { longestSpell } from '../../shared/faults/deeds.ts';
+import { longestSpell, type NodeDeed } from '../../shared/faults/deeds.ts';
+import { overlapOf } from '../../shared/faults/overlap.ts';
 import { type Duration, later, type TrueTime } from '../../shared/time.ts';
 import type { Way } from './live-frames.ts';
 import type { ControlRoom } from './room/control-room.ts';
@@ -87,9 +88,11 @@ export function outside(room: ControlRoom, nowUs: () => number, tell: Tell, laun
 
 /** What was done to a node is in force until it is undone, or until its time is over. */
 export function remember({ inForce }: ControlRoom, verb: OutsideVerb, node: string, untilUs: number | null): void {
-  inForce.end(({ args, verb: before }) => before in undone && args[0] === node);
   const inverse = undone[verb];
-  if (inverse !== undefined) inForce.begin({ verb, args: [node], untilUs, undo: { verb: inverse, args: [node] } });
+  // A process that ends takes its pause and the faults of its clock with it. Only a restart ends a kill.
+  const ends = (undo: string): boolean => (verb === 'resume' ? undo === verb : verb !== 'pause' && (undo !== 'restart' || verb === 'restart'));
+  inForce.end(({ args, undo }) => args[0] === node && undo.verb !== 'heal' && undo.verb !== 'calm' && ends(undo.verb));
+  if (inverse !== undefined) inForce.begin({ verb, args: [node], untilUs, undo: { verb: inverse, args: [node] } }, overlapOf({ verb, node } as NodeDeed<string>));
 }
 
 /** Ends the program that the pause of a node waits for. */

@@ -4,6 +4,7 @@
  */
 import { endOf, longestSpell, type NodeDeed } from '../../shared/faults/deeds.ts';
 import { nodeDeedText } from '../../shared/faults/node-deed-text.ts';
+import { overlapOf } from '../../shared/faults/overlap.ts';
 import { later, type TrueTime } from '../../shared/time.ts';
 import { parseNodeCommand } from '../node/commands.ts';
 import { lingers } from '../node/own-deeds.ts';
@@ -25,5 +26,5 @@ export function rememberOwn({ inForce, nodes }: ControlRoom, node: string, verb:
   if (!lingers(own)) return;
   const { lasts = longestSpell, ...lasting } = deed as NodeDeed<string> & { readonly lasts?: typeof longestSpell };
   const end = endOf({ ...lasting, lasts } as NodeDeed<string>);
-  if (end !== undefined) inForce.begin({ ...text(lasting as NodeDeed<string>), untilUs: later(nowUs as TrueTime, lasts), undo: text(end) });
+  if (end !== undefined) inForce.begin({ ...text(lasting as NodeDeed<string>), untilUs: later(nowUs as TrueTime, lasts), undo: text(end) }, overlapOf(deed));
 }

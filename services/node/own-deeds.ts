@@ -5,7 +5,9 @@
  * others. One that is slow stands still for most of each tenth of a second, as under a limit of the kernel's scheduler (CFS bandwidth).
  */
 import type { ClockFault } from '../../shared/clocks/oscillator.ts';
-import { endOf, longestSpell, type NodeDeed } from '../../shared/faults/deeds.ts';
+import { longestSpell, type NodeDeed } from '../../shared/faults/deeds.ts';
+import { NodeFaults } from '../../shared/faults/node-faults.ts';
+import { groupOf } from '../../shared/faults/overlap.ts';
 import type { NodeId } from '../../shared/protocol.ts';
 import { type Duration, later, type TrueTime } from '../../shared/time.ts';
 import { trueNow } from './clock.ts';
@@ -28,8 +30,7 @@ const standStill = (ms: number): void => void Atomics.wait(cell, 0, 0, ms);
 
 export class OwnDeeds {
   readonly #node: Sufferer;
-  /** By what is wrong, the spell in force: one that another has replaced ends nothing. */
-  readonly #spells = new Map<string, symbol>();
+  readonly #faults = new NodeFaults<NodeId>();
   #throttle: NodeJS.Timeout | undefined;
 
   constructor(node: Sufferer) {
@@ -40,12 +41,12 @@ export class OwnDeeds {
   suffer(asked: OwnDeed): void {
     const deed: OwnDeed = lingers(asked) ? { lasts: longestSpell, ...asked } : asked;
     this.#do(deed);
-    const spell = Symbol(deed.verb);
-    this.#spells.set(ailment(deed), spell);
-    const over = endOf(deed) as OwnDeed | undefined;
-    if (over === undefined || deed.lasts === undefined) return;
-    this.#node.at(later(trueNow(), deed.lasts), () => {
-      if (this.#spells.get(ailment(deed)) === spell) this.#do(over);
+    const now = trueNow();
+    this.#faults.record(deed, now);
+    if (deed.lasts === undefined) return;
+    const end = later(now, deed.lasts);
+    this.#node.at(end, () => {
+      for (const next of this.#faults.expire(end)) this.#do(next as OwnDeed);
     });
   }
 
@@ -84,19 +85,5 @@ export class OwnDeeds {
   }
 }
 
-/** Whether something is wrong from then on, until it is undone: nobody takes back all that he did. */
-export function lingers(deed: OwnDeed): boolean {
-  if (deed.verb === 'clock') return ['freeze', 'strobe', 'wander', 'sine'].includes(deed.fault.fault);
-  return deed.verb === 'lie' ? deed.by !== 0 : deed.verb === 'slow' && deed.factor > 1;
-}
-
-/** Two deeds of one kind replace each other; a jump of the clock replaces nothing. */
-function ailment(deed: OwnDeed): string {
-  if (deed.verb !== 'clock') return deed.verb;
-  const { fault } = deed.fault;
-  return fault === 'freeze' || fault === 'thaw'
-    ? 'frozen'
-    : fault === 'wander' || fault === 'strobe' || fault === 'sine' || fault === 'steady'
-      ? 'wobbling'
-      : fault;
-}
+/** Whether the deed starts a fault that lasts until it is undone. */
+export const lingers = (deed: OwnDeed): boolean => groupOf(deed)?.undoes === false;

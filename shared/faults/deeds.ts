@@ -1,9 +1,8 @@
 /**
  * What can be done to a cluster: one vocabulary for scenarios, swarms, the command line and the control plane, in every world.
  *
- * Deeds to links shape what their ends say to each other: each stands before what was in force, and `heal` undoes all of them, so that
- * links are as the cluster was configured. Deeds to nodes are done to a process or to its raw clock. A spell has an end; of a deed to a
- * node, that is another deed (`endOf`).
+ * Deeds to links shape what their ends say to each other: `heal` undoes all of them, so that links are as the cluster was configured.
+ * Deeds to nodes are done to a process or to its raw clock, and end with the process. `overlap.ts` defines how faults combine.
  */
 import type { ClockFault } from '../clocks/oscillator.ts';
 import type { NodeId } from '../protocol.ts';
@@ -39,7 +38,7 @@ export type Shaping<N> = Spell & { readonly links: Ends<N> } & Pick<Matching, 'm
 
 export type NodeDeed<N> = { readonly node: N } & (
   | (Spell & { readonly verb: 'kill' | 'wipe' | 'pause' })
-  | { readonly verb: 'restart' | 'resume' | 'stop' }
+  | { readonly verb: 'restart' | 'resume' | 'stop' | 'crash' }
   /** Its event loop stands still, from inside. */
   | { readonly verb: 'stall'; readonly lasts: Duration }
   /** It gets one `factor`th of the time; 1 is all of it. */

@@ -7,6 +7,7 @@ import { type Random, stream } from '../random.ts';
 import { type Duration, later, type TrueTime } from '../time.ts';
 import { directions, type LinkDeed, rulesOfDeed } from './deeds.ts';
 import { applyLies, type Lie } from './lies.ts';
+import { type ActiveFault, addFault, endTime, overlapOf, overriderOf } from './overlap.ts';
 import { blank, judge, type Loss, type Memory, type Packet, type Rule } from './rules.ts';
 
 /**
@@ -22,7 +23,7 @@ export class Links {
   readonly #streams = new Map<number, Random>();
   /** What rules that count, or have bursts, remember of each link. */
   readonly #memories = new WeakMap<Rule, Map<number, Memory>>();
-  /** As configured, and what was done since, the newest first. */
+  /** The configured rules, and the active faults, oldest first. */
   #configured: readonly Rule[];
   #spells: readonly Spell[] = [];
   /** All of these together, until the first spell is over. */
@@ -50,7 +51,7 @@ export class Links {
     this.#inForce([]);
   }
 
-  /** Something is done to the links at `now`: beside what was done before, but instead of the same to the same links. */
+  /** Applies a fault from `now` on. `overlap.ts` defines how it combines with the active ones. */
   suffer(deed: LinkDeed<NodeId>, now: TrueTime): void {
     if (deed.verb === 'heal') {
       this.#inForce([]);
@@ -60,9 +61,7 @@ export class Links {
       this.#breaks = [{ ends: directions(deed.links), at: now }, ...this.#breaks].slice(0, mostBreaks);
       return;
     }
-    const what = JSON.stringify([deed.verb, deed.verb === 'partition' ? [deed.sides, deed.oneWay] : [deed.links, deed.message, deed.nth]]);
-    const spell: Spell = { what, rules: rulesOfDeed(deed, now), until: deed.lasts === undefined ? undefined : later(now, deed.lasts) };
-    this.#inForce([spell, ...this.#spells.filter((other) => other.what !== what)]);
+    this.#inForce(addFault(this.#spells, { ...overlapOf(deed), until: endTime(deed, now), rules: rulesOfDeed(deed, now) }));
   }
 
   /** From now on these lies are told. */
@@ -82,7 +81,7 @@ export class Links {
   }
 
   #judged(packet: Packet, now: TrueTime): Fate {
-    if (now >= this.#until) this.#inForce(this.#spells.filter(({ until }) => until === undefined || until > now));
+    if (now >= this.#until) this.#inForce(this.#spells.filter(({ until }) => until > now));
     const verdict = judge(
       this.#rules,
       packet,
@@ -102,8 +101,8 @@ export class Links {
 
   #inForce(spells: readonly Spell[]): void {
     this.#spells = spells;
-    this.#rules = [...spells.flatMap(({ rules }) => rules), ...this.#configured];
-    this.#until = Math.min(...spells.map(({ until }) => until ?? Number.POSITIVE_INFINITY));
+    this.#rules = [...spells.toReversed().flatMap((spell) => (overriderOf(spells, spell) === undefined ? spell.rules : [])), ...this.#configured];
+    this.#until = spells.reduce((first, { until }) => Math.min(first, until), Number.POSITIVE_INFINITY);
   }
 
   /** A link gets its stream with its first draw, and a memory when a rule asks for one: a thousand nodes have a million links. */
@@ -125,11 +124,8 @@ export class Links {
 /** So many broken connections are remembered: what is on its way arrives long before there are more. */
 const mostBreaks = 64;
 
-interface Spell {
-  /** The verb and the links, but not how much. */
-  readonly what: string;
+interface Spell extends ActiveFault {
   readonly rules: readonly Rule[];
-  readonly until: TrueTime | undefined;
 }
 
 /** One number for a directed link: ids are below 10,000. */

@@ -16,6 +16,7 @@ const syntax = {
   pause: '[TIME]',
   resume: '',
   stop: '',
+  crash: '',
   stall: 'TIME',
   slow: 'FACTOR [TIME]',
   step: 'OFFSET',
@@ -71,6 +72,7 @@ export function parseNodeDeed<N>(verb: NodeVerb, given: readonly string[], { nod
     case 'restart':
     case 'resume':
     case 'stop':
+    case 'crash':
       return { ok: true, deed: { verb, node } };
     case 'kill':
     case 'wipe':

@@ -1,8 +1,8 @@
 /**
  * The fate of each frame, decided between driver and transport: the same rules in the simulator and on real links.
  *
- * Rules are asked in order until one decides: a loss stands before the delay that shapes whatever is not lost, and so does a
- * duplication, each copy of which takes its own time. A frame that no rule judges is delivered at once.
+ * Every rule that matches a frame applies, whatever their order, except that only the first delay does. A cut counts before a loss, and a loss
+ * before corruption. Each copy of a duplicated frame draws its own delay. A frame that matches no rule is delivered at once.
  */
 import type { NodeId } from '../protocol.ts';
 import { between, type Random } from '../random.ts';
@@ -59,36 +59,46 @@ export function judge(rules: readonly Rule[], packet: Packet, random: Random, me
   let copies = 1;
   let longer = none;
   let notBefore: TrueTime | undefined;
+  let delay: Extract<Rule, { does: 'delay' }> | undefined;
+  let isCut = false;
+  let isLost = false;
+  let isCorrupted = false;
+  // No early return: rules that count frames or have bursts must see the frames that other rules drop.
   for (const rule of rules) {
     if (!matches(rule, packet, memoryOf)) continue;
+    const happens: boolean = 'probability' in rule && !isCut && !isLost && random() < rule.probability;
     switch (rule.does) {
-      case 'delay': {
-        const frame = rule.delay.distribution === 'trace' ? memoryOf(rule).delayed++ : 0;
-        return delivered(copies, notBefore, () => sum(longer, draw(rule.delay, random, frame)));
-      }
+      case 'delay':
+        delay ??= rule;
+        break;
       case 'lose':
-        if (random() < rule.probability) return { kind: 'drop', why: 'lost' };
+        isLost ||= happens;
         break;
       case 'corrupt':
-        if (random() < rule.probability) return { kind: 'drop', why: 'corrupted' };
+        isCorrupted ||= happens;
         break;
       case 'burst':
-        if (isInBurst(memoryOf(rule), rule, random)) return { kind: 'drop', why: 'lost' };
+        isLost = isInBurst(memoryOf(rule), rule, random) || isLost;
         break;
       case 'duplicate':
-        if (random() < rule.probability) copies += 1;
+        copies += Number(happens);
         break;
       case 'reorder':
-        if (random() < rule.probability) longer = sum(longer, Math.round(between(random, 0, heldBack)) as Duration);
+        if (happens) longer = sum(longer, Math.round(between(random, 0, heldBack)) as Duration);
         break;
       case 'hold':
         notBefore = Math.max(rule.until, notBefore ?? 0) as TrueTime;
         break;
       case 'cut':
-        return { kind: 'drop', why: 'cut' };
+        isCut = true;
     }
   }
-  return delivered(copies, notBefore, () => longer);
+  if (isCut || isLost) return { kind: 'drop', why: isCut ? 'cut' : 'lost' };
+  if (isCorrupted) return { kind: 'drop', why: 'corrupted' };
+  if (delay === undefined) return delivered(copies, notBefore, () => longer);
+  const distribution = delay.delay;
+  const frame = distribution.distribution === 'trace' ? memoryOf(delay).delayed++ : 0;
+  return delivered(copies, notBefore, () => sum(longer, draw(distribution, random, frame)));
 }
 
 function isInBurst(memory: Memory, { begins, ends }: Extract<Rule, { does: 'burst' }>, random: Random): boolean {

@@ -79,6 +79,8 @@ export function nodeSentence(deed: NodeDeed<string>): string {
       return `is paused${spell}`;
     case 'resume':
       return 'goes on';
+    case 'crash':
+      return 'ends itself';
     case 'stop':
       return 'left in good order';
     case 'stall':

@@ -1,16 +1,28 @@
 /** Carries deeds out in the simulator: the same ones that are done to real nodes, in `services/node/own-deeds.ts` and by launchers. */
 import { type Deed, isLinkDeed, type NodeDeed } from '../faults/deeds.ts';
+import { groupOf } from '../faults/overlap.ts';
 import { commit } from '../host/commit.ts';
 import { compareTerms, type NodeId } from '../protocol.ts';
 import type { Use } from '../scenario.ts';
-import { later, none } from '../time.ts';
+import { none } from '../time.ts';
 import type { Simulator } from './simulator.ts';
 
-/** At this moment. The end of a spell of a node is a deed of its own (`endOf`). */
+/** At this moment. The caller must call `expire` at the end of a timed fault of a node. */
 export function perform(sim: Simulator, deed: Deed<NodeId>): void {
   if (isLinkDeed(deed)) sim.suffer(deed);
-  else befall(sim, deed);
+  else if (applies(sim, deed)) {
+    sim.process(deed.node).faults.record(deed, sim.now());
+    befall(sim, deed);
+  }
 }
+
+/** Ends the timed faults of a node that are over. */
+export function expire(sim: Simulator, node: NodeId): void {
+  for (const deed of sim.process(node).faults.expire(sim.now())) if (applies(sim, deed)) befall(sim, deed);
+}
+
+/** A node that is down has no process to pause, and none that holds a fault of its clock. */
+const applies = (sim: Simulator, deed: NodeDeed<NodeId>): boolean => sim.process(deed.node).up || groupOf(deed)?.group === 'down';
 
 /** Hands a request to a node: to `id`, or else to the node that the console would choose. Nothing happens if there is no such node. */
 export function request(sim: Simulator, use: Use, id: NodeId | undefined): void {
@@ -37,6 +49,7 @@ function befall(sim: Simulator, deed: NodeDeed<NodeId>): void {
   const process = sim.process(deed.node);
   switch (deed.verb) {
     case 'kill':
+    case 'crash':
       process.crash();
       break;
     case 'wipe':
@@ -47,6 +60,7 @@ function befall(sim: Simulator, deed: NodeDeed<NodeId>): void {
       process.stop();
       break;
     case 'restart':
+      process.stop();
       process.start();
       break;
     case 'pause':
@@ -56,8 +70,7 @@ function befall(sim: Simulator, deed: NodeDeed<NodeId>): void {
       process.resume();
       break;
     case 'stall':
-      process.pause();
-      sim.at(later(sim.now(), deed.lasts), () => process.resume());
+      process.stall(deed.lasts);
       break;
     case 'slow':
       process.slow(deed.factor);

@@ -3,9 +3,9 @@ import { isLinkDeed, renamed, rulesOfDeed } from '../faults/deeds.ts';
 import type { HistoryEvent } from '../history.ts';
 import { type Node, node } from '../node.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
-import { configOf, type Deed, isUse, type Run, rulesOf, type Scenario, spelledOut } from '../scenario.ts';
+import { configOf, type Deed, isUse, type Run, rulesOf, type Scenario, type Expiry, spelledOut } from '../scenario.ts';
 import { later, none, type TrueTime } from '../time.ts';
-import { perform, request } from './perform.ts';
+import { expire, perform, request } from './perform.ts';
 import { type Setup, Simulator } from './simulator.ts';
 
 /** True time zero of a simulated run shows as the moment at which the lab sheet was run. */
@@ -49,8 +49,9 @@ export function intrude(sim: Simulator, scenario: Scenario, deeds: readonly Deed
 }
 
 /** A deed of the timeline, now. */
-function done(sim: Simulator, idOf: (name: string) => NodeId, deed: Deed): void {
-  if (isLinkDeed(deed)) perform(sim, renamed(deed, idOf));
+function done(sim: Simulator, idOf: (name: string) => NodeId, deed: Deed | Expiry): void {
+  if (deed.verb === 'expire') expire(sim, idOf(deed.node));
+  else if (isLinkDeed(deed)) perform(sim, renamed(deed, idOf));
   else if (isUse(deed)) request(sim, deed, deed.node === undefined ? undefined : idOf(deed.node));
   else if (deed.verb === 'lie') {
     const { node: name, to, ...lie } = deed;

@@ -1,9 +1,10 @@
 /**
  * One simulated process: what outlives its starts, and its fate. It can crash, start again and be paused.
  *
- * Its oscillator goes on whatever happens to the process, as a real one would.
+ * Its configured oscillator goes on whatever happens to the process. Injected faults end with the process, as they do on a live node.
  */
 import { type ClockFault, oscillator } from '../clocks/oscillator.ts';
+import { NodeFaults } from '../faults/node-faults.ts';
 import type { Happening } from '../history.ts';
 import { Host } from '../host/host.ts';
 import type { Ports } from '../host/ports.ts';
@@ -12,7 +13,7 @@ import { VirtualClock } from '../host/virtual-clock.ts';
 import type { Node } from '../node.ts';
 import { type ClockReadings, type Incarnation, type Input, incarnation, type NodeId, type PersistentState, type Protocol } from '../protocol.ts';
 import { type Random, stream } from '../random.ts';
-import { type Duration, later, microseconds, milliseconds, minus, type Ppm } from '../time.ts';
+import { type Duration, later, microseconds, milliseconds, minus, none, type MonoTime, type Ppm, ppm, type TrueTime } from '../time.ts';
 
 /** Where an instant can be cut in two: around what a process keeps, and around each message that it hands over. */
 export const failPoints = ['before-persist', 'after-persist', 'before-send', 'after-send'] as const;
@@ -27,6 +28,8 @@ export class Failed extends Error {
     this.process = process;
   }
 }
+
+type Stillness = 'paused' | 'stalled' | 'slow';
 
 /** In each of these a slow process runs once. */
 const period = milliseconds(100);
@@ -59,10 +62,13 @@ export class Process {
   #clock: VirtualClock;
   #host: Host | undefined;
   #incarnation: Incarnation = incarnation(0);
-  /** What was done to its raw clock while nobody was there to tell of it. */
-  #unsaid: readonly ClockFault[] = [];
+  #faults = new NodeFaults<NodeId>();
+  /** When its oscillator began, and whether a fault has changed it since. */
+  #began: TrueTime;
+  #isDisturbed = false;
+  #stalledUntil = 0;
   /** Why it stands still, and which change of its speed is the last. */
-  readonly #still = new Set<'paused' | 'slow'>();
+  readonly #still = new Set<Stillness>();
   #turn = 0;
   #failing: { readonly point: FailPoint; left: number } | undefined;
   /** A new cluster's disks are blank, which is something else than lost. */
@@ -72,7 +78,8 @@ export class Process {
     this.spec = spec;
     this.#sim = sim;
     this.#chance = stream(sim.seed, 'chance', spec.id);
-    this.#clock = this.#another();
+    this.#began = sim.now();
+    this.#clock = this.#configuredClock();
     if (spec.earlier === undefined) return;
     this.#incarnation = spec.earlier.incarnation;
     this.#disk = spec.earlier.disk;
@@ -84,6 +91,9 @@ export class Process {
   get clock(): VirtualClock {
     return this.#clock;
   }
+  get faults(): NodeFaults<NodeId> {
+    return this.#faults;
+  }
   get incarnation(): Incarnation {
     return this.#incarnation;
   }
@@ -94,21 +104,22 @@ export class Process {
   get up(): boolean {
     return this.#host !== undefined;
   }
-  /** It was stopped, and does not go on by itself. */
+  /** Whether it is paused or stalled. */
   get paused(): boolean {
-    return this.#still.has('paused');
+    return this.#still.has('paused') || this.#still.has('stalled');
   }
   get state(): Node['state'] | undefined {
     return this.#host?.state;
   }
 
-  #another(): VirtualClock {
+  #configuredClock(): VirtualClock {
     const { offset, drift } = this.spec;
-    return new VirtualClock(oscillator(this.#sim.now(), offset, drift));
+    return new VirtualClock(oscillator(this.#began, offset, drift));
   }
 
   start(): void {
     if (this.up) return;
+    this.#faults = new NodeFaults();
     this.#incarnation = incarnation(this.#incarnation + 1);
     const { spec, clock } = this;
     const { members, shared } = this.#sim;
@@ -129,10 +140,6 @@ export class Process {
       publish: (event) => this.#sim.publish(event),
     };
     this.#host = new Host({ ...spec, ...shared, member, clock, chance: this.#chance, found: this.#disk }, ports);
-    for (const fault of this.#unsaid) this.record({ kind: 'clock.fault', ...fault });
-    this.#unsaid = [];
-    // It was told to lie while it was down, or by an earlier start.
-    for (const { from, by, to = [] } of shared.links.lies) if (from === spec.id) this.record({ kind: 'node.lies', by, to });
   }
 
   /** From now on it crashes when it comes to this point for the `nth` time: what it had yet to do at that instant is never done. */
@@ -148,7 +155,7 @@ export class Process {
     throw new Failed(this);
   }
 
-  /** SIGKILL: state, timers and correction are gone; the oscillator is not. */
+  /** SIGKILL: state, timers, correction and injected faults are gone; the oscillator is not. */
   crash(): void {
     this.#end('crashed');
   }
@@ -163,13 +170,28 @@ export class Process {
     this.#host?.end(how);
     this.#host = undefined;
     this.clock.forget();
+    this.#turn += 1;
+    this.#stalledUntil = 0;
+    const { links } = this.#sim.shared;
+    links.deceive(links.lies.filter(({ from }) => from !== this.spec.id));
+    if (this.#isDisturbed) this.#restoreClock();
+  }
+
+  /** A live node persists its configured oscillator and its frequency correction, and no fault. */
+  #restoreClock(): void {
+    const now = this.#sim.now();
+    const { frequency } = this.clock.reading(now, 0 as MonoTime, 0);
+    this.#clock = this.#configuredClock();
+    this.#clock.pass(now);
+    this.#clock.adjust(now, { how: 'slew', by: none, rate: ppm(0), frequency });
+    this.#isDisturbed = false;
   }
 
   /** Its disk is lost, and with it what an earlier start kept: also which oscillator it has, so that another one begins where that began. */
   wipe(): void {
     this.#disk = undefined;
-    this.#clock = this.#another();
-    this.#unsaid = [];
+    this.#began = this.#sim.now();
+    this.#clock = this.#configuredClock();
   }
 
   /** SIGSTOP. */
@@ -179,6 +201,15 @@ export class Process {
 
   resume(): void {
     this.#goOn('paused');
+  }
+
+  /** Its event loop is blocked for this long; `resume` does not end that. */
+  stall(lasts: Duration): void {
+    this.#stalledUntil = Math.max(this.#stalledUntil, later(this.#sim.now(), lasts));
+    this.#stand('stalled');
+    this.#after(lasts, () => {
+      if (this.#sim.now() >= this.#stalledUntil) this.#goOn('stalled');
+    });
   }
 
   /** It gets one `factor`th of each tenth of a second, as under a limit of the kernel's scheduler; 1 is all of it. */
@@ -203,23 +234,19 @@ export class Process {
     this.#sim.wakeAt(later(this.#sim.now(), span), run);
   }
 
-  #stand(why: 'paused' | 'slow'): void {
+  #stand(why: Stillness): void {
     this.#still.add(why);
     this.#host?.pause();
   }
 
-  #goOn(why: 'paused' | 'slow'): void {
+  #goOn(why: Stillness): void {
     if (this.#still.delete(why) && this.#still.size === 0) this.#host?.resume();
   }
 
-  /** Something is done to the raw clock, whether or not the process runs. */
+  /** Applies a fault to the raw clock, if the process is up. */
   disturb(fault: ClockFault): void {
-    if (this.#host !== undefined) {
-      this.#host.disturb(fault);
-      return;
-    }
-    this.clock.disturb(this.#sim.now(), fault);
-    this.#unsaid = [...this.#unsaid, fault];
+    this.#isDisturbed ||= this.up;
+    this.#host?.disturb(fault);
   }
 
   /** An input that is no message of another process. */

@@ -1,4 +1,5 @@
 /** What operators did to the cluster that is still in force, and the command that undoes each of it. */
+import type { Overlap } from '../../../shared/faults/overlap.ts';
 import type { FaultView } from '../live-frames.ts';
 
 /** A node that is heard of an instant so long after it was paused, in microseconds, has gone on. */
@@ -6,6 +7,7 @@ const pauseBegins = 1_000_000;
 
 export class InForce {
   #faults: readonly FaultView[] = [];
+  readonly #keys = new WeakMap<FaultView, string | undefined>();
   #last = 0;
   #nowUs = 0;
 
@@ -16,11 +18,18 @@ export class InForce {
     return this.#faults;
   }
 
-  /** The same done to the same again takes the place of what was. Answers its number. */
-  begin(fault: Omit<FaultView, 'id' | 'sinceUs' | 'undo'> & Partial<Pick<FaultView, 'undo'>>): number {
+  /** Returns the fault's number. With `overlap`, it replaces only the faults of its key that cannot outlast it; otherwise any of its verb and target. */
+  begin(fault: Omit<FaultView, 'id' | 'sinceUs' | 'undo'> & Partial<Pick<FaultView, 'undo'>>, overlap?: Overlap): number {
     this.#last += 1;
-    const others = this.#faults.filter(({ verb, args }) => verb !== fault.verb || args[0] !== fault.args[0]);
-    this.#faults = [...others, { undo: { verb: 'heal', args: [this.#last] }, ...fault, id: this.#last, sinceUs: this.#nowUs }];
+    const isCovered = (other: FaultView): boolean =>
+      overlap?.key !== undefined && this.#keys.get(other) === overlap.key && (other.untilUs ?? Infinity) <= (fault.untilUs ?? Infinity);
+    const others =
+      overlap === undefined
+        ? this.#faults.filter(({ verb, args }) => verb !== fault.verb || args[0] !== fault.args[0])
+        : this.#faults.filter((other) => !isCovered(other));
+    const added = { undo: { verb: 'heal', args: [this.#last] }, ...fault, id: this.#last, sinceUs: this.#nowUs };
+    this.#keys.set(added, overlap?.key);
+    this.#faults = [...others, added];
     return this.#last;
   }
 

@@ -182,6 +182,8 @@ export class Launcher {
     if (verb === 'wipe' || verb === 'stop') return this.#end(program, verb);
     if (!child.alive()) return refused(`${name} is not running`);
     if (verb !== 'kill' && process.platform === 'win32') return refused('Windows cannot pause a process');
+    // The limit of ten minutes counts from the newest pause.
+    if (verb === 'pause' && child.paused()) program.paused?.refresh();
     if (verb === 'pause' && child.paused()) return refused(`${name} is paused already`);
     if (verb === 'resume' && !child.paused()) return refused(`${name} is not paused`);
     program.expected = verb === 'kill';

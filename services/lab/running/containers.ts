@@ -73,7 +73,8 @@ export async function actOn({ id, service, image }: Container, verb: OutsideVerb
   const emptied = ['run', '--rm', '--network', 'none', '--volumes-from', id, image, 'find', '/var/lib/lockstep', '-mindepth', '1', '-delete'];
   // One that was paused by its control room stands still by itself, until this ends (`node/own-process.ts`).
   const resumed = ['exec', id, 'sh', '-c', 'kill $(cat /tmp/paused)'];
-  const more = acted.ok ? verb === 'wipe' && emptied : verb === 'resume' && resumed;
+  const isDown = acted.ok || /is not running/i.test(acted.output);
+  const more = verb === 'wipe' ? isDown && emptied : verb === 'resume' && !acted.ok && resumed;
   const last = more === false ? acted : await dockerMeanwhile(more);
   // Where neither way lets it go on, the engine knows why; the shell only finds no file.
   const { ok, output } = verb === 'resume' && !last.ok ? acted : last;

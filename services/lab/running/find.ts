@@ -5,7 +5,8 @@
  * reaches the containers of another folder, because it says so.
  */
 import { realpathSync } from 'node:fs';
-import type { Act } from '../../console/outside.ts';
+import { findNode } from '../../../shared/command-parser.ts';
+import { type Act } from '../../console/outside.ts';
 import { consoleId } from '../../node/cluster.ts';
 import { isInstalled, packageFolder } from '../../node/package.ts';
 import { Failure, misused } from '../failure.ts';
@@ -14,7 +15,9 @@ import { clusterOfService } from './compose-service.ts';
 import type { Place } from './console-client.ts';
 import { actOn, type Container, containers, tokenOf } from './containers.ts';
 import { actByLauncher } from './launcher-client.ts';
+import { type Expired, passing } from './passing.ts';
 import { findRuns, isAlive, type RunFile } from './run-file.ts';
+import { undoFiles } from './undo-files.ts';
 
 /** A running cluster, as verbs reach it. */
 export interface Cluster {
@@ -26,8 +29,11 @@ export interface Cluster {
   nameOf(asked: string): string;
   /** Done to the node of that name, or to the control room, from outside. */
   readonly act: Act;
-  /** `true` if `act` undoes a fault by itself after the duration that it is given. Otherwise the caller must. */
-  readonly endsTimedFaults?: true;
+  /**
+   * Ends the timed faults that `act` began, unless other faults outlast them. The caller must call it before it exits. Absent if the cluster ends
+   * timed faults without the caller.
+   */
+  readonly undoTimedFaults?: () => Promise<readonly Expired[]>;
 }
 
 export interface Wanted {
@@ -89,17 +95,19 @@ function real(folder: string): string {
 const asProcesses = (run: RunFile): Cluster => {
   const { consoleUrl, token, consolePid, nodes } = run;
   const ended = consolePid === undefined || !isAlive(consolePid);
+  const { act, over } = passing((verb, node) => actByLauncher(run, verb, node), undoFiles((node) => `${run.pid}-${node}`));
   return {
     world: 'processes',
     name: consoleUrl,
     console: { consoleUrl, token, ended },
     nameOf: (asked) => named(asked, [...nodes, { id: consoleId, name: 'console' }]),
-    act: (verb, node) => actByLauncher(run, verb, node),
+    act,
+    undoTimedFaults: over,
   };
 };
 
 function named(asked: string, all: readonly { readonly id: number; readonly name: string }[]): string {
-  const found = all.find(({ id, name }) => name === asked.toLowerCase() || `${id}` === asked);
+  const found = findNode(all, asked);
   if (found === undefined) throw misused(`there is no node ${asked}: use one of ${all.map(({ name }) => name).join(', ')}`);
   return found.name;
 }
@@ -121,6 +129,15 @@ function projectsIn(all: readonly Container[]): readonly Project[] {
 function inContainers({ name, port, containers: all }: Project): Cluster {
   const console = all.find(({ service }) => service === 'console');
   const nodes = all.filter(({ service, env }) => env.NODE_NAME !== undefined || service === 'console');
+  const containerOf = (node: string): Container | undefined => all.find(({ service }) => service === node);
+  const actOnNode: Act = async (verb, node) => {
+    const container = containerOf(node);
+    return container === undefined ? { ok: false, error: `there is no container of ${node}` } : actOn(container, verb);
+  };
+  const { act, over } = passing(
+    actOnNode,
+    undoFiles((node) => containerOf(node)?.id ?? 'none'),
+  );
   return {
     world: 'docker',
     name: `Compose project ${name}`,
@@ -135,9 +152,7 @@ function inContainers({ name, port, containers: all }: Project): Cluster {
         asked,
         nodes.map(({ service, env }) => ({ id: Number(env.NODE_ID ?? consoleId), name: service })),
       ),
-    act: async (verb, node) => {
-      const container = all.find(({ service }) => service === node);
-      return container === undefined ? { ok: false, error: `there is no container of ${node}` } : actOn(container, verb);
-    },
+    act,
+    undoTimedFaults: over,
   };
 }

@@ -1,31 +1,77 @@
-/** Undoes what was done to a node from outside when its time is over, unless something else was done to it meanwhile. */
-import { type Act, undone } from '../../console/outside.ts';
+/** Undoes `kill`, `wipe` and `pause` when their time is over. If several overlap on a node, the last to end undoes them. */
+import { type Act, type OutsideVerb, type Result, undone } from '../../console/outside.ts';
+
+/** How a node that is down or paused gets back, and when. */
+export interface PendingUndo {
+  readonly undo: OutsideVerb;
+  /** Wall-clock milliseconds, which several programs can compare. `null` if the fault lasts until it is undone. */
+  readonly until: number | null;
+}
+
+/** By node. */
+export type UndoStore = Pick<Map<string, PendingUndo>, 'get'> & {
+  set(node: string, pending: PendingUndo): unknown;
+  delete(node: string): unknown;
+};
+
+export interface Expired extends Result {
+  /** Another fault lasts longer, so the node stays as it is. */
+  readonly remains?: true;
+}
 
 export interface Passing {
   readonly act: Act;
-  /** Undoes now all that would be undone later. */
-  over(): Promise<void>;
+  /** Ends the timed faults that `act` began, without waiting for their time. */
+  over(): Promise<readonly Expired[]>;
 }
 
-export function passing(act: Act): Passing {
-  const ends = new Map<string, { readonly timer: NodeJS.Timeout; readonly undo: () => Promise<unknown> }>();
-  return {
-    async act(verb, node, lasts) {
-      clearTimeout(ends.get(node)?.timer);
-      ends.delete(node);
-      const result = await act(verb, node);
-      const inverse = undone[verb];
-      if (!result.ok || lasts === undefined || inverse === undefined) return result;
-      const undo = (): Promise<unknown> => {
-        ends.delete(node);
-        return act(inverse, node);
-      };
-      ends.set(node, { timer: setTimeout(undo, lasts / 1_000).unref(), undo });
+export function passing(act: Act, store: UndoStore = new Map()): Passing {
+  const deadlines = new Map<string, number>();
+  const queues = new Map<string, Promise<unknown>>();
+
+  function inTurn<T>(node: string, run: () => Promise<T>): Promise<T> {
+    const done = (queues.get(node) ?? Promise.resolve()).then(run, run);
+    queues.set(node, done);
+    return done;
+  }
+
+  /** Undoes the faults of a node now, unless one of them lasts beyond `deadline`. */
+  const expire = (node: string, deadline: number): Promise<Expired> =>
+    inTurn(node, async () => {
+      const pending = store.get(node);
+      if (pending === undefined) return { ok: true };
+      if (pending.until === null || pending.until > deadline) return { ok: true, remains: true };
+      const result = await act(pending.undo, node);
+      if (result.ok) store.delete(node);
       return result;
-    },
-    async over() {
-      for (const { timer } of ends.values()) clearTimeout(timer);
-      await Promise.all([...ends.values()].map(({ undo }) => undo()));
-    },
+    });
+
+  async function begin(verb: OutsideVerb, node: string, lasts: number | undefined): Promise<Result> {
+    const undo = undone[verb];
+    const pending = store.get(node);
+    const same = pending?.undo === undo ? pending : undefined;
+    // The store may be out of date, if someone started the node by hand. Only a refusal shows that the earlier fault is still active.
+    const first = await act(same !== undefined && verb === 'wipe' ? 'kill' : verb, node);
+    const earlier = first.ok ? undefined : same;
+    const result = same !== undefined && verb === 'wipe' ? await act(verb, node) : first;
+    const prolongs = verb !== 'wipe' && earlier !== undefined && (lasts !== undefined || earlier.until !== null);
+    if (!result.ok && !prolongs) return result;
+    if (undo === undefined) store.delete(node);
+    else remember(node, undo, lasts, earlier);
+    return result.ok ? result : { ok: true };
+  }
+
+  function remember(node: string, undo: OutsideVerb, lasts: number | undefined, earlier: PendingUndo | undefined): void {
+    const deadline = Date.now() + (lasts ?? 0) / 1_000;
+    store.set(node, { undo, until: lasts === undefined || earlier?.until === null ? null : Math.max(deadline, earlier?.until ?? 0) });
+    if (lasts === undefined) return;
+    deadlines.set(node, Math.max(deadline, deadlines.get(node) ?? 0));
+    // `over` tries again and reports the error.
+    setTimeout(() => void expire(node, deadline).catch(() => undefined), lasts / 1_000).unref();
+  }
+
+  return {
+    act: (verb, node, lasts) => inTurn(node, () => begin(verb, node, lasts)),
+    over: () => Promise.all([...deadlines].map(([node, deadline]) => expire(node, deadline))),
   };
 }

@@ -1,19 +1,19 @@
 /**
  * Carries a timeline out on a cluster that runs: each deed when it is due, by the host's monotonic clock.
  *
- * What nodes and links undo by themselves is left to them, and what is done from outside is undone from outside. Where this is
- * interrupted, all of it is undone at once.
- * A deed that means nothing at its moment, such as the pause of a process that is down, is left out, as it is in the simulator.
+ * `schedule.ts` decides the steps. If this is interrupted, every fault is undone at once.
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as passed } from 'node:timers/promises';
-import { type Deed, isUse, spelledOut } from '../../../shared/scenario.ts';
+import { findNode } from '../../../shared/command-parser.ts';
+import type { Deed } from '../../../shared/scenario.ts';
 import { commandOf } from '../../../shared/scenario-text.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../shared/time.ts';
-import { type OutsideVerb, outsideVerbs, type Result } from '../../console/outside.ts';
+import { type OutsideVerb, outsideVerbs, type Result, undone } from '../../console/outside.ts';
 import { trueNow } from '../../node/clock.ts';
 import { fetchState, type Place, sendCommand } from '../running/console-client.ts';
 import { eventually } from '../running/wait.ts';
+import { nodeOf, scheduleSteps } from './schedule.ts';
 
 /** How a cluster is reached. */
 export interface Reach {
@@ -30,44 +30,53 @@ export interface Course {
   readonly signal?: AbortSignal;
 }
 
-/** Returns when the span is over, with the names of those who do not run any more. What is due at one instant is done at once. */
+/**
+ * Returns when the span is over, with the names of the nodes that are down. The steps of one node are carried out in order, and so are the link
+ * faults of one instant; a slow step, such as a restart, delays no others.
+ */
 export async function carryOut({ from, timeline, span, done, signal }: Course, cluster: Reach): Promise<ReadonlySet<string>> {
-  const fates = new Fates();
-  const deeds = timeline.flatMap((deed) => (isOutside(deed.verb) ? spelledOut([deed]).map(withoutEnd) : [deed]));
-  for (const at of [...new Set(deeds.map((deed) => deed.at))].toSorted((a, b) => a - b)) {
-    await until(later(from, at), signal);
-    if (signal?.aborted === true) break;
-    const due = deeds.filter((deed) => deed.at === at && fates.befalls(deed));
-    await Promise.all(
-      due.map(async (deed) => {
-        if (!isOutside(deed.verb) && 'node' in deed && deed.node !== undefined && fates.runs(deed.node)) await heard(deed.node, cluster.console);
-        done(deed, await failure(deed, cluster));
-      }),
+  const failed = new AbortController();
+  const ended = AbortSignal.any([failed.signal, ...(signal === undefined ? [] : [signal])]);
+  const queues = new Map<string, Promise<void>>();
+  /** By node, the command that undoes what was last done to it from outside. */
+  const undos = new Map<string, OutsideVerb | undefined>();
+  const run = async (step: Deed): Promise<void> => {
+    const node = nodeOf(step);
+    if (ended.aborted) return;
+    if (node !== undefined && isOutside(step.verb)) undos.set(node, step.verb === 'stop' ? 'restart' : undone[step.verb]);
+    else if (node !== undefined) await heard(node, cluster.console);
+    done(step, await failure(step, cluster));
+  };
+  // A node's fault that outlasts the span is still active at the end, as in the simulator. Plans round their times to a millisecond.
+  for (const step of scheduleSteps(timeline).filter(({ at }) => at <= span + 1_000)) {
+    await until(later(from, step.at), ended);
+    if (ended.aborted) break;
+    const key = nodeOf(step) ?? `at ${step.at}`;
+    const queued = (queues.get(key) ?? Promise.resolve()).then(() => run(step));
+    queues.set(
+      key,
+      queued.catch((error) => failed.abort(error)),
     );
   }
-  await until(later(from, span), signal);
+  await until(later(from, span), ended);
+  await Promise.all(queues.values());
+  failed.signal.throwIfAborted();
   if (signal?.aborted === true) {
-    await Promise.all([...fates.undoing()].map(([verb, node]) => cluster.act(verb, node)));
+    await Promise.all([...undos].map(([node, verb]) => verb && cluster.act(verb, node)));
     await sendCommand(cluster.console, { id: randomUUID(), verb: 'calm', args: [] });
   }
-  return fates.down;
+  return new Set([...undos].flatMap(([node, verb]) => (verb === 'restart' ? [node] : [])));
 }
 
 const heardWithinMs = 10_000;
 
-const until = (at: TrueTime, signal: AbortSignal | undefined): Promise<unknown> =>
-  passed(Math.max(0, elapsed(trueNow(), at) / 1_000), undefined, signal === undefined ? {} : { signal }).catch(() => undefined);
-
-/** The end of a spell stands in the timeline. */
-function withoutEnd(deed: Deed): Deed {
-  const { lasts, ...lasting } = deed as Deed & { readonly lasts?: Duration };
-  return lasting as Deed;
-}
+const until = (at: TrueTime, signal: AbortSignal): Promise<unknown> =>
+  passed(Math.max(0, elapsed(trueNow(), at) / 1_000), undefined, { signal }).catch(() => undefined);
 
 /** A process that was started a moment ago may not listen yet. What is told to one that never does is refused, and says why. */
 const heard = (name: string, console: Place): Promise<unknown> =>
   eventually(heardWithinMs, `${name} was not heard`, async () =>
-    (await fetchState(console)).nodes.some((node) => node.name === name && node.up),
+    findNode((await fetchState(console)).nodes, name)?.up === true,
   ).catch(() => undefined);
 
 async function failure(deed: Deed, cluster: Reach): Promise<string | undefined> {
@@ -78,43 +87,3 @@ async function failure(deed: Deed, cluster: Reach): Promise<string | undefined> 
 }
 
 const isOutside = (verb: string): verb is OutsideVerb => (outsideVerbs as readonly string[]).includes(verb);
-
-/** Who is down, and who stands still. */
-class Fates {
-  readonly down = new Set<string>();
-  readonly #paused = new Set<string>();
-
-  /** Whether the deed means anything now. */
-  befalls(deed: Deed): boolean {
-    if (!('node' in deed) || deed.node === undefined) return true;
-    const { verb, node } = deed;
-    const [isDown, isPaused] = [this.down.has(node), this.#paused.has(node)];
-    switch (verb) {
-      case 'kill':
-      case 'stop':
-      case 'wipe':
-        this.down.add(node);
-        this.#paused.delete(node);
-        return !isDown || verb === 'wipe';
-      case 'restart':
-        return this.down.delete(node);
-      case 'pause':
-        if (!isDown) this.#paused.add(node);
-        return !isDown && !isPaused;
-      case 'resume':
-        return this.#paused.delete(node);
-      default:
-        // A scenario's own orders are told to be refused, where they are.
-        return isUse(deed) || !isDown;
-    }
-  }
-
-  runs(node: string): boolean {
-    return !this.down.has(node) && !this.#paused.has(node);
-  }
-
-  *undoing(): Iterable<readonly [OutsideVerb, string]> {
-    for (const node of this.#paused) yield ['resume', node];
-    for (const node of this.down) yield ['restart', node];
-  }
-}

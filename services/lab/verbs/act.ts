@@ -36,12 +36,14 @@ export function registerActs(program: Command): void {
         const deed = { verb, node, ...(flags.for === undefined ? {} : { lasts: flags.for }) } as NodeDeed<string>;
         await act(cluster, verb, node, flags.for);
         const end = endOf(deed);
-        if (end === undefined || flags.for === undefined || cluster.endsTimedFaults)
+        if (end === undefined || flags.for === undefined || cluster.undoTimedFaults === undefined)
           return { said: { verb, node }, text: `${node} ${nodeSentence(deed)}` };
         meanwhile(`${node} ${nodeSentence(deed)}`);
         await passedOrInterrupted(flags.for);
-        await act(cluster, end.verb as OutsideVerb, node);
-        return { said: { verb, node, lastedUs: flags.for }, text: `${node} ${nodeSentence(end)}` };
+        const [undone] = await cluster.undoTimedFaults();
+        if (undone?.ok === false) throw new Failure(undone.error ?? `${end.verb} ${node} failed`);
+        const outcome = undone?.remains ? `stays ${verb === 'pause' ? 'paused' : 'down'}: another fault lasts longer` : nodeSentence(end);
+        return { said: { verb, node, lastedUs: flags.for }, text: `${node} ${outcome}` };
       }),
     );
   }

@@ -12,7 +12,7 @@ import { backoff } from '../../node/backoff.ts';
 import { exitCodes, Failure, misused } from '../failure.ts';
 import { interruption } from '../interrupts.ts';
 import { type Cluster, findCluster } from '../running/find.ts';
-import { type Passing, passing } from '../running/passing.ts';
+import { type Passing } from '../running/passing.ts';
 
 const examples = `
 Examples:
@@ -35,7 +35,7 @@ export function registerHands(program: Command): void {
 async function lend(project: string | undefined): Promise<void> {
   const cluster = findCluster(project);
   if (cluster.world !== 'docker') throw misused(`${cluster.name} runs as processes, and their launcher does this already`);
-  const { act, over } = passing(cluster.act);
+  const { act, undoTimedFaults } = cluster;
   const leave = interruption();
   for (let failures = 0; !leave.aborted; ) {
     const served = await serve(findCluster(project), act, leave);
@@ -43,7 +43,7 @@ async function lend(project: string | undefined): Promise<void> {
     if (!leave.aborted) await pause(backoff(failures, Math.random()), leave);
   }
   console.log('what is paused goes on, and what was killed for a while is started');
-  await over();
+  await undoTimedFaults?.();
   process.exit(leave.reason === 'SIGTERM' ? exitCodes.held : exitCodes.interrupted);
 }
 

@@ -4,6 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { Command } from 'commander';
+import { findNode } from '../../../shared/command-parser.ts';
 import type { NodeView, StateView } from '../../console/live-frames.ts';
 import { Failure, misused } from '../failure.ts';
 import { type Place, sendCommand } from '../running/console-client.ts';
@@ -46,10 +47,10 @@ export async function order(place: Place, verb: string, args: readonly string[])
   if (!ok) throw isMisuse === true ? misused(error) : new Failure(error);
 }
 
-/** The node of that name or id, among those of `role` if one is given. Names are in lower case, and the lab sheet writes KMC. */
+/** The node of that name or id, among those of `role` if one is given. */
 export function nodeNamed({ nodes }: Pick<StateView, 'nodes'>, asked: string, role?: NodeView['role']): NodeView {
   const possible = nodes.filter((node) => role === undefined || node.role === role);
-  const found = possible.find(({ name, id }) => name === asked.toLowerCase() || `${id}` === asked);
+  const found = findNode(possible, asked);
   if (found === undefined) throw misused(`there is no ${role ?? 'node'} ${asked}: use one of ${possible.map(({ name }) => name).join(', ')}`);
   return found;
 }

@@ -16,6 +16,7 @@ export function clocks(monitor: Monitor): Fold {
   const { cluster, breaches } = monitor;
   const { drift: rho } = monitor.limits;
   const rates = new Map<NodeId, Ppm>();
+  const strobing = new Set<NodeId>();
   const earlier = new Map<NodeId, readonly Ran[]>();
 
   /** By how much the rate of a crystal is another than it was in the last minute, where that is more than a steady one's can be. */
@@ -44,10 +45,18 @@ export function clocks(monitor: Monitor): Fold {
     },
     'clock.fault': (event) => {
       const { node, trueUs: at } = event;
+      if (event.fault === 'strobe') strobing.add(node);
+      else if (event.fault === 'steady' || event.fault === 'wander' || event.fault === 'sine') strobing.delete(node);
+      else if (strobing.has(node)) return;
       breaches.end('continuous-clocks', [node], at);
       if (event.fault !== 'step' && event.fault !== 'strobe' && event.fault !== 'flip') return;
       const says = `the raw clock of ${cluster.name(node)} jumped by ${ms(event.fault === 'flip' ? 2 ** event.bit : event.by)}`;
       monitor.breaks(event, 'continuous-clocks', [node], says, { until: event.fault === 'strobe' ? forever : at });
+    },
+    // Injected faults end with the process.
+    'node.started': ({ node, trueUs: at }) => {
+      if (strobing.delete(node)) breaches.end('continuous-clocks', [node], at);
+      breaches.end('honest-clocks', [node], at);
     },
     'node.lies': (event) => {
       const { node, by } = event;

@@ -20,7 +20,7 @@ describe('a timeline line', () => {
   it.each([
     ['2s drop bully.ok kmc:mit', '2s lose kmc:mit 1 message=bully.ok nth=1'],
     ['2s drop Ricart_Agrawala.Reply --nth 2 --for 1s', '2s lose all 1 1000000us message=ricart-agrawala.reply nth=2'],
-    ['3s crash mit', '3s kill mit'],
+    ['3s crash MIT', '3s crash mit'],
     ['4s wipe mit --for 3s', '4s wipe mit 3000000us'],
     ['4s wipe --for=3s mit', '4s wipe mit 3000000us'],
     ['4s pause 2 3s', '4s pause mit 3000000us'],

@@ -1,8 +1,9 @@
 /** A simulated cluster, and the control room that listens to it. */
+import { overlapOf } from '../../../../shared/faults/overlap.ts';
 import { headerOf } from '../../../../shared/formats/history.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
 import type { NodeId } from '../../../../shared/protocol.ts';
-import { configOf, type Deed, isUse, type Judgement, judge, type Run, type Scenario, spelledOut } from '../../../../shared/scenario.ts';
+import { configOf, type Deed, isUse, type Judgement, judge, type Run, type Scenario } from '../../../../shared/scenario.ts';
 import { commandOf, shorter } from '../../../../shared/scenario-text.ts';
 import { intrude, labSheetEpoch, staged } from '../../../../shared/sim/play.ts';
 import type { Simulator } from '../../../../shared/sim/simulator.ts';
@@ -57,7 +58,7 @@ export class SimulatedCluster implements Played {
   }
 
   #rememberAll(deeds: readonly Deed[]): void {
-    for (const deed of spelledOut(deeds)) this.#sim.intrude(later(0 as TrueTime, deed.at), () => this.#remember(deed));
+    for (const deed of deeds) this.#sim.intrude(later(0 as TrueTime, deed.at), () => this.#remember(deed));
   }
 
   get uptoUs(): number {
@@ -121,6 +122,6 @@ export class SimulatedCluster implements Played {
     const outside = outsideVerbs.find((one) => one === verb);
     if (outside !== undefined && !isUse(deed) && 'node' in deed) remember(room, outside, deed.node, untilUs);
     else if (verb === 'heal') room.inForce.end(({ undo }) => undo.verb === 'heal');
-    else if (!isUse(deed) && !('node' in deed) && verb !== 'break') room.inForce.begin({ verb, args: told(untilUs), untilUs });
+    else if (!isUse(deed) && !('node' in deed) && verb !== 'break') room.inForce.begin({ verb, args: told(untilUs), untilUs }, overlapOf(deed));
   }
 }

@@ -1,17 +1,16 @@
 /**
  * What is run in the page: a scenario, what runs instead of what it says, and what the viewer did to it, as lines.
  *
- * A line says when, and then what in the words of the command line (`3s kill master`). Three things are said here alone: `switch`, which the
- * leader carries out, `nemesis`, and what becomes of a single message: `3204113us drop bully.ok kmc:mit 3112us` is the one that was sent at
+ * A line says when, and then what in the words of the command line (`3s kill master`). One thing is said here alone:
+ * what becomes of a single message: `3204113us drop bully.ok kmc:mit 3112us` is the one that was sent at
  * that instant and would have taken so long.
  */
 import type { Intervene } from '../../../../shared/faults/links.ts';
-import { misfortunes, nemesis } from '../../../../shared/faults/nemesis.ts';
 import { parseSwitch } from '../../../../shared/node/switching.ts';
 import type { Choice, Node } from '../../../../shared/node.ts';
-import { type Deed, type Scenario, spelledOut } from '../../../../shared/scenario.ts';
-import { deedOf } from '../../../../shared/scenario-text.ts';
-import { type Duration, later, parseDuration, sum, type TrueTime } from '../../../../shared/time.ts';
+import type { Deed, Scenario } from '../../../../shared/scenario.ts';
+import { parseTimelineLine } from '../../../../shared/timeline.ts';
+import { type Duration, later, parseDuration, type TrueTime } from '../../../../shared/time.ts';
 import { type Setup, scenarioOf } from './setup.ts';
 
 export interface Experiment {
@@ -104,17 +103,12 @@ export function editOf(line: string, scenario: Scenario): Edit | string {
   if (frame !== null) return frameOf(line, frame, scenario);
   const [when = '', verb, ...args] = line.split(' ');
   const at = parseDuration(when) as Duration & TrueTime;
-  if (verb === 'switch' && at !== undefined) {
+  if (verb === 'switch' && at !== undefined && args.every((arg) => /^\w+=/.test(arg))) {
     const parsed = parseSwitch(args);
     return parsed.ok ? { order: { at, command: parsed.command } } : `${line}: ${parsed.error}`;
   }
-  if (verb === 'nemesis' && at !== undefined) {
-    const [seed, span = '60s'] = args;
-    const until = sum(at, parseDuration(span) ?? (0 as Duration));
-    return { deeds: spelledOut(nemesis({ seed: Number(seed), nodes: scenario.nodes.map(({ name }) => name), from: at, until, kinds: misfortunes })) };
-  }
-  const deed = deedOf(line, scenario.nodes, scenario.seed);
-  return typeof deed === 'string' ? deed : { deeds: [deed] };
+  const parsed = parseTimelineLine(line, scenario);
+  return parsed.ok ? { deeds: parsed.deeds } : `${line}: ${parsed.error}`;
 }
 
 function frameOf(

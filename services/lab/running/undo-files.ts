@@ -1,0 +1,21 @@
+/** The pending undos of nodes, one file each, so that commands that run at the same time know of each other's faults. */
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { PendingUndo, UndoStore } from './passing.ts';
+import { privateFolder } from './run-file.ts';
+
+/** `idOf` gives a key that is unique to the node and its cluster, so that a new cluster starts without faults. */
+export function undoFiles(idOf: (node: string) => string): UndoStore {
+  const pathOf = (node: string): string => join(privateFolder(), `undo-${idOf(node)}.json`);
+  return {
+    get(node) {
+      try {
+        return JSON.parse(readFileSync(pathOf(node), 'utf8')) as PendingUndo;
+      } catch {
+        return undefined;
+      }
+    },
+    set: (node, pending) => writeFileSync(pathOf(node), JSON.stringify(pending)),
+    delete: (node) => rmSync(pathOf(node), { force: true }),
+  };
+}

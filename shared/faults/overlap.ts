@@ -1,0 +1,72 @@
+/**
+ * How overlapping faults combine. A fault is active from its start until its own end, or until a command undoes it; the end of one fault never
+ * ends another. Faults with different keys all apply. Of those with the same key, the newest one applies.
+ */
+import { type Deed, type Ends, isLinkDeed, type LinkDeed, type NodeDeed } from './deeds.ts';
+
+/** The faults of a node that last. One command, such as `resume`, undoes all faults of a group. */
+export type FaultGroup = 'down' | 'pause' | 'slow' | 'freeze' | 'wobble' | 'lie';
+
+export interface Overlap {
+  /** `undefined` for a fault that adds to any other, even to an equal one. */
+  readonly key: string | undefined;
+  /** Whether the fault has a value, such as a probability, that takes the place of an older fault's. */
+  readonly overrides: boolean;
+}
+
+/** The group that a deed starts a fault of, or undoes. Deeds that are over at once, such as `step`, have none. */
+export function groupOf(deed: NodeDeed<unknown>): { readonly group: FaultGroup; readonly undoes: boolean } | undefined {
+  const name = deed.verb === 'clock' ? deed.fault.fault : deed.verb;
+  if (deed.verb === 'slow') return { group: 'slow', undoes: deed.factor === 1 };
+  if (deed.verb === 'lie') return { group: 'lie', undoes: deed.by === 0 };
+  const found = groups.find(([, starts, undo]) => starts.includes(name) || name === undo);
+  return found && { group: found[0], undoes: name === found[2] };
+}
+
+const groups: readonly (readonly [group: FaultGroup, starts: readonly string[], undo: string])[] = [
+  ['down', ['kill', 'wipe'], 'restart'],
+  ['pause', ['pause'], 'resume'],
+  ['freeze', ['freeze'], 'thaw'],
+  ['wobble', ['strobe', 'wander', 'sine'], 'steady'],
+];
+
+export function overlapOf<N>(deed: Deed<N>): Overlap {
+  if (isLinkDeed<N>(deed)) return linkOverlap(deed);
+  const group = groupOf(deed)?.group;
+  return { key: group === undefined || group === 'lie' ? undefined : `${group} ${deed.node}`, overrides: group === 'slow' || group === 'wobble' };
+}
+
+function linkOverlap<N>(deed: LinkDeed<N>): Overlap {
+  if (deed.verb === 'partition') {
+    const sides = deed.sides.map(sideKey);
+    return { key: `partition ${deed.oneWay === true ? sides.join(':') : sides.toSorted().join('/')}`, overrides: false };
+  }
+  if (deed.verb === 'heal' || deed.verb === 'break' || deed.nth !== undefined) return { key: undefined, overrides: false };
+  return { key: `${deed.verb} ${linksKey(deed.links)} ${deed.message ?? ''}`, overrides: deed.verb !== 'hold' };
+}
+
+const sideKey = (side: readonly unknown[] | undefined): string => side?.map(String).toSorted().join() ?? '*';
+
+const linksKey = ({ from, to, both }: Ends<unknown>): string =>
+  both === true ? [sideKey(from), sideKey(to)].toSorted().join('/') : `${sideKey(from)}:${sideKey(to)}`;
+
+export interface ActiveFault extends Overlap {
+  /** The end, in microseconds. Infinite for a fault that lasts until it is undone. */
+  readonly until: number;
+}
+
+/** Appends a fault to a list, oldest first, and drops the older faults of its key that cannot outlast it. */
+export const addFault = <F extends ActiveFault>(faults: readonly F[], added: F): readonly F[] => [
+  ...faults.filter(({ key, until }) => key === undefined || key !== added.key || until > added.until),
+  added,
+];
+
+/** The newer fault that applies in place of this one, if any. */
+export const overriderOf = <F extends ActiveFault>(faults: readonly F[], fault: F): F | undefined => {
+  const newest = fault.overrides ? faults.findLast(({ key }) => key === fault.key) : undefined;
+  return newest === fault ? undefined : newest;
+};
+
+/** When a deed that begins at `now` ends. */
+export const endTime = (deed: Deed<unknown>, now: number): number =>
+  'lasts' in deed && deed.lasts !== undefined ? now + deed.lasts : Number.POSITIVE_INFINITY;
