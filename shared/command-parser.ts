@@ -40,17 +40,7 @@ export type ClusterCommand = Action | FaultPlan;
 
 export type ParsedCommand = { readonly ok: true; readonly command: ClusterCommand } | { readonly ok: false; readonly error: string };
 
-export const commandNames: readonly string[] = [
-  ...nodeVerbs,
-  ...linkVerbs,
-  'drop',
-  'elect',
-  'enter',
-  'commit',
-  'switch',
-  'nemesis',
-  'profile',
-];
+export const commandNames: readonly string[] = [...nodeVerbs, ...linkVerbs, 'drop', 'elect', 'enter', 'commit', 'switch', 'nemesis', 'profile'];
 
 const optionsByCommand: readonly (readonly [commands: string, options: readonly string[]])[] = [
   ['kill wipe pause slow strobe wander sine freeze lie', ['for']],

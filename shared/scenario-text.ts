@@ -86,7 +86,7 @@ function lockIn({ mutex }: Scenario): object {
 }
 
 /** Whom the names in a line stand for. Without `isMessage`, messages of any kind may be named. */
-export const namesIn = (nodes: readonly ScenarioNode[], isMessage?: (kind: string) => boolean): Names => ({
+const namesIn = (nodes: readonly ScenarioNode[], isMessage?: (kind: string) => boolean): Names => ({
   node: (text) => nodes.find(({ id, name }) => name === text || `${id}` === text)?.name,
   ...(isMessage && { message: isMessage }),
 });

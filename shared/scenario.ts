@@ -5,6 +5,7 @@
  * history, and the same checkers and expectations judge it here.
  */
 
+import { progressLimitsOf } from './checkers/clock/progress.ts';
 import { type Assumed, ClockJudge } from './checkers/clock.ts';
 import { called, ElectionJudge } from './checkers/election.ts';
 import { MutexJudge } from './checkers/mutex.ts';
@@ -19,7 +20,7 @@ import type { Choice, ClockRule, NodeConfig, Role } from './node.ts';
 import type { ClockAt } from './oracle.ts';
 import type { NodeId } from './protocol.ts';
 import { type Duration, later, type Ppm, sum, type TrueTime } from './time.ts';
-import { atPaceOf, electionOf, mutexOf, nodeConfig, type Tuning } from './tuning.ts';
+import { atPaceOf, delaysOf, electionOf, mutexOf, nodeConfig, type Tuning } from './tuning.ts';
 
 export interface ScenarioNode {
   readonly id: NodeId;
@@ -54,7 +55,9 @@ export interface Expiry {
 /** A timeline with an expiry after each timed fault of a node. Links end their faults by themselves. */
 export const spelledOut = (timeline: readonly Deed[]): readonly (Deed | Expiry)[] =>
   timeline.flatMap((deed): readonly (Deed | Expiry)[] =>
-    'node' in deed && 'lasts' in deed && deed.lasts !== undefined ? [deed, { at: sum(deed.at, deed.lasts), verb: 'expire', node: deed.node }] : [deed],
+    'node' in deed && 'lasts' in deed && deed.lasts !== undefined
+      ? [deed, { at: sum(deed.at, deed.lasts), verb: 'expire', node: deed.node }]
+      : [deed],
   );
 
 export const isUse = <A extends Action>(action: A): action is Extract<A, Use> => ['elect', 'enter', 'commit', 'switch'].includes(action.verb);
@@ -120,8 +123,13 @@ export const rulesOf = ({ delay, loss }: Pick<Scenario, 'delay' | 'loss'>): read
 
 /** What one node of the scenario runs. */
 export const configOf = (scenario: Scenario, role: Role): NodeConfig => ({
-  ...nodeConfig(role, scenario.clock, atPaceOf(scenario.delay, scenario.tuning), scenario.election === undefined ? undefined : electionOf(scenario)),
-  ...(scenario.mutex === undefined ? {} : { mutex: mutexOf({ ...ledgerIn(scenario), ...scenario.mutex }, scenario.delay) }),
+  ...nodeConfig(
+    role,
+    scenario.clock,
+    atPaceOf(delaysOf(scenario), scenario.tuning),
+    scenario.election === undefined ? undefined : electionOf(scenario),
+  ),
+  ...(scenario.mutex === undefined ? {} : { mutex: mutexOf({ ...ledgerIn(scenario), ...scenario.mutex }, delaysOf(scenario)) }),
   ledger: { fencing: scenario.fencing ?? true },
 });
 
@@ -133,9 +141,16 @@ function ledgerIn({ nodes }: Scenario): Pick<MutexConfig, 'ledger'> {
 /** What the algorithms assume, as the scenario has tuned them. */
 export const assumedBy = (scenario: Scenario): Assumed => assumedByNode(configOf(scenario, 'member'));
 
-export function assumedByNode(config: Pick<NodeConfig, 'clock' | 'cristian' | 'berkeley'>): Assumed {
+export function assumedByNode(config: Pick<NodeConfig, 'clock' | 'cristian' | 'berkeley' | 'marzullo'>): Assumed {
   const { rho, period } = config[config.clock];
-  return { rho, period, leastDelay: config.cristian.leastDelay, average: config.berkeley.average, gamma: config.berkeley.gamma };
+  return {
+    rho,
+    period,
+    leastDelay: config.cristian.leastDelay,
+    average: config.berkeley.average,
+    progress: progressLimitsOf(config),
+    gamma: config.berkeley.gamma,
+  };
 }
 
 /** Every checker that has something to say of a scenario, told of its events one by one, in the order of true time. */
@@ -149,7 +164,7 @@ export class Judges {
     const { election, mutex, fencing = true } = scenario;
     this.clocks = new ClockJudge(assumedBy(scenario));
     this.#elections = election && new ElectionJudge(electionOf(scenario));
-    const lock = mutex && { ...mutexOf(mutex, scenario.delay), fencing };
+    const lock = mutex && { ...mutexOf(mutex, delaysOf(scenario)), fencing };
     this.#sections = lock !== undefined || switchesLockOn ? new MutexJudge(lock, electionOf(scenario).detector.every) : undefined;
   }
 
@@ -162,7 +177,7 @@ export class Judges {
   /** As of `at`. Lines of clocks are judged where they bend, and the last ones end with the history. */
   verdicts(at: TrueTime, last: TrueTime = at): readonly Verdict[] {
     this.clocks.bound.judge(last);
-    return [...this.clocks.verdicts(), ...(this.#elections?.verdicts(at) ?? []), ...(this.#sections?.verdicts(at) ?? [])];
+    return [...this.clocks.verdicts(at), ...(this.#elections?.verdicts(at) ?? []), ...(this.#sections?.verdicts(at) ?? [])];
   }
 }
 

@@ -18,8 +18,7 @@ import type { Watched } from './room/watched.ts';
 
 /** What lasts for a while; a node that missed a message that was singled out, or a broken connection, has missed it. */
 type Lasting = Exclude<LinkDeed<string>, { verb: 'heal' | 'break' }>;
-const isLasting = (deed: LinkDeed<string>): deed is Lasting =>
-  deed.verb !== 'heal' && deed.verb !== 'break' && !('nth' in deed);
+const isLasting = (deed: LinkDeed<string>): deed is Lasting => deed.verb !== 'heal' && deed.verb !== 'break' && !('nth' in deed);
 
 /** A node that is down or silent gets the fault when it is back. */
 const isRefusal = ({ ok, error = '' }: Awaited<ReturnType<Tell>>): boolean => !ok && !/ (?:is down|does not answer)$/.test(error);

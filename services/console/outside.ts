@@ -92,7 +92,8 @@ export function remember({ inForce }: ControlRoom, verb: OutsideVerb, node: stri
   // A process that ends takes its pause and the faults of its clock with it. Only a restart ends a kill.
   const ends = (undo: string): boolean => (verb === 'resume' ? undo === verb : verb !== 'pause' && (undo !== 'restart' || verb === 'restart'));
   inForce.end(({ args, undo }) => args[0] === node && undo.verb !== 'heal' && undo.verb !== 'calm' && ends(undo.verb));
-  if (inverse !== undefined) inForce.begin({ verb, args: [node], untilUs, undo: { verb: inverse, args: [node] } }, overlapOf({ verb, node } as NodeDeed<string>));
+  if (inverse !== undefined)
+    inForce.begin({ verb, args: [node], untilUs, undo: { verb: inverse, args: [node] } }, overlapOf({ verb, node } as NodeDeed<string>));
 }
 
 /** Ends the program that the pause of a node waits for. */

@@ -26,5 +26,6 @@ export function rememberOwn({ inForce, nodes }: ControlRoom, node: string, verb:
   if (!lingers(own)) return;
   const { lasts = longestSpell, ...lasting } = deed as NodeDeed<string> & { readonly lasts?: typeof longestSpell };
   const end = endOf({ ...lasting, lasts } as NodeDeed<string>);
-  if (end !== undefined) inForce.begin({ ...text(lasting as NodeDeed<string>), untilUs: later(nowUs as TrueTime, lasts), undo: text(end) }, overlapOf(deed));
+  if (end !== undefined)
+    inForce.begin({ ...text(lasting as NodeDeed<string>), untilUs: later(nowUs as TrueTime, lasts), undo: text(end) }, overlapOf(deed));
 }

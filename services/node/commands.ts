@@ -47,7 +47,11 @@ const plain: Readonly<Record<string, NodeCommand>> = {
 };
 const fromOutside: readonly string[] = ['kill', 'wipe', 'restart', 'pause', 'resume', 'stop'];
 /** What a node understands that is done to it alone. */
-export const insideVerbs: readonly string[] = [...Object.keys(plain), 'switch', ...nodeVerbs.filter((verb) => !fromOutside.includes(verb) && !(verb in plain))];
+export const insideVerbs: readonly string[] = [
+  ...Object.keys(plain),
+  'switch',
+  ...nodeVerbs.filter((verb) => !fromOutside.includes(verb) && !(verb in plain)),
+];
 
 export function parseNodeCommand(verb: string, given: Arguments, cluster: Named): ParsedNodeCommand {
   const args = given.map(String);

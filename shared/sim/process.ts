@@ -13,7 +13,7 @@ import { VirtualClock } from '../host/virtual-clock.ts';
 import type { Node } from '../node.ts';
 import { type ClockReadings, type Incarnation, type Input, incarnation, type NodeId, type PersistentState, type Protocol } from '../protocol.ts';
 import { type Random, stream } from '../random.ts';
-import { type Duration, later, microseconds, milliseconds, minus, none, type MonoTime, type Ppm, ppm, type TrueTime } from '../time.ts';
+import { type Duration, later, type MonoTime, microseconds, milliseconds, minus, none, type Ppm, ppm, type TrueTime } from '../time.ts';
 
 /** Where an instant can be cut in two: around what a process keeps, and around each message that it hands over. */
 export const failPoints = ['before-persist', 'after-persist', 'before-send', 'after-send'] as const;

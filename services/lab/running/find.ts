@@ -6,7 +6,7 @@
  */
 import { realpathSync } from 'node:fs';
 import { findNode } from '../../../shared/command-parser.ts';
-import { type Act } from '../../console/outside.ts';
+import type { Act } from '../../console/outside.ts';
 import { consoleId } from '../../node/cluster.ts';
 import { isInstalled, packageFolder } from '../../node/package.ts';
 import { Failure, misused } from '../failure.ts';
@@ -95,7 +95,10 @@ function real(folder: string): string {
 const asProcesses = (run: RunFile): Cluster => {
   const { consoleUrl, token, consolePid, nodes } = run;
   const ended = consolePid === undefined || !isAlive(consolePid);
-  const { act, over } = passing((verb, node) => actByLauncher(run, verb, node), undoFiles((node) => `${run.pid}-${node}`));
+  const { act, over } = passing(
+    (verb, node) => actByLauncher(run, verb, node),
+    undoFiles((node) => `${run.pid}-${node}`),
+  );
   return {
     world: 'processes',
     name: consoleUrl,

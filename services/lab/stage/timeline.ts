@@ -75,9 +75,9 @@ const until = (at: TrueTime, signal: AbortSignal): Promise<unknown> =>
 
 /** A process that was started a moment ago may not listen yet. What is told to one that never does is refused, and says why. */
 const heard = (name: string, console: Place): Promise<unknown> =>
-  eventually(heardWithinMs, `${name} was not heard`, async () =>
-    findNode((await fetchState(console)).nodes, name)?.up === true,
-  ).catch(() => undefined);
+  eventually(heardWithinMs, `${name} was not heard`, async () => findNode((await fetchState(console)).nodes, name)?.up === true).catch(
+    () => undefined,
+  );
 
 async function failure(deed: Deed, cluster: Reach): Promise<string | undefined> {
   const { verb, args } = commandOf(deed);

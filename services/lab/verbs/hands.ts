@@ -12,7 +12,7 @@ import { backoff } from '../../node/backoff.ts';
 import { exitCodes, Failure, misused } from '../failure.ts';
 import { interruption } from '../interrupts.ts';
 import { type Cluster, findCluster } from '../running/find.ts';
-import { type Passing } from '../running/passing.ts';
+import type { Passing } from '../running/passing.ts';
 
 const examples = `
 Examples:

@@ -14,7 +14,11 @@ export function cutsOf({ cluster, limits }: Monitor) {
     'link.shaped': ({ node, verb, to, lasts, trueUs }) => {
       const until = lasts === null ? forever : later(trueUs, lasts);
       if (verb === 'heal') cuts.delete(node);
-      if (verb === 'partition') cuts.set(node, new Map([...(cuts.get(node) ?? []), ...to.map((id) => [id, Math.max(until, cuts.get(node)?.get(id) ?? 0) as TrueTime] as const)]));
+      if (verb === 'partition')
+        cuts.set(
+          node,
+          new Map([...(cuts.get(node) ?? []), ...to.map((id) => [id, Math.max(until, cuts.get(node)?.get(id) ?? 0) as TrueTime] as const)]),
+        );
     },
   };
   /** The end of a sentence; empty where this link is not cut, and was not a moment ago. */

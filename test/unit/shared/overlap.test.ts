@@ -15,7 +15,17 @@ function read(timeline: readonly string[]): Scenario {
 }
 const pairs = (faults: readonly string[]) => faults.flatMap((a) => faults.map((b) => [a, b] as const));
 
-const linkFaults = ['partition 1/2', 'lose 1/2 1', 'burst 1/2 1 0', 'corrupt 1/2 1', 'duplicate 1/2 1', 'reorder 1/2 0', 'delay 1/2 constant:7us', 'delay all constant:9us', 'hold 1/2'];
+const linkFaults = [
+  'partition 1/2',
+  'lose 1/2 1',
+  'burst 1/2 1 0',
+  'corrupt 1/2 1',
+  'duplicate 1/2 1',
+  'reorder 1/2 0',
+  'delay 1/2 constant:7us',
+  'delay all constant:9us',
+  'hold 1/2',
+];
 
 it.each(pairs(linkFaults))('%s and a shorter %s both apply, and the first outlasts the second', (long, short) => {
   const links = new Links(1, []);
@@ -45,7 +55,18 @@ function stateAt(timeline: readonly string[], ms: number) {
   const { up, paused, clock } = sim.process(nodeId(1));
   return { up, paused, frozen: clock.oscillator.frozen, wobble: clock.oscillator.wobble?.kind, lies: sim.shared.links.lies.map(({ by }) => by) };
 }
-const nodeFaults = ['kill 1', 'wipe 1', 'pause 1', 'stall 1', 'slow 1 2', 'freeze 1', 'strobe 1 5ms', 'wander 1 5ppm', 'sine 1 5ppm 10s', 'lie 1 5ms'];
+const nodeFaults = [
+  'kill 1',
+  'wipe 1',
+  'pause 1',
+  'stall 1',
+  'slow 1 2',
+  'freeze 1',
+  'strobe 1 5ms',
+  'wander 1 5ppm',
+  'sine 1 5ppm 10s',
+  'lie 1 5ms',
+];
 const endsProcess = (line: string) => /^(?:kill|wipe)/.test(line);
 
 it.each(pairs(nodeFaults))('%s outlasts a shorter %s, unless that ends its process', (long, short) => {

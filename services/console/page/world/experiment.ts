@@ -9,8 +9,8 @@ import type { Intervene } from '../../../../shared/faults/links.ts';
 import { parseSwitch } from '../../../../shared/node/switching.ts';
 import type { Choice, Node } from '../../../../shared/node.ts';
 import type { Deed, Scenario } from '../../../../shared/scenario.ts';
-import { parseTimelineLine } from '../../../../shared/timeline.ts';
 import { type Duration, later, parseDuration, type TrueTime } from '../../../../shared/time.ts';
+import { parseTimelineLine } from '../../../../shared/timeline.ts';
 import { type Setup, scenarioOf } from './setup.ts';
 
 export interface Experiment {
