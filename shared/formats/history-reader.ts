@@ -8,6 +8,7 @@ import { events } from '../wire/events.ts';
 import type { HistoryFile, HistoryHeader } from './history.ts';
 import { type Fields, isObject, looksLikeVersion1, migrateVersion1, version1Schemas } from './history-v1.ts';
 import { parseJson } from './json.ts';
+import { groupDigits, isNestedTooDeeply, lineCountError, maxLineLength, maxNesting, maxViewedHours, maxViewedNodes } from './limits.ts';
 import type { RunRecord } from './run-record.ts';
 import { runRecord } from './run-record-schema.ts';
 import { historyFormat, savedRunFormat, versionError } from './version.ts';
@@ -32,12 +33,17 @@ const notes = noteKinds.map((kind) => [kind, eventSchema(kind, {}).extend({ cloc
 const schemas: ReadonlyMap<unknown, z.ZodType> = new Map<string, z.ZodType>([...Object.entries(events), ...notes]);
 const schemasOfVersion1: ReadonlyMap<unknown, z.ZodType> = new Map([...schemas, ...Object.entries(version1Schemas)]);
 
-/** `source` names the text in error messages. */
-export function readHistory(text: string, source: string): HistoryRead {
+/** `source` names the text in error messages. `isForLabView` adds the limits of the Lab view. */
+export function readHistory(text: string, source: string, { isForLabView = false } = {}): HistoryRead {
+  const tooLong = lineCountError(text, source);
+  if (tooLong !== undefined) return { ok: false, error: tooLong };
   try {
     const lines = parseLines(text);
     if (lines.length === 0) return { ok: false, error: `${source} is empty: there is no event in it` };
     const header = readHeader(lines);
+    // Before the events are validated, which takes most of the time.
+    const excess = isForLabView ? excessForLabView(header, lines) : undefined;
+    if (excess !== undefined) return { ok: false, error: `${source} ${excess}. Use lockstep replay or lockstep export instead.` };
     return { ok: true, file: { ...header, events: lines.map((line) => readEvent(line, header.version)) } };
   } catch (error) {
     if (!(error instanceof LineError)) throw error;
@@ -51,7 +57,9 @@ const notAnEvent = (line: number, why: string): LineError =>
 function parseLines(text: string): readonly Line[] {
   return text.split('\n').flatMap((line, i) => {
     if (line.trim() === '') return [];
+    if (line.length > maxLineLength) throw notAnEvent(i + 1, `it is longer than ${groupDigits(maxLineLength)} characters`);
     const fields = parseJson(line);
+    if (isNestedTooDeeply(fields)) throw notAnEvent(i + 1, `it is nested more than ${maxNesting} levels deep`);
     if (!isObject(fields)) throw notAnEvent(i + 1, fields === undefined ? 'it is no JSON' : 'expected a JSON object');
     // The marker is checked at once: the lines after it may have any syntax in a later version.
     const error = markerError(fields);
@@ -79,6 +87,14 @@ function readHeader(lines: readonly Line[]): HistoryHeader {
   throw new LineError(marked.number, `the run record is not valid (${describe(parsed.error.issues[0], ['run'])})`);
 }
 
+function excessForLabView({ run }: HistoryHeader, lines: readonly Line[]): string | undefined {
+  const nodes = run?.config.nodes.length ?? new Set(lines.map(({ fields }) => fields.node)).size;
+  if (nodes > maxViewedNodes) return `has ${nodes} nodes, and the Lab view shows at most ${maxViewedNodes}`;
+  const times = [...lines.map(({ fields }) => Number(fields.trueUs)), ...(run === undefined ? [] : [run.fromUs, run.untilUs])];
+  const hours = (times.reduce((a, b) => Math.max(a, b)) - times.reduce((a, b) => Math.min(a, b))) / 3_600e6;
+  return hours > maxViewedHours ? `covers more than ${maxViewedHours} hours, the limit of the Lab view` : undefined;
+}
+
 /** A file that was cut or filtered ends with its last event, and the results of its scenario are not about it. */
 function ofEditedFile({ scenario, ...run }: RunRecord, lines: readonly Line[], eventCount: unknown): RunRecord {
   const untilUs = lines.reduce((latest, { fields }) => Math.max(latest, Number(fields.trueUs)), run.fromUs);
@@ -89,7 +105,11 @@ function readEvent({ number, fields }: Line, fileVersion: number): HistoryEvent 
   const { format, version, eventCount, run, ...stored } = fields;
   const event = fileVersion === 1 ? migrateVersion1(stored) : stored;
   const schema = (fileVersion === 1 ? schemasOfVersion1 : schemas).get(event.kind);
-  if (schema === undefined) throw notAnEvent(number, typeof event.kind === 'string' ? `unknown kind ${event.kind.slice(0, 64)}` : 'it has no kind');
+  if (schema === undefined)
+    throw notAnEvent(
+      number,
+      typeof event.kind === 'string' ? `unknown kind ${JSON.stringify(event.kind.slice(0, 64)).slice(1, -1)}` : 'it has no kind',
+    );
   const issue = schema.safeParse(event).error?.issues.find((found) => !isWireLimit(found));
   if (issue !== undefined) throw notAnEvent(number, `${event.kind}: ${describe(issue)}`);
   return event as unknown as HistoryEvent;

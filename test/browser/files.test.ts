@@ -1,7 +1,9 @@
 /** Files and URLs in the browser: those of earlier and later versions, and those that the web UI saves itself. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { packed } from '../../services/console/page/world/address.ts';
 import { historyIn } from '../released-history.ts';
 import { lockstep, temporaryFolder } from '../run-command.ts';
 import { openPage, startChromium } from './chromium.ts';
@@ -33,10 +35,10 @@ async function open(url) {
   return page;
 }
 
-async function saveHistory(page) {
+async function saveHistory(page, format = 'JSONL') {
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'JSONL' }).click();
-  const path = join(temporaryFolder(), 'saved.jsonl');
+  await page.getByRole('button', { name: format }).click();
+  const path = join(temporaryFolder(), `saved.${format.toLowerCase()}`);
   await (await download).saveAs(path);
   return path;
 }
@@ -71,7 +73,7 @@ it('says which version recorded a URL or a saved run of 0.1.0', async () => {
 });
 
 it('explains a URL of a later version, and leaves it in the address bar', async () => {
-  const page = await open(`${site.url}#run=3.abc`);
+  const page = await open(`${site.url}#run=3.abc&view=lab`);
   await page
     .getByRole('alert')
     .getByText(/format version 3.*Update Lockstep/)
@@ -82,6 +84,37 @@ it('explains a URL of a later version, and leaves it in the address bar', async 
   expect(page.url()).toContain('run=3.abc');
   await page.goto(`${site.url}#run=4.abc`);
   await page.getByRole('alert').getByText('format version 4').waitFor();
+});
+
+it('shows why a URL cannot be played above any view, until that is dismissed', async () => {
+  const page = await open(`${site.url}#run=${await packed({ scenario: 'no-such-scenario', edits: [] })}&view=clocks`);
+  await page.getByRole('alert').getByText('no-such-scenario').waitFor();
+  await page.locator('.fact.leader', { hasText: 'master' }).waitFor();
+  await page.getByRole('button', { name: 'Dismiss' }).click();
+  await page.getByRole('alert').waitFor({ state: 'detached' });
+  await page.goto(`${site.url}#run=${await packed({ scenario: 'split-classic', instead: { mutex: 'no-such-lock' }, edits: [] })}`);
+  await page.getByRole('alert').waitFor();
+});
+
+it('saves the same exports as the command line, with names as text', async () => {
+  const names = ['=1+1', '<b>x</b>', 'a"b', 'a\nb', 'R&D'];
+  const run = await packed({ scenario: { nodes: names.map((name) => [name, 'member', 0, 0]), spanS: 4 }, edits: [] });
+  const page = await open(`${site.url}#run=${run}&view=lab&at=3900000`);
+  await page.getByRole('button', { name: /Copy the address/ }).waitFor();
+  await page.getByRole('navigation').getByText('History').click();
+  const history = await saveHistory(page);
+  const exported = join(temporaryFolder(), 'exported');
+  for (const format of ['CSV', 'ShiViz', 'TSViz', 'Mermaid']) {
+    await lockstep('export', history, `--${format.toLowerCase()}`, '--to', exported);
+    expect(readFileSync(await saveHistory(page, format), 'utf8')).toBe(readFileSync(exported, 'utf8'));
+  }
+  const svg = readFileSync(await saveHistory(page, 'SVG'), 'utf8');
+  const labels = await page.evaluate(
+    (text) =>
+      [...new DOMParser().parseFromString(text, 'image/svg+xml').querySelectorAll('parsererror, [text-anchor=end]')].map((one) => one.textContent),
+    svg,
+  );
+  expect(labels).toEqual(['=1+1', '<b>x</b>', 'a"b', 'a\\nb', 'R&D']);
 });
 
 it('saves a history of a live cluster that replay accepts', async () => {
@@ -97,4 +130,5 @@ it('saves a history of a live cluster that replay accepts', async () => {
   expect(run).toMatchObject({ runtime: 'processes', config: { election: { algorithm: 'bully' } } });
   const replayed = JSON.parse((await lockstep('replay', path, '--json')).out);
   expect([replayed.events, replayed.verdicts.filter(({ verdict }) => verdict === 'bug')]).toEqual([events.length, []]);
+  expect(readFileSync(await saveHistory(page, 'SVG'), 'utf8')).toContain('<title>leader</title>');
 });

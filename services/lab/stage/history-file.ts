@@ -1,22 +1,46 @@
 /** Loads a history from a file or from standard input. */
-import { readFileSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import type { HistoryFile } from '../../../shared/formats/history.ts';
 import { readHistory } from '../../../shared/formats/history-reader.ts';
+import { fileTooLarge, maxHistoryBytes } from '../../../shared/formats/limits.ts';
 import { decodeText } from '../../../shared/formats/text.ts';
 import { misused, reasonOf } from '../failure.ts';
 
 /** `path` is a file, or `-` for standard input. */
 export function loadHistory(path: string): { readonly file: HistoryFile; readonly text: string } {
-  const text = decodeText(contents(path));
-  const read = readHistory(text, path === '-' ? 'standard input' : path);
+  const source = path === '-' ? 'standard input' : path;
+  const bytes = readFile(path);
+  if (bytes === undefined) throw misused(fileTooLarge(source));
+  const text = decodeText(bytes);
+  const read = readHistory(text, source);
   if (!read.ok) throw misused(read.error);
   return { file: read.file, text };
 }
 
-function contents(path: string): Buffer {
+function readFile(path: string): Buffer | undefined {
   try {
-    return readFileSync(path === '-' ? 0 : path);
+    if (path === '-') return readWithinLimit(0);
+    const file = openSync(path, 'r');
+    try {
+      return readWithinLimit(file);
+    } finally {
+      closeSync(file);
+    }
   } catch (error) {
     throw misused(`cannot read ${path}: ${reasonOf(error)}`);
   }
+}
+
+/** Returns `undefined` for more than `maxHistoryBytes`. A pipe has no size and may never end, so the bytes are counted too. */
+function readWithinLimit(file: number): Buffer | undefined {
+  if (fstatSync(file).size > maxHistoryBytes) return undefined;
+  const buffer = Buffer.allocUnsafe(1024 * 1024);
+  const chunks: Buffer[] = [];
+  for (let total = 0; total <= maxHistoryBytes; ) {
+    const length = readSync(file, buffer);
+    if (length === 0) return Buffer.concat(chunks);
+    chunks.push(Buffer.from(buffer.subarray(0, length)));
+    total += length;
+  }
+  return undefined;
 }

@@ -2,6 +2,7 @@
 
 import { Argument, type Command, Option } from 'commander';
 import { writeHistory } from '../../../shared/formats/history.ts';
+import { fileTooLarge, lineCountError, maxHistoryBytes } from '../../../shared/formats/limits.ts';
 import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
 import { type Judgement, judge, type Run } from '../../../shared/scenario.ts';
 import { scenarios } from '../../../shared/scenarios/index.ts';
@@ -11,7 +12,7 @@ import { version } from '../../node/package.ts';
 import { exitCodes } from '../failure.ts';
 import { exitWhenInterrupted } from '../interrupts.ts';
 import { seed } from '../options.ts';
-import { openOutput, refuseToOverwrite } from '../output.ts';
+import { type Output, openOutput, refuseToOverwrite } from '../output.ts';
 import { scenarioArgument, scenarioNamed } from '../stage/named.ts';
 import { perform } from '../stage/stage.ts';
 
@@ -53,7 +54,7 @@ export function registerRun(program: Command): void {
       if (flags.on !== 'simulator') exitWhenInterrupted();
       const run = flags.on === 'simulator' ? play(scenario, used) : await perform(scenario, flags.on, used);
       const judgement = judge(run);
-      const unwritten = output?.write(historyText(run, judgement, flags.on, used));
+      const unwritten = output && saveHistory(output, historyText(run, judgement, flags.on, used));
       const detail = { course: flags.transcript === true || flags.stamps === true, stamps: flags.stamps === true };
       if (flags.json === true) console.log(json(run, judgement, flags.on, used));
       else console.log([`Played ${places[flags.on]}, seed ${used}`, '', ...report(run, judgement, detail)].join('\n'));
@@ -67,6 +68,13 @@ const places: Readonly<Record<Flags['on'], string>> = { simulator: 'in the simul
 
 /** npm takes `--on` for a short form of its own `--only`, and leaves no trace of it. */
 const swallowed = (name: string): string => `(If you wrote --on, npm kept it for itself: npx lockstep run ${name} --on processes)`;
+
+/** A history beyond the limits is written all the same, because other programs can read it. Returns the error, if there is one. */
+function saveHistory(output: Output, text: string): string | undefined {
+  const excess = Buffer.byteLength(text) > maxHistoryBytes ? fileTooLarge('it') : lineCountError(text, 'it');
+  if (excess !== undefined) console.error(`Lockstep cannot open this history again: ${excess}`);
+  return output.write(text);
+}
 
 const historyText = (run: Run, judgement: Judgement, runtime: Flags['on'], used: number): string =>
   writeHistory({ version: 3, run: scenarioRunRecord(run, judgement, { release: version, runtime, seed: used }) }, run.history);

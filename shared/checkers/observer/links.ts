@@ -29,7 +29,7 @@ export function links(monitor: Monitor): Fold {
     const times = (inVain.get(link) ?? 0) + 1;
     inVain.set(link, times);
     // The frame that was sent last.
-    if (event.kind === 'message.dropped') sent.get(link)?.delete(Math.max(...(sent.get(link) ?? [])));
+    if (event.kind === 'message.dropped') sent.get(link)?.delete([...(sent.get(link) ?? [])].reduce((a, b) => Math.max(a, b), 0));
     const isCut = event.kind === 'message.dropped' && event.why === 'cut';
     const says = `${message.kind} from ${cluster.name(node)} ${fate}`;
     if (unaided?.(message.kind)) monitor.begins(event, 'no-loss', [node, to], says);

@@ -1,10 +1,12 @@
 /** The control room: one header, one of its views, and the playhead that rules them all. */
+
 import { useEffect, useRef } from 'preact/hooks';
 import { listenToKeys } from '../keys.ts';
 import { clocks, isLecture, store, view } from '../model.ts';
 import { Caveats } from './caveats.tsx';
 import { Header } from './header.tsx';
 import { Help } from './help.tsx';
+import { LabErrors } from './lab-errors.tsx';
 import { lazy } from './lazy.tsx';
 import { Operate } from './operate/operate.tsx';
 import { Predict } from './predict.tsx';
@@ -27,6 +29,7 @@ export function App() {
   return (
     <div class={`room view-${view.value} ${store.connection.value.is === 'live' ? '' : 'stale'} ${isLecture.value ? 'lecture' : ''}`}>
       <Header openHelp={openHelp} />
+      <LabErrors />
       <Operate />
       {view.value !== 'room' && <Story />}
       <Caveats />

@@ -23,8 +23,8 @@ export class Events {
     const place = this.all.countUpTo(atUs);
     const near = messages.between(atUs - searchUs, atUs + searchUs);
     const instants = [...this.all.slice(place - 50, place + 50).map(instant), ...near.flatMap(({ sentUs, delayUs }) => [sentUs, sentUs + delayUs])];
-    const before = Math.max(...instants.filter((at) => at < atUs));
-    const after = Math.min(...instants.filter((at) => at > atUs));
+    const before = instants.reduce((latest, at) => (at < atUs ? Math.max(latest, at) : latest), Number.NEGATIVE_INFINITY);
+    const after = instants.reduce((earliest, at) => (at > atUs ? Math.min(earliest, at) : earliest), Number.POSITIVE_INFINITY);
     return [Number.isFinite(before) ? before : undefined, Number.isFinite(after) ? after : undefined];
   }
 }

@@ -2,6 +2,8 @@
  * The shared URL and the saved run: two encodings of what was run and what was done to it. docs/reference/formats.md describes both. The
  * run is in the URL's fragment, which no server sees.
  */
+import { parseJson } from '../../../../shared/formats/json.ts';
+import { groupDigits, isNestedTooDeeply, maxNesting, maxRunEdits, maxRunLength, maxRunNodes } from '../../../../shared/formats/limits.ts';
 import { savedRunFormat, versionError } from '../../../../shared/formats/version.ts';
 import { release } from '../release.ts';
 import type { Experiment } from './experiment.ts';
@@ -25,9 +27,13 @@ const releaseOfVersion1 = '0.1.0';
 
 const damaged: SharedRead = { ok: false, error: 'This URL holds no run that Lockstep can read. It may have been cut off: copy all of it.' };
 
+const tooLong = `this run is longer than ${groupDigits(maxRunLength)} characters, the limit for a run.`;
+const refuseUrl = (error: string): SharedRead => ({ ok: false, error: `Cannot open this URL: ${error}` });
+
 /** The value of `run=` in a URL. */
 export async function packed(shared: Shared): Promise<string> {
-  const bytes = await through(new Blob([JSON.stringify(shared)]), new CompressionStream('deflate-raw'));
+  const compressed = new Blob([JSON.stringify(shared)]).stream().pipeThrough(new CompressionStream('deflate-raw'));
+  const bytes = new Uint8Array(await new Response(compressed).arrayBuffer());
   const text = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   return `${savedRunFormat.version}.${text.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')}`;
 }
@@ -36,34 +42,56 @@ export async function unpacked(text: string): Promise<SharedRead> {
   const [, digits, body = ''] = /^(\d+)\.(.*)$/s.exec(text) ?? [];
   if (digits === undefined) return damaged;
   const error = versionError(savedRunFormat, Number(digits));
-  if (error !== undefined) return { ok: false, error: `Cannot open this URL: ${error}` };
+  if (error !== undefined) return refuseUrl(error);
+  if (body.length > maxRunLength) return refuseUrl(tooLong);
   try {
-    const bytes = Uint8Array.from(atob(body.replaceAll('-', '+').replaceAll('_', '/')), (c) => c.charCodeAt(0));
-    const shared = migrate(
-      JSON.parse(new TextDecoder().decode(await through(new Blob([bytes]), new DecompressionStream('deflate-raw')))),
-      Number(digits),
-    );
-    return shared === undefined ? damaged : { ok: true, shared };
+    const json = await inflate(Uint8Array.from(atob(body.replaceAll('-', '+').replaceAll('_', '/')), (c) => c.charCodeAt(0)));
+    if (json === undefined) return refuseUrl(tooLong);
+    const shared = migrate(JSON.parse(json), Number(digits));
+    if (shared === undefined) return damaged;
+    const excess = limitError(shared);
+    return excess === undefined ? { ok: true, shared } : refuseUrl(excess);
   } catch {
     return damaged;
   }
 }
 
+/** Returns `undefined` for more than `maxRunLength` characters. A short URL can expand a thousandfold, so decompression stops there. */
+async function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<string | undefined> {
+  const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw')).pipeThrough(new TextDecoderStream()).getReader();
+  for (let text = ''; text.length <= maxRunLength; ) {
+    const { done, value } = await reader.read();
+    if (done) return text;
+    text += value;
+  }
+  await reader.cancel();
+  return undefined;
+}
+
+function limitError(shared: Shared): string | undefined {
+  const { scenario, edits } = shared;
+  const nodes = typeof scenario === 'object' && Array.isArray(scenario.nodes) ? scenario.nodes.length : 0;
+  if (nodes > maxRunNodes) return `this run has ${groupDigits(nodes)} nodes, and the limit is ${maxRunNodes}.`;
+  if (edits.length > maxRunEdits) return `this run has ${groupDigits(edits.length)} edits, and the limit is ${groupDigits(maxRunEdits)}.`;
+  return isNestedTooDeeply(shared) ? `this run is nested more than ${maxNesting} levels deep.` : undefined;
+}
+
 export const writeSavedRun = (shared: Shared): string => JSON.stringify({ format: savedRunFormat.id, version: savedRunFormat.version, ...shared });
+
+/** Tells a saved run that is too long to parse from a history. */
+const startOfSavedRun = /^\s*\{\s*"(?:format"\s*:\s*"lockstep-run|scenario|edits)"/;
 
 /** `undefined` if the text is not a saved run at all: it may be a history. */
 export function readSavedRun(text: string, source: string): SharedRead | undefined {
-  let value: { readonly format?: unknown; readonly version?: unknown } | null;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    return undefined;
-  }
+  if (text.length > maxRunLength) return startOfSavedRun.test(text.slice(0, 200)) ? { ok: false, error: `${source}: ${tooLong}` } : undefined;
+  const value = parseJson(text) as { readonly format?: unknown; readonly version?: unknown } | null | undefined;
   const isMarked = value?.format === savedRunFormat.id;
   const version = isMarked ? value?.version : 1;
   const error = versionError(savedRunFormat, version);
   if (error !== undefined) return { ok: false, error: `${source}: ${error}` };
   const shared = migrate(value, version as number);
+  const excess = shared && limitError(shared);
+  if (excess !== undefined) return { ok: false, error: `${source}: ${excess}` };
   if (shared !== undefined) return { ok: true, shared };
   return isMarked ? { ok: false, error: `${source}: a saved run needs a "scenario" and a list of "edits".` } : undefined;
 }
@@ -90,10 +118,3 @@ export function compareWithRecorded(recorded: Provenance, digest: string): { rea
   if (recorded.release !== release) return { text: `recorded with ${recorded.release}, played with this version`, isWarning: false };
   return { text: 'not the same run as the one that was shared', isWarning: true };
 }
-
-const through = async (blob: Blob, stream: CompressionStream | DecompressionStream): Promise<Uint8Array> =>
-  new Uint8Array(
-    await new Response(
-      blob.stream().pipeThrough(stream as unknown as ReadableWritablePair<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>>),
-    ).arrayBuffer(),
-  );

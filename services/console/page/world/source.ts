@@ -2,14 +2,17 @@
  * The page's side of the cluster that runs in it: fills the store from the worker, as the socket does from the control room, and takes
  * commands, each of which is a line more in what was done. The run is played again from its start, so that it can be taken back as well.
  */
+
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { HistoryFile } from '../../../../shared/formats/history.ts';
+import { fileTooLarge, maxHistoryBytes } from '../../../../shared/formats/limits.ts';
 import { decodeText } from '../../../../shared/formats/text.ts';
 import { inPage } from '../api.ts';
-import { east, runText, store, view } from '../model.ts';
+import { east, runText, store } from '../model.ts';
 import { wake } from '../motion.ts';
 import { parsePlace } from '../place.ts';
 import { compareWithRecorded, type Provenance, packed, provenanceOf, readSavedRun, type Shared, unpacked } from './address.ts';
+import { labErrors } from './errors.ts';
 import type { Experiment } from './experiment.ts';
 import { neededUs } from './front.ts';
 import type { Beginning, FromWorker, ToWorker } from './messages.ts';
@@ -24,7 +27,6 @@ export const beside = signal<Experiment | undefined>(undefined);
 export const outcome = signal<Outcome | undefined>(undefined);
 /** The scenarios that there are. */
 export const catalogue = signal<Extract<FromWorker, { is: 'ready' }>['scenarios']>([]);
-export const mistakes = signal<readonly string[]>([]);
 /** What the person who shared the run saw of it. */
 const promised = signal<Provenance | undefined>(undefined);
 /** How this run relates to the one that was shared. */
@@ -73,8 +75,10 @@ function hear(message: Exclude<FromWorker, { is: 'awake' | 'history' | 'searched
       break;
     case 'wrong':
       // What cannot be done is said, and all else stays as it was.
+      // A run that fails after its first frames is not played again: it would fail for ever.
+      if (good === wanted) good = undefined;
       good?.();
-      mistakes.value = message.errors;
+      labErrors.value = message.errors;
       askForCatalogue();
       break;
   }
@@ -104,7 +108,7 @@ function begin(again: () => void): void {
   reach.isOver = false;
   batch(() => {
     outcome.value = undefined;
-    mistakes.value = [];
+    labErrors.value = [];
     recording.value = undefined;
   });
 }
@@ -146,9 +150,10 @@ function load(shared: Shared): void {
 
 /** A file of a run that was saved, or of a history that was recorded. One that is neither leaves all as it was. */
 export async function openFile(file: File): Promise<void> {
+  if (file.size > maxHistoryBytes) return showError(fileTooLarge(file.name));
   try {
     const text = decodeText(new Uint8Array(await file.arrayBuffer()));
-    const read = readSavedRun(text, file.name) ?? (await loadHistoryReader()).readHistory(text, file.name);
+    const read = readSavedRun(text, file.name) ?? (await loadHistoryReader()).readHistory(text, file.name, { isForLabView: true });
     if (!read.ok) {
       showError(read.error);
       return;
@@ -161,13 +166,8 @@ export async function openFile(file: File): Promise<void> {
   }
 }
 
-/** Only the Lab view shows errors. */
 function showError(error: string): void {
-  mistakes.value = [error];
-  // After a pasted URL, the listener that applies the URL's own view has yet to run.
-  setTimeout(() => {
-    view.value = 'lab';
-  });
+  labErrors.value = [error];
 }
 
 /** The reader brings every event schema with it, so it is not part of the first page. */
@@ -226,6 +226,11 @@ inPage.command = ({ verb, args, atUs }) => {
 export async function followRun(otherwise: Shared): Promise<void> {
   /** The run that is played in place of an unreadable URL. That URL stays in the address bar, so that it can be opened elsewhere. */
   let unreadableRun: number | undefined;
+  // If the first run is refused by the worker, there is no earlier one to go back to.
+  good = () => {
+    load(otherwise);
+    unreadableRun = run;
+  };
   const go = async (begins: (shared: Shared) => void, fragment: string): Promise<void> => {
     const { run: text, atUs } = parsePlace(fragment);
     if (text !== undefined && text === runText.peek() && run > 0) return;

@@ -72,7 +72,7 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
   if (before !== undefined) return again(data, before);
   if (data.is === 'recording') {
     const { file } = data;
-    void import('./later.ts').then(({ Recording }) => begin(data, new Recording(file)));
+    void import('./later.ts').then(({ Recording }) => reportingErrors(run, () => begin(data, new Recording(file))));
     return;
   }
   if (typeof data.experiment.scenario === 'string' && scenarios.length === 0) void catalogue().then(() => play(data));
@@ -98,8 +98,19 @@ function onceDrawn(run: number, then: () => void): void {
 }
 
 function play(asked: Extract<ToWorker, { is: 'run' }>): void {
-  const begun = ready?.continued(asked.experiment);
-  begin(asked, begun?.cluster ?? ofExperiment(asked.experiment), begun?.frames);
+  reportingErrors(asked.run, () => {
+    const begun = ready?.continued(asked.experiment);
+    begin(asked, begun?.cluster ?? ofExperiment(asked.experiment), begun?.frames);
+  });
+}
+
+/** A file or a URL can hold values that no check foresaw. Without a report the page would wait for the run for ever. */
+function reportingErrors(run: number, work: () => void): void {
+  try {
+    work();
+  } catch (error) {
+    tell({ is: 'wrong', run, errors: [`Cannot play this run: ${(error as Error).message}`] });
+  }
 }
 
 /** `found` is what there is to play, or what is wrong; `before` what is known of it already. */
@@ -171,13 +182,13 @@ function slice(run: number, playing: Played, before: readonly ServerFrame[], unt
   while (!playing.isOver && isWaitedFor() && performance.now() < endMs) frames.push(...playing.tick());
   const { uptoUs, isOver } = playing;
   if (uptoUs < untilUs && !isOver) {
-    setTimeout(() => slice(run, playing, frames, untilUs));
+    setTimeout(() => reportingErrors(run, () => slice(run, playing, frames, untilUs)));
     return;
   }
   tell({ is: 'frames', run, uptoUs, frames });
-  told.push(...frames.filter(({ type }) => type !== 'hello'));
+  if (experiment !== undefined) for (const frame of frames) if (frame.type !== 'hello') told.push(frame);
   if (!isOver) {
-    const goOn = (): void => slice(run, playing, [], 0);
+    const goOn = (): void => reportingErrors(run, () => slice(run, playing, [], 0));
     if (untilUs > 0) onceDrawn(run, goOn);
     else setTimeout(goOn);
     return;

@@ -1,23 +1,12 @@
 /** What the viewer did to the run, line by line, and the way back. */
 import { useFocus } from '../../focus.ts';
 import { recording } from '../../world/reach.ts';
-import { experiment, mistakes, undo, without } from '../../world/source.ts';
+import { experiment, undo, without } from '../../world/source.ts';
 
 export function Done() {
   const { edits } = experiment.value;
   const host = useFocus(edits);
-  const wrong = mistakes.value.map((mistake) => (
-    <p key={mistake} class="bad" role="alert">
-      {mistake}
-    </p>
-  ));
-  if (recording.value !== undefined)
-    return (
-      <>
-        <p class="soft">This was recorded: it can be looked at, and nothing can be done to it.</p>
-        {wrong}
-      </>
-    );
+  if (recording.value !== undefined) return <p class="soft">This was recorded: it can be looked at, and nothing can be done to it.</p>;
   return (
     <section aria-label="What was done" ref={host}>
       <h3>
@@ -39,7 +28,6 @@ export function Done() {
           </li>
         ))}
       </ol>
-      {wrong}
     </section>
   );
 }

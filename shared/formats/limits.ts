@@ -1,0 +1,41 @@
+/** The size limits of history files, saved runs and shared URLs. docs/reference/formats.md lists them. */
+
+const mebibyte = 1024 * 1024;
+
+export const maxHistoryBytes = 256 * mebibyte;
+export const maxHistoryLines = 500_000;
+/** In characters. The first line is the longest: it has the run record. */
+export const maxLineLength = 4 * mebibyte;
+/** Of objects and arrays. Code that copies or writes a value recurses into it. */
+export const maxNesting = 64;
+
+/** The Lab view computes the state of every node for every 100 ms of a history. The command line has neither of these limits. */
+export const maxViewedNodes = 256;
+export const maxViewedHours = 24;
+
+/** In characters: the JSON of a saved run, and a shared URL both before and after decompression. */
+export const maxRunLength = mebibyte;
+export const maxRunEdits = 5_000;
+export const maxRunNodes = 100;
+
+/** Formats 500000 as `500,000`. */
+export const groupDigits = (count: number): string => String(count).replace(/\B(?=(?:\d{3})+$)/g, ',');
+
+export const fileTooLarge = (source: string): string =>
+  `${source} is larger than ${maxHistoryBytes / mebibyte} MiB, the limit for a history. Record a shorter run, or keep its first lines only.`;
+
+/** Why the text has too many lines to be read as a history, or `undefined`. Nothing is parsed, so this is quick for any text. */
+export function lineCountError(text: string, source: string): string | undefined {
+  let end = 0;
+  for (let lines = 0; lines < maxHistoryLines; lines++) {
+    end = text.indexOf('\n', end) + 1;
+    if (end === 0) return undefined;
+  }
+  if (end === text.length) return undefined;
+  return `${source} has more than ${groupDigits(maxHistoryLines)} lines, the limit for a history. Record a shorter run, or keep its first lines only.`;
+}
+
+export function isNestedTooDeeply(value: unknown, levelsLeft = maxNesting): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return levelsLeft === 0 || Object.values(value).some((inner) => isNestedTooDeeply(inner, levelsLeft - 1));
+}
