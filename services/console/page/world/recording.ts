@@ -1,7 +1,7 @@
 /** A history that was recorded, of a real cluster or of a simulated one, played to a control room again. */
 
 import type { HistoryFile } from '../../../../shared/formats/history.ts';
-import { switchesIn } from '../../../../shared/formats/run-record.ts';
+import { addSwitch, type Switch, switchesIn } from '../../../../shared/formats/run-record.ts';
 import type { HistoryEvent, MessageCount } from '../../../../shared/history.ts';
 import { judgeReplay, qualifyVerdicts, type Replay, replayOf } from '../../../../shared/replay/replay.ts';
 import { configOf, type Judgement, type Run } from '../../../../shared/scenario.ts';
@@ -15,6 +15,7 @@ export class Recording implements Played {
   readonly run: Run;
   readonly #file: HistoryFile;
   readonly #replay: Replay;
+  readonly #switches: readonly Switch[];
   readonly #events: readonly HistoryEvent[];
   readonly #endUs: number;
   /** What a member runs when it starts. */
@@ -35,6 +36,9 @@ export class Recording implements Played {
     this.run = { ...replay.run, history: history.map(shift), from: shiftTime(from) };
     this.#replay = { ...replay, run: this.run };
     this.#file = file;
+    // A switch before the first event gets time 0, because a stored time cannot be negative.
+    const recorded = (file.run?.switches ?? []).map((one) => ({ ...one, trueUs: Math.max(0, shiftTime(one.trueUs)) as TrueTime }));
+    this.#switches = switchesIn(this.run.history).reduce(addSwitch, recorded);
     const { algorithm: election, mode } = electionOf(scenario);
     const { clock, mutex, ...settings } = configOf(scenario, 'member');
     const discipline = file.version === 1 ? 'offset' : settings[clock].discipline;
@@ -50,7 +54,7 @@ export class Recording implements Played {
     const { version, run } = this.#file;
     if (run === undefined) return { version };
     const { release, runtime, config } = run;
-    return { version, run: { release, runtime, config, switches: switchesIn(this.run.history), caveats: this.#replay.caveats } };
+    return { version, run: { release, runtime, config, switches: this.#switches, caveats: this.#replay.caveats } };
   }
 
   judge(): Judgement {
