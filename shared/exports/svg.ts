@@ -176,9 +176,9 @@ function shorten(name: string): string {
 type Attributes = Readonly<Record<string, string | number>>;
 
 /** Escapes the attributes. `content` is markup. */
-function element(name: string, attributes: Attributes, content = ''): string {
+function element(name: string, attributes: Attributes, content?: string): string {
   const pairs = Object.entries(attributes).map(([key, value]) => ` ${key}="${typeof value === 'number' ? +value.toFixed(1) : escapeXml(value)}"`);
-  return `<${name}${pairs.join('')}${content === '' ? '/>' : `>${content}</${name}>`}`;
+  return `<${name}${pairs.join('')}${content === undefined ? '/>' : `>${content}</${name}>`}`;
 }
 
 const title = (text: string): string => element('title', {}, escapeXml(text));

@@ -21,10 +21,13 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-async function exported(form: string, from = 'history.jsonl') {
+async function exported(form: string, from = 'history.jsonl', ...flags: string[]) {
   const said: string[] = [];
   const to = join(folder, 'to');
-  const code = await runLab(['export', join(folder, from), form, '--to', to], { out: () => undefined, err: (text) => void said.push(text) });
+  const code = await runLab(['export', join(folder, from), form, ...flags, '--to', to], {
+    out: () => undefined,
+    err: (text) => void said.push(text),
+  });
   return { code, err: said.join(''), text: () => readFileSync(to, 'utf8') };
 }
 
@@ -32,6 +35,30 @@ describe('a history in a file', () => {
   it('becomes a log for ShiViz, with the names that it tells itself', async () => {
     const { code, text } = await exported('--shiviz');
     expect([code, text()]).toEqual([undefined, `${shiviz(history, namesOf(scenario)).join('\n')}\n`]);
+  });
+
+  it.each(['--shiviz', '--tsviz', '--csv', '--mermaid', '--svg'])('gives the same %s if its lines are in another order', async (format) => {
+    const expected = (await exported(format)).text();
+    writeFileSync(join(folder, 'reversed.jsonl'), written.split('\n').reverse().join('\n'));
+    const { code, text } = await exported(format, 'reversed.jsonl');
+    expect([code, text()]).toEqual([undefined, expected]);
+  });
+
+  it('is cut to --from and --until, counted from its first event', async () => {
+    const [start, from, , until] = new Set(history.map(({ trueUs }) => trueUs));
+    const { text } = await exported('--csv', 'history.jsonl', '--from', `${from - start}us`, '--until', `${until - start}us`);
+    const rows = text().trimEnd().split('\n').slice(1);
+    const inSpan = history.filter(({ trueUs }) => trueUs >= from && trueUs <= until);
+    expect(rows.map((row) => Number.parseInt(row, 10))).toEqual(inSpan.map(({ seq }) => seq));
+  });
+
+  it.each([
+    [['--from', '1h'], 'there is no event between --from and --until'],
+    [['--from', '2s', '--until', '1s'], '--from must be earlier than --until'],
+  ])('is not exported for %j', async (flags, error) => {
+    const { code, err, text } = await exported('--svg', 'history.jsonl', ...flags);
+    expect([code, err]).toEqual([2, expect.stringContaining(error)]);
+    expect(text).toThrow('ENOENT');
   });
 
   it('is written again as it is', async () => {

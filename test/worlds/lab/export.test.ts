@@ -35,4 +35,12 @@ it('replay finds no bug in the export of a cluster that was switched and lost a 
   expect(verdicts.filter(({ verdict }) => verdict === 'bug' || verdict === 'inconclusive')).toEqual([]);
   expect(verdicts.map(({ rule }) => rule)).toEqual(expect.arrayContaining(['election.one-lease', 'mutex.exclusion']));
   expect(code).toBe(0);
+
+  for (const [format, content] of [
+    ['--csv', /^\d+,\d+,,tapmi,node\.silent,/m],
+    ['--mermaid', /participant n3 as tapmi\n.*n\d->>n\d: /s],
+    ['--svg', /<title>holds the lock<.*>tapmi<\/text>/s],
+    ['--shiviz', /node\.stopped how=crashed\ntapmi /],
+  ])
+    expect(await cluster.lab('export', format)).toMatchObject({ code: 0, out: expect.stringMatching(content) });
 });
