@@ -6,7 +6,6 @@ import { fileTooLarge, lineCountError, maxHistoryBytes } from '../../../shared/f
 import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
 import { type Judgement, judge, type Run } from '../../../shared/scenario.ts';
 import { scenarios } from '../../../shared/scenarios/index.ts';
-import { play } from '../../../shared/sim/play.ts';
 import { report } from '../../../shared/sim/report.ts';
 import { version } from '../../node/package.ts';
 import { exitCodes } from '../failure.ts';
@@ -14,6 +13,7 @@ import { exitWhenInterrupted } from '../interrupts.ts';
 import { seed } from '../options.ts';
 import { type Output, openOutput, refuseToOverwrite } from '../output.ts';
 import { scenarioArgument, scenarioNamed } from '../stage/named.ts';
+import { playWithinLimits } from '../stage/simulated.ts';
 import { perform } from '../stage/stage.ts';
 
 interface Flags {
@@ -52,7 +52,7 @@ export function registerRun(program: Command): void {
       const output = flags.history === undefined ? undefined : openOutput(flags.history);
       const used = flags.seed ?? scenario.seed;
       if (flags.on !== 'simulator') exitWhenInterrupted();
-      const run = flags.on === 'simulator' ? play(scenario, used) : await perform(scenario, flags.on, used);
+      const run = flags.on === 'simulator' ? playWithinLimits(scenario, used) : await perform(scenario, flags.on, used);
       const judgement = judge(run);
       const unwritten = output && saveHistory(output, historyText(run, judgement, flags.on, used));
       const detail = { course: flags.transcript === true || flags.stamps === true, stamps: flags.stamps === true };
