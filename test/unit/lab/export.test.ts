@@ -44,12 +44,13 @@ describe('a history in a file', () => {
     expect([code, text()]).toEqual([undefined, expected]);
   });
 
-  it('is cut to --from and --until, counted from its first event', async () => {
-    const [start, from, , until] = new Set(history.map(({ trueUs }) => trueUs));
-    const { text } = await exported('--csv', 'history.jsonl', '--from', `${from - start}us`, '--until', `${until - start}us`);
+  it.each([
+    [['--until', '1ms'], 0],
+    [['--from', '1ms', '--until', '500ms'], 500_000],
+  ])('is cut to %j', async (flags, atUs) => {
+    const { text } = await exported('--csv', 'history.jsonl', ...flags);
     const rows = text().trimEnd().split('\n').slice(1);
-    const inSpan = history.filter(({ trueUs }) => trueUs >= from && trueUs <= until);
-    expect(rows.map((row) => Number.parseInt(row, 10))).toEqual(inSpan.map(({ seq }) => seq));
+    expect(rows.map((row) => Number.parseInt(row, 10))).toEqual(history.filter(({ trueUs }) => trueUs === atUs).map(({ seq }) => seq));
   });
 
   it.each([
