@@ -1,4 +1,4 @@
-# One image for every container that we build: node, console and the one-shot key differ only in their command.
+# One image for every container that we build: node, console, key and the command line differ only in their command.
 # It uses no BuildKit feature (`# syntax=`, `COPY --chmod`, `RUN --mount`): Compose falls back to the classic builder if buildx is missing.
 ARG NODE_IMAGE=node:24-trixie-slim
 

@@ -4,6 +4,7 @@
 #   docker compose up                 then http://127.0.0.1:8080 and http://localhost:3000
 #   docker compose kill master        what happens next is the lesson; `docker compose start master` brings it back
 #   docker compose --profile ten --env-file ten.env up    ten members, for the lab sheet's elections
+#   docker compose run --rm lockstep status           any `lockstep` command, without Node on the host
 #   docker compose down -v            forgets everything, the cluster key included
 #
 # Published ports are on loopback, nodes publish none, and nothing here is privileged. Every setting below that reads
@@ -38,7 +39,7 @@ x-peer: &peer
 
 x-env: &env
   # Who is who, in the same words for everybody; ten.env has those of the profile `ten`.
-  CLUSTER: "${CLUSTER:-1=kmc@kmc:4100,2=mit@mit:4100,3=tapmi@tapmi:4100,4=sols@sols:4100,5=master@master:4100,101=mobile:device@mobile:4100,102=laptop:device@laptop:4100,103=ledger:ledger@ledger:4100}"
+  CLUSTER: &cluster "${CLUSTER:-1=kmc@kmc:4100,2=mit@mit:4100,3=tapmi@tapmi:4100,4=sols@sols:4100,5=master@master:4100,101=mobile:device@mobile:4100,102=laptop:device@laptop:4100,103=ledger:ledger@ledger:4100}"
   LOG_LEVEL: "${LOG_LEVEL:-info}"
   # `text` to read in a terminal, `json` for a log collector.
   LOG_FORMAT: "${LOG_FORMAT:-text}"
@@ -75,6 +76,8 @@ x-clock: &clock
   TUNING:
   # Long enough to see the clocks apart before the first correction.
   SETTLE_MS: "${SETTLE_MS:-3000}"
+  # The first correction also waits until this Prometheus has five samples of every clock; `off` for no wait.
+  WAIT_FOR_PROMETHEUS: "${WAIT_FOR_PROMETHEUS:-http://prometheus:9090}"
   # For NTP clients inside the network `cluster`: 123 would need a privilege, and nothing of it is published.
   NTP_PORT: "1123"
   # Passed on only where they are set; the program's own defaults hold otherwise.
@@ -174,11 +177,13 @@ services:
   console:
     <<: [*hardened, *program, *peer]
     command: ["node", "services/console/main.ts"]
+    volumes: ["cluster-key:/run/lockstep:ro", "console-token:/var/lib/lockstep"]
     environment:
       <<: [*env, *clock]
       WORLD: docker
       CONSOLE_PORT: "8080"
       METRICS_PORT: "4100"
+      TOKEN_FILE: /var/lib/lockstep/token
       # Where a browser finds what is published below: on this host, or through a proxy in front of it (docs/behind-a-proxy.md).
       PUBLIC_URL: "${PUBLIC_URL:-http://127.0.0.1:${CONSOLE_PORT:-8080}}"
       GRAFANA_URL: "http://localhost:${GRAFANA_PORT:-3000}"
@@ -189,6 +194,23 @@ services:
       ALLOWED_HOSTS:
     networks: [cluster, edge]
     ports: ["${LOCKSTEP_BIND:-127.0.0.1}:${CONSOLE_PORT:-8080}:8080"]
+
+  # The command line: `docker compose run --rm lockstep status`. The profile keeps `up` from starting it.
+  lockstep:
+    <<: [*hardened, *program]
+    profiles: [cli]
+    restart: "no"
+    entrypoint: ["node", "/app/services/lab/lockstep.cjs"]
+    command: ["help"]
+    volumes: ["console-token:/var/lib/lockstep:ro"]
+    environment:
+      CLUSTER: *cluster
+      LOCKSTEP_CONSOLE: http://console:8080
+      TOKEN_FILE: /var/lib/lockstep/token
+      # The image limits the heap to what a node needs, and `simulate` and `search` need more.
+      NODE_OPTIONS: ""
+    deploy: {resources: {limits: {memory: 2048M, cpus: "1.0", pids: 1024}}}
+    networks: [cluster]
 
   prometheus:
     <<: *hardened
@@ -251,6 +273,7 @@ networks:
 volumes:
   cluster-key: {}
   monitoring: {}
+  console-token: {}
   prometheus-data: {}
   kmc-state: {}
   mit-state: {}

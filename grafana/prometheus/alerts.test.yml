@@ -63,6 +63,19 @@ tests:
             exp_annotations: {summary: kmc claims nothing of its clock.}
       - {eval_time: 25s, alertname: LockstepClockNotSynchronised, exp_alerts: []}
 
+  - name: LockstepClockNotSynchronised after a start
+    interval: 1s
+    input_series:
+      - {series: 'lockstep_clock_state{node="kmc",state="synchronized"}', values: '0x40'}
+      - {series: 'process_start_time_seconds{node="kmc"}', values: '0x40'}
+    alert_rule_test:
+      - {eval_time: 29s, alertname: LockstepClockNotSynchronised, exp_alerts: []}
+      - eval_time: 36s
+        alertname: LockstepClockNotSynchronised
+        exp_alerts:
+          - exp_labels: {node: kmc, state: synchronized, severity: warning}
+            exp_annotations: {summary: kmc claims nothing of its clock.}
+
   - name: LockstepNoLeader
     interval: 1s
     input_series:

@@ -27,7 +27,8 @@ groups:
         annotations: {summary: '{{ $labels.node }} is wrong about its offset by {{ $value | printf "%.6f" }} s, which is more than it claims.'}
 
       - alert: LockstepClockNotSynchronised
-        expr: lockstep_clock_state{state="synchronized"} == 0
+        # The first correction waits for five scrapes of every node, so a node that has just started is left out.
+        expr: lockstep_clock_state{state="synchronized"} == 0 unless on (node) (time() - process_start_time_seconds < 30)
         for: 5s
         labels: {severity: warning}
         annotations: {summary: '{{ $labels.node }} claims nothing of its clock.'}

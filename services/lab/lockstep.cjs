@@ -114,8 +114,10 @@ function handOver() {
   });
 }
 
+var withDocker = '. With Docker alone: docker compose run --rm lockstep ' + (process.argv.slice(2).join(' ') || 'help');
+
 if (!fs.existsSync(main)) refuse('Lockstep was installed from git without being built: install it again without --ignore-scripts');
-else if (!isPacked && !has('commander')) refuse('The packages that Lockstep is built on are not installed: run npm ci in ' + root);
+else if (!isPacked && !has('commander')) refuse('The packages that Lockstep is built on are not installed: run npm ci in ' + root + withDocker);
 else if (Number(process.versions.node.split('.')[0]) < needed) handOver();
 else {
   endWithShell(function () {

@@ -11,13 +11,15 @@ import { z } from 'zod';
 import type { Node } from '../../shared/node.ts';
 import type { ClockLine } from '../../shared/oracle.ts';
 import type { NodeId, Protocol } from '../../shared/protocol.ts';
-import { milliseconds } from '../../shared/time.ts';
+import { milliseconds, seconds } from '../../shared/time.ts';
 import type { Cluster } from './cluster.ts';
 
 const samplesNeeded = 5;
 const pollMs = 500;
 /** Longer than service discovery can take once the console is up: 2 s to refresh, 5 s to pass the targets on, 1 s to the next scrape. */
 const defaultPatienceMs = 15_000;
+/** The wait never lasts longer, so the invariant `clock.progress` can allow for it. */
+export const longestWait = seconds(60);
 const heldTimers: ReadonlySet<Node['timer']> = new Set(['berkeley.round', 'cristian.reading', 'marzullo.survey'] as const);
 const retryAfter = milliseconds(50);
 
@@ -90,7 +92,7 @@ export class FirstSamples {
         if (total > best.total) best = { total, at: performance.now() };
         problem = `has fewer than ${samplesNeeded} samples of ${lacking.join(', ')}`;
       }
-      if (performance.now() - best.at > patienceMs) {
+      if (performance.now() - best.at > patienceMs || performance.now() - started > longestWait / 1_000) {
         log.warn(`Prometheus at ${url} ${problem}: clock synchronisation starts without it. WAIT_FOR_PROMETHEUS=off skips this wait`);
         return this.stop();
       }

@@ -164,7 +164,8 @@ export async function waitUntilHealthy(here: Cluster): Promise<void> {
 
 /** Builds the image and starts these services, or all, until they are healthy. Where that fails nothing of it stays, and its last words are told. */
 export async function start(settings: Readonly<Record<string, string>> = {}, ...services: readonly string[]): Promise<Running> {
-  const here = await cluster(settings);
+  const hasPrometheus = services.length === 0 || services.includes('prometheus');
+  const here = await cluster(hasPrometheus ? settings : { WAIT_FOR_PROMETHEUS: 'off', ...settings });
   const built = performance.now();
   await here.compose('build', '--quiet');
   report(`image built in ${since(built)}`);

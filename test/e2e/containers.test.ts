@@ -80,6 +80,33 @@ describe('Prometheus', () => {
       await expect.poll(async () => nodesOf(await query(series)), { message: series }).toEqual([...NODES].sort());
     await expect.poll(async () => nodesOf(await query('lockstep_clock_spread_seconds'))).toEqual(['console']);
   });
+
+  test("holds at least five samples of every node's error from before its first correction", async () => {
+    interface Matrix {
+      readonly data: { readonly result: readonly { readonly metric: { readonly node: string }; readonly values: readonly [number, string][] }[] };
+    }
+    const history = (series: string) => json<Matrix>(`${here.prometheus}/api/v1/query?query=${encodeURIComponent(`${series}[1h]`)}`);
+    const samplesOf = ({ data }: Matrix, node: string) => data.result.find(({ metric }) => metric.node === node)?.values ?? [];
+    // A clock is `unknown` until its first correction. Both series come from one scrape, so their timestamps are equal.
+    const states = await history('lockstep_clock_state{state="unknown"}');
+    const errors = await history('lockstep_clock_error_seconds');
+    const firstErrors = NODES.flatMap((node) => {
+      const uncorrected = new Set(samplesOf(states, node).flatMap(([at, value]) => (value === '1' ? [at] : [])));
+      const before = samplesOf(errors, node).flatMap(([at, value]) => (uncorrected.has(at) ? [Number(value)] : []));
+      report(`${node}: ${before.length} samples before its first correction`);
+      expect(before.length, node).toBeGreaterThanOrEqual(5);
+      return before.slice(0, 5);
+    });
+    expect(Math.max(...firstErrors) - Math.min(...firstErrors)).toBeGreaterThan(0.95);
+  });
+});
+
+describe('the service `lockstep`', () => {
+  const lockstep = async (...args: readonly string[]) => JSON.parse(await here.compose('run', '--rm', '-T', 'lockstep', ...args, '--json'));
+
+  test('gives a command to the cluster, with the token of the console', async () => {
+    expect(await lockstep('enter', 'kmc')).toMatchObject({ ok: true, world: 'docker' });
+  });
 });
 
 describe('a container', () => {
@@ -105,10 +132,10 @@ describe('a container', () => {
       const { writeFileSync, existsSync, statSync } = require('node:fs');
       let written; try { writeFileSync('/app/x', ''); written = true } catch (error) { written = error.code }
       const key = statSync('/run/lockstep/cluster.key');
-      console.log(JSON.stringify({ uid: process.getuid(), written, npm: existsSync('/usr/local/bin/npm'), lab: existsSync('/app/services/lab'),
+      console.log(JSON.stringify({ uid: process.getuid(), written, npm: existsSync('/usr/local/bin/npm'),
         dev: existsSync('/app/node_modules/vitest'), key: [key.size, (key.mode & 0o777).toString(8)] }))`;
     const seen = JSON.parse(await here.compose('exec', '-T', 'kmc', 'node', '-e', probe));
-    expect(seen).toEqual({ uid: 1000, written: 'EROFS', npm: false, lab: false, dev: false, key: [32, '400'] });
+    expect(seen).toEqual({ uid: 1000, written: 'EROFS', npm: false, dev: false, key: [32, '400'] });
   });
 });
 

@@ -190,6 +190,8 @@ describe('one cluster', () => {
   test('keeps the state of each node apart, and the key out of reach of all but its writer', () => {
     const states = nodes.map(([, { volumes }]) => volumes?.find((volume) => String(volume).endsWith(':/var/lib/lockstep')));
     expect(states).toEqual(nodes.map(([name]) => `${name}-state:/var/lib/lockstep`));
+    const withToken = Object.entries(compose.services).filter(([, { volumes }]) => `${volumes}`.includes('console-token:'));
+    expect(withToken.map(([name]) => name)).toEqual(['console', 'lockstep']);
     const writers = Object.entries(compose.services).filter(([, { volumes }]) => volumes?.includes('cluster-key:/run/lockstep'));
     expect(writers.map(([name]) => name)).toEqual(['key']);
     for (const [, { volumes }] of nodes) expect(volumes).toContain('cluster-key:/run/lockstep:ro');

@@ -25,7 +25,7 @@ export function composeFile(checkedIn: string, { members, spare = 0 }: Size): st
   const [everyDay, further] = [nodes.slice(0, members), nodes.slice(members)];
   const blocks = [...everyDay.map((node) => block(node)), ...(spare === 0 ? [] : [`\n${aboutTen}`, ...further.map((node) => block(node, 'ten'))])];
   const parts: readonly Part[] = [
-    [/(?<=CLUSTER: "\$\{CLUSTER:-)[^}]*/, clusterText(clusterOf(members))],
+    [/(?<=CLUSTER: &cluster "\$\{CLUSTER:-)[^}]*/, clusterText(clusterOf(members))],
     [/(?<=\n) {2}kmc:\n[\s\S]*?(?=\n {2}# Devices follow)/, blocks.join('')],
     [/(?<=\n) {2}kmc-state: \{\}\n[\s\S]*?(?= {2}mobile-state)/, nodes.map(({ name }) => `  ${name}-state: {}\n`).join('')],
   ];

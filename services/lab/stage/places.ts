@@ -56,7 +56,7 @@ async function asContainers(scenario: Scenario, seed: number, settle: Duration):
   const console = { environment: { CLUSTER: cluster, ...everyonesEnvironment(scenario), OPERATOR_TOKEN: token } };
   writeFileSync(override, JSON.stringify({ services: { ...Object.fromEntries(told), console } }));
   const project = `lockstep-${scenario.name.toLowerCase()}`;
-  const compose = composeProject(project, override, { CONSOLE_PORT: `${port}` });
+  const compose = composeProject(project, override, { CONSOLE_PORT: `${port}`, WAIT_FOR_PROMETHEUS: 'off' });
   const leaveNothing = (): void => {
     compose('down', '--volumes');
     rmSync(folder, { recursive: true, force: true });

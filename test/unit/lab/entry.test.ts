@@ -57,6 +57,7 @@ it('ends with the exit code of an interruption where the Node that it brings alo
 
 it.each(['8.17.0', '24.0.0'])('says so where packages are missing, on %s', (node) => {
   expect(start(node)).toEqual({ status: 78, said: expect.stringMatching(/^The packages .* are not installed: run npm ci in .*\n$/) });
+  expect(start(node).said).toContain('With Docker alone: docker compose run --rm lockstep help');
 });
 
 it('says so if the package was installed without being built', () => {
