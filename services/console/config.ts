@@ -13,6 +13,7 @@ import { assumedByNode } from '../../shared/scenario.ts';
 import { type Cluster, parseCluster } from '../node/cluster.ts';
 import { electionConfig, unheld } from '../node/elections.ts';
 import { readKey } from '../node/files.ts';
+import { longestWait } from '../node/first-samples.ts';
 import type { TrueTimeSource } from '../node/hosts.ts';
 import { type LogFormat, plain } from '../node/log.ts';
 import { unguarded } from '../node/mutexes.ts';
@@ -84,6 +85,7 @@ const variables = {
   LINK_LOSS: told.LINK_LOSS,
   CLOCK: told.CLOCK,
   SETTLE_MS: told.SETTLE_MS,
+  WAIT_FOR_PROMETHEUS: told.WAIT_FOR_PROMETHEUS,
   SERVERS: told.SERVERS,
   DISCIPLINE: told.DISCIPLINE,
   CRISTIAN_SAMPLES: told.CRISTIAN_SAMPLES,
@@ -138,7 +140,8 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
 function configured(values: Values, cluster: Cluster, key: Buffer): Config {
   // The token is shown with it, and localhost may lead to somebody else, on [::1].
   const publicUrl = values.PUBLIC_URL ?? `http://127.0.0.1:${values.CONSOLE_PORT}`;
-  const member = protocolConfig(values, 'member', cluster);
+  // The wait for Prometheus delays the first reading as SETTLE_MS does, and is at least as long as the largest SETTLE_MS.
+  const member = protocolConfig(values.WAIT_FOR_PROMETHEUS ? { ...values, SETTLE_MS: longestWait } : values, 'member', cluster);
   const docker = values.WORLD === 'docker';
   const { hostname, origin, pathname } = new URL(publicUrl);
   const names = values.ALLOWED_HOSTS?.toLowerCase().split(',') ?? [];

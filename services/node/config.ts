@@ -35,6 +35,8 @@ export interface Config {
   /** Where NTP clients may ask, on UDP; `null` for nowhere. */
   readonly ntpPort: number | null;
   readonly trueTime: TrueTimeSource;
+  /** The URL of the Prometheus that the first clock correction waits for; `null` for no wait. */
+  readonly waitForPrometheus: string | null;
   readonly logLevel: string;
   readonly logFormat: LogFormat;
 }
@@ -88,6 +90,7 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
     pingMs: PING_MS,
     ntpPort: NTP_PORT,
     trueTime: TRUE_TIME,
+    waitForPrometheus: values.WAIT_FOR_PROMETHEUS ?? null,
     logLevel: LOG_LEVEL,
     logFormat: LOG_FORMAT,
   };

@@ -17,6 +17,7 @@ import { type NodeCommand, parseNodeCommand } from './commands.ts';
 import type { Config } from './config.ts';
 import { eventLogger } from './event-log.ts';
 import { Exclusion } from './exclusion.ts';
+import { FirstSamples } from './first-samples.ts';
 import { acceptor, type Identity, type Refusal, SeenNonces, shake } from './handshake.ts';
 import { History } from './history.ts';
 import { reckonBy } from './hosts.ts';
@@ -108,9 +109,14 @@ export function startNode(
   const logEvent = eventLogger(log, nameOf, config.node.berkeley.average);
   const sparing = seldom();
   const exclusion = new Exclusion(config.node.mutex);
+  const firstSamples = new FirstSamples({ url: config.waitForPrometheus, cluster, log });
   const superseded = Promise.withResolvers<string>();
   const transport: Transport = new Transport(self, cluster, identity, stream(seed, 'redial', self.id), config.pingMs, {
-    hear: (from, frame, arrived) => (frame.type === 'line' ? world.heard(from, frame.line) : world.receive(from, frame, arrived)),
+    hear(from, frame, arrived) {
+      if (frame.type !== 'line') return world.receive(from, frame, arrived);
+      firstSamples.observePeer(from, frame.line);
+      world.heard(from, frame.line);
+    },
     up(peer, again) {
       log.debug({ peer: peer.name }, `connected to ${peer.name}`);
       if (again) meters.add({ metric: 'lockstep_peer_reconnects_total', labels: {}, value: 1 });
@@ -147,7 +153,7 @@ export function startNode(
   const world = new NodeWorld({
     self,
     member: { self: self.id, incarnation: restored.incarnation, members: membersOf(cluster) },
-    protocol: nodeProtocol(restored.found === 'nothing' ? meeting(config.node) : returning(config.node)),
+    protocol: firstSamples.hold(nodeProtocol(restored.found === 'nothing' ? meeting(config.node) : returning(config.node))),
     clock: restored.clock,
     drift: config.oscillator.drift,
     rules: config.rules,
@@ -295,6 +301,7 @@ export function startNode(
 
   async function stop(): Promise<void> {
     unwatch();
+    firstSamples.stop();
     clearInterval(driftFile);
     keepFrequency();
     ntp?.close();

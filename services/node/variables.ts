@@ -111,6 +111,10 @@ export const variables = {
     type: z.union([choice(['off']).transform(() => null), z.url({ protocol: /^http$/ })]).prefault('off'),
     allowed: 'the name of a Prometheus to wait for, as an http URL, or off',
   },
+  WAIT_FOR_PROMETHEUS: {
+    type: z.union([z.literal('off').transform(() => null), z.url({ protocol: /^http$/ })]).prefault('off'),
+    allowed: 'off, or the http URL of the Prometheus that is to record the clocks before their first correction',
+  },
   SERVERS: { type: choice(['leader', 'all']).optional(), allowed: 'leader or all' },
   AVERAGE: { type: choice(['mean', 'gamma', 'median', 'trimmed', 'historical']).optional(), allowed: 'mean, gamma, median, trimmed or historical' },
   DISCIPLINE: {

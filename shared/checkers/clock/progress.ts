@@ -51,7 +51,8 @@ export function progress(lines: Lines, observer: Observer, limits: ProgressLimit
   let corrections = 0;
 
   const leads = (node: NodeId): boolean => lines.get(node)?.leader === node;
-  const isOverdue = ({ node, trueUs }: HistoryEvent, at: TrueTime): boolean => at - trueUs > limits.settle + window && !leads(node);
+  const isOverdue = ({ kind, node, trueUs }: HistoryEvent, at: TrueTime): boolean =>
+    at - trueUs > (kind === 'node.started' ? limits.settle : 0) + window && !leads(node);
   const describe = ({ node, trueUs }: HistoryEvent, at: TrueTime): string =>
     `${cluster.name(node)} was not corrected for ${((at - trueUs) / 1e6).toFixed(1)} s`;
 
