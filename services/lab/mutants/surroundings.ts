@@ -136,6 +136,23 @@ const ofNode: readonly Mutant[] = [
 
 const isWrite = (input: Input<Node>): boolean => input.kind === 'message' && input.message.kind === 'ledger.write';
 
+const ofClockMessages: readonly Mutant[] = [
+  {
+    name: 'node/withholds-adjustments',
+    says: 'never sends a Berkeley adjustment to one of its followers',
+    rule: 'clock.progress',
+    sound: { ...clocks('berkeley', 60, -80, 30), span: seconds(14) },
+    mutate: doing((effect) => (effect.kind === 'send' && effect.message.kind === 'berkeley.adjust' && effect.to === nodeId(1) ? undefined : effect)),
+  },
+  {
+    name: 'node/withholds-replies',
+    says: 'never answers a request for its time',
+    rule: 'clock.progress',
+    sound: { ...clocks('cristian', 60, -80, 30), span: seconds(14) },
+    mutate: doing((effect) => (effect.kind === 'send' && effect.message.kind === 'cristian.reply' ? undefined : effect)),
+  },
+];
+
 const ofLedger: readonly Mutant[] = [
   {
     name: 'ledger/takes-stale-tokens',
@@ -213,4 +230,4 @@ const ofOracle: readonly Mutant[] = [
   },
 ];
 
-export const surroundingMutants: readonly Mutant[] = [...ofDetector, ...ofLinks, ...ofNode, ...ofLedger, ...ofWire, ...ofOracle];
+export const surroundingMutants: readonly Mutant[] = [...ofDetector, ...ofLinks, ...ofNode, ...ofClockMessages, ...ofLedger, ...ofWire, ...ofOracle];

@@ -1,12 +1,13 @@
 /** Links by satellite: clocks wait for answers as long as these take, unless it is said how long. */
 import { expect, it } from 'vitest';
+import { protocolConfig } from '../../../services/node/protocol-config.ts';
 import { constant, uniform, usualOf } from '../../../shared/faults/delay.ts';
 import { errorAt } from '../../../shared/oracle.ts';
 import { nodeId } from '../../../shared/protocol.ts';
-import { judge, type Scenario } from '../../../shared/scenario.ts';
+import { configOf, judge, type Scenario } from '../../../shared/scenario.ts';
 import { play } from '../../../shared/sim/play.ts';
 import { milliseconds, ppm, seconds, type TrueTime } from '../../../shared/time.ts';
-import { atPaceOf } from '../../../shared/tuning.ts';
+import { atPaceOf, delaysOf } from '../../../shared/tuning.ts';
 
 const slow: Scenario = {
   name: 'slow',
@@ -38,6 +39,32 @@ it.each<[string, Partial<Scenario>]>([
   });
   expect(Math.max(...errors) - Math.min(...errors)).toBeLessThan(milliseconds(10));
   expect(judge(run).verdicts.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
+});
+
+const exception = { verb: 'delay', links: { from: ['kmc'] }, delay: constant(milliseconds(150)) } as const;
+
+it('derives the same time-outs from `links` as from `delay`', () => {
+  const cluster = { ...slow, election: {}, mutex: {} };
+  const byLinks = configOf({ ...cluster, delay: constant(milliseconds(1)), links: [exception] }, 'member');
+  expect(byLinks).toEqual(configOf({ ...cluster, delay: exception.delay }, 'member'));
+  expect(byLinks).toMatchObject({ berkeley: { gather: 375_000 }, election: { answerWithin: 375_000 }, mutex: { leaseMargin: 187_500 } });
+});
+
+it('derives the same time-outs from LINKS as from LINK_DELAY on a real node', () => {
+  const byLinks = protocolConfig({ LINKS: 'lose kmc/mit 0.1; delay kmc:all constant:150ms' }, 'member', []);
+  expect(byLinks).toEqual(protocolConfig({ LINK_DELAY: exception.delay }, 'member', []));
+  expect(byLinks.berkeley.gather).toBe(375_000);
+});
+
+it('treats a delay of single messages as a fault, which time-outs do not follow', () => {
+  expect(
+    delaysOf({
+      links: [
+        { ...exception, message: 'bully.ok' },
+        { ...exception, nth: 1 },
+      ],
+    }),
+  ).toEqual([]);
 });
 
 it('nothing changes where links are fast, and what is said stays as it is', () => {
