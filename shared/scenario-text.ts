@@ -1,11 +1,11 @@
 /** A scenario as a file says it (`scenario-file.ts` reads it), and its deeds as lines and as commands to a running cluster. */
-import { deedArguments, type Names, parseDeed } from './faults/deed-text.ts';
-import { isLinkDeed, isLinkVerb, linkVerbs } from './faults/deeds.ts';
+import { deedArguments } from './faults/deed-text.ts';
+import { isLinkDeed } from './faults/deeds.ts';
 import { formatDelay } from './faults/delay.ts';
-import { isNodeVerb, nodeDeedText, nodeVerbs, parseNodeDeed } from './faults/node-deed-text.ts';
+import { nodeDeedText } from './faults/node-deed-text.ts';
 import { switchArguments } from './node/switching.ts';
-import { type Action, type Deed, isUse, type Scenario, type ScenarioNode } from './scenario.ts';
-import { type Duration, parseDuration } from './time.ts';
+import { type Action, type Deed, isUse, type Scenario } from './scenario.ts';
+import type { Duration } from './time.ts';
 import { electionOf, mutexOf } from './tuning.ts';
 
 export interface Command {
@@ -83,33 +83,4 @@ function lockIn({ mutex }: Scenario): object {
   const hold = `${time(shortest)}:${time(longest)}`;
   const rest = { lease: time(lease), idlePause: time(idlePause), onCrash, quorums, yields, tree, links };
   return { mutex: { algorithm, think: typeof think === 'number' ? time(think) : think, hold, ...rest } };
-}
-
-/** Whom the names in a line stand for. Without `isMessage`, messages of any kind may be named. */
-const namesIn = (nodes: readonly ScenarioNode[], isMessage?: (kind: string) => boolean): Names => ({
-  node: (text) => nodes.find(({ id, name }) => name === text || `${id}` === text)?.name,
-  ...(isMessage && { message: isMessage }),
-});
-
-const uses: readonly string[] = ['elect', 'enter', 'commit'];
-
-/** A line of a timeline, such as `3s kill master`, or what is wrong with it. */
-export function deedOf(line: string, nodes: readonly ScenarioNode[], seed: number, isMessage?: (kind: string) => boolean): Deed | string {
-  const [when = '', verb = '', ...args] = line.trim().split(/\s+/);
-  const no = (why: string): string => `timeline: "${line}": ${why}`;
-  const at = parseDuration(when);
-  if (at === undefined || at < 0) return no(`a line begins with when it happens, as in "3s kill master"`);
-  const names = namesIn(nodes, isMessage);
-  if (isLinkVerb(verb)) {
-    const parsed = parseDeed(verb, args, names);
-    return parsed.ok ? { at, ...parsed.deed } : no(parsed.error);
-  }
-  if (!isNodeVerb(verb) && !uses.includes(verb))
-    return no(`there is no verb ${verb}: use one of ${[...linkVerbs, ...nodeVerbs, ...uses].join(', ')}`);
-  const [asked = '', ...rest] = args;
-  const name = names.node(asked);
-  if (name === undefined) return no(asked === '' ? `${verb} needs a node` : `there is no node ${asked}`);
-  if (!isNodeVerb(verb)) return rest.length > 0 ? no(`${verb} does not know what to do with "${rest[0]}"`) : ({ at, verb, node: name } as Deed);
-  const parsed = parseNodeDeed(verb, rest, { node: name, known: names.node, seed });
-  return parsed.ok ? { at, ...parsed.deed } : no(parsed.error);
 }

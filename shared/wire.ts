@@ -74,6 +74,7 @@ export function decode(text: string, isNewer = false): Decoded {
 /** Every kind of message, for the code that counts them. */
 export const messageKinds = Object.keys(messages) as readonly Node['message']['kind'][];
 
+export { quorumsOf } from './locks/maekawa/quorums.ts';
 export { choices, isVariant, whichIsSafe } from './node/switching.ts';
 export { furthest, type Roles } from './wire/plausible.ts';
 export { common, type Versions, wireVersions } from './wire/version.ts';

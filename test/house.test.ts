@@ -33,6 +33,7 @@ const forPrograms = [
   ...instruments,
   ...records,
   ...scenarios,
+  'shared/exports/',
   'shared/host/',
   'shared/node.ts',
   'shared/node/',
@@ -162,12 +163,14 @@ const house: House = {
   },
   'shared/scenario-fields.ts': {
     says: 'What may stand in the file of a scenario.',
-    imports: [...foundations, 'shared/faults/', 'shared/checkers/', 'shared/tuning.ts', 'shared/wire.ts'],
+    imports: [...foundations, 'shared/faults/', 'shared/checkers/', 'shared/tuning.ts', 'shared/wire.ts', 'shared/scenario-file/'],
     packages: ['zod'],
   },
   'shared/scenario-file.ts': {
     says: 'Scenarios that people write.',
     imports: [
+      'shared/elections/',
+      'shared/locks/',
       ...foundations,
       'shared/faults/',
       'shared/checkers/',
@@ -194,6 +197,27 @@ const house: House = {
   'shared/timeline.ts': {
     says: 'The lines of a timeline.',
     imports: [...foundations, 'shared/faults/', 'shared/scenario.ts', 'shared/command-parser.ts'],
+  },
+  'shared/exports/': {
+    says: 'Writers of CSV, Mermaid, SVG, ShiViz and TSViz, for the command line and the web UI.',
+    imports: [...foundations, ...records, 'shared/node/', 'shared/replay/', 'shared/sim/', 'shared/sim/transcript.ts'],
+  },
+  'shared/scenario-file/': {
+    says: 'The parts of the scenario file reader: value types, limits, checks across fields, messages.',
+    imports: [
+      'shared/command-parser.ts',
+      ...foundations,
+      ...algorithms,
+      'shared/faults/',
+      'shared/checkers/',
+      'shared/node.ts',
+      'shared/node/',
+      'shared/tuning.ts',
+      'shared/wire.ts',
+      'shared/scenario.ts',
+      'shared/scenario-text.ts',
+    ],
+    packages: ['zod'],
   },
   'shared/formats/': {
     says: 'Stored formats: version markers, readers, writers and migrations.',
@@ -252,7 +276,17 @@ const house: House = {
   'shared/sim/transcript.ts': { says: 'A history as text.', imports: [...foundations, ...records] },
   'shared/search/': {
     says: 'Every interleaving of a small cluster.',
-    imports: [...foundations, 'shared/detector/', 'shared/elections/', 'shared/locks/', 'shared/register/', 'shared/faults/'],
+    imports: [
+      'shared/checkers/',
+      'shared/scenario.ts',
+      'shared/sim/',
+      ...foundations,
+      'shared/detector/',
+      'shared/elections/',
+      'shared/locks/',
+      'shared/register/',
+      'shared/faults/',
+    ],
   },
   'shared/sim/': {
     says: 'The simulated world.',
@@ -340,6 +374,7 @@ const house: House = {
   'grafana/prometheus/': { says: 'Scraping, rules, and the tests of the rules.' },
 
   'test/': { says: 'The suites, and this house.' },
+  'test/unit/exports/': { says: 'The export formats, and how they escape names.' },
   'test/house/': { says: 'How sources are read and judged for the house rules.' },
   'test/long/': { says: 'The parts of `npm run test:long`, and their runner.' },
   'test/types/': { says: 'Type-level tests: code that must not compile.' },
@@ -377,6 +412,7 @@ const house: House = {
 
   'docs/': { says: 'For those who learn and teach with it.' },
   'docs/guide/': { says: 'The lab sheets.' },
+  'docs/deploy/': { says: 'How to run the lab in containers.' },
   'docs/reference/': { says: 'Formats and interfaces, for look-up.' },
   'docs/development/': { says: 'How to test and change the project.' },
   'docs/adr/': { says: 'Decisions, and what else was considered.' },

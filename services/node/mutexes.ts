@@ -1,7 +1,7 @@
 /** How the critical section is guarded, as the environment says: the same for the nodes, which take it, and the console, which judges them. */
 import type { MutexConfig } from '../../shared/locks/config.ts';
-import { quorumsOf } from '../../shared/locks/maekawa/quorums.ts';
 import { delaysOf, mutexOf } from '../../shared/tuning.ts';
+import { quorumsOf } from '../../shared/wire.ts';
 import { type Cluster, ledgerOf, membersOf } from './cluster.ts';
 import { type NetworkValues, networkOf } from './network.ts';
 import type { Values } from './variables.ts';

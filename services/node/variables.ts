@@ -109,10 +109,6 @@ export const variables = {
   SETTLE_MS: { type: duration(0, 60_000).optional(), allowed: 'milliseconds, 0 to 60000' },
   WAIT_FOR_PROMETHEUS: {
     type: z.union([choice(['off']).transform(() => null), z.url({ protocol: /^http$/ })]).prefault('off'),
-    allowed: 'the name of a Prometheus to wait for, as an http URL, or off',
-  },
-  WAIT_FOR_PROMETHEUS: {
-    type: z.union([z.literal('off').transform(() => null), z.url({ protocol: /^http$/ })]).prefault('off'),
     allowed: 'off, or the http URL of the Prometheus that is to record the clocks before their first correction',
   },
   SERVERS: { type: choice(['leader', 'all']).optional(), allowed: 'leader or all' },

@@ -13,7 +13,6 @@ interface ServiceCluster {
   readonly world: 'docker';
   readonly name: string;
   readonly console: Place;
-  readonly endsTimedFaults: true;
   nameOf(asked: string): string;
   readonly act: Act;
 }
@@ -33,7 +32,6 @@ export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undef
     world: 'docker',
     name: 'this Compose project',
     console: place,
-    endsTimedFaults: true,
     nameOf(asked) {
       const found = nodes.find(({ id, name }) => name === asked.toLowerCase() || `${id}` === asked);
       if (found === undefined) throw misused(`there is no node ${asked}: use one of ${nodes.map(({ name }) => name).join(', ')}`);
