@@ -40,7 +40,18 @@ export type ClusterCommand = Action | FaultPlan;
 
 export type ParsedCommand = { readonly ok: true; readonly command: ClusterCommand } | { readonly ok: false; readonly error: string };
 
-export const commandNames: readonly string[] = [...nodeVerbs, ...linkVerbs, 'drop', 'elect', 'enter', 'commit', 'switch', 'nemesis', 'profile'];
+export const commandNames: readonly string[] = [
+  ...nodeVerbs,
+  ...linkVerbs,
+  'drop',
+  'elect',
+  'enter',
+  'commit',
+  'switch',
+  'scramble',
+  'nemesis',
+  'profile',
+];
 
 const optionsByCommand: readonly (readonly [commands: string, options: readonly string[]])[] = [
   ['kill wipe pause slow strobe wander sine freeze lie', ['for']],
@@ -93,6 +104,7 @@ function parseArguments(verb: string, words: SplitWords, context: CommandContext
   if (isNodeVerb(verb)) return parseNodeFault(verb, words.args, context);
   if (verb === 'drop') return parseDrop(words, context);
   if (verb === 'switch') return parseSwitchCommand(words, context);
+  if (verb === 'scramble') return words.args.length === 0 ? { verb } : `scramble takes no arguments, found ${words.args.join(' ')}`;
   if (verb === 'nemesis') return parseNemesis(words);
   if (verb === 'profile') return parseProfile(words, context);
   return parseRequest(verb as 'elect' | 'enter' | 'commit', words, context);

@@ -42,6 +42,8 @@ export type Use =
   | { readonly verb: 'enter'; readonly node: string }
   /** The node switches the cluster to other algorithms, if it leads. Without a node, the leader at that time does. */
   | { readonly verb: 'switch'; readonly node?: string; readonly choice: Partial<Choice> }
+  /** Steps the clocks that `scrambleSteps` chooses, which depends on the leader at that time. */
+  | { readonly verb: 'scramble'; readonly node?: never }
   /** A transaction begins there, and commits once its timestamp is surely past. */
   | { readonly verb: 'commit'; readonly node: string };
 
@@ -60,7 +62,8 @@ export const spelledOut = (timeline: readonly Deed[]): readonly (Deed | Expiry)[
       : [deed],
   );
 
-export const isUse = <A extends Action>(action: A): action is Extract<A, Use> => ['elect', 'enter', 'commit', 'switch'].includes(action.verb);
+export const isUse = <A extends Action>(action: A): action is Extract<A, Use> =>
+  ['elect', 'enter', 'commit', 'switch', 'scramble'].includes(action.verb);
 
 export interface Scenario {
   readonly name: string;

@@ -16,6 +16,7 @@ import { type Outside, type OutsideVerb, outsideVerbs, type Result, type Tell, u
 import { rememberOwn } from './own-faults.ts';
 import type { ControlRoom } from './room/control-room.ts';
 import type { Watched } from './room/watched.ts';
+import { scramble } from './scramble.ts';
 import { isTimelineVerb, Timelines, timelineVerbs } from './timelines.ts';
 
 export interface Answer extends Result {
@@ -68,7 +69,7 @@ export function operator(room: ControlRoom, outside: Outside, tell: Tell, shape:
 
   async function perform({ verb: typed, args, when }: Command): Promise<Answer> {
     const verb = typed.toLowerCase();
-    const verbs = [...outsideVerbs, ...insideVerbs, ...linkVerbs, ...timelineVerbs];
+    const verbs = [...outsideVerbs, ...insideVerbs, ...linkVerbs, ...timelineVerbs, 'scramble'];
     if (!verbs.includes(verb)) return misunderstood(`there is no verb ${verb}: use one of ${verbs.join(', ')}`);
     const { leader, term } = room.picture.state;
     if (when !== undefined && when.term !== term) {
@@ -77,6 +78,10 @@ export function operator(room: ControlRoom, outside: Outside, tell: Tell, shape:
     }
     if (isLinkVerb(verb)) return shape(verb, args);
     if (isTimelineVerb(verb)) return { ...(await timelines.perform(verb, args)), understood: true };
+    if (verb === 'scramble') {
+      if (args.length > 0) return misunderstood(`scramble takes no arguments, found ${args.join(' ')}`);
+      return { ...(await scramble(room.picture.state, (...step) => perform({ id: '', verb: 'step', args: step }))), understood: true };
+    }
     // Only the leader switches, so that it need not be named.
     const led = verb === 'switch' && `${args[0]}`.includes('=');
     if (led && leader === null) return { ok: false, error: 'nobody leads, and only the leader switches', understood: true };
@@ -98,7 +103,7 @@ export function operator(room: ControlRoom, outside: Outside, tell: Tell, shape:
 
   return {
     ways: () => ({
-      ...Object.fromEntries([...insideVerbs, ...linkVerbs, ...timelineVerbs].map((verb) => [verb, 'inside'] as const)),
+      ...Object.fromEntries([...insideVerbs, ...linkVerbs, ...timelineVerbs, 'scramble'].map((verb) => [verb, 'inside'] as const)),
       ...outside.ways(),
     }),
     perform(command) {

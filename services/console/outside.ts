@@ -14,6 +14,8 @@ export interface Result {
   readonly error?: string;
   /** Under which number `heal` undoes it. */
   readonly fault?: number;
+  /** The clock steps that `scramble` took. */
+  readonly steps?: readonly { readonly node: string; readonly byUs: number }[];
 }
 
 export const outsideVerbs = ['kill', 'wipe', 'stop', 'restart', 'pause', 'resume'] as const;

@@ -1,6 +1,7 @@
 /** Carries deeds out in the simulator: the same ones that are done to real nodes, in `services/node/own-deeds.ts` and by launchers. */
 import { type Deed, isLinkDeed, type NodeDeed } from '../faults/deeds.ts';
 import { groupOf } from '../faults/overlap.ts';
+import { scrambleSteps } from '../faults/scramble.ts';
 import { commit } from '../host/commit.ts';
 import { compareTerms, type NodeId } from '../protocol.ts';
 import type { Use } from '../scenario.ts';
@@ -26,6 +27,10 @@ const applies = (sim: Simulator, deed: NodeDeed<NodeId>): boolean => sim.process
 
 /** Hands a request to a node: to `id`, or else to the node that the console would choose. Nothing happens if there is no such node. */
 export function request(sim: Simulator, use: Use, id: NodeId | undefined): void {
+  if (use.verb === 'scramble') {
+    scramble(sim);
+    return;
+  }
   const target =
     id ?? (use.verb === 'switch' ? newestLeader(sim) : sim.members.find((member) => sim.process(member).up && !sim.process(member).paused));
   if (target === undefined) return;
@@ -33,6 +38,17 @@ export function request(sim: Simulator, use: Use, id: NodeId | undefined): void 
   if (use.verb === 'commit') commit(process, sim);
   else if (use.verb === 'switch') process.deliver({ kind: 'command', command: { kind: 'node.switch', ...use.choice } });
   else process.deliver({ kind: 'command', command: { kind: use.verb === 'elect' ? 'election.call' : 'mutex.enter' } });
+}
+
+function scramble(sim: Simulator): void {
+  const leader = newestLeader(sim);
+  const state = leader === undefined ? undefined : sim.process(leader).state;
+  if (leader === undefined || state?.role !== 'member') return;
+  const running = sim.processes.flatMap(({ spec: { id }, up, paused, state: own }) =>
+    up && !paused && own !== undefined ? [{ id, role: own.role }] : [],
+  );
+  for (const { node, by } of scrambleSteps(running, leader, state.setup))
+    perform(sim, { verb: 'clock', node: node.id, fault: { fault: 'step', by } });
 }
 
 /** Of the members that take themselves for the leader, the one with the latest term. */

@@ -65,6 +65,10 @@ export class Simulator implements Surroundings {
     return this.#now;
   }
 
+  get processes(): readonly Process[] {
+    return [...this.#processes.values()];
+  }
+
   process(id: NodeId): Process {
     const process = this.#processes.get(id);
     if (process === undefined) throw new Error(`no process ${id}`);

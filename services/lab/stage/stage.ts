@@ -56,8 +56,8 @@ async function attempt(scenario: Scenario, on: StageName, seed: number, waits: D
     const from = elects ? await untilAllTrusted(scenario, stage.console) : later(await started(scenario, stage.console), waits);
     if (!elects && trueNow() > from) return undefined;
     const done = (deed: Deed, error: string | undefined): void => {
-      // A switch that the cluster declines is a result of the run, as in the simulator.
-      if (error === undefined || deed.verb === 'switch') return;
+      // A switch or a scramble that the cluster declines is a result of the run, as in the simulator.
+      if (error === undefined || deed.verb === 'switch' || deed.verb === 'scramble') return;
       const { verb, args } = commandOf(deed);
       throw new Failure(`${[verb, ...args].join(' ')}: ${error}`);
     };

@@ -24,6 +24,7 @@ const sources: Readonly<Record<string, readonly (readonly [verbs: string, regist
       'step strobe drift wander sine leap flip steady freeze thaw lie stall slow crash',
       async () => (await import('./disturb.ts')).registerDisturbances,
     ],
+    ['scramble', async () => (await import('./scramble.ts')).registerScramble],
   ],
   'Trouble for its links': [
     ['partition delay lose burst duplicate reorder corrupt hold break heal drop', async () => (await import('./links.ts')).registerLinks],

@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto';
 import type { Command } from 'commander';
 import { findNode } from '../../../shared/command-parser.ts';
 import type { NodeView, StateView } from '../../console/live-frames.ts';
+import type { Result } from '../../console/outside.ts';
 import { Failure, misused } from '../failure.ts';
 import { type Place, sendCommand } from '../running/console-client.ts';
 import { type Cluster, findCluster } from '../running/find.ts';
@@ -42,9 +43,11 @@ export async function onCluster(
 }
 
 /** Tells the cluster through its control room; throws what it answers instead of doing it. */
-export async function order(place: Place, verb: string, args: readonly string[]): Promise<void> {
-  const { ok, error = `${verb} ${args.join(' ')} failed`, isMisuse } = await sendCommand(place, { id: randomUUID(), verb, args });
+export async function order(place: Place, verb: string, args: readonly string[]): Promise<Result> {
+  const result = await sendCommand(place, { id: randomUUID(), verb, args });
+  const { ok, error = `${verb} ${args.join(' ')} failed`, isMisuse } = result;
   if (!ok) throw isMisuse === true ? misused(error) : new Failure(error);
+  return result;
 }
 
 /** The node of that name or id, among those of `role` if one is given. */

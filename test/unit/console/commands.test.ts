@@ -254,3 +254,58 @@ describe('a timeline', () => {
     expect(playable(lab).map(({ name }) => name)).toContain('coordinator-killed');
   });
 });
+
+describe('scramble', () => {
+  function begin(choice = {}, failing = '') {
+    const room = newRoom();
+    const speakers = Object.values(steady(room, {}));
+    const setup = { number: 1, generation: 1, election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: null, ...choice };
+    for (const node of speakers) {
+      node.event('node.switched', setup);
+      node.upto(200_000);
+    }
+    room.tick(200_000);
+    const tell = vi.fn<Tell>(({ name }) => Promise.resolve(name === failing ? { ok: false, error: `${name} does not answer` } : { ok: true }));
+    return {
+      perform: operator(room, undefined, tell).perform,
+      told: () => tell.mock.calls.map(([{ name }, verb, args]) => [verb, name, ...args].join(' ')),
+    };
+  }
+
+  it('steps every node but the leader, and lists the steps', async () => {
+    const { perform, told } = begin();
+    const steps = [
+      { node: 'kmc', byUs: 480_000 },
+      { node: 'mit', byUs: -480_000 },
+      { node: 'mobile', byUs: 240_000 },
+    ];
+    expect(await perform(command('scramble'))).toEqual({ ok: true, understood: true, steps });
+    expect(told()).toEqual(['step kmc 480000us', 'step mit -480000us', 'step mobile 240000us']);
+  });
+
+  it('steps a minority of the members under Berkeley with the discipline offset', async () => {
+    const { perform, told } = begin({ discipline: 'offset' });
+    await perform(command('scramble'));
+    expect(told()).toEqual(['step kmc 480000us', 'step mobile -480000us']);
+  });
+
+  it('names a node that was not stepped', async () =>
+    expect(await begin({}, 'mit').perform(command('scramble'))).toMatchObject({
+      ok: false,
+      error: 'mit was not stepped: mit does not answer',
+      steps: [{ node: 'kmc' }, { node: 'mobile' }],
+    }));
+
+  it('is refused without a leader', async () =>
+    expect(await operator(newRoom(), undefined, nobody).perform(command('scramble'))).toMatchObject({
+      ok: false,
+      error: expect.stringContaining('there is no leader'),
+    }));
+
+  it('takes no arguments', async () =>
+    expect(await begin().perform(command('scramble', 'kmc'))).toEqual({
+      ok: false,
+      understood: false,
+      error: 'scramble takes no arguments, found kmc',
+    }));
+});

@@ -67,6 +67,12 @@ export const step = (node: string, ms: number): Deed => ({
   undo: { label: 'Jump back', deed: { verb: 'step', args: [node, `${-ms}ms`], says: `The raw clock of ${node} jumped back` } },
 });
 
+export const scramble: Deed = {
+  verb: 'scramble',
+  args: [],
+  says: 'The clocks are set apart. This is a clock fault, so clock.bound shows expected-violation.',
+};
+
 export const drift = ({ name, clock }: NodeView, ppm: number): Deed => ({
   verb: 'drift',
   args: [name, `${ppm}ppm`],

@@ -9,7 +9,7 @@ import { store } from '../../model.ts';
 import { AlgorithmsDialog } from './algorithms.tsx';
 import { Ask } from './ask.tsx';
 import { ClockDialog } from './clock.tsx';
-import { elect, enter, kill, pause, restart, resume, spells } from './deeds.ts';
+import { elect, enter, kill, pause, restart, resume, scramble, spells } from './deeds.ts';
 import { InForce, undoAll } from './in-force.tsx';
 import { listenToArmedKeys } from './keys.ts';
 import { LinksDialog } from './links.tsx';
@@ -49,6 +49,9 @@ export function Operate() {
           </button>
           <button type="button" onClick={() => (asked.value = { about: 'partition' })} aria-keyshortcuts="p">
             Partition <kbd>p</kbd>
+          </button>
+          <button type="button" onClick={() => perform(scramble)} disabled={!store.shown.value?.leader}>
+            Scramble clocks
           </button>
           <button type="button" onClick={() => (asked.value = { about: 'links' })}>
             Links
