@@ -412,6 +412,7 @@ const house: House = {
 
   'docs/': { says: 'For those who learn and teach with it.' },
   'docs/guide/': { says: 'The lab sheets.' },
+  'docs/algorithms/': { says: 'How the algorithms work, and their limits.' },
   'docs/deploy/': { says: 'How to run the lab in containers.' },
   'docs/reference/': { says: 'Formats and interfaces, for look-up.' },
   'docs/development/': { says: 'How to test and change the project.' },

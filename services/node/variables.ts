@@ -109,7 +109,7 @@ export const variables = {
   SETTLE_MS: { type: duration(0, 60_000).optional(), allowed: 'milliseconds, 0 to 60000' },
   WAIT_FOR_PROMETHEUS: {
     type: z.union([choice(['off']).transform(() => null), z.url({ protocol: /^http$/ })]).prefault('off'),
-    allowed: 'off, or the http URL of the Prometheus that is to record the clocks before their first correction',
+    allowed: 'off, or a host with Prometheus as an http URL, such as http://prometheus:9090',
   },
   SERVERS: { type: choice(['leader', 'all']).optional(), allowed: 'leader or all' },
   AVERAGE: { type: choice(['mean', 'gamma', 'median', 'trimmed', 'historical']).optional(), allowed: 'mean, gamma, median, trimmed or historical' },

@@ -91,9 +91,11 @@ const [distrust, maxDistrustSteps] = [4, 12];
 /** Moves `line`, the measured line of a remote raw clock, towards what holdover predicts. */
 export function withHoldover({ scatter }: AboutDiscipline, line: Line, { exchanges }: Track, { remote, group, evidence }: Prediction): Line {
   const used = exchanges.slice(-line.exchanges);
-  const jitter = jitterOf(used, line.rate);
-  const span = elapsed((used[0] as Exchange).at, line.at) / 1e6;
-  const measured = lineCovariance(scatter(used.length) * jitter, span, 0);
+  const span = elapsed((used[0] as Exchange).at, line.at);
+  // The exchanges of one burst all suffer from the same stall, and nodes are busiest just after an election. So a burst counts as one exchange.
+  const independent = Math.min(used.length, 1 + Math.max(0, span) / evidence.spacing);
+  const jitter = jitterOf(used, line.rate, independent);
+  const measured = lineCovariance(scatter(independent) * jitter, span / 1e6, 0);
   const age = Math.max(0, elapsed(evidence.until, line.at) / 1e6);
   const oneClock = sum(
     lineCovariance(scatter(evidence.exchanges) * jitter, (evidence.exchanges * evidence.spacing) / 1e6, age),
@@ -117,11 +119,11 @@ export function withHoldover({ scatter }: AboutDiscipline, line: Line, { exchang
  * How much longer a typical message takes than the fastest one, in microseconds. A few exchanges may all be slow, so a share of their
  * delay is added.
  */
-function jitterOf(exchanges: readonly Exchange[], rate: Ppm): number {
+function jitterOf(exchanges: readonly Exchange[], rate: Ppm, independent: number): number {
   const drift = ({ at }: Exchange): number => (rate * elapsed((exchanges[0] as Exchange).at, at)) / 1e6;
   const fastest = Math.min(...exchanges.map((e) => e.high - drift(e))) - Math.max(...exchanges.map((e) => e.low - drift(e)));
   const typical = 2 * median(exchanges.map(width));
-  return Math.max(1, (typical - fastest + Math.max(0, fastest) / exchanges.length) / 2);
+  return Math.max(1, (typical - fastest + Math.max(0, fastest) / independent) / 2);
 }
 
 /** A time in microseconds, and a rate in parts per million. */

@@ -14,6 +14,6 @@ it.each([
   expect(costs).toContainEqual(expect.stringMatching(`^expected-violation.*${why}`));
 });
 
-it('an election is not over while its winner waits for its detector: seed 943', () => {
-  expect(costsIn('bully', 943)).toContain('holds: 15 delivered, expected 3 to 15');
+it('an election is not over while its winner waits for its detector: seed 661', () => {
+  expect(costsIn('bully', 661)[0]).toBe('holds: 48 delivered, expected 6 to 48');
 });

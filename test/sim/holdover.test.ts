@@ -72,6 +72,16 @@ describe.each(['berkeley', 'cristian'])('under %s', (clock) => {
     expect(failed(run)).toEqual([]);
   });
 
+  it('a new leader that is slow to receive for a moment does not pull the clocks apart', () => {
+    const run = play({
+      clock,
+      span: '90s',
+      timeline: ['70s kill master', '70s delay kmc:sols constant:40ms 1.5s', '70s delay sols:mit constant:40ms 1.5s'],
+    });
+    expect(run.lines.get('kmc').leader).toBe(4);
+    expect(run.peakSpread(70, 90, 'master')).toBeLessThan(1_000);
+  });
+
   it('a clock that jumps by less than the delay during the election is not held at its wrong time', () => {
     const run = play({ clock, span: '100s', timeline: ['70s kill master', '70.1s step kmc 3ms'] });
     expect(run.peakSpread(85, 100, 'master')).toBeLessThan(1_000);

@@ -33,9 +33,12 @@ describe('a delay as text', () => {
     'normal:5ms:-1ms',
     'exponential:1ms:1ms',
     'pareto:1ms',
-    'Uniform:5ms:25ms',
     'toString:5ms',
   ])('%j is none', (text) => expect(parseDelay(text)).toBeUndefined());
+
+  it('matches the distribution in any letter case', () => {
+    expect(parseDelay('Uniform:5ms:25ms')).toEqual({ distribution: 'uniform', least: 5_000, most: 25_000 });
+  });
 });
 
 describe('a drawn delay', () => {
