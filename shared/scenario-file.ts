@@ -3,10 +3,10 @@
  */
 import { elections } from './elections/index.ts';
 import { locksOn } from './locks/index.ts';
-import { foldName, listChoices, matchName } from './names.ts';
+import { listChoices, matchName } from './names.ts';
 import type { Deed, Scenario, ScenarioNode } from './scenario.ts';
 import { type File, file, fileVersion, validFields } from './scenario-fields.ts';
-import { expectationsOf } from './scenario-file/expectations.ts';
+import { expectationsOf, resolveVerdicts } from './scenario-file/expectations.ts';
 import { resolveNodes } from './scenario-file/nodes.ts';
 import { type Report, resolveLeader, resolveQuorums, resolveRing } from './scenario-file/references.ts';
 import { isMapping, type Mistake, mistakesOf, type Path, quote } from './scenario-file/values.ts';
@@ -42,6 +42,7 @@ export function scenarioOf(value: unknown): Read {
   const election = readElection(fields, nodes, timeline, report);
   const mutex = readMutex(fields, nodes, timeline, report);
   const leader = fields.expect?.leader === undefined ? undefined : resolveLeader(fields.expect.leader, nodes, report);
+  const lessons = resolveVerdicts(fields.expect?.verdicts ?? {}, report);
   if (data === undefined || mistakes.length > 0) return refuse(mistakes);
   const { name, title, seed, clock, tuning, fencing, delay, loss, span, expect } = data;
   const scenario: Scenario = {
@@ -60,7 +61,7 @@ export function scenarioOf(value: unknown): Read {
     span,
     timeline,
     expectations: expectationsOf({ ...expect, leader }),
-    lessons: Object.fromEntries(Object.entries(expect.verdicts).map(([invariant, verdict]) => [foldName(invariant), verdict])),
+    lessons,
   };
   return { ok: true, scenario };
 }

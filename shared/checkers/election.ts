@@ -10,7 +10,7 @@ import { type ElectionConfig, electionDefaults } from '../elections/config.ts';
 import { aboutElection, isElectionKind } from '../elections/index.ts';
 import type { HistoryEvent } from '../history.ts';
 import { type Duration, half, microseconds, minus, type TrueTime } from '../time.ts';
-import { forever } from './breaches.ts';
+import { type Breach, forever } from './breaches.ts';
 import { agreement } from './election/agreement.ts';
 import { elections, type Held, type Setting } from './election/held.ts';
 import { oneLeader } from './election/one-leader.ts';
@@ -27,6 +27,7 @@ export class ElectionJudge {
   readonly #terms: Rule;
   readonly #held: ReturnType<typeof elections> | undefined;
   readonly #configured: ElectionConfig;
+  readonly #unrecorded: readonly Breach[];
   /** How elections are held, and the rules of that. */
   #config: ElectionConfig;
   #rules: Rules;
@@ -35,8 +36,9 @@ export class ElectionJudge {
   #wasSwitched = false;
   #now = 0 as TrueTime;
 
-  /** Where a `setting` is given, what elections cost is laid beside the closed forms. */
-  constructor(config: ElectionConfig = electionDefaults, setting?: Setting) {
+  /** With a `setting`, message counts are compared with the formulas. `unrecorded` is the result of `heartbeatFaults`. */
+  constructor(config: ElectionConfig = electionDefaults, setting?: Setting, unrecorded: readonly Breach[] = []) {
+    this.#unrecorded = unrecorded;
     this.observer = new Observer({
       // An election that took as long as it may is over.
       aftermath: (settleOf(config, 0) - 1) as Duration,
@@ -85,7 +87,7 @@ export class ElectionJudge {
       config.mode === 'safe' ? oneLease(observer, safety) : oneLeader(observer, safety, overlap),
       agreement(config, observer, () => minus(settle(), settleOf(config, 0))),
       rings(observer),
-      suspicions(observer, config.detector),
+      suspicions(observer, config.detector, this.#unrecorded),
     ]);
     const held = this.#held === undefined ? [] : [this.#held.on];
     return [rules, telling([...observer.folds, this.#terms.on, ...held, ...rules.folds, observer.cluster.on])];

@@ -7,6 +7,7 @@
  */
 export const assumptions = {
   'no-loss': 'links lose no message',
+  'no-duplication': 'links deliver no message twice',
   fifo: 'what is sent first over a link arrives first',
   'bounded-delay': 'no message takes longer than time-outs allow for',
   'least-delay': 'no message takes less time than readings of clocks allow for',

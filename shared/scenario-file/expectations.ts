@@ -1,6 +1,11 @@
 /** Turns the `expect` field of a scenario file into checks of a run. */
 import { Cluster } from '../checkers/cluster.ts';
+import { invariants } from '../checkers/invariants.ts';
+import type { Finding } from '../checkers/verdict.ts';
+import { didYouMean, listChoices, matchName } from '../names.ts';
 import type { Expectation, Run, ScenarioNode } from '../scenario.ts';
+import type { Report } from './references.ts';
+import { mismatch } from './values.ts';
 
 interface Expected {
   /** `null` expects that no member follows a leader. */
@@ -16,6 +21,17 @@ export const expectationsOf = ({ leader, leaders, entries }: Expected): readonly
     : [{ says: leader === null ? 'nobody leads in the end' : `all follow ${leader.name} in the end`, met: led(leader?.id) }]),
   ...(entries === undefined ? [] : [{ says: `the critical section is entered at least ${entries} times`, met: entered(entries) }]),
 ];
+
+/** The expected verdicts by the exact name of their invariant. Reports each name that is no invariant. */
+export function resolveVerdicts(verdicts: Readonly<Record<string, Finding>>, report: Report): Readonly<Record<string, Finding>> {
+  const resolved: Record<string, Finding> = {};
+  for (const [text, verdict] of Object.entries(verdicts)) {
+    const invariant = matchName(text, invariants);
+    if (invariant === undefined) report(['expect', 'verdicts', text], mismatch(text, listChoices(invariants), didYouMean(text, invariants)));
+    else resolved[invariant] = verdict;
+  }
+  return resolved;
+}
 
 const led =
   (wanted: number | undefined) =>

@@ -24,9 +24,7 @@ it('plays or refuses a random scenario file', () => {
       const run = playWithinLimits(scenario, scenario.seed, limits);
       const judgement = judge(run);
       expect(report(run, judgement, { course: true }).length).toBeGreaterThan(0);
-      // The locks are sound only over perfect links.
-      const isUnsound = (rule) => rule.startsWith('mutex.') && scenario.mutex?.links === 'fair-loss';
-      const bugs = judgement.verdicts.filter(({ rule, verdict }) => verdict === 'bug' && !isUnsound(rule));
+      const bugs = judgement.verdicts.filter(({ verdict }) => verdict === 'bug');
       expect(bugs, text).toEqual([]);
       return 'played';
     } catch (error) {

@@ -21,8 +21,8 @@ const minute = seconds(60);
 export function agreement({ algorithm, mode, begins }: ElectionConfig, observer: Observer, laps: () => Duration): Rule {
   const { cluster } = observer;
   const { anyLeads, liveness } = aboutElection(algorithm, mode);
-  /** What may put off an election that is being held. */
-  const disturbances = liveness.filter((assumption) => assumption !== 'stable-membership');
+  /** What may put off an election that is being held. Its time-outs are timed by the hardware clocks. */
+  const disturbances = [...liveness.filter((assumption) => assumption !== 'stable-membership'), 'bounded-drift' as const];
   const agreed = observer.findings('election.agreement', liveness);
   const calmly = observer.findings('election.calm', liveness);
   const calls = new Map<NodeId, readonly EventOf<'election.started'>[]>();
@@ -50,7 +50,7 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
     // Where nobody calls unless told to, nobody has been told since.
     const since = begins !== 'by-itself' && uncalled !== undefined ? uncalled : ((at - laps()) as TrueTime);
     // What was disturbed may have been put off before it is tried again.
-    const putOff = { at, since: (since - longestDelay) as TrueTime, rests: disturbances };
+    const putOff = { at, since: (since - longestDelay) as TrueTime, about: cluster.ids, rests: disturbances };
     return [agreed.verdict(at, '', { at, since, or: putOff, says, proof: [] })];
   }
 

@@ -4,7 +4,7 @@
  * place in the order.
  */
 import type { TrueTime } from '../../time.ts';
-import { restsOf } from '../rests.ts';
+import { linkFaults, restsOf } from '../rests.ts';
 import type { Rule } from '../rule.ts';
 import type { LockRun } from './run.ts';
 
@@ -22,7 +22,8 @@ export function order({ lock, observer, cluster, wanting }: LockRun): Rule {
         if (earlier === undefined) return;
         const says = `${cluster.name(node)} (${own.timestamp}) entered before ${cluster.name(earlier.node)} (${earlier.timestamp})`;
         const since = Math.min(own.trueUs, earlier.trueUs) as TrueTime;
-        findings.broke(event, says, { since, of: [node, earlier.node], proof: [earlier, own, event] });
+        const or = linkFaults(lock, event.trueUs, ['no-loss', 'no-duplication', 'fifo']);
+        findings.broke(event, says, { since, or, of: [node, earlier.node], proof: [earlier, own, event] });
       },
     },
     verdicts: (at) => findings.verdicts(at, entries, `entries out of order: ${findings.count} of ${entries}`),

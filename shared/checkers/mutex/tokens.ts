@@ -10,7 +10,7 @@ import type { EventOf, HistoryEvent } from '../../history.ts';
 import { compareTerms, formatTerm, type NodeId, type Term } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
 import type { Cause } from '../breaches.ts';
-import { restsOf } from '../rests.ts';
+import { linkFaults, restsOf } from '../rests.ts';
 import type { Rule } from '../rule.ts';
 import { type LockRun, recoveryTime } from './run.ts';
 
@@ -70,7 +70,8 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
   const newest = (): Place | undefined => [...places.values()].toSorted((a, b) => compareTerms(b.epoch, a.epoch))[0];
   const where = ({ holder, sender }: Place): string =>
     holder === undefined ? `on its way from ${cluster.name(sender)}` : `with ${cluster.name(holder)}`;
-  const broke = (event: HistoryEvent, what: string): boolean => findings.broke(event, `${cluster.name(event.node)} ${what}`);
+  const broke = (event: HistoryEvent, what: string): boolean =>
+    findings.broke(event, `${cluster.name(event.node)} ${what}`, { or: linkFaults(lock, event.trueUs, ['no-duplication']) });
   /** One of the lock before may still be on its way. */
   const tokenIn = ({ message }: Arrived | EventOf<'message.sent'>): Pick<Place, 'epoch' | 'hop'> | undefined => {
     const isOwn = purposeOf(message.kind) === 'token';

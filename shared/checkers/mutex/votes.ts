@@ -11,7 +11,8 @@
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
-import { anyReordering, restsOf } from '../rests.ts';
+import type { Cause } from '../breaches.ts';
+import { anyReordering, linkFaults, restsOf } from '../rests.ts';
 import type { Rule } from '../rule.ts';
 import type { LockRun } from './run.ts';
 
@@ -20,8 +21,8 @@ const limit: Duration = seconds(1);
 
 export function votes({ lock, observer, cluster, wanting, queue, purposeOf }: LockRun): Rule {
   const findings = observer.findings('mutex.votes', ['inquiry']);
-  /** By arbiter, who has its grant, and which start of that one it was given to. */
-  const granted = new Map<NodeId, { readonly to: NodeId; readonly start: number | undefined }>();
+  /** By arbiter, who has its grant, and which start of that one it was given to, and when. */
+  const granted = new Map<NodeId, { readonly to: NodeId; readonly start: number | undefined; readonly at: TrueTime }>();
   /** By process, which arbiters it has asked for its present request, beside itself. */
   const asked = new Map<NodeId, ReadonlySet<NodeId>>();
   /** By arbiter and peer, the last request that the arbiter has heard of: its Lamport time, and which start of the peer it is of. */
@@ -29,7 +30,11 @@ export function votes({ lock, observer, cluster, wanting, queue, purposeOf }: Lo
   let grants = 0;
 
   const name = (id: NodeId): string => cluster.name(id);
-  const broke = (event: HistoryEvent, what: string): boolean => findings.broke(event, `${name(event.node)} ${what}`, { rests: [] });
+  const broke = (event: HistoryEvent, what: string, cause: Partial<Cause> = {}): boolean =>
+    findings.broke(event, `${name(event.node)} ${what}`, { rests: [], or: linkFaults(lock, event.trueUs, ['no-duplication', 'fifo']), ...cause });
+  /** With `onCrash: suspect` an arbiter takes its grant back from a holder that it suspects, and no message shows that. */
+  const suspecting = (arbiter: NodeId, holder: NodeId): Partial<Cause> =>
+    lock.onCrash === 'suspect' ? { rests: ['accurate-detector'], of: [arbiter, holder], since: granted.get(arbiter)?.at as TrueTime } : {};
   const holderOf = (arbiter: NodeId): NodeId | undefined => {
     const grant = granted.get(arbiter);
     return grant !== undefined && cluster.up.get(grant.to) === grant.start ? grant.to : undefined;
@@ -39,9 +44,9 @@ export function votes({ lock, observer, cluster, wanting, queue, purposeOf }: Lo
     const { node: arbiter, to } = event;
     const before = holderOf(arbiter);
     grants += 1;
-    if (before !== undefined && before !== to) broke(event, `granted ${name(to)} while ${name(before)} had its grant`);
+    if (before !== undefined && before !== to) broke(event, `granted ${name(to)} while ${name(before)} had its grant`, suspecting(arbiter, before));
     if (cluster.inside.has(arbiter)) broke(event, `granted ${name(to)} while it was inside by its own grant`);
-    granted.set(arbiter, { to, start: (heard.get(`${arbiter}/${to}`) ?? { start: cluster.up.get(to) }).start });
+    granted.set(arbiter, { to, at: event.trueUs, start: (heard.get(`${arbiter}/${to}`) ?? { start: cluster.up.get(to) }).start });
   }
 
   function hear({ node: arbiter, from, message }: EventOf<'message.received' | 'mutex.recovered'>): void {
@@ -90,7 +95,7 @@ export function votes({ lock, observer, cluster, wanting, queue, purposeOf }: Lo
       'mutex.requested': ({ node }) => asked.delete(node),
       'mutex.entered': (event) => {
         const holder = holderOf(event.node);
-        if (holder !== undefined) broke(event, `entered, and its own arbiter has granted ${name(holder)}`);
+        if (holder !== undefined) broke(event, `entered, and its own arbiter has granted ${name(holder)}`, suspecting(event.node, holder));
       },
     },
     verdicts(at) {

@@ -10,12 +10,16 @@ import type { Monitor } from './monitor.ts';
 
 /** So many messages lost in a row, and a link is taken for one that delivers nothing. */
 const deaf = 4;
+/** So many of the latest messages of a link are kept, to recognise a duplicate. */
+const mostRemembered = 1_000;
 
 export function links(monitor: Monitor): Fold {
   const { cluster, limits } = monitor;
   const { longestDelay = forever, isAwaited = () => true, leastDelay = none, apart, unaided } = limits;
   /** By link, the Lamport times of sending of the messages that are on their way, where nothing keeps their order. */
   const sent = new Map<number, Set<number>>();
+  /** By sender and receiver, the messages that have arrived from the sender's current start, where nothing removes duplicates. */
+  const arrived = new Map<NodeId, Map<NodeId, Set<string>>>();
   /** By link, how many messages were lost since the last that arrived. */
   const inVain = new Map<number, number>();
 
@@ -43,6 +47,16 @@ export function links(monitor: Monitor): Fold {
     return others?.delete(sentLamport) === true && [...others].some((time) => time < sentLamport);
   }
 
+  function isDuplicate({ node, from, message, sentLamport }: EventOf<'message.received'>): boolean {
+    const ofSender = arrived.get(from) ?? new Map<NodeId, Set<string>>();
+    const seen = ofSender.get(node) ?? new Set<string>();
+    arrived.set(from, ofSender.set(node, seen));
+    const key = `${sentLamport} ${message.kind}`;
+    if (seen.has(key)) return true;
+    if (seen.add(key).size > mostRemembered) seen.delete(seen.values().next().value as string);
+    return false;
+  }
+
   function broke(event: EventOf<'message.received'>, assumption: Assumption, how: string): void {
     const { node, from, message } = event;
     monitor.breaks(event, assumption, [from, node], `${message.kind} from ${cluster.name(from)} to ${cluster.name(node)} ${how}`);
@@ -50,6 +64,7 @@ export function links(monitor: Monitor): Fold {
 
   return {
     ...(unaided && {
+      'node.started': ({ node }) => arrived.delete(node),
       'message.sent': ({ node, to, message, lamport }) => {
         const link = linkOf(node, to);
         if (unaided(message.kind)) sent.set(link, (sent.get(link) ?? new Set()).add(lamport));
@@ -66,6 +81,7 @@ export function links(monitor: Monitor): Fold {
         broke(event, 'bounded-delay', `took ${ms(delayUs)}, more than the ${ms(longestDelay)} allowed for`);
       if (delayUs + (apart?.(from, node) ?? 0) < leastDelay)
         broke(event, 'least-delay', `took ${ms(delayUs)}, less than the ${ms(leastDelay)} assumed`);
+      if (unaided?.(message.kind) && isDuplicate(event)) broke(event, 'no-duplication', 'arrived twice');
       if (sent.size > 0 && overtook(event)) broke(event, 'fifo', 'overtook another: links are not FIFO');
     },
   };

@@ -1,0 +1,101 @@
+/**
+ * The faults of a scenario that can keep heartbeats from arriving. A history records neither heartbeats nor a pause that has not ended, so
+ * the checker of the failure detector takes these faults from the scenario.
+ */
+import { type DetectorConfig, timeout } from '../../detector/heartbeat.ts';
+import { type Deed as Fault, isLinkDeed, type LinkDeed, renamed, rulesOfDeed } from '../../faults/deeds.ts';
+import { type Delay, longestOf } from '../../faults/delay.ts';
+import type { Rule } from '../../faults/rules.ts';
+import type { Assumption } from '../../model/assumptions.ts';
+import type { NodeId } from '../../protocol.ts';
+import { type Duration, later, none, type TrueTime } from '../../time.ts';
+import { type Breach, forever } from '../breaches.ts';
+
+type Deed = { readonly at: Duration } & (Fault<string> | { readonly verb: 'elect' | 'enter' | 'commit' | 'switch' });
+
+/** The fields of a scenario that are read here. */
+interface Scenario {
+  readonly nodes: readonly { readonly id: NodeId; readonly name: string; readonly role: string }[];
+  readonly delay: Delay;
+  readonly loss: number;
+  readonly links?: readonly LinkDeed<string>[];
+  readonly timeline: readonly Deed[];
+}
+
+/** These end a pause, because they resume the process or end it. */
+const pauseEnders: readonly Deed['verb'][] = ['resume', 'kill', 'crash', 'wipe', 'stop', 'restart'];
+
+/** `start` is the true time at which the timeline starts. */
+export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, start: TrueTime): readonly Breach[] {
+  const { nodes, loss, delay, links = [] } = scenario;
+  const timeline = scenario.timeline.toSorted((a, b) => a.at - b.at);
+  const ids = new Map(nodes.map(({ name, id }) => [name, id]));
+  const idOf = (name: string): NodeId => ids.get(name) as NodeId;
+  const members = nodes.filter(({ role }) => role === 'member');
+
+  function spanOf(at: Duration, lasts: Duration | undefined, end?: Deed): Pick<Breach, 'from' | 'until'> {
+    const from = later(start, at);
+    return {
+      from,
+      until: Math.min(lasts === undefined ? forever : later(from, lasts), end === undefined ? forever : later(start, end.at)) as TrueTime,
+    };
+  }
+
+  function ofRule(rule: Rule, span: Pick<Breach, 'from' | 'until'>): readonly Breach[] {
+    const assumption = brokenBy(rule, detector);
+    if (assumption === undefined) return [];
+    const does = assumption === 'no-loss' ? 'loses' : 'delays';
+    if (rule.from === undefined && rule.to === undefined) return [{ assumption, of: [], ...span, says: `every link ${does} heartbeats`, proof: [] }];
+    const among = (ends: Rule['from']): typeof members => members.filter(({ id }) => ends?.includes(id) ?? true);
+    return among(rule.from).flatMap((from) =>
+      among(rule.to)
+        .filter((to) => to !== from)
+        .map((to) => ({ assumption, of: [from.id, to.id], ...span, says: `the link from ${from.name} to ${to.name} ${does} heartbeats`, proof: [] })),
+    );
+  }
+
+  const ofLinkFault = (deed: LinkDeed<string>, at: Duration, heal?: Deed): readonly Breach[] =>
+    rulesOfDeed(renamed(deed, idOf)).flatMap((rule) => ofRule(rule, spanOf(at, 'lasts' in deed ? deed.lasts : undefined, heal)));
+
+  function ofDeed(deed: Deed, i: number): readonly Breach[] {
+    const next = (isEnd: (other: Deed) => boolean): Deed | undefined => timeline.find((other, j) => j > i && isEnd(other));
+    if (isLinkDeed<string>(deed)) {
+      const heal = next(({ verb }) => verb === 'heal');
+      return ofLinkFault(deed, deed.at, heal);
+    }
+    if (deed.verb !== 'pause' && deed.verb !== 'stall') return [];
+    const { node, verb, at, lasts } = deed;
+    const end = next(
+      (other) => 'node' in other && other.node === node && pauseEnders.includes(other.verb) && (other.verb !== 'resume' || verb === 'pause'),
+    );
+    return [{ assumption: 'no-long-pause', of: [idOf(node)], ...spanOf(at, lasts, end), says: `${node} is paused`, proof: [] }];
+  }
+
+  const always = spanOf(none, undefined);
+  return [
+    ...ofRule({ does: 'lose', probability: loss }, always),
+    ...ofRule({ does: 'delay', delay }, always),
+    ...links.flatMap((deed) => ofLinkFault(deed, none)),
+    ...timeline.flatMap(ofDeed),
+  ];
+}
+
+/** A rule for one numbered message affects one heartbeat at most, which the detector allows for. */
+function brokenBy(rule: Rule, detector: DetectorConfig): Assumption | undefined {
+  if (rule.nth !== undefined || (rule.message ?? 'heartbeat.beat') !== 'heartbeat.beat') return undefined;
+  switch (rule.does) {
+    case 'cut':
+    case 'burst':
+      return 'no-loss';
+    case 'lose':
+    case 'corrupt':
+      return rule.probability > 0 ? 'no-loss' : undefined;
+    case 'hold':
+      return 'bounded-delay';
+    case 'delay':
+      return longestOf(rule.delay) > timeout(detector) - detector.every ? 'bounded-delay' : undefined;
+    case 'duplicate':
+    case 'reorder':
+      return undefined;
+  }
+}
