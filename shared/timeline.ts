@@ -15,7 +15,7 @@ export interface TimelineContext extends CommandContext {
 
 export type ParsedLine = { readonly ok: true; readonly deeds: readonly Deed[] } | { readonly ok: false; readonly error: string };
 
-const defaultPlanDuration = seconds(60);
+export const defaultPlanDuration = seconds(60);
 
 /** Parses a line such as `3s kill master --for 2s`. Most lines give one deed; `nemesis` and `profile` give any number. */
 export function parseTimelineLine(line: string, context: TimelineContext): ParsedLine {

@@ -4,15 +4,17 @@
  * Some things are done to a node from outside (`outside.ts`), others by its protocol or to its clock, and others to the links of all.
  * A command that arrives twice under one id is carried out once, and one that was meant for another leader's term is not at all.
  */
+import { randomInt } from 'node:crypto';
 import { z } from 'zod';
-import { findNode } from '../../shared/command-parser.ts';
-import { isSpell } from '../../shared/faults/deed-text.ts';
-import { isLinkVerb, type LinkVerb, linkVerbs } from '../../shared/faults/deeds.ts';
-import { type Duration, parseDuration } from '../../shared/time.ts';
+import { parseClusterCommand } from '../../shared/command-parser.ts';
+import { isLinkVerb, type LinkDeed, type LinkVerb, linkVerbs } from '../../shared/faults/deeds.ts';
+import type { Choice } from '../../shared/node.ts';
+import type { Action } from '../../shared/scenario.ts';
+import { commandOf, shorter } from '../../shared/scenario-text.ts';
 import { isVariant, whichIsSafe } from '../../shared/wire.ts';
-import { insideVerbs, parseNodeCommand } from '../node/commands.ts';
+import { insideVerbs } from '../node/commands.ts';
 import type { Way } from './live-frames.ts';
-import { type Outside, type OutsideVerb, outsideVerbs, type Result, type Tell, undone } from './outside.ts';
+import { type Outside, type OutsideVerb, outsideVerbs, type Result, type Tell } from './outside.ts';
 import { rememberOwn } from './own-faults.ts';
 import type { ControlRoom } from './room/control-room.ts';
 import type { Watched } from './room/watched.ts';
@@ -35,7 +37,7 @@ export interface Command {
 }
 
 /** Does something to the links of the whole cluster. */
-export type Shape = (verb: LinkVerb, args: Command['args']) => Promise<Answer>;
+export type Shape = (verb: LinkVerb | 'drop', args: Command['args']) => Promise<Answer>;
 
 const command = z.strictObject({
   id: z.string().regex(/^[\w.:-]{1,64}$/, 'must be 1 to 64 letters, digits, dots, colons or dashes'),
@@ -55,6 +57,11 @@ export function parseCommand(body: unknown): Parsed {
   return { ok: false, error: parsed.error.issues.map(({ path, message }) => `${path.join('.') || 'body'}: ${message}`).join('; ') };
 }
 
+type NodeAction = Exclude<Action, LinkDeed<string>>;
+
+const ownVerbs = [...insideVerbs, ...linkVerbs, ...timelineVerbs, 'drop', 'scramble'];
+const verbs = [...outsideVerbs, ...ownVerbs];
+
 const remembered = 1_000;
 
 export interface Operator {
@@ -69,41 +76,43 @@ export function operator(room: ControlRoom, outside: Outside, tell: Tell, shape:
 
   async function perform({ verb: typed, args, when }: Command): Promise<Answer> {
     const verb = typed.toLowerCase();
-    const verbs = [...outsideVerbs, ...insideVerbs, ...linkVerbs, ...timelineVerbs, 'scramble'];
     if (!verbs.includes(verb)) return misunderstood(`there is no verb ${verb}: use one of ${verbs.join(', ')}`);
     const { leader, term } = room.picture.state;
     if (when !== undefined && when.term !== term) {
       const error = `${leader === null ? 'nobody leads any more' : `${leader} leads now, in another term`}: look again, and ask again`;
       return { ok: false, error, understood: true, outdated: true };
     }
-    if (isLinkVerb(verb)) return shape(verb, args);
+    if (isLinkVerb(verb) || verb === 'drop') return shape(verb, args);
     if (isTimelineVerb(verb)) return { ...(await timelines.perform(verb, args)), understood: true };
-    if (verb === 'scramble') {
-      if (args.length > 0) return misunderstood(`scramble takes no arguments, found ${args.join(' ')}`);
+    const parsed = parseClusterCommand([verb, ...args.map(String)], { nodes: room.nodes, seed: randomInt(2 ** 32) });
+    if (!parsed.ok) return misunderstood(parsed.error);
+    // Link faults and fault plans are handled above.
+    const action = parsed.command as NodeAction;
+    if (action.verb === 'scramble')
       return { ...(await scramble(room.picture.state, (...step) => perform({ id: '', verb: 'step', args: step }))), understood: true };
-    }
-    // Only the leader switches, so that it need not be named.
-    const led = verb === 'switch' && `${args[0]}`.includes('=');
-    if (led && leader === null) return { ok: false, error: 'nobody leads, and only the leader switches', understood: true };
-    const caller = verb === 'elect' && args.length === 0 ? lowestMemberUp(room) : undefined;
-    const [name, ...rest] = led && leader !== null ? [leader, ...args] : caller === undefined ? args : [caller];
-    const node = findNode(room.nodes, `${name ?? ''}`);
-    const names = room.nodes.map((n) => n.name).join(', ');
-    if (name === undefined) return misunderstood(`${verb} needs a node: one of ${names}`);
-    if (node === undefined) return misunderstood(`there is no node ${name}: use one of ${names}`);
-    const lasts = isOutside(verb) ? spell(verb, rest) : undefined;
-    if (typeof lasts === 'string') return misunderstood(lasts);
-    const mistake = isOutside(verb) ? undefined : mistaken(room, node, verb, rest);
-    if (mistake !== undefined) return misunderstood(mistake);
-    const result = isOutside(verb) ? await outside.act(verb, node, lasts) : await tell(node, verb, rest);
-    if (result.ok && !isOutside(verb)) rememberOwn(room, node.name, verb, rest, nowUs());
+    const name = action.node ?? (action.verb === 'switch' ? leader : lowestMemberUp(room));
+    if (name === null) return { ok: false, error: 'nobody leads, and only the leader switches', understood: true };
+    const node = room.nodes.find((each) => each.name === name);
+    if (node === undefined) return misunderstood(`${verb} needs a node: no member is up`);
+    const conflict = action.verb === 'switch' ? switchConflict(room, action.choice) : undefined;
+    if (conflict !== undefined) return misunderstood(conflict);
+    const result = await performOn(node, action);
     room.note(node, 'command.result', { verb, args, ...result });
     return { ...result, understood: true };
   }
 
+  async function performOn(node: Watched, action: NodeAction): Promise<Result> {
+    const { verb, args } = commandOf(action);
+    if (isOutside(verb)) return outside.act(verb, node, 'lasts' in action ? action.lasts : undefined);
+    const values = args.slice(action.node === undefined ? 0 : 1).map(shorter);
+    const result = await tell(node, verb, values);
+    if (result.ok) rememberOwn(room, node.name, verb, values, nowUs());
+    return result;
+  }
+
   return {
     ways: () => ({
-      ...Object.fromEntries([...insideVerbs, ...linkVerbs, ...timelineVerbs, 'scramble'].map((verb) => [verb, 'inside'] as const)),
+      ...Object.fromEntries(ownVerbs.map((verb) => [verb, 'inside'] as const)),
       ...outside.ways(),
     }),
     perform(command) {
@@ -119,23 +128,9 @@ export function operator(room: ControlRoom, outside: Outside, tell: Tell, shape:
   };
 }
 
-/** How long a node is to stay killed or paused, or what is wrong with what was asked. */
-function spell(verb: OutsideVerb, [asked, surplus]: Command['args']): Duration | undefined | string {
-  if (asked === undefined) return undefined;
-  if (surplus !== undefined || undone[verb] === undefined) return `${verb} is done to one node at a time, and ${surplus ?? asked} is one too many`;
-  const lasts = parseDuration(`${asked}`);
-  return isSpell(lasts) ? lasts : `${verb} may last up to 10min, such as 30s, and not ${asked}`;
-}
-
-/** Why a node would refuse what it is to be told, whatever happens to the cluster. */
-function mistaken({ nodes, picture }: ControlRoom, { name, role }: Watched, verb: string, args: Command['args']): string | undefined {
-  const parsed = parseNodeCommand(verb, args, nodes);
-  if (!parsed.ok) return parsed.error;
-  if (parsed.order.kind !== 'command') return undefined;
-  if (role !== 'member') return `${name} is a ${role}: ${verb} is for members`;
-  const { command: asked } = parsed.order;
-  if (asked.kind !== 'node.switch') return undefined;
-  const { election, mode } = { ...picture.state.setup, ...asked };
+/** Why the choice does not go with what the cluster runs. */
+function switchConflict({ picture }: ControlRoom, choice: Partial<Choice>): string | undefined {
+  const { election, mode } = { ...picture.state.setup, ...choice };
   if (election === undefined || mode === undefined || isVariant(election, mode)) return undefined;
   return `there is no safe variant of ${election}: ${whichIsSafe}`;
 }

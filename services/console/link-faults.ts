@@ -5,8 +5,8 @@
  * it is back. Each deed ends by itself on every node, after ten minutes at most, also where this console is gone by then.
  */
 
-import { namesIn } from '../../shared/command-parser.ts';
-import { deedArguments, parseDeed } from '../../shared/faults/deed-text.ts';
+import { parseClusterCommand } from '../../shared/command-parser.ts';
+import { deedArguments } from '../../shared/faults/deed-text.ts';
 import { isLinkVerb, type LinkDeed, type LinkVerb, longestSpell } from '../../shared/faults/deeds.ts';
 import { overlapOf } from '../../shared/faults/overlap.ts';
 import { messageKinds } from '../../shared/wire.ts';
@@ -37,7 +37,7 @@ export class LinkFaults {
   }
 
   /** `heal 3` undoes one thing that is in force, by its number, and `heal` all of them. */
-  async perform(verb: LinkVerb, args: readonly (string | number)[]): Promise<Answer> {
+  async perform(verb: LinkVerb | 'drop', args: readonly (string | number)[]): Promise<Answer> {
     const { inForce, nodes } = this.#room;
     const [number] = args;
     if (verb === 'heal' && args.length === 1) {
@@ -46,14 +46,14 @@ export class LinkFaults {
       inForce.end(({ id }) => `${id}` === `${number}`);
       return this.#tellAll(verb, args, (node) => this.#anew(node));
     }
-    const parsed = parseDeed(verb, args.map(String), namesIn({ nodes, messages: messageKinds }));
+    const parsed = parseClusterCommand([verb, ...args.map(String)], { nodes, seed: 0, messages: messageKinds });
     if (!parsed.ok) return { ...parsed, understood: false };
-    const { deed } = parsed;
-    const tell = (node: Watched): ReturnType<Tell> => this.#tell(node, verb, deedArguments(deed));
+    const deed = parsed.command as LinkDeed<string>;
+    const tell = (node: Watched): ReturnType<Tell> => this.#tell(node, deed.verb, deedArguments(deed));
     if (deed.verb === 'heal') inForce.end(({ verb }) => isLinkVerb(verb));
     if (!isLasting(deed)) return this.#tellAll(verb, args, tell);
     const { lasts = longestSpell, ...what } = deed;
-    const fault = inForce.begin({ verb, args: deedArguments(what as Lasting), untilUs: this.#nowUs() + lasts }, overlapOf(deed));
+    const fault = inForce.begin({ verb: deed.verb, args: deedArguments(what as Lasting), untilUs: this.#nowUs() + lasts }, overlapOf(deed));
     return { ...(await this.#tellAll(verb, args, tell)), fault };
   }
 
@@ -63,7 +63,7 @@ export class LinkFaults {
     else await this.#repeat(node);
   }
 
-  async #tellAll(verb: LinkVerb, args: readonly (string | number)[], tell: (node: Watched) => ReturnType<Tell>): Promise<Answer> {
+  async #tellAll(verb: string, args: readonly (string | number)[], tell: (node: Watched) => ReturnType<Tell>): Promise<Answer> {
     const { nodes, picture } = this.#room;
     const up = new Set(picture.state.nodes.flatMap(({ name, up }) => (up ? [name] : [])));
     const told = nodes.map(async (node) => {

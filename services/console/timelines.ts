@@ -3,16 +3,17 @@
  * scenario. Each deed is a command as an operator would give it. One timeline runs at a time; when its time is over, or somebody says
  * `calm`, everything that is in force is undone.
  */
-import { isSpell } from '../../shared/faults/deed-text.ts';
-import { misfortunes, nemesis } from '../../shared/faults/nemesis.ts';
+import { type FaultPlan, parseClusterCommand } from '../../shared/command-parser.ts';
+import { misfortunes } from '../../shared/faults/nemesis.ts';
 import { type Deed, isUse } from '../../shared/scenario.ts';
 import { commandOf } from '../../shared/scenario-text.ts';
 import { scenarios } from '../../shared/scenarios/index.ts';
-import { type Duration, none, parseDuration } from '../../shared/time.ts';
+import type { Duration } from '../../shared/time.ts';
+import { defaultPlanDuration, planFaults } from '../../shared/timeline.ts';
 import type { Result } from './outside.ts';
 import type { ControlRoom } from './room/control-room.ts';
 
-export const timelineVerbs = ['nemesis', 'scenario', 'calm'] as const;
+export const timelineVerbs = ['nemesis', 'profile', 'scenario', 'calm'] as const;
 export type TimelineVerb = (typeof timelineVerbs)[number];
 export const isTimelineVerb = (verb: string): verb is TimelineVerb => (timelineVerbs as readonly string[]).includes(verb);
 
@@ -60,17 +61,20 @@ export class Timelines {
     return { ok: true };
   }
 
-  #courseOf(verb: 'nemesis' | 'scenario', [first = '', time = '60s', surplus]: readonly string[]): Course | string {
+  #courseOf(verb: Exclude<TimelineVerb, 'calm'>, args: readonly string[]): Course | string {
     const { nodes } = this.#room;
     if (verb === 'scenario') {
       const known = playable(nodes).map(({ name }) => name);
-      return scenarios.find(({ name }) => name === first && known.includes(name)) ?? `scenario needs one whose nodes are here: ${known.join(', ')}`;
+      return scenarios.find(({ name }) => name === args[0] && known.includes(name)) ?? `scenario needs one whose nodes are here: ${known.join(', ')}`;
     }
-    const until = parseDuration(time);
-    if (surplus !== undefined || !/^\d{1,9}$/.test(first) || !isSpell(until)) return 'nemesis needs a seed, and a time up to 10min, such as 7 60s';
+    const parsed = parseClusterCommand([verb, ...args], { nodes, seed: 1 });
+    if (!parsed.ok) return parsed.error;
+    const plan = parsed.command as FaultPlan;
+    const span = plan.lasts ?? defaultPlanDuration;
+    if (plan.verb === 'profile') return { name: `${plan.profile} ${plan.node}`, span, timeline: planFaults(plan, nodes) };
     // No node can lose its disk from inside.
-    const kinds = misfortunes.filter((kind) => kind !== 'amnesia');
-    return { name: first, span: until, timeline: nemesis({ seed: Number(first), nodes: nodes.map(({ name }) => name), from: none, until, kinds }) };
+    const kinds = plan.kinds ?? misfortunes.filter((kind) => kind !== 'amnesia');
+    return { name: `${plan.seed}`, span, timeline: planFaults({ ...plan, kinds }, nodes) };
   }
 
   /** Nothing more happens, and whatever is in force is undone. */

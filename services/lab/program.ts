@@ -5,6 +5,8 @@
  * what the operating system refuses; a stack trace is printed only for what is a fault of the program itself.
  */
 import { Command, CommanderError, Help } from 'commander';
+import { commandNames } from '../../shared/command-parser.ts';
+import { joinWords } from '../../shared/faults/words.ts';
 import { version } from '../node/package.ts';
 import { exitCodes, Failure, isOfTheSystem, reasonOf } from './failure.ts';
 import { eatenByNpm, isRunByNpm } from './npm.ts';
@@ -42,7 +44,7 @@ export async function runLab(argv: readonly string[], { out, err }: Outlets, env
   try {
     const eaten = eatenByNpm(program, argv, env);
     if (eaten !== undefined) throw new Failure(eaten, exitCodes.usage);
-    await program.parseAsync(asked(program, argv), { from: 'user' });
+    await program.parseAsync(joinValues(asked(program, argv)), { from: 'user' });
     return undefined;
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.held : exitCodes.usage;
@@ -68,6 +70,15 @@ function asked(program: Command, argv: readonly string[]): readonly string[] {
   if (first !== 'help' || second === undefined) return [verbOf(first) ?? first, ...argv.slice(1)];
   const verb = verbOf(second);
   return verb === undefined ? argv.slice(1) : [first, verb, ...rest];
+}
+
+/** Joins a value that the shell split, such as `6 s`. The parser itself joins the arguments of `lie`, because that needs the names of the nodes. */
+function joinValues(argv: readonly string[]): readonly string[] {
+  const [verb = '', ...rest] = argv;
+  if (!commandNames.includes(verb)) return argv;
+  const firstOption = rest.findIndex((word) => word.startsWith('--'));
+  const from = verb !== 'lie' ? 0 : firstOption < 0 ? rest.length : firstOption;
+  return [verb, ...rest.slice(0, from), ...joinWords(rest.slice(from))];
 }
 
 const refusal = (error: NodeJS.ErrnoException): string =>

@@ -1,9 +1,8 @@
 /** Done to a node from inside while the cluster runs: to its clock, to what it tells of it, and to the time that it gets. */
 import type { Command } from 'commander';
+import { optionsOf, parseClusterCommand } from '../../../shared/command-parser.ts';
 import type { NodeDeed } from '../../../shared/faults/deeds.ts';
 import { nodeSentence } from '../../../shared/faults/sentences.ts';
-import { parseNodeCommand } from '../../node/commands.ts';
-import type { OwnDeed } from '../../node/own-deeds.ts';
 import { misused } from '../failure.ts';
 import { fetchState, type Place } from '../running/console-client.ts';
 import { type Done, type LiveFlags, live, nodeNamed, onCluster, order } from './live.ts';
@@ -64,6 +63,7 @@ export function registerDisturbances(program: Command): void {
       .addHelpText('before', `\nExamples:\n${examples.map((e) => `  npx lockstep ${e}`).join('\n')}\n`)
       // A negative value is no option.
       .allowUnknownOption();
+    if (optionsOf(verb).includes('for')) command.option('--for <time>', 'how long, up to ten minutes, such as 30s');
     live(command).action(async (node: string, ...rest: unknown[]) => {
       const values = rest
         .slice(0, -2)
@@ -72,23 +72,19 @@ export function registerDisturbances(program: Command): void {
         .map(String);
       const unknown = values.find((value) => /^-\D/.test(value));
       if (unknown !== undefined) command.error(`error: unknown option '${unknown}'`);
-      await onCluster(rest.at(-2) as LiveFlags, ({ console }) => disturb(console, verb, node, values));
+      const flags = rest.at(-2) as LiveFlags & { readonly for?: string };
+      await onCluster(flags, ({ console }) => disturb(console, verb, node, values, flags.for));
     });
   }
 }
 
-async function disturb(console: Place, verb: string, asked: string, values: readonly string[]): Promise<Done> {
+async function disturb(console: Place, verb: string, asked: string, values: readonly string[], time: string | undefined): Promise<Done> {
   const state = await fetchState(console);
   const { name } = nodeNamed(state, asked);
-  // The node would refuse it in the same words, but nobody could tell a mistake of the asker's from one that happened there.
-  const parsed = parseNodeCommand(verb, values, state.nodes);
+  const args = time === undefined ? values : [...values, `--for=${time}`];
+  const parsed = parseClusterCommand([verb, name, ...args], { nodes: state.nodes, seed: 0 });
   if (!parsed.ok) throw misused(parsed.error);
-  await order(console, verb, [name, ...values]);
-  const nameOf = (id: number): string => state.nodes.find((node) => node.id === id)?.name ?? `${id}`;
-  const says = parsed.order.kind === 'deed' ? nodeSentence(renamed(parsed.order.deed, name, nameOf)) : 'ends itself';
-  return { said: { verb, node: name, args: values }, text: `${name}: ${says}` };
-}
-
-function renamed(deed: OwnDeed, node: string, nameOf: (id: number) => string): NodeDeed<string> {
-  return deed.verb === 'lie' ? { verb: deed.verb, node, by: deed.by, ...(deed.to && { to: deed.to.map(nameOf) }) } : { ...deed, node };
+  await order(console, verb, [name, ...args]);
+  const says = verb === 'crash' ? 'ends itself' : nodeSentence(parsed.command as NodeDeed<string>);
+  return { said: { verb, node: name, args }, text: `${name}: ${says}` };
 }

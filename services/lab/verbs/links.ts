@@ -1,8 +1,8 @@
 /** What is done to the links between nodes while the cluster runs: `lockstep partition`, `delay`, `lose` and so on, until `heal`. */
 import type { Command } from 'commander';
-import { namesIn, optionsOf } from '../../../shared/command-parser.ts';
-import { deedArguments, parseDeed } from '../../../shared/faults/deed-text.ts';
-import type { LinkVerb } from '../../../shared/faults/deeds.ts';
+import { optionsOf, parseClusterCommand } from '../../../shared/command-parser.ts';
+import { deedArguments } from '../../../shared/faults/deed-text.ts';
+import type { LinkDeed, LinkVerb } from '../../../shared/faults/deeds.ts';
 import { linkSentence } from '../../../shared/faults/sentences.ts';
 import { messageKinds } from '../../../shared/wire.ts';
 import { misused } from '../failure.ts';
@@ -65,16 +65,14 @@ const forTime = ['--for <time>', 'how long, up to ten minutes, such as 30s (defa
 export function registerLinks(program: Command): void {
   for (const [verb, { what, args, examples }] of Object.entries(described) as [LinkVerb, Described][]) {
     const command = withExamples(program, verb, args, what, examples);
-    if (optionsOf(verb).includes('for')) command.option(...forTime);
+    if (optionsOf(verb).includes('for')) command.option(...forTime).allowExcessArguments();
     if (verb === 'partition') command.option('--one-way', 'cut only what the first side says to the second');
     if (optionsOf(verb).includes('message'))
       command.option('--message <kind>', 'only messages of this kind, such as bully.ok').option('--nth <n>', 'only the nth of them from now on');
     live(command).action(async (...given: unknown[]) => {
       const flags = given.at(-2) as Flags;
       if (flags.nth !== undefined && flags.message === undefined) throw misused('--nth: say which messages are counted, as in --message bully.ok');
-      const [where = '', ...values] = given.slice(0, -2).map(String);
-      const ends = verb === 'heal' ? [] : [(flags.oneWay === true ? where.replace('/', ':') : where).toLowerCase()];
-      await onCluster(flags, ({ console }) => shape(console, verb, [...ends, ...values, ...asked(flags)]));
+      await onCluster(flags, ({ console }) => shape(console, [verb, ...command.args, ...optionWords(flags)]));
     });
   }
   const drop = withExamples(program, 'drop', '<message> [link]', 'lose the next message of a kind, on one link or on each', [
@@ -82,10 +80,10 @@ export function registerLinks(program: Command): void {
     'drop ricart-agrawala.reply mit:kmc --nth 2',
     'drop berkeley.adjust',
   ]);
-  live(drop.option('--nth <n>', 'not the next one, but the nth', '1').option(...forTime)).action(
-    async (message: string, link: string | undefined, flags: Flags) =>
-      onCluster(flags, ({ console }) => shape(console, 'lose', [link?.toLowerCase() ?? 'all', '1', ...asked({ ...flags, message })])),
-  );
+  live(drop.option('--nth <n>', 'not the next one, but the nth', '1').option(...forTime)).action(() => {
+    const flags = drop.opts<Flags>();
+    return onCluster(flags, ({ console }) => shape(console, ['drop', ...drop.args, ...optionWords(flags)]));
+  });
 }
 
 const withExamples = (program: Command, verb: string, args: string, what: string, examples: readonly string[]): Command =>
@@ -94,17 +92,17 @@ const withExamples = (program: Command, verb: string, args: string, what: string
     .description(what)
     .addHelpText('before', `\nExamples:\n${examples.map((e) => `  npx lockstep ${e}`).join('\n')}\n`);
 
-const asked = ({ for: time, message, nth }: Flags): readonly string[] => [
-  ...(time === undefined ? [] : [time]),
-  ...(message === undefined ? [] : [`message=${message}`]),
-  ...(nth === undefined ? [] : [`nth=${nth}`]),
+const optionWords = ({ for: time, oneWay, message, nth }: Flags): readonly string[] => [
+  ...Object.entries({ for: time, message, nth }).flatMap(([name, value]) => (value === undefined ? [] : [`--${name}`, value])),
+  ...(oneWay === true ? ['--one-way'] : []),
 ];
 
-async function shape(console: Place, verb: LinkVerb, given: readonly string[]): Promise<Done> {
+async function shape(console: Place, words: readonly string[]): Promise<Done> {
   const { nodes } = await fetchState(console);
-  const parsed = parseDeed(verb, given, namesIn({ nodes, messages: messageKinds }));
+  const parsed = parseClusterCommand(words, { nodes, seed: 0, messages: messageKinds });
   if (!parsed.ok) throw misused(parsed.error);
-  const args = deedArguments(parsed.deed);
-  await order(console, verb, args);
-  return { said: { verb, args }, text: linkSentence(parsed.deed) };
+  const deed = parsed.command as LinkDeed<string>;
+  const args = deedArguments(deed);
+  await order(console, deed.verb, args);
+  return { said: { verb: deed.verb, args }, text: linkSentence(deed) };
 }

@@ -168,10 +168,10 @@ it.each([
   [command('explode', 'kmc'), 'there is no verb explode: use one of kill'],
   [command('kill', 'nobody'), 'there is no node nobody: use one of kmc, mit, master, mobile'],
   [command('kill'), 'kill needs a node'],
-  [command('restart', 'kmc', 'mit'), 'mit is one too many'],
-  [command('kill', 'kmc', '30s', 'mit'), 'mit is one too many'],
-  [command('kill', 'kmc', 'mit'), 'kill may last up to 10min, such as 30s, and not mit'],
-  [command('pause', 'kmc', '11min'), 'and not 11min'],
+  [command('restart', 'kmc', 'mit'), 'restart does not know what to do with "mit"'],
+  [command('kill', 'kmc', '30s', 'mit'), 'kill does not know what to do with "mit"'],
+  [command('kill', 'kmc', 'mit'), 'mit is no time that kill may last: up to 10min, such as 30s'],
+  [command('pause', 'kmc', '11min'), '11min is no time that pause may last'],
   [command('drift', 'kmc', 'fast'), 'drift needs a rate'],
   [command('elect', 'mobile'), 'mobile is a device: elect is for members'],
   [command('switch', 'kmc', 'election=ring', 'mode=safe'), 'there is no safe variant of ring'],
@@ -241,7 +241,7 @@ describe('a timeline', () => {
 
   it.each([
     [['x'], 'nemesis needs a seed'],
-    [[7, '11min'], 'nemesis needs a seed'],
+    [[7, '11min'], '11min is no time that nemesis may last'],
   ])('of nemesis %j is refused', async (args, error) =>
     expect(await begin().perform(command('nemesis', ...args))).toMatchObject({ ok: false, error: expect.stringContaining(error) }),
   );
@@ -280,13 +280,13 @@ describe('scramble', () => {
       { node: 'mobile', byUs: 240_000 },
     ];
     expect(await perform(command('scramble'))).toEqual({ ok: true, understood: true, steps });
-    expect(told()).toEqual(['step kmc 480000us', 'step mit -480000us', 'step mobile 240000us']);
+    expect(told()).toEqual(['step kmc 480ms', 'step mit -480ms', 'step mobile 240ms']);
   });
 
   it('steps a minority of the members under Berkeley with the discipline offset', async () => {
     const { perform, told } = begin({ discipline: 'offset' });
     await perform(command('scramble'));
-    expect(told()).toEqual(['step kmc 480000us', 'step mobile -480000us']);
+    expect(told()).toEqual(['step kmc 480ms', 'step mobile -480ms']);
   });
 
   it('names a node that was not stepped', async () =>
@@ -308,4 +308,15 @@ describe('scramble', () => {
       understood: false,
       error: 'scramble takes no arguments, found kmc',
     }));
+});
+
+it.each([
+  [['slow', 'KMC', '4', '--for', '6 s'], 'kmc slow 4 6s'],
+  [['step', 'kmc -20 ms'], 'kmc step -20ms'],
+  [['elect', '--from', 'MIT'], 'mit elect'],
+  [['switch', 'master', '--mutex', 'Ricart_Agrawala'], 'master switch mutex=ricart-agrawala'],
+])('the API reads %j as a timeline does', async ([verb = '', ...args], expected) => {
+  const tell = vi.fn<Tell>(() => Promise.resolve({ ok: true }));
+  expect(await operator(newRoom(), undefined, tell).perform(command(verb, ...args))).toEqual({ ok: true, understood: true });
+  expect(tell.mock.calls.map(([{ name }, told, values]) => [name, told, ...values].join(' '))).toEqual([expected]);
 });

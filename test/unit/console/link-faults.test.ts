@@ -72,3 +72,10 @@ it('a node that missed the end of a deed is told of that first', async () => {
   await links.remind(kmc ?? expect.fail());
   expect(said).toEqual(['heal']);
 });
+
+it('link faults are read as in a timeline', async () => {
+  const { links, said } = begin();
+  await links.perform('partition', ['KMC, mit / master', '--for', '6 s']);
+  await links.perform('drop', ['bully.ok', 'kmc:mit']);
+  expect(said).toEqual(['partition kmc,mit/master 6000000us', 'lose kmc:mit 1 message=bully.ok nth=1']);
+});

@@ -24,6 +24,7 @@ describe('wrong usage has exit code 2, and is told what is right', () => {
     [['switch'], 'say what to switch'],
     [['kill'], "missing required argument 'node'"],
     [['kill', 'a', 'b'], 'too many arguments'],
+    [['kill', 'kmc', '--for', '11', 'min'], "argument '11min' is invalid"],
     [['up', '--nodes', '0'], 'Give a whole number from 1 to 50.'],
     [['up', '--nodes', 'many'], 'Give a whole number from 1 to 50.'],
     [['up', '--clock', 'sundial'], 'Allowed choices are cristian, berkeley.'],

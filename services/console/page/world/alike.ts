@@ -5,7 +5,7 @@ import type { Experiment } from './experiment.ts';
 /** How often members of the live lab want the critical section, where nothing else is configured. */
 const thinkMs = 2_000;
 /** What the control room carries out itself, deed by deed. */
-const timelines: readonly string[] = ['nemesis', 'scenario'];
+const timelines: readonly string[] = ['nemesis', 'profile', 'scenario'];
 
 /** The same nodes with their clocks as they are, the same algorithms, and what is in force from the third second on. */
 export function alike({ cluster }: Pick<HelloFrame, 'cluster'>, { nodes, setup, faults }: Pick<StateView, 'nodes' | 'setup' | 'faults'>): Experiment {
