@@ -1,5 +1,4 @@
 /** Chooses the clock steps of `scramble`, which sets the clocks of a running cluster apart so that a user can watch them synchronise. */
-import type { Choice, Role } from '../node.ts';
 import { type Duration, milliseconds } from '../time.ts';
 
 export interface ClockStep<N> {
@@ -16,10 +15,10 @@ const stepAt = (index: number): Duration => milliseconds((index % 2 === 0 ? 1 : 
  * One step for each running member and device, members first. The leader gets none: a leader that others follow slews by only 0.5 ms/s.
  * Berkeley with the discipline `offset` recovers only while a majority of the members agrees, so there only a minority is stepped.
  */
-export function scrambleSteps<N extends { readonly id: number; readonly role: Role }>(
+export function scrambleSteps<N extends { readonly id: number; readonly role: string }>(
   running: readonly N[],
   leaderId: number,
-  { clock, discipline }: Pick<Choice, 'clock' | 'discipline'>,
+  { clock, discipline }: { readonly clock: string; readonly discipline: string },
 ): readonly ClockStep<N>[] {
   const sorted = running.toSorted((a, b) => a.id - b.id);
   const members = sorted.filter(({ role }) => role === 'member');
