@@ -31,6 +31,12 @@ describe('an experiment', () => {
     expect(digestOf(played(calm).history)).toBe(digestOf(history));
   });
 
+  it('scrambles the clocks of the followers', () => {
+    const { history } = played({ ...calm, edits: ['4s scramble'] });
+    const farOff = history.filter((event) => event.kind === 'clock.line' && event.trueUs === 4e6 && Math.abs(event.errorUs) > 200_000);
+    expect(new Set(farOff.map(({ node }) => node))).toEqual(new Set([1, 2]));
+  });
+
   it('does something to one message, and to no other that was sent by then', () => {
     const { history } = played(calm);
     const names = new Map<number, string>([
