@@ -55,7 +55,7 @@ export class MutexJudge {
       lease: minus(lease, atMost(lease, leaseRho)),
       longestDelay: leaseMargin,
       isAwaited: isLease,
-      unaided: links === 'fair-loss' ? (kind) => isSpokenBy(algorithm, kind) : undefined,
+      unaided: links === 'fair-loss' ? (kind) => isSpokenBy(this.#running.judged().mutex ?? algorithm, kind) : undefined,
       without: {
         ...(isFenced ? {} : { fencing: 'fencing is off' }),
         ...(yields ? {} : { inquiry: 'arbiters do not ask their grants back' }),

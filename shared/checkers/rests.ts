@@ -17,15 +17,12 @@ export function restsOf({ algorithm, onCrash }: Pick<MutexConfig, 'algorithm' | 
   return { safety: onCrash === 'suspect' ? ['all-permissions', ...safety] : safety, liveness };
 }
 
-/** Over links without sessions, one reordering can leave a lock stuck for good, as when a request overtakes the release before it. */
-export const anyReordering = (at: TrueTime): Cause => ({ at, since: 0 as TrueTime, rests: ['fifo'] });
-
 /**
- * Over fair-loss links nothing repairs a lost, duplicated or reordered message, so one such fault can corrupt the state of a lock for good.
- * Over perfect links none of them is an excuse.
+ * Over fair-loss links nothing removes duplicates, or messages from before a restart or before two nodes have met. One such message can corrupt
+ * the state of a lock for good. `more` lists the other link faults that the invariant cannot survive. Perfect links excuse nothing.
  */
-export const linkFaults = ({ links }: Pick<MutexConfig, 'links'>, at: TrueTime, rests: readonly Assumption[]): Cause | undefined =>
-  links === 'fair-loss' ? { at, since: 0 as TrueTime, rests } : undefined;
+export const linkFaults = ({ links }: Pick<MutexConfig, 'links'>, at: TrueTime, more: readonly Assumption[] = []): Cause | undefined =>
+  links === 'fair-loss' ? { at, since: 0 as TrueTime, rests: [...more, 'no-duplication', 'no-restart', 'known-peers'] } : undefined;
 
 /** Before a lock opens that was switched on, everybody has left the one before, apart from those who are taken for crashed. */
 export const switching: readonly Assumption[] = ['no-long-pause', 'accurate-detector', 'stable-membership', 'no-loss', 'one-coordinator'];

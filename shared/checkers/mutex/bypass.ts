@@ -7,6 +7,7 @@
 import type { EventOf } from '../../history.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
+import { linkFaults } from '../rests.ts';
 import type { Entered, LockRun, Requested } from './run.ts';
 
 interface Wait {
@@ -19,7 +20,7 @@ interface Wait {
   heard: Set<NodeId>;
 }
 
-export function bypass({ about, observer, cluster, wanting, isCounted, purposeOf }: LockRun) {
+export function bypass({ lock, about, observer, cluster, wanting, isCounted, purposeOf }: LockRun) {
   const findings = observer.findings('mutex.bypass', []);
   const waits = new WeakMap<Requested, Wait>();
   /** To whom a token that goes round has come, and how often anything had happened to the cluster by then. */
@@ -52,7 +53,10 @@ export function bypass({ about, observer, cluster, wanting, isCounted, purposeOf
     wait.passed += 1;
     if (isKnown(node, wait, by)) wait.counted += 1;
     largest = Math.max(largest, wait.passed);
-    if (wait.counted > limit()) findings.broke(by, `${cluster.name(node)} was passed by ${wait.counted} times, last by ${cluster.name(by.node)}`);
+    if (wait.counted > limit())
+      findings.broke(by, `${cluster.name(node)} was passed by ${wait.counted} times, last by ${cluster.name(by.node)}`, {
+        or: linkFaults(lock, by.trueUs),
+      });
   }
 
   return {

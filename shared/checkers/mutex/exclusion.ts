@@ -15,7 +15,7 @@ import { elapsed, milliseconds, minus, type TrueTime } from '../../time.ts';
 import { type Cause, ms, pair } from '../breaches.ts';
 import type { Elected } from '../cluster.ts';
 import type { Observer } from '../observer.ts';
-import { restsOf, switching } from '../rests.ts';
+import { linkFaults, restsOf, switching } from '../rests.ts';
 import type { Fold } from '../rule.ts';
 import type { Entered } from './run.ts';
 import { hiding, type Tokens } from './tokens.ts';
@@ -54,7 +54,7 @@ export function exclusion(config: MutexConfig, observer: Observer, runs: (node: 
     const rests = restsOf({ ...config, algorithm }).safety;
     const both = [a.entered.node, b.entered.node];
     const { by } = locks[algorithm];
-    if (locks[algorithm].topology === 'quorums') return forgotten([a, b], when);
+    if (locks[algorithm].topology === 'quorums') return suspected([a, b], when) ?? forgotten([a, b], when);
     if (by === 'permission') return { ...when, of: both, rests };
     if (a.term === undefined || b.term === undefined) return { ...when, rests };
     const order = compareTerms(a.term, b.term);
@@ -65,6 +65,16 @@ export function exclusion(config: MutexConfig, observer: Observer, runs: (node: 
     const began = hasLeases(algorithm) ? undefined : led.find(({ term }) => compareTerms(term, next) === 0);
     const isUnheard = began !== undefined && earlier.entered.trueUs < began.trueUs && !hasWaited(began.trueUs, when.at);
     return isUnheard ? { ...when, rests: [] } : { ...when, of, rests };
+  }
+
+  /**
+   * A fault of fair-loss links, if there was one and `cause` explains nothing. Only Ricart-Agrawala is safe in any order of messages, and
+   * for Lamport's lock `cause` says exactly which reorderings matter.
+   */
+  function orLinkFault(cause: Cause, algorithm: MutexAlgorithm): Cause {
+    const isBroken = (found: Cause): boolean => breaches.before(found.rests ?? [], found) !== undefined;
+    const ofLinks = linkFaults(config, cause.at, algorithm === 'ricart-agrawala' || cause.rests?.includes('fifo') ? [] : ['fifo']);
+    return ofLinks !== undefined && !isBroken(cause) && isBroken(ofLinks) ? ofLinks : cause;
   }
 
   /** A token was made while there was another, by which somebody was inside or was to enter. */
@@ -80,15 +90,29 @@ export function exclusion(config: MutexConfig, observer: Observer, runs: (node: 
   /** A coordinator that is to grant from `since` on lets nobody in for a while, in which it hears who is inside. That rests on nothing. */
   const hasWaited = (since: TrueTime, at: TrueTime): boolean => elapsed(since, at) >= minus(config.grace, milliseconds(1));
 
+  /** The arbiters that both sections needed. */
+  function sharedArbiters(both: readonly Section[]): readonly NodeId[] {
+    const quorums = quorumsOf(config.quorums, cluster.ids);
+    const [one = [], other = []] = both.map(({ entered }) => quorums[cluster.ids.indexOf(entered.node)]);
+    return one.filter((id) => other.includes(id));
+  }
+
+  /** With `onCrash: suspect`, a wrong suspicion between one of the two and a shared arbiter voids a grant. */
+  function suspected(both: readonly Section[], when: Pick<Cause, 'at' | 'since'>): Cause | undefined {
+    if (config.onCrash !== 'suspect') return undefined;
+    const causes = sharedArbiters(both).flatMap((arbiter) =>
+      both.map(({ entered }) => ({ ...when, of: [arbiter, entered.node], rests: ['accurate-detector'] as const })),
+    );
+    return causes.find((cause) => breaches.before(cause.rests, cause) !== undefined);
+  }
+
   /**
    * Of the arbiters that both needed, those that have started anew may not have heard of a process that asked before: it is inside, or enters
    * yet, by a grant of the start before.
    */
   function forgotten(both: readonly Section[], { at, since }: Pick<Cause, 'at' | 'since'>): Cause {
-    const quorums = quorumsOf(config.quorums, cluster.ids);
-    const [one = [], other = []] = both.map(({ entered }) => quorums[cluster.ids.indexOf(entered.node)]);
-    const anew = one
-      .flatMap((id) => (other.includes(id) ? (breaches.before(['no-restart'], { at, since, about: [id] }) ?? []) : []))
+    const anew = sharedArbiters(both)
+      .flatMap((id) => breaches.before(['no-restart'], { at, since, about: [id] }) ?? [])
       .filter(({ until }) => both.some((section) => section.since < until));
     const unheard = both.filter((section) => anew.some(({ until }) => section.since < until));
     const of = [...unheard.map(({ entered }) => entered.node), ...anew.flatMap((breach) => breach.of)];
@@ -105,7 +129,7 @@ export function exclusion(config: MutexConfig, observer: Observer, runs: (node: 
     if (others.length > 0) figures.overlaps += 1;
     for (const other of others) {
       const { entered: before } = other;
-      const cause = causeOf(other, section);
+      const cause = orLinkFault(causeOf(other, section), section.algorithm);
       causes.set(pair(before.node, node).join(), cause);
       const says = `${cluster.name(node)} entered, and ${cluster.name(before.node)} was inside for ${ms(trueUs - before.trueUs)} by then`;
       findings.violated({ ...cause, says, proof: [before, event] });

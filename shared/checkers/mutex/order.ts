@@ -22,7 +22,7 @@ export function order({ lock, observer, cluster, wanting }: LockRun): Rule {
         if (earlier === undefined) return;
         const says = `${cluster.name(node)} (${own.timestamp}) entered before ${cluster.name(earlier.node)} (${earlier.timestamp})`;
         const since = Math.min(own.trueUs, earlier.trueUs) as TrueTime;
-        const or = linkFaults(lock, event.trueUs, ['no-loss', 'no-duplication', 'fifo']);
+        const or = linkFaults(lock, event.trueUs, ['no-loss', 'fifo']);
         findings.broke(event, says, { since, or, of: [node, earlier.node], proof: [earlier, own, event] });
       },
     },

@@ -9,7 +9,7 @@ import { kindFor } from '../../model/descriptor.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, longest as longer, microseconds, seconds, type TrueTime } from '../../time.ts';
 import { ms } from '../breaches.ts';
-import { anyReordering, restsOf } from '../rests.ts';
+import { linkFaults, restsOf } from '../rests.ts';
 import type { Rule } from '../rule.ts';
 import type { LockRun, Requested } from './run.ts';
 import type { Tokens } from './tokens.ts';
@@ -57,7 +57,7 @@ export function progress(run: LockRun, tokens: Tokens | undefined, heartbeat: Du
     const says = `${cluster.name(node)} waited for ${ms(at - wanted.trueUs)}, longer than ${ms(limit)}`;
     const gone = neededBy(node).filter((id) => !cluster.up.has(id));
     const cause = gone.length > 0 ? { since: at, about: gone, rests: ['no-crash'] as const } : { since: (at - limit - run.queue()) as TrueTime };
-    if (!findings.violated({ at, says, proof: [wanted], or: anyReordering(at), ...cause })) judged.add(wanted);
+    if (!findings.violated({ at, says, proof: [wanted], or: linkFaults(lock, at, ['fifo']), ...cause })) judged.add(wanted);
   }
   function judgeAll(at: TrueTime): void {
     for (const wanted of wanting.values()) judge(wanted, at);

@@ -71,7 +71,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
   const where = ({ holder, sender }: Place): string =>
     holder === undefined ? `on its way from ${cluster.name(sender)}` : `with ${cluster.name(holder)}`;
   const broke = (event: HistoryEvent, what: string): boolean =>
-    findings.broke(event, `${cluster.name(event.node)} ${what}`, { or: linkFaults(lock, event.trueUs, ['no-duplication']) });
+    findings.broke(event, `${cluster.name(event.node)} ${what}`, { or: linkFaults(lock, event.trueUs) });
   /** One of the lock before may still be on its way. */
   const tokenIn = ({ message }: Arrived | EventOf<'message.sent'>): Pick<Place, 'epoch' | 'hop'> | undefined => {
     const isOwn = purposeOf(message.kind) === 'token';

@@ -12,7 +12,7 @@ import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
 import type { Cause } from '../breaches.ts';
-import { anyReordering, linkFaults, restsOf } from '../rests.ts';
+import { linkFaults, restsOf } from '../rests.ts';
 import type { Rule } from '../rule.ts';
 import type { LockRun } from './run.ts';
 
@@ -31,7 +31,7 @@ export function votes({ lock, observer, cluster, wanting, queue, purposeOf }: Lo
 
   const name = (id: NodeId): string => cluster.name(id);
   const broke = (event: HistoryEvent, what: string, cause: Partial<Cause> = {}): boolean =>
-    findings.broke(event, `${name(event.node)} ${what}`, { rests: [], or: linkFaults(lock, event.trueUs, ['no-duplication', 'fifo']), ...cause });
+    findings.broke(event, `${name(event.node)} ${what}`, { rests: [], or: linkFaults(lock, event.trueUs, ['fifo']), ...cause });
   /** With `onCrash: suspect` an arbiter takes its grant back from a holder that it suspects, and no message shows that. */
   const suspecting = (arbiter: NodeId, holder: NodeId): Partial<Cause> =>
     lock.onCrash === 'suspect' ? { rests: ['accurate-detector'], of: [arbiter, holder], since: granted.get(arbiter)?.at as TrueTime } : {};
@@ -102,7 +102,7 @@ export function votes({ lock, observer, cluster, wanting, queue, purposeOf }: Lo
       const says = circle(at);
       // One that stands since an inquiry or a yielding was lost is undone when it is asked for again.
       const since = (at - queue() - limit) as TrueTime;
-      if (says !== undefined) findings.violated({ at, since, rests: restsOf(lock).liveness, or: anyReordering(at), says, proof: [] });
+      if (says !== undefined) findings.violated({ at, since, rests: restsOf(lock).liveness, or: linkFaults(lock, at, ['fifo']), says, proof: [] });
       return findings.verdicts(at, grants, `grants: ${grants}${findings.unless(', one at a time by each arbiter')}`);
     },
   };

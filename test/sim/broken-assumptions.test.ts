@@ -1,0 +1,52 @@
+/** A sound algorithm whose assumption is broken gets a verdict that names the assumption, and never `bug`. */
+import { describe, expect, it } from 'vitest';
+import { judge } from '../../shared/scenario.ts';
+import { scenarioOf } from '../../shared/scenario-file.ts';
+import { play } from '../../shared/sim/play.ts';
+
+function verdictOn(invariant: string, fields: object) {
+  const read = scenarioOf({ lockstep: 1, name: 'x', nodes: 3, ...fields });
+  const { verdicts } = judge(play(read.ok ? read.scenario : expect.fail(read.errors.join())));
+  expect(verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+  return verdicts.find(({ rule }) => rule === invariant);
+}
+const found = (verdict: string, cause: RegExp) => ({ verdict, detail: expect.stringMatching(cause) });
+const stopped = { drift: '-999999ppm' };
+
+it('blames election.agreement on a clock that almost stands still', () => {
+  expect(verdictOn('election.agreement', { election: 'bully', nodes: { kmc: stopped } })).toMatchObject(found('expected-violation', /drifts by/));
+});
+
+it('blames detector.suspicions on a clock that almost stands still', () => {
+  expect(verdictOn('detector.suspicions', { election: 'bully', clock: 'cristian', nodes: { kmc: stopped, mit: {} } })).toMatchObject(
+    found('at-risk', /drifts by/),
+  );
+});
+
+describe('over fair-loss links', () => {
+  const duplicates = { links: ['duplicate all 0.3'] };
+  const jitter = { delay: 'uniform:1ms:60ms', nodes: 4, seed: 2 };
+  it.each([
+    ['mutex.order', 'lamport', { loss: 0.2 }, /was lost/],
+    ['mutex.census', 'suzuki-kasami', duplicates, /arrived twice/],
+    ['mutex.exclusion', 'raymond', duplicates, /arrived twice/],
+    ['mutex.exclusion', 'roucairol-carvalho', jitter, /not FIFO/],
+    ['mutex.votes', 'maekawa', jitter, /before the first heartbeat/],
+  ])('expects %s of %s to be violated with %j', (invariant, algorithm, fields, cause) => {
+    const mutex = { algorithm, links: 'fair-loss', think: '20ms', hold: '5ms:20ms' };
+    expect(verdictOn(invariant, { span: '5s', mutex, ...fields })).toMatchObject(found('expected-violation', cause));
+  });
+});
+
+it('expects a second Maekawa grant after the arbiter suspected the holder', () => {
+  const mutex = { algorithm: 'maekawa', onCrash: 'suspect', hold: '3s', quorums: [['kmc', 'tapmi'], ['mit', 'tapmi'], ['tapmi']] };
+  const timeline = ['2s enter kmc', '2.1s partition kmc / tapmi', '2.2s enter mit', '3.5s heal'];
+  expect(verdictOn('mutex.votes', { span: '8s', mutex, timeline })).toMatchObject(found('expected-violation', /tapmi granted mit.+suspected/));
+});
+
+it('refuses a mistyped invariant with a suggestion', () => {
+  expect(scenarioOf({ lockstep: 1, name: 'x', expect: { verdicts: { 'mutex.exclusoin': 'holds' } } })).toMatchObject({
+    errors: [expect.stringContaining('did you mean mutex.exclusion?')],
+    paths: [['expect', 'verdicts', 'mutex.exclusoin']],
+  });
+});
