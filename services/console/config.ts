@@ -17,6 +17,7 @@ import { longestWait } from '../node/first-samples.ts';
 import type { TrueTimeSource } from '../node/hosts.ts';
 import { type LogFormat, plain } from '../node/log.ts';
 import { unguarded } from '../node/mutexes.ts';
+import { linkRulesOf } from '../node/network.ts';
 import { protocolConfig } from '../node/protocol-config.ts';
 import { choice, settingOf, variables as told } from '../node/variables.ts';
 import { type Access, loopbackHosts } from './access.ts';
@@ -130,6 +131,8 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
   const parsed = parseCluster(settingOf(env, 'CLUSTER') ?? '');
   if (!parsed.ok) errors.push(...parsed.errors.map((error) => `CLUSTER ${error}`));
   errors.push(...unguarded(values, parsed.ok ? parsed.cluster : undefined));
+  const links = parsed.ok ? linkRulesOf(values, parsed.cluster) : undefined;
+  if (typeof links === 'string') errors.push(links);
   const keyFile = settingOf(env, 'KEY_FILE') ?? '/run/lockstep/cluster.key';
   const key = readKey(keyFile);
   if (typeof key === 'string') errors.push(`KEY_FILE=${keyFile} ${key}`);

@@ -5,17 +5,16 @@
  * refusal names the variable, what stood in it and what is allowed.
  */
 import { randomInt } from 'node:crypto';
-import { isLinkVerb, linkVerbs, rulesOfDeed } from '../../shared/faults/deeds.ts';
 import type { Rule } from '../../shared/faults/rules.ts';
 import type { NodeConfig } from '../../shared/node.ts';
 import type { Duration, Ppm } from '../../shared/time.ts';
 import { type Cluster, type Peer, parseCluster } from './cluster.ts';
-import { parseShaping } from './commands.ts';
 import { unheld } from './elections.ts';
 import { readKey, unwritable } from './files.ts';
 import type { TrueTimeSource } from './hosts.ts';
 import { type LogFormat, plain } from './log.ts';
 import { unguarded } from './mutexes.ts';
+import { linkRulesOf } from './network.ts';
 import { protocolConfig } from './protocol-config.ts';
 import { type Name, readVariables, settingOf, type Values } from './variables.ts';
 
@@ -64,8 +63,8 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
   const unfit = values.STATE_DIR === undefined ? undefined : unwritable(values.STATE_DIR);
   if (unfit !== undefined) errors.push(`STATE_DIR=${values.STATE_DIR} ${unfit}`);
   errors.push(...unheld(values), ...unguarded(values, cluster));
-  const links = linksOf(values, cluster ?? []);
-  if (typeof links === 'string') errors.push(`LINKS=${values.LINKS} is refused: ${links}`);
+  const links = linkRulesOf(values, cluster ?? []);
+  if (typeof links === 'string') errors.push(links);
   const node = protocolConfig(values, self?.role ?? 'member', cluster ?? []);
   if (node.berkeley.gather >= node.berkeley.period)
     errors.push(`BERKELEY_GATHER_MS is ${node.berkeley.gather / 1e3}: allowed is less than CLOCK_PERIOD_MS, which is ${node.berkeley.period / 1e3}`);
@@ -112,20 +111,6 @@ function findSelf({ NODE_ID, NODE_NAME }: Values, cluster: Cluster | undefined, 
   }
   if (NODE_NAME !== undefined && NODE_NAME !== self.name) say('NODE_NAME', `is refused: node ${self.id} is named ${self.name} in CLUSTER`);
   return self;
-}
-
-/** The rules of LINKS, or what is wrong with them. */
-function linksOf({ LINKS = '' }: Values, cluster: Cluster): readonly Rule[] | string {
-  const rules: Rule[] = [];
-  for (const line of LINKS.split(';').filter((part) => part.trim() !== '')) {
-    const [verb = '', ...args] = line.trim().split(/\s+/);
-    const parsed = isLinkVerb(verb)
-      ? parseShaping(verb, args, cluster)
-      : { ok: false as const, error: `there is no ${verb}: use ${linkVerbs.join(', ')}` };
-    if (!parsed.ok) return parsed.error;
-    rules.push(...rulesOfDeed(parsed.deed));
-  }
-  return rules;
 }
 
 /** A loss stands before the delay that shapes whatever is not lost. */
