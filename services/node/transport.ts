@@ -110,8 +110,11 @@ export class Transport {
 
   /** Dials `address` if it is given, and otherwise the peer's name. */
   #dial(peer: Peer, redial: Redial, address?: string): void {
-    const direct = address === undefined ? {} : { createConnection: () => connectWithin(address, peer.port, this.#pingMs) };
-    const socket = new WebSocket(`ws://${peer.host}:${peer.port}/peer`, { ...dialLimits(this.#pingMs), ...direct });
+    const limits = dialLimits(this.#pingMs);
+    // ws applies its handshake time-out only to a socket that it opens itself. Without it, a host that accepts and then is silent would block for ever.
+    const direct =
+      address === undefined ? {} : { createConnection: () => connectWithin(address, peer.port, this.#pingMs).setTimeout(limits.handshakeTimeout) };
+    const socket = new WebSocket(`ws://${peer.host}:${peer.port}/peer`, { ...limits, ...direct });
     this.#keep(socket);
     let remoteAddress: string | undefined;
     let openedMs: number | undefined;
