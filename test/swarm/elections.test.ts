@@ -153,6 +153,10 @@ describe('a swarm', () => {
     swarm(12, (seed) => expect(bugs(play(seed, 'bully', 'safe'))).toEqual([]));
   });
 
+  it('has a leader with a slow clock that sends in the last microseconds of its lease (seed 76)', () => {
+    expect(bugs(play(76, 'bully', 'safe'))).toEqual([]);
+  });
+
   it('has a leader that stood still, and goes on under what is left of its lease (seed 19)', () =>
     expect(bugs(play(19, 'bully', 'safe'))).toEqual([]));
 

@@ -5,7 +5,7 @@
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
-import { later, type TrueTime } from '../../time.ts';
+import { later, microseconds, type TrueTime } from '../../time.ts';
 import type { Observer } from '../observer.ts';
 import type { Rule } from '../rule.ts';
 import { commandOf } from './terms.ts';
@@ -18,6 +18,8 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Rul
   const leases = new Map<NodeId, Lease>();
   let count = 0;
   const end = ({ node }: HistoryEvent): boolean => leases.delete(node);
+  /** The holder times its lease by its own clock, which may be slow by the drift bound. */
+  const latestEndOf = ({ trueUs, lasts }: Lease): TrueTime => later(trueUs, microseconds(lasts / (1 - (observer.limits.drift ?? 0) / 1e6)));
   return {
     on: {
       'node.started': end,
@@ -36,7 +38,7 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Rul
         const term = commandOf(event.message);
         if (term?.node !== event.node || cluster.members.size === 1) return;
         const lease = leases.get(event.node);
-        if (lease === undefined || endOf(lease) < event.trueUs)
+        if (lease === undefined || latestEndOf(lease) < event.trueUs)
           findings.broke(event, `${cluster.nameLeader({ node: event.node, term })} sent ${event.message.kind} without a lease`, { after: lease });
       },
     },
