@@ -7,6 +7,7 @@
 
 import { progressLimitsOf } from './checkers/clock/progress.ts';
 import { type Assumed, ClockJudge } from './checkers/clock.ts';
+import { heartbeatFaults } from './checkers/election/heartbeat-faults.ts';
 import { called, ElectionJudge } from './checkers/election.ts';
 import { MutexJudge } from './checkers/mutex.ts';
 import type { Finding, Verdict } from './checkers/verdict.ts';
@@ -162,13 +163,20 @@ export class Judges {
   readonly #elections: ElectionJudge | undefined;
   readonly #sections: MutexJudge | undefined;
 
-  /** `switchesLockOn`: the cluster starts without a lock and gets one by a switch. */
-  constructor(scenario: Scenario, switchesLockOn = false) {
+  /** `switchesLockOn`: the cluster starts without a lock and gets one by a switch. `from`: when the timeline starts. */
+  constructor(scenario: Scenario, switchesLockOn = false, from: TrueTime = 0 as TrueTime) {
     const { election, mutex, fencing = true } = scenario;
     this.clocks = new ClockJudge(assumedBy(scenario));
-    this.#elections = election && new ElectionJudge(electionOf(scenario));
+    const config = electionOf(scenario);
+    this.#elections =
+      election &&
+      new ElectionJudge(
+        config,
+        undefined,
+        heartbeatFaults({ ...scenario, timeline: scenario.timeline.filter((deed) => deed.verb !== 'scramble') }, config.detector, from),
+      );
     const lock = mutex && { ...mutexOf(mutex, delaysOf(scenario)), fencing };
-    this.#sections = lock !== undefined || switchesLockOn ? new MutexJudge(lock, electionOf(scenario).detector.every) : undefined;
+    this.#sections = lock !== undefined || switchesLockOn ? new MutexJudge(lock, config.detector.every) : undefined;
   }
 
   observe(event: HistoryEvent): void {
@@ -214,9 +222,9 @@ function costOfCall({ history, scenario }: Run): readonly Verdict[] {
   return counted === undefined ? [] : [counted.verdict];
 }
 
-function judged({ history, scenario }: Run): Judges {
+function judged({ history, scenario, from }: Run): Judges {
   const switchesLockOn = scenario.mutex === undefined && history.some((event) => event.kind === 'node.switched' && event.mutex !== null);
-  const judges = new Judges(scenario, switchesLockOn);
+  const judges = new Judges(scenario, switchesLockOn, from);
   for (const event of history) judges.observe(event);
   return judges;
 }
