@@ -50,3 +50,10 @@ it('refuses a mistyped invariant with a suggestion', () => {
     paths: [['expect', 'verdicts', 'mutex.exclusoin']],
   });
 });
+
+it.each([
+  [{ timeline: ['1s pause mit'] }, /mit is paused/],
+  [{ clock: 'cristian', loss: 1 }, /every link loses heartbeats/],
+])('blames detector.suspicions on a fault that the history does not record: %j', (fields, cause) => {
+  expect(verdictOn('detector.suspicions', { election: 'bully', ...fields })).toMatchObject(found('at-risk', cause));
+});
