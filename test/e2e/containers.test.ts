@@ -110,6 +110,11 @@ describe('the service `lockstep`', () => {
 });
 
 describe('a container', () => {
+  test('logs as text unless LOG_FORMAT is set', async () => {
+    const output = await here.composeWith({ LOG_FORMAT: '' }, 'run', '--rm', '--no-deps', '-T', 'key');
+    expect(output).toMatch(/^\d\d:\d\d:\d\d\.\d{3} INFO {2}key: kept the existing cluster key/m);
+  });
+
   test('is declared as the posture says, once all variables are filled in', async () => {
     expect(deviations(JSON.parse(await here.compose('config', '--format', 'json')))).toEqual([]);
   });
