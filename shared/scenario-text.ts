@@ -29,7 +29,7 @@ export function commandOf(deed: Action): Command {
 const time = (us: Duration): string => (us % 100_000 === 0 ? `${us / 1e6}s` : us % 1_000 === 0 ? `${us / 1e3}ms` : `${us}us`);
 /** `constant:3000000us` as `constant:3s`. */
 export const shorter = (arg: string): string => arg.replaceAll(/(\d+)us\b/g, (_, us: string) => time(Number(us) as Duration));
-const lineOf = (deed: Deed | (NonNullable<Scenario['links']>[number] & { readonly at?: undefined })): string => {
+export const lineOf = (deed: Deed | (NonNullable<Scenario['links']>[number] & { readonly at?: undefined })): string => {
   const { verb, args } = commandOf(deed as Deed);
   return [...(deed.at === undefined ? [] : [time(deed.at)]), verb, ...args.map(shorter)].join(' ');
 };

@@ -222,6 +222,7 @@ const house: House = {
   'shared/formats/': {
     says: 'Stored formats: version markers, readers, writers and migrations.',
     imports: [
+      'shared/scenario-text.ts',
       ...foundations,
       ...algorithms,
       ...records,
@@ -237,6 +238,7 @@ const house: House = {
   'shared/replay/': {
     says: 'Checks a history file again.',
     imports: [
+      'shared/timeline.ts',
       ...foundations,
       ...algorithms,
       ...records,

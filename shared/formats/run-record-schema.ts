@@ -84,6 +84,8 @@ const scenario = z.object({
   title: z.string(),
   seed: count,
   jitterUs: count,
+  links: z.array(z.string()).exactOptional(),
+  timeline: z.array(z.string()).exactOptional(),
   verdicts: z.record(z.string(), z.enum(['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'])),
   expectations: z.array(z.object({ says: z.string(), met: z.boolean() })),
 });

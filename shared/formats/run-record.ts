@@ -10,6 +10,7 @@ import type { MutexConfig } from '../locks/config.ts';
 import type { ClockRule, NodeConfig, Role } from '../node.ts';
 import type { NodeId } from '../protocol.ts';
 import { configOf, type Judgement, type Run, type Scenario } from '../scenario.ts';
+import { lineOf } from '../scenario-text.ts';
 import { later } from '../time.ts';
 
 type Settings<Config> = Omit<Config, 'plant' | 'policy'>;
@@ -56,6 +57,9 @@ export interface ScenarioRecord {
   readonly title: string;
   readonly seed: number;
   readonly jitterUs: number;
+  /** The faults, as lines of a scenario file. The checker of the failure detector needs them, because a history records no heartbeats. */
+  readonly links?: readonly string[];
+  readonly timeline?: readonly string[];
   /** By invariant, the verdict that the scenario expects instead of `holds`. */
   readonly verdicts: Readonly<Record<string, Finding>>;
   /** Expectations are code, so the file stores their results. */
@@ -103,7 +107,7 @@ export function scenarioRunRecord(
   { expectations }: Judgement,
   { release, runtime, seed }: Pick<RunInfo, 'release' | 'runtime'> & { readonly seed: number },
 ): RunRecord {
-  const { name, title, lessons = {}, span } = scenario;
+  const { name, title, lessons = {}, span, links = [], timeline } = scenario;
   return {
     release,
     runtime,
@@ -112,6 +116,6 @@ export function scenarioRunRecord(
     caveats: [],
     fromUs: from,
     untilUs: later(from, span),
-    scenario: { name, title, seed, jitterUs: jitter, verdicts: lessons, expectations },
+    scenario: { name, title, seed, jitterUs: jitter, links: links.map(lineOf), timeline: timeline.map(lineOf), verdicts: lessons, expectations },
   };
 }

@@ -4,10 +4,11 @@ import type { Verdict } from '../checkers/verdict.ts';
 import { isElectionKind } from '../elections/index.ts';
 import { parseDelay } from '../faults/delay.ts';
 import { type HistoryFile, inTimeOrder } from '../formats/history.ts';
-import type { RunRecord } from '../formats/run-record.ts';
+import type { RunRecord, ScenarioRecord } from '../formats/run-record.ts';
 import { isNote } from '../history.ts';
 import { type Judgement, judgementOf, type Run, type Scenario, verdictsOf } from '../scenario.ts';
 import { type Duration, elapsed, later, none, ppm, type TrueTime } from '../time.ts';
+import { parseLinkLine, parseTimelineLine } from '../timeline.ts';
 import { electionOf } from '../tuning.ts';
 import { guessScenario, unnamedScenario } from './guess.ts';
 import { addStarts, addStops, beginsAtStart, silentNodes } from './inferred-events.ts';
@@ -67,9 +68,20 @@ function recordedScenario({ config, scenario }: RunRecord): Scenario {
       name: scenario.name,
       title: scenario.title,
       seed: scenario.seed,
+      ...recordedFaults(scenario, nodes),
       lessons: scenario.verdicts,
       expectations: scenario.expectations.map(({ says, met }) => ({ says, met: () => met })),
     }),
+  };
+}
+
+function recordedFaults(
+  { links = [], timeline = [], seed }: ScenarioRecord,
+  nodes: RunRecord['config']['nodes'],
+): Pick<Scenario, 'links' | 'timeline'> {
+  return {
+    links: links.map((line) => parseLinkLine(line, { nodes, seed })).flatMap((parsed) => (parsed.ok ? [parsed.deed] : [])),
+    timeline: timeline.map((line) => parseTimelineLine(line, { nodes, seed })).flatMap((parsed) => (parsed.ok ? parsed.deeds : [])),
   };
 }
 

@@ -20,6 +20,16 @@ it.each(scenarios.map(({ name }) => name))('replay gives the verdicts and the ex
   expect([replayed.code, JSON.parse(replayed.out)]).toEqual([ran.code, judgement]);
 });
 
+it.each(['timeline: [1s pause mit]', 'links: [lose mit/all 1]'])('replay knows of a fault that leaves no event: %s', async (fault) => {
+  const folder = temporaryFolder();
+  const [scenario, history] = [join(folder, 'quiet.yaml'), join(folder, 'history.jsonl')];
+  writeFileSync(scenario, `lockstep: 1\nname: quiet\nnodes: 3\nelection: bully\nclock: cristian\nspan: 20s\n${fault}\n`);
+  const ran = JSON.parse((await lockstep('run', scenario, '--history', history, '--json')).out);
+  const replayed = JSON.parse((await lockstep('replay', history, '--json')).out);
+  expect(replayed.verdicts).toEqual(ran.verdicts);
+  expect(replayed.verdicts.map(({ verdict }) => verdict)).not.toContain('bug');
+});
+
 it('replay fails if run failed', async () => {
   const folder = temporaryFolder();
   const [scenario, history] = [join(folder, 'wrong.yaml'), join(folder, 'history.jsonl')];
