@@ -11,12 +11,10 @@ import { detectors } from '../rests.ts';
 import type { Rule } from '../rule.ts';
 import { graver, type Verdict } from '../verdict.ts';
 
-const rule = 'detector.suspicions';
-
 /** `unrecorded` lists the faults that affect heartbeats and that the history does not show. */
 export function suspicions(observer: Observer, detector: DetectorConfig, unrecorded: readonly Breach[]): Rule {
   const { cluster, breaches } = observer;
-  const findings = observer.findings(rule, detectors);
+  const findings = observer.findings('detector.suspicions', detectors);
   const limit = 2 * longestTimeout(detector);
 
   /** The wrong opinions, apart from those of a `node` about a `peer` that are excused. */
@@ -52,7 +50,7 @@ export function suspicions(observer: Observer, detector: DetectorConfig, unrecor
       return found !== undefined;
     }).join('; ');
     if (unexplained !== '') return findings.verdict(at, '', { at, since, says: unexplained, proof: [] });
-    return graver({ rule, verdict: 'at-risk', detail: `${says}; ${cause?.says}` }, findings.verdict(at, says));
+    return graver({ rule: 'detector.suspicions', verdict: 'at-risk', detail: `${says}; ${cause?.says}` }, findings.verdict(at, says));
   }
 
   return {

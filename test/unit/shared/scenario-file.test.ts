@@ -75,9 +75,7 @@ describe('a scenario in a file', () => {
     const unexpected = (verdicts: object): readonly string[] => judge(play(read({ ...split, expect: { verdicts } }))).unexpected;
     expect(unexpected({})).toEqual(['election.one-leader was to end as holds, and is expected-violation']);
     expect(unexpected({ 'election.one-leader': 'expected-violation' })).toEqual([]);
-    expect(unexpected({ 'election.one-leader': 'expected-violation', 'election.one-leadr': 'bug' })).toEqual([
-      'there is no verdict on election.one-leadr',
-    ]);
+    expect(unexpected({ 'election.one-leader': 'expected-violation', 'mutex.exclusion': 'bug' })).toEqual(['there is no verdict on mutex.exclusion']);
   });
 
   it('that is wrong in many ways is told all of them', () => {
