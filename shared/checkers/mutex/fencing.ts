@@ -90,6 +90,10 @@ export function fencing(observer: Observer): Rule {
         last = event;
       },
       'ledger.refused': refuse,
+      // Only a leader can restart the lock, so each new leader gets the whole recovery time.
+      'election.elected': ({ node, leader }) => {
+        if (node === leader) refusing = undefined;
+      },
       'ledger.accepted': (event) => event.token !== null && accept(event, event.token),
     },
     verdicts: (at) =>
