@@ -26,7 +26,9 @@ export function fitLine(discipline: Discipline, { exchanges: [first, ...rest], e
 export function readAlong(discipline: Discipline, measured: Line, track: Track, now: RawTime, rho: Ppm, prediction?: Prediction): Along {
   const line = prediction === undefined || discipline === 'offset' ? measured : withHoldover(disciplines[discipline], measured, track, prediction);
   const sure = aged(track.sure, now, rho);
-  // No line is believed beyond what is sure.
-  const ahead = Math.min(Math.max(line.ahead + (line.rate * elapsed(line.at, now)) / 1e6, sure.low), sure.high);
+  const alongLine = line.ahead + (line.rate * elapsed(line.at, now)) / 1e6;
+  // No line is believed beyond what is sure, except while the remote clock is settling: then it is that clock which may be wrong, not the line.
+  const isSettling = (prediction?.maxWeight ?? Number.POSITIVE_INFINITY) < track.exchanges.length;
+  const ahead = isSettling ? alongLine : Math.min(Math.max(alongLine, sure.low), sure.high);
   return { line, sure, ahead, steady: steadily(track.exchanges, rho) };
 }

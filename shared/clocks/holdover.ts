@@ -81,6 +81,8 @@ export interface Prediction {
   readonly remote: Told;
   readonly group: ClockEstimate;
   readonly evidence: Evidence;
+  /** The measurement counts as at most so many exchanges, because the remote clock itself is still settling. */
+  readonly maxWeight?: number;
 }
 
 /** The squared Mahalanobis distance beyond which a measurement contradicts the prediction: by chance, about one in three thousand does. */
@@ -89,11 +91,16 @@ const implausible = 16;
 const [distrust, maxDistrustSteps] = [4, 12];
 
 /** Moves `line`, the measured line of a remote raw clock, towards what holdover predicts. */
-export function withHoldover({ scatter }: AboutDiscipline, line: Line, { exchanges }: Track, { remote, group, evidence }: Prediction): Line {
+export function withHoldover(
+  { scatter }: AboutDiscipline,
+  line: Line,
+  { exchanges }: Track,
+  { remote, group, evidence, maxWeight = maxExchanges }: Prediction,
+): Line {
   const used = exchanges.slice(-line.exchanges);
   const span = elapsed((used[0] as Exchange).at, line.at);
   // The exchanges of one burst all suffer from the same stall, and nodes are busiest just after an election. So a burst counts as one exchange.
-  const independent = Math.min(used.length, 1 + Math.max(0, span) / evidence.spacing);
+  const independent = Math.min(used.length, maxWeight, 1 + Math.max(0, span) / evidence.spacing);
   const jitter = jitterOf(used, line.rate, independent);
   const measured = lineCovariance(scatter(independent) * jitter, span / 1e6, 0);
   const age = Math.max(0, elapsed(evidence.until, line.at) / 1e6);

@@ -89,6 +89,13 @@ describe.each(['berkeley', 'cristian'])('under %s', (clock) => {
   });
 });
 
+it("devices do not follow a returning Berkeley leader that misread the group's time in its first round", () => {
+  const run = play({ span: '120s', timeline: ['70s kill master', '100s restart master', '100s delay all:master constant:16ms 1.2s'] });
+  expect(run.peakSpread(102, 104)).toBeGreaterThan(3_000);
+  expect(run.peakSpread(100, 120, 'master')).toBeLessThan(1_000);
+  expect(failed(run)).toEqual([]);
+});
+
 it("under Cristian a restarted leader stops reading its members once it has adopted the group's time", () => {
   const run = play({ clock: 'cristian', span: '100s', timeline: ['10s kill master 5s'] });
   const readings = run.events.filter(({ kind, name }) => kind === 'cristian.read' && name === 'master');

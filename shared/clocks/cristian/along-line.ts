@@ -3,6 +3,7 @@
  *
  * Each exchange narrows what is sure of the server's clock, and renews the claim; each reading lays the line anew, and corrects the clock.
  */
+import { square } from '../../maths.ts';
 import type { Reading } from '../../protocol.ts';
 import { atMost, type Duration, elapsed, microseconds, type Ppm, ppm, type RawTime, sum } from '../../time.ts';
 import { fitLine, readAlong } from '../along.ts';
@@ -59,7 +60,9 @@ export function conclude(config: Config, state: State, last: Sample, newest: Rep
   const { track, holdover } = state;
   const measured = track && fitLine(config.discipline, track);
   if (track === undefined || measured === undefined) return { kind: 'contradiction', why: 'the last exchange contradicts itself' };
-  const prediction = holdover && { remote: toldBy(newest), group: ownEstimate(holdover.clock), evidence: holdover.evidence };
+  // A leader that has corrected itself only a few times is still learning the group's time. One that never has is the group's time.
+  const settling = newest.updates > 0 ? { maxWeight: square(newest.updates) } : {};
+  const prediction = holdover && { remote: toldBy(newest), group: ownEstimate(holdover.clock), evidence: holdover.evidence, ...settling };
   const { line, sure, steady, ahead } = readAlong(config.discipline, measured, track, now.raw, config.rho, prediction);
   const correction = microseconds(targetAt(toldBy(newest), now.raw, ahead));
   const frequency = keepingUp(newest.frequency, line.rate);
