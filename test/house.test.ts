@@ -49,6 +49,7 @@ const forPrograms = [
   'shared/sim/',
   'shared/sim/transcript.ts',
   'shared/kept-lines.ts',
+  'shared/backoff.ts',
   'shared/formats/',
   'shared/replay/',
 ];
@@ -125,6 +126,7 @@ const house: House = {
     imports: [...foundations, 'shared/clocks/oscillator.ts', 'shared/faults/', 'shared/logical/', 'shared/node.ts', 'shared/oracle.ts'],
   },
   'shared/kept-lines.ts': { says: 'The newest lines of a record, as many as a budget has room for.', imports: [] },
+  'shared/backoff.ts': { says: 'The delay before a client reconnects.', imports: [] },
   'shared/oracle.ts': { says: 'What every clock truly shows.', imports: [...foundations, ...instruments, 'shared/clocks/'] },
   'shared/wire.ts': {
     says: 'The only place where bytes become messages.',

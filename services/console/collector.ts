@@ -6,7 +6,7 @@
  * that was restarted at once.
  */
 import { WebSocket } from 'ws';
-import { backoff } from '../node/backoff.ts';
+import { backoffMs, clusterBackoff } from '../../shared/backoff.ts';
 import { type Cluster, consoleId, fingerprint, type Peer, rolesOf } from '../node/cluster.ts';
 import { dialler, type Identity, type Outcome, shake } from '../node/handshake.ts';
 import { keepAlive, patiently } from '../node/liveness.ts';
@@ -44,8 +44,6 @@ export interface Collector {
 
 /** Events come in batches, and one event may be larger than any frame between peers. */
 const largestBatch = 1024 * 1024;
-/** Failures beyond these do not make the wait any longer. */
-const countedFailures = 3;
 const commandMs = 3_000;
 const mostNamed = 200;
 /** As a system says that a process, or its whole machine, is gone. One that stands still lets us in, and says nothing. */
@@ -122,7 +120,7 @@ export function collect(cluster: Cluster, key: Buffer, room: ControlRoom, surrou
         if (!ended) debug?.({ peer: node.name, code }, `lost the connection to ${node.name}: ${plain(why ?? String(reason)) || 'it was closed'}`);
         room.lost(node, false);
       }
-      if (!ended) later(() => dial(peer, node, failures), backoff(Math.min(failures, countedFailures), chance()));
+      if (!ended) later(() => dial(peer, node, failures), backoffMs(failures, chance, clusterBackoff));
     });
   }
 

@@ -8,8 +8,8 @@
  * connection. Later attempts resolve the name, because a recreated container has another address.
  */
 import { connect, type Socket } from 'node:net';
+import { backoffMs, clusterBackoff } from '../../shared/backoff.ts';
 import type { Random } from '../../shared/random.ts';
-import { backoff } from './backoff.ts';
 
 export interface NextDial {
   readonly delayMs: number;
@@ -40,7 +40,7 @@ export class Redial {
     this.#address = address;
     this.#mayBeAlive = true;
     // A peer that closes every connection at once must not be dialled in a tight loop.
-    return { delayMs: Math.max(0, backoff(0, this.#random()) - openMs), address, isPeerGone: false };
+    return { delayMs: Math.max(0, backoffMs(0, this.#random, clusterBackoff) - openMs), address, isPeerGone: false };
   }
 
   /** An attempt failed; `code` is the system's error code, if there was one. */
@@ -51,7 +51,7 @@ export class Redial {
     const isPeerGone = this.#mayBeAlive && code === 'ECONNREFUSED';
     if (isPeerGone) this.#mayBeAlive = false;
     this.#failures += 1;
-    return { delayMs: backoff(this.#failures, this.#random()), address: undefined, isPeerGone };
+    return { delayMs: backoffMs(this.#failures, this.#random, clusterBackoff), address: undefined, isPeerGone };
   }
 }
 

@@ -5,8 +5,8 @@
  * that is open but silent counts as lost too: ticks come ten times a second, or something is wrong.
  */
 import { effect } from '@preact/signals';
+import { backoffMs, browserBackoff } from '../../../shared/backoff.ts';
 import type { EventsFrame, PageFrame, ServerFrame } from '../live-frames.ts';
-import { backoff } from './backoff.ts';
 import type { Store } from './store.ts';
 
 /** As much of a WebSocket as is needed. */
@@ -116,7 +116,7 @@ export function keepLive(store: Store, token: string | undefined, { dial, nowMs,
       }
       attempt += 1;
       store.connection.value = { is: 'reconnecting', attempt };
-      after(backoff(attempt, chance()), connect);
+      after(backoffMs(attempt, chance, browserBackoff), connect);
     }
   }
 

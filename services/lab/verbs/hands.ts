@@ -6,9 +6,9 @@
  */
 import type { Command } from 'commander';
 import { WebSocket } from 'ws';
+import { backoffMs, clusterBackoff } from '../../../shared/backoff.ts';
 import type { ActedMessage, ActMessage } from '../../console/act-line.ts';
 import { outsideVerbs } from '../../console/outside.ts';
-import { backoff } from '../../node/backoff.ts';
 import { exitCodes, Failure, misused } from '../failure.ts';
 import { interruption } from '../interrupts.ts';
 import { type Cluster, findCluster } from '../running/find.ts';
@@ -40,7 +40,7 @@ async function lend(project: string | undefined): Promise<void> {
   for (let failures = 0; !leave.aborted; ) {
     const served = await serve(findCluster(project), act, leave);
     failures = served ? 0 : failures + 1;
-    if (!leave.aborted) await pause(backoff(failures, Math.random()), leave);
+    if (!leave.aborted) await pause(backoffMs(failures, Math.random, clusterBackoff), leave);
   }
   console.log('what is paused goes on, and what was killed for a while is started');
   await undoTimedFaults?.();

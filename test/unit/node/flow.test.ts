@@ -1,6 +1,5 @@
 /** How a flood is kept away: so many frames a second from one socket, so many in one turn of the event loop. */
 import { describe, expect, it } from 'vitest';
-import { backoff } from '../../../services/node/backoff.ts';
 import { Allowance, Inbox } from '../../../services/node/flow.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 
@@ -29,14 +28,4 @@ describe('the inbox', () => {
     expect(turns).toEqual([200, 400, 450]);
     expect(handled).toEqual(handled.toSorted((a, b) => a - b));
   });
-});
-
-describe('the wait before another dial', () => {
-  it.each([
-    [1, 0, 100],
-    [1, 1, 200],
-    [2, 1, 400],
-    [20, 1, 500],
-    [20, 0.5, 300],
-  ])('after %i failures with chance %f is %i ms', (failures, chance, ms) => expect(backoff(failures, chance)).toBe(ms));
 });

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { backoff, backoffLimits } from '../../../services/console/page/backoff.ts';
 import { keepLive, type Socket } from '../../../services/console/page/live.ts';
 import { createStore, type Store } from '../../../services/console/page/store.ts';
+import { backoffMs, browserBackoff } from '../../../shared/backoff.ts';
 import { event, hello, stateView, tick } from './frames.ts';
 
 /** A line that the test opens, speaks on and cuts, and a clock that only the test moves. */
@@ -91,7 +91,7 @@ describe('the line to the control room', () => {
     line.hear(events(1, 2));
     line.onclose?.({ code: 1006 });
     expect(store.connection.value).toMatchObject({ is: 'reconnecting', attempt: 1 });
-    pass(backoff(1, 0.5));
+    pass(backoffMs(1, () => 0.5, browserBackoff));
     expect(lines).toHaveLength(2);
     current().onopen?.();
     expect(current().said.at(-1)).toEqual({ type: 'resume', seq: 2 });
@@ -104,7 +104,7 @@ describe('the line to the control room', () => {
     line.hear(events(1, 2));
     line.hear(events(1, 2));
     line.onclose?.({ code: 1006 });
-    pass(backoff(1, 0.5));
+    pass(backoffMs(1, () => 0.5, browserBackoff));
     current().onopen?.();
     expect(current().said.at(-1)).toEqual({ type: 'resume', seq: 2, epoch: 1 });
     // It is another one by now: its end is asked for, as by a page that was just opened.
@@ -173,7 +173,7 @@ describe('the line to the control room', () => {
     line.hear(tick(1));
     line.onclose?.({ code: 1006 });
     expect(store.shown.value).toBeUndefined();
-    expect(timers.filter((t) => t.atMs <= backoffLimits.mostMs)).toHaveLength(2);
+    expect(timers.filter((t) => t.atMs <= browserBackoff.maxMs)).toHaveLength(2);
   });
 
   it('is not tried again where the page is not admitted', () => {
@@ -192,14 +192,5 @@ describe('the line to the control room', () => {
     expect(store.shown.value).toBeUndefined();
     line.hear(tick(1));
     expect(store.shown.value).toBeDefined();
-  });
-});
-
-describe('the wait before dialling again', () => {
-  it('grows to a limit, and is spread over all of it', () => {
-    const longestWaits = [1, 2, 3, 4, 5, 6, 7, 99].map((attempt) => backoff(attempt, 0.999_999));
-    expect(longestWaits).toEqual([...longestWaits].sort((a, b) => a - b));
-    expect(longestWaits.at(-1)).toBeCloseTo(backoffLimits.mostMs, 0);
-    expect(backoff(99, 0)).toBe(backoffLimits.leastMs);
   });
 });
