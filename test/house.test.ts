@@ -50,6 +50,7 @@ const forPrograms = [
   'shared/sim/transcript.ts',
   'shared/kept-lines.ts',
   'shared/backoff.ts',
+  'shared/table.ts',
   'shared/formats/',
   'shared/replay/',
 ];
@@ -127,6 +128,7 @@ const house: House = {
   },
   'shared/kept-lines.ts': { says: 'The newest lines of a record, as many as a budget has room for.', imports: [] },
   'shared/backoff.ts': { says: 'The delay before a client reconnects.', imports: [] },
+  'shared/table.ts': { says: 'Aligns the columns of a text table.', imports: [] },
   'shared/oracle.ts': { says: 'What every clock truly shows.', imports: [...foundations, ...instruments, 'shared/clocks/'] },
   'shared/wire.ts': {
     says: 'The only place where bytes become messages.',
@@ -300,6 +302,7 @@ const house: House = {
       ...instruments,
       ...records,
       'shared/scenario.ts',
+      'shared/table.ts',
       'shared/sim/transcript.ts',
       'shared/faults/',
       'shared/host/',

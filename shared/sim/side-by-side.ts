@@ -1,4 +1,5 @@
 /** The figures of several runs in one table. */
+import { formatTable } from '../table.ts';
 import type { Figures } from './figures.ts';
 
 /** Runs beside each other, a column each, with their names above. */
@@ -24,12 +25,5 @@ export function rowsOf(runs: readonly (readonly [name: string, figures: Figures]
 
 /** The same as text. A number that is the same everywhere is told too: that is what is to be seen. */
 export function sideBySide(runs: readonly (readonly [name: string, figures: Figures])[]): readonly string[] {
-  const rows = rowsOf(runs);
-  const widths = rows[0]?.map((_, column) => Math.max(...rows.map((cells) => cells[column]?.length ?? 0))) ?? [];
-  return rows.map((cells) =>
-    cells
-      .map((cell, i) => (i === 0 ? cell.padEnd(widths[i] ?? 0) : cell.padStart(widths[i] ?? 0)))
-      .join('  ')
-      .trimEnd(),
-  );
+  return formatTable(rowsOf(runs));
 }

@@ -5,11 +5,13 @@
  * Ours are judged by the lines of their clocks, which tell where each truly was at every instant. All of chrony's share the clock of the host,
  * and so do not even drift apart; ours do, each as its crystal says.
  */
+
 import { loadavg } from 'node:os';
 import { setTimeout as passed } from 'node:timers/promises';
 import { type Delay, formatDelay, uniform } from '../../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { type ClockLine, clockAt, holds } from '../../../shared/oracle.ts';
+import { formatTable } from '../../../shared/table.ts';
 import { later, milliseconds, type TrueTime } from '../../../shared/time.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { type Launcher, launch } from '../launcher/launcher.ts';
@@ -213,6 +215,5 @@ export function clockTable(measured: readonly Accuracy[]): readonly string[] {
       ...[us(m.chronyUs), us(m.chronyBoundUs), m.ofChrony?.toFixed(2) ?? '-', us(m.timesyncUs), m.load.toFixed(1)],
     ]),
   ];
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
-  return rows.map((row) => `  ${row.map((cell, i) => (i === 0 ? cell.padEnd(widths[i] ?? 0) : cell.padStart(widths[i] ?? 0))).join('  ')}`);
+  return formatTable(rows).map((line) => `  ${line}`);
 }

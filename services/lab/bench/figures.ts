@@ -1,4 +1,5 @@
 /** What is made of the trials: least, median and most of each case, how it compares, and the table of all of them. */
+import { formatTable } from '../../../shared/table.ts';
 import type { Fault, Subject, Trial } from './subject.ts';
 
 export interface Case extends Pick<Subject, 'system' | 'mode' | 'settings'> {
@@ -44,6 +45,5 @@ export function tableOf(cases: readonly Compared[]): readonly string[] {
       ofEtcd === null ? '-' : ofEtcd.toFixed(2),
     ]),
   ];
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
-  return rows.map((row) => `  ${row.map((cell, i) => (i < 4 ? cell.padEnd(widths[i] ?? 0) : cell.padStart(widths[i] ?? 0))).join('  ')}`);
+  return formatTable(rows, { leftColumns: 4 }).map((line) => `  ${line}`);
 }

@@ -4,7 +4,9 @@
  *
  * There is no ledger: what is measured is the lock, which writes nothing to a disk, and not what a section does inside.
  */
+
 import type { HistoryEvent } from '../../../shared/history.ts';
+import { formatTable } from '../../../shared/table.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { launch } from '../launcher/launcher.ts';
 import { fetchHistory } from '../running/console-client.ts';
@@ -104,6 +106,5 @@ export function lockTable(locked: readonly Locked[]): readonly string[] {
       ofEtcd === null ? '-' : ofEtcd.toFixed(2),
     ]),
   ];
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
-  return rows.map((row) => `  ${row.map((cell, i) => (i === 0 ? cell.padEnd(widths[i] ?? 0) : cell.padStart(widths[i] ?? 0))).join('  ')}`);
+  return formatTable(rows).map((line) => `  ${line}`);
 }

@@ -1,5 +1,7 @@
 /** The state of the cluster as a table of text, one line per node. */
+
 import { styleText } from 'node:util';
+import { formatTable } from '../../../shared/table.ts';
 import type { Duration } from '../../../shared/time.ts';
 import { format, formatBound } from '../../../shared/time.ts';
 import { caveatsOf } from '../../console/caveats.ts';
@@ -15,22 +17,20 @@ export const coloured: Paint = (style, text) => styleText(style, text, { stream:
 interface Column {
   readonly title: string;
   readonly of: (node: NodeView) => string;
-  readonly side: 'left' | 'right';
 }
 
 const shown = (us: number | null, as: (d: Duration) => string): string => (us === null ? '-' : as(us as Duration));
 
 const columns: readonly Column[] = [
-  { title: 'node', of: ({ name }) => name, side: 'left' },
+  { title: 'node', of: ({ name }) => name },
   // Nobody sets the ledger's clock.
-  { title: 'status', of: ({ up, role, clock }) => (!up ? 'down' : role === 'ledger' ? 'ledger' : clock.status), side: 'left' },
-  { title: 'error', of: ({ clock }) => shown(clock.errorUs, format), side: 'right' },
-  { title: 'offset', of: ({ clock }) => shown(clock.offsetUs, format), side: 'right' },
-  { title: 'bound', of: ({ clock }) => shown(clock.boundUs, formatBound), side: 'right' },
+  { title: 'status', of: ({ up, role, clock }) => (!up ? 'down' : role === 'ledger' ? 'ledger' : clock.status) },
+  { title: 'error', of: ({ clock }) => shown(clock.errorUs, format) },
+  { title: 'offset', of: ({ clock }) => shown(clock.offsetUs, format) },
+  { title: 'bound', of: ({ clock }) => shown(clock.boundUs, formatBound) },
   {
     title: 'drift',
     of: ({ clock }) => (clock.driftPpm === null ? '-' : `${clock.driftPpm > 0 ? '+' : ''}${Math.round(clock.driftPpm)} ppm`),
-    side: 'right',
   },
 ];
 
@@ -82,24 +82,14 @@ function byConcern({ nodes, leader }: StateView): readonly NodeView[] {
 
 /** The titles, and a line for each node. */
 function nodeLines({ leader }: StateView, nodes: readonly NodeView[], paint: Paint): readonly string[] {
-  const cells = nodes.map((node) => columns.map((column) => column.of(node)));
-  const widths = columns.map(({ title }, i) => Math.max(title.length, ...cells.map((row) => row[i]?.length ?? 0)));
-  const line = (texts: readonly string[], style: (column: number, text: string) => string): string =>
-    texts
-      .map((text, i) => style(i, columns[i]?.side === 'right' ? text.padStart(widths[i] ?? 0) : text.padEnd(widths[i] ?? 0)))
-      .join('  ')
-      .trimEnd();
-  const titles = line(
-    columns.map(({ title }) => title),
-    (_, text) => paint('dim', text),
-  );
-  return [
-    `  ${titles}`,
-    ...nodes.map(
-      (node, i) =>
-        `${node.name === leader && node.up ? paint('yellow', '*') : ' '} ${line(cells[i] ?? [], (c, text) => (c === 1 ? paint(styleOf(node), text) : text))}`,
-    ),
-  ];
+  const rows = [columns.map(({ title }) => title), ...nodes.map((node) => columns.map((column) => column.of(node)))];
+  const style = (cell: string, row: number, column: number): string => {
+    const node = nodes[row - 1];
+    if (node === undefined) return paint('dim', cell);
+    return columns[column]?.title === 'status' ? paint(styleOf(node), cell) : cell;
+  };
+  const marks = [' ', ...nodes.map(({ name, up }) => (name === leader && up ? paint('yellow', '*') : ' '))];
+  return formatTable(rows, { leftColumns: 2, style }).map((line, row) => `${marks[row]} ${line}`);
 }
 
 const verdictLine = ({ rule, verdict, detail }: VerdictView, paint: Paint): string =>

@@ -1,6 +1,8 @@
 /** `lockstep scenarios`: the named scenarios, the lab sheet's first. */
+
 import type { Command } from 'commander';
 import { scenarios } from '../../../shared/scenarios/index.ts';
+import { formatTable } from '../../../shared/table.ts';
 
 const examples = `
 Examples:
@@ -17,7 +19,7 @@ export function registerScenarios(program: Command): void {
     .option('--json', 'print one JSON object')
     .action(({ json }: { readonly json?: boolean }) => {
       const listed = scenarios.map(({ name, title, clock, nodes, span }) => ({ name, title, clock, nodes: nodes.map((n) => n.name), spanUs: span }));
-      const width = Math.max(...listed.map((s) => s.name.length));
-      console.log(json === true ? JSON.stringify({ scenarios: listed }) : listed.map((s) => `${s.name.padEnd(width)}  ${s.title}`).join('\n'));
+      const rows = listed.map(({ name, title }) => [name, title]);
+      console.log(json === true ? JSON.stringify({ scenarios: listed }) : formatTable(rows, { leftColumns: 2 }).join('\n'));
     });
 }
