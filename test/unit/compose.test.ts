@@ -113,6 +113,30 @@ describe('lockstep compose', () => {
     expect(env).toContain(`\nCLUSTER=${clusterText(clusterOf(10))}\n`);
   });
 
+  test.each([
+    ['reworded', text.replaceAll(/^( *)#.*/gm, '$1# Other text.')],
+    ['removed', text.replaceAll(/^ *#.*\n/gm, '')],
+  ])('gives the same services if the comments are %s', (_, template) => {
+    expect(composeFile(template, { members: 5, spare: 5 })).toBe(template);
+    expect(parse(composeFile(template, { members: 20 }), { merge: true })).toEqual(parse(composeFile(text, { members: 20 }), { merge: true }));
+  });
+
+  test('keeps a comment on the line of an empty value', () => {
+    const template = text.replace('  SEED:\n', '  SEED: # An integer.\n');
+    expect(composeFile(template, { members: 5 })).toContain('  SEED: # An integer.\n');
+  });
+
+  test('drops the comment of the profile `ten` if its members always start', () => {
+    const template = text.replace('  p6:\n', '  # About the profile.\n  p6:\n');
+    expect(composeFile(template, { members: 5, spare: 5 })).toContain('About the profile');
+    expect(composeFile(template, { members: 9 })).not.toContain('About the profile');
+  });
+
+  test('names the part that a template lacks', () => {
+    expect(() => composeFile('services: {}', { members: 3 })).toThrow('no value at x-env.CLUSTER');
+    expect(() => composeFile(text.replace('  kmc:\n', '  other:\n'), { members: 3 })).toThrow('no mapping at services.kmc');
+  });
+
   test('points to the build context and the config files of an installed package, whatever its path', () => {
     const folder = '/home/a b, {c}/$d';
     const stack = readFileSync(new URL('../../docker-stack.yml', import.meta.url), 'utf8');
