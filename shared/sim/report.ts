@@ -1,5 +1,4 @@
 /** A whole run, printed: its course, how the clocks ended, what the checkers found, and the lab sheet's words for it. */
-
 import { finalClocks, type Judgement, namesOf, type Run } from '../scenario.ts';
 import { formatTable } from '../table.ts';
 import { type Duration, format, formatBound } from '../time.ts';

@@ -5,7 +5,6 @@
  * Ours are judged by the lines of their clocks, which tell where each truly was at every instant. All of chrony's share the clock of the host,
  * and so do not even drift apart; ours do, each as its crystal says.
  */
-
 import { loadavg } from 'node:os';
 import { setTimeout as passed } from 'node:timers/promises';
 import { type Delay, formatDelay, uniform } from '../../../shared/faults/delay.ts';

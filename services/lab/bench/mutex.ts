@@ -4,7 +4,6 @@
  *
  * There is no ledger: what is measured is the lock, which writes nothing to a disk, and not what a section does inside.
  */
-
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { formatTable } from '../../../shared/table.ts';
 import { clusterOf } from '../launcher/cluster.ts';

@@ -1,5 +1,4 @@
 /** The state of the cluster as a table of text, one line per node. */
-
 import { styleText } from 'node:util';
 import { formatTable } from '../../../shared/table.ts';
 import type { Duration } from '../../../shared/time.ts';

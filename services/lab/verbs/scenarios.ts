@@ -1,5 +1,4 @@
 /** `lockstep scenarios`: the named scenarios, the lab sheet's first. */
-
 import type { Command } from 'commander';
 import { scenarios } from '../../../shared/scenarios/index.ts';
 import { formatTable } from '../../../shared/table.ts';
