@@ -13,6 +13,9 @@ export type NodeId = number & { readonly [brand]: 'NodeId' };
 /** One start of one process; a later start has a larger number. */
 export type Incarnation = number & { readonly [brand]: 'Incarnation' };
 
+/** The largest number of members that a message can list. */
+export const mostMembers = 64;
+
 export const nodeId = (n: number): NodeId => n as NodeId;
 export const incarnation = (n: number): Incarnation => n as Incarnation;
 

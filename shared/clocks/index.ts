@@ -1,4 +1,5 @@
 /** The clock rules, one a line. Whatever else knows their names, messages and timers has them from here. */
+import type { KindOf } from '../model/descriptor.ts';
 import { berkeley } from './berkeley/about.ts';
 import { cristian } from './cristian/about.ts';
 import type { About } from './descriptor.ts';
@@ -6,5 +7,7 @@ import { marzullo } from './marzullo/about.ts';
 
 export const clockRules = { cristian, berkeley, marzullo } as const satisfies Readonly<Record<string, About>>;
 
-/** The schemas of all messages of clock rules. */
-export const clockShapes = { ...cristian.messages, ...berkeley.messages };
+export type ClockKind = KindOf<(typeof clockRules)[keyof typeof clockRules]>;
+
+const kinds: ReadonlySet<string> = new Set(Object.values(clockRules).flatMap(({ purposes }) => Object.keys(purposes)));
+export const isClockKind = (kind: string): boolean => kinds.has(kind);

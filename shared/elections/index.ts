@@ -1,9 +1,11 @@
 /** The elections, one a line. Whatever else knows their names, messages, timers and costs has them from here. */
-import type { MessageOf, Shapes } from '../model/schema.ts';
+import type { KindOf } from '../model/descriptor.ts';
+import type { MessageOf } from '../model/schema.ts';
 import { bully } from './bully/about.ts';
 import { changRoberts } from './chang-roberts/about.ts';
 import type { About, AboutVariant } from './descriptor.ts';
 import { hirschbergSinclair } from './hirschberg-sinclair/about.ts';
+import type { electionShapes } from './messages.ts';
 import type { ElectionOptions } from './options.ts';
 import { ring } from './ring/about.ts';
 import { timed } from './timed/about.ts';
@@ -16,8 +18,9 @@ type Each = Named | Extract<Named, { readonly safe: unknown }>['safe'];
 type WordsOf<A> = A extends { variant(options: ElectionOptions): Variant<infer W> } ? W : never;
 
 export type Algorithm = Named['name'];
-export type ElectionMessage = Each extends infer A ? (A extends { readonly messages: infer S extends Shapes } ? MessageOf<S> : never) : never;
-export type ElectionKind = ElectionMessage['kind'];
+export type ElectionKind = KindOf<Each>;
+/** A compiler error here names a message kind that has no schema in `messages.ts`. */
+export type ElectionMessage = MessageOf<Pick<typeof electionShapes, ElectionKind>>;
 export type ElectionTimer = WordsOf<Each>['timer'];
 export type Progress = WordsOf<Each>['state'];
 
@@ -35,18 +38,14 @@ export const whichIsSafe = `only ${all.flatMap((about) => ('safe' in about ? [ab
 
 /** Which messages it is counted by. */
 export const electionKinds = (algorithm: Algorithm, mode: 'classic' | 'safe'): readonly ElectionKind[] =>
-  Object.keys(aboutElection(algorithm, mode).messages) as ElectionKind[];
-
-type Tables = Each['messages'];
-type KindOf<T> = T extends unknown ? keyof T : never;
-type FieldsOf<T, K> = T extends unknown ? (K extends keyof T ? T[K] : never) : never;
+  Object.keys(aboutElection(algorithm, mode).purposes) as ElectionKind[];
 
 /** Whose message or timer it is; `undefined` for what belongs to no election. Bully's are those of both its variants. */
 export const electionOfName = (name: string): Algorithm | undefined => owners.get(name);
 const owners: ReadonlyMap<string, Algorithm> = new Map(
   all.flatMap((about: About & { readonly name: Algorithm }) =>
-    [about, ...(about.safe === undefined ? [] : [about.safe])].flatMap(({ messages, timers }) =>
-      [...Object.keys(messages), ...timers].map((name) => [name, about.name] as const),
+    [about, ...(about.safe === undefined ? [] : [about.safe])].flatMap(({ purposes, timers }) =>
+      [...Object.keys(purposes), ...timers].map((name) => [name, about.name] as const),
     ),
   ),
 );
@@ -61,9 +60,5 @@ export const isPassedOn = (kind: string): boolean => aboutKind(kind)?.forwards =
 export const aboutKind = (kind: string): About | undefined => elections[owners.get(kind) as Algorithm];
 
 /** Whether a message is one of any election. */
-export const isElectionKind = (kind: string): boolean => Object.hasOwn(electionShapes, kind);
-
-/** The schemas of all messages of elections. */
-export const electionShapes = Object.assign({}, ...Object.values(elections).flatMap(({ messages, safe }) => [messages, safe?.messages])) as {
-  readonly [K in KindOf<Tables>]: FieldsOf<Tables, K>;
-};
+export const isElectionKind = (kind: string): boolean => kinds.has(kind);
+const kinds: ReadonlySet<string> = new Set(electionNames.flatMap((name) => [...electionKinds(name, 'classic'), ...electionKinds(name, 'safe')]));

@@ -12,4 +12,3 @@ export const sessionMessages = <M extends z.ZodType>(said: M) =>
     'session.ack': greeting,
     'session.resent': { link: header, message: said },
   }) satisfies Shapes;
-export const sessionKinds: readonly string[] = ['session.hello', 'session.ack', 'session.resent'];

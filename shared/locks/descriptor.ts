@@ -1,7 +1,6 @@
 /** What is said of a lock beside its paper: whose it is, what it sends, what it rests on, and what an entry costs. */
 import type { Assumption } from '../model/assumptions.ts';
 import type { Descriptor } from '../model/descriptor.ts';
-import type { Shapes } from '../model/schema.ts';
 import type { Lock } from './lock.ts';
 import type { LockOptions } from './options.ts';
 
@@ -14,7 +13,7 @@ export interface About extends Descriptor {
   /** Who talks to whom, where that is fixed by design. */
   readonly topology?: 'ring' | 'tree' | 'quorums';
   /** What else is said, so that a token is not lost: counted apart. */
-  readonly upkeep?: Shapes;
+  readonly upkeep?: readonly string[];
   /** What an entry costs among `n` processes. */
   readonly cost: (n: number, options: CostOptions) => Cost;
   /** One message serves several requests, so that only all entries together have a cost. */

@@ -1,6 +1,5 @@
 /** What is said of every algorithm beside its paper. Checkers, routing, metrics and the page read this. */
 import type { Assumption } from './assumptions.ts';
-import type { Shapes } from './schema.ts';
 
 /** What a kind of message is for. */
 export type Purpose =
@@ -31,9 +30,7 @@ export interface Descriptor {
   readonly title: string;
   /** Authors, year and place. */
   readonly source: string;
-  /** What is counted: the schema of each kind. */
-  readonly messages: Shapes;
-  /** Of each of these kinds. */
+  /** The message kinds that the algorithm sends, and the purpose of each. Their schemas are in `messages.ts`, which a descriptor must not import. */
   readonly purposes: Readonly<Record<string, Purpose>>;
   /** The kinds by which a leader acts on others: they count in its newest term only. */
   readonly commands?: readonly string[];
@@ -42,6 +39,9 @@ export interface Descriptor {
   readonly safety: readonly Assumption[];
   readonly liveness: readonly Assumption[];
 }
+
+/** The message kinds of a descriptor, or of a union of descriptors. */
+export type KindOf<D> = D extends { readonly purposes: infer P } ? keyof P : never;
 
 /** The first kind that an algorithm sends for a purpose; `undefined` where it has none. */
 export const kindFor = ({ purposes }: Pick<Descriptor, 'purposes'>, purpose: Purpose): string | undefined =>

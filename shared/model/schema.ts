@@ -3,7 +3,7 @@
  * the type of a message is inferred from it (`MessageOf`).
  */
 import { z } from 'zod';
-import type { Incarnation, NodeId, Term } from '../protocol.ts';
+import { type Incarnation, mostMembers, type NodeId, type Term } from '../protocol.ts';
 import type { ClockTime, Duration, MonoTime, Ppm, RawTime } from '../time.ts';
 
 /** Zod would otherwise probe for `eval`, which a page under a content security policy reports. It probes when the first schema is built. */
@@ -43,7 +43,6 @@ export const ownTerm = z.strictObject({ number: count, node: id, incarnation: co
  */
 export const persistedTerm = z.strictObject({ number: count, node: z.int().min(0).max(9999), incarnation: count }) as unknown as z.ZodType<Term>;
 export const nullable = <T extends z.ZodType>(type: T) => z.union([type, z.null()]);
-export const mostMembers = 64;
 /** Round a ring: in the direction of travel, or against it. */
 export const way = z.union([z.literal(1), z.literal(-1)]);
 /** One of each member at most. */
@@ -54,7 +53,7 @@ export const spoken = <K extends string, S extends z.core.$ZodLooseShape>(kind: 
   z.strictObject({ kind: z.literal(kind), setup: count.optional(), ...shape });
 
 /** What the messages of a protocol bear, by kind. */
-export type Shapes = Readonly<Record<string, Readonly<Record<string, z.ZodType>>>>;
+export type Shapes<Kind extends string = string> = Readonly<Record<Kind, Readonly<Record<string, z.ZodType>>>>;
 type Inferred<F extends Readonly<Record<string, z.ZodType>>> = { readonly [N in keyof F]: z.infer<F[N]> };
 /** Any message of these kinds. */
 export type MessageOf<S extends Shapes> = { readonly [K in keyof S]: { readonly kind: K } & Inferred<S[K]> }[keyof S];

@@ -5,7 +5,7 @@ import type { About as Election } from '../elections/descriptor.ts';
 import { elections } from '../elections/index.ts';
 import type { About as Lock } from '../locks/descriptor.ts';
 import { locks } from '../locks/index.ts';
-import { mostMembers } from '../model/schema.ts';
+import { mostMembers } from '../protocol.ts';
 
 export interface Entry {
   readonly family: 'clock' | 'election' | 'lock';

@@ -80,8 +80,8 @@ function clocks({ cristian: ofCristian, berkeley: ofBerkeley, marzullo: ofMarzul
 
 /** An input of no rule in particular belongs to each. A client of several servers speaks Cristian's messages. */
 function belongs(input: Input<Node>, rule: Clock['rule']): boolean {
-  const { messages, timers } = clockRules[rule] as About;
-  return input.kind === 'message' ? Object.hasOwn(messages, input.message.kind) : input.kind !== 'timer' || timers.includes(input.timer);
+  const { purposes, timers } = clockRules[rule] as About;
+  return input.kind === 'message' ? Object.hasOwn(purposes, input.message.kind) : input.kind !== 'timer' || timers.includes(input.timer);
 }
 const isCristians = (input: Input<Node>): input is Input<Cristian> => belongs(input, 'cristian');
 const isBerkeleys = (input: Input<Node>): input is Input<Berkeley> => belongs(input, 'berkeley');

@@ -4,7 +4,6 @@
  */
 
 import { clockRules } from '../clocks/index.ts';
-import { beats } from '../detector/messages.ts';
 import type { Algorithm } from '../elections/config.ts';
 import { aboutElection, electionOfName } from '../elections/index.ts';
 import { upkeepKinds } from '../locks/index.ts';
@@ -18,11 +17,12 @@ export type Part = 'detector' | 'election' | 'clock' | 'mutex' | 'ledger' | 'nod
 const abouts = Object.values(clockRules);
 const named = (part: Part, names: readonly string[]): readonly (readonly [string, Part])[] => names.map((name) => [name, part]);
 
+const ofDetector: readonly Message[] = ['heartbeat.beat', 'heartbeat.ack'];
 const ofNode: readonly Message[] = ['node.leader', 'node.switch', 'node.switched', 'node.outrun'];
 
 const parts: ReadonlyMap<string, Part> = new Map([
-  ...abouts.flatMap(({ messages, timers }) => named('clock', [...Object.keys(messages), ...timers])),
-  ...named('detector', [...Object.keys(beats), 'heartbeat.check'] satisfies readonly (Message | Timer | string)[]),
+  ...abouts.flatMap(({ purposes, timers }) => named('clock', [...Object.keys(purposes), ...timers])),
+  ...named('detector', [...ofDetector, 'heartbeat.check'] satisfies readonly (Message | Timer | string)[]),
   ...named('election', ['election.call', 'election.listen', 'election.retry'] satisfies readonly (Node['command']['kind'] | Timer)[]),
   ...named('node', [...ofNode, 'node.discover'] satisfies readonly (Message | Timer)[]),
   ...named('ledger', ['ledger.write', 'ledger.accepted', 'ledger.refused'] satisfies readonly Message[]),
@@ -39,8 +39,8 @@ export function switchedPartOf(kind: string): keyof Since | undefined {
 
 /** Whether it is one of the election that runs, which does not know the votes of its safe variant, or of what all have in common. */
 export const isOfElection = (name: string, { election, mode }: Pick<Choice, 'election' | 'mode'>): boolean => {
-  const { messages, timers } = aboutElection(election, mode);
-  return electionOfName(name) === undefined || Object.hasOwn(messages, name) || timers.includes(name as (typeof timers)[number]);
+  const { purposes, timers } = aboutElection(election, mode);
+  return electionOfName(name) === undefined || Object.hasOwn(purposes, name) || timers.includes(name as (typeof timers)[number]);
 };
 
 /** The timers of a clock rule, or of an election in both its variants. */
@@ -54,5 +54,5 @@ const commands: ReadonlySet<string> = new Set(abouts.flatMap(({ commands: orders
 export const isCommand = (kind: string): boolean => commands.has(kind);
 
 /** Messages that keep a cluster together, or look after a token or a session. */
-const housekeeping: ReadonlySet<string> = new Set([...Object.keys(beats), ...ofNode, ...upkeepKinds]);
+const housekeeping: ReadonlySet<string> = new Set([...ofDetector, ...ofNode, ...upkeepKinds]);
 export const isHousekeeping = (kind: string): boolean => housekeeping.has(kind);

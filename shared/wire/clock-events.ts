@@ -1,7 +1,8 @@
 /** What clocks and their synchronisation tell, as it is recorded. */
 import { z } from 'zod';
 import { averages } from '../clocks/agreement.ts';
-import { anyone, count, id, mostMembers, rate, whole } from '../model/schema.ts';
+import { anyone, count, id, rate, whole } from '../model/schema.ts';
+import { mostMembers } from '../protocol.ts';
 import { eventSchema, text } from './event-schema.ts';
 
 /** Since the last line was laid: as many as are kept at most. */

@@ -1,6 +1,6 @@
 /** The messages of elections and of the failure detector, as they travel. */
 import { beats } from '../detector/messages.ts';
-import { electionShapes } from '../elections/index.ts';
+import { electionShapes } from '../elections/messages.ts';
 import { allSpoken, term } from '../model/schema.ts';
 
 export const electionMessages = {

@@ -1,7 +1,8 @@
 /** What happens around critical sections and at the ledger, as it is recorded. */
 import { z } from 'zod';
 import type { LockMessage } from '../locks/index.ts';
-import { anyone, count, id, mostMembers, nullable, term, whole } from '../model/schema.ts';
+import { anyone, count, id, nullable, term, whole } from '../model/schema.ts';
+import { mostMembers } from '../protocol.ts';
 import { eventSchema, kindName, token } from './event-schema.ts';
 import { highestToken, lockMessage } from './mutex.ts';
 

@@ -1,7 +1,8 @@
 /** The messages of mutual exclusion and of the ledger, as they travel: those of the locks follow from what is said of each. */
 import { z } from 'zod';
 import { header, sessionMessages } from '../links/messages.ts';
-import { type LockMessage, lockMessages } from '../locks/index.ts';
+import type { LockMessage } from '../locks/index.ts';
+import { lockMessages } from '../locks/messages.ts';
 import { count, incarnation, nullable, own, persistedTerm, type Shapes, spoken, term } from '../model/schema.ts';
 
 const part = z.enum(['open', 'close']);

@@ -1,8 +1,9 @@
 /** What a node tells of itself, and what its world observes: starts and ends, the lines of its clock, the fate of messages. */
 import { z } from 'zod';
 import { linkVerbs } from '../faults/deeds.ts';
-import { anyone, count, id, mostMembers, nullable, rate, whole } from '../model/schema.ts';
+import { anyone, count, id, nullable, rate, whole } from '../model/schema.ts';
 import { choices } from '../node/switching.ts';
+import { mostMembers } from '../protocol.ts';
 import { eventSchema, kindName, termText, text } from './event-schema.ts';
 import { message } from './messages.ts';
 

@@ -23,7 +23,7 @@ function change(file: string, by: (text: string) => string): void {
   writeFileSync(join(copy, file), by(readFileSync(join(copy, file), 'utf8')));
 }
 
-/** A folder with the paper, its messages, its descriptor and its planted bugs, and a line in each of the two lists. */
+/** A folder with the paper, its messages, its descriptor and its planted bugs, and a line in each of the three lists. */
 function plant(room: string, name: string, like: string): void {
   const descriptor = like.replaceAll(/-(.)/g, (_, letter) => letter.toUpperCase());
   const folder = `shared/${room}/${name}`;
@@ -34,6 +34,10 @@ function plant(room: string, name: string, like: string): void {
     );
   change(`shared/${room}/index.ts`, (text) =>
     text.replace('const all = [', `import { ${descriptor} as ${name} } from './${name}/about.ts';\n$&${name}, `),
+  );
+  change(
+    `shared/${room}/messages.ts`,
+    (text) => `import { messages as ${name} } from './${name}/messages.ts';\n${text.replace('} satisfies', `...${name}, $&`)}`,
   );
   change(
     `shared/${room}/mutants.ts`,

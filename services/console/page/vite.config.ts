@@ -38,11 +38,13 @@ const openingFirst: Plugin = {
   },
 };
 
-/** The worker parses nothing: it asks schemas only which kinds of message exist. History files are validated by the page, with the real zod. */
-const withoutSchemas: Plugin = {
-  name: 'without-schemas',
+/** The worker parses nothing, and zod would delay its start. History files are validated by the page. */
+const forbidZod: Plugin = {
+  name: 'forbid-zod',
   enforce: 'pre',
-  resolveId: (id) => (id === 'zod' ? fileURLToPath(new URL('./world/schemaless.ts', import.meta.url)) : null),
+  resolveId(id, importer) {
+    if (id === 'zod') this.error(`The worker must not load zod, but it loads ${importer}. Import only types from a module that builds schemas.`);
+  },
 };
 
 /** `--mode site` builds the page without a control room, to `dist/site`: a cluster runs in it, and any folder of any server will do. */
@@ -80,6 +82,6 @@ export default defineConfig(({ mode }) => ({
     },
   },
   // Annotations for bundlers would stay in the worker's files otherwise.
-  worker: { format: 'es', plugins: () => [withoutSchemas], rolldownOptions: { output: { comments: false } } },
+  worker: { format: 'es', plugins: () => [forbidZod], rolldownOptions: { output: { comments: false } } },
   plugins: mode === 'site' ? [site, openingFirst] : [],
 }));

@@ -3,7 +3,7 @@
  *
  * The other clock invariants are safety properties, which no loss, pause or change of leader can violate. So these faults are tracked here.
  */
-import { clockShapes } from '../../clocks/index.ts';
+import { isClockKind } from '../../clocks/index.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Duration, TrueTime } from '../../time.ts';
@@ -19,8 +19,6 @@ export interface Obstacle extends Pick<Breach, 'says'> {
 
 /** A running node sends or receives in every period. One that records nothing for so many may be paused, which no event reports. */
 const silentPeriods = 2;
-
-const isClockMessage = (kind: string): boolean => Object.hasOwn(clockShapes, kind);
 
 export function obstacles(lines: Lines, { cluster, breaches }: Observer, limits: { readonly period: Duration; readonly longestDelay: Duration }) {
   const longestSilence = silentPeriods * limits.period;
@@ -47,7 +45,7 @@ export function obstacles(lines: Lines, { cluster, breaches }: Observer, limits:
 
   function lose(event: EventOf<'message.dropped' | 'message.unanswered'>): void {
     const { node, to, message } = event;
-    if (isClockMessage(message.kind)) noteLink(event, to, 'no-loss', `${message.kind} from ${name(node)} did not reach ${name(to)}`);
+    if (isClockKind(message.kind)) noteLink(event, to, 'no-loss', `${message.kind} from ${name(node)} did not reach ${name(to)}`);
   }
   /** A message can be late without a slow link, if its sender or receiver is stalled. */
   function ignore(event: EventOf<'berkeley.ignored' | 'cristian.ignored'>): void {
@@ -73,7 +71,7 @@ export function obstacles(lines: Lines, { cluster, breaches }: Observer, limits:
     'message.received': (event) => {
       const { node, from, message, delayUs } = event;
       if (message.kind === 'berkeley.report') answered.add(node);
-      if (delayUs < limits.longestDelay || !isClockMessage(message.kind)) return;
+      if (delayUs < limits.longestDelay || !isClockKind(message.kind)) return;
       const says = `${message.kind} from ${name(from)} to ${name(node)} took ${ms(delayUs)}, and time-outs allow for ${ms(limits.longestDelay)}`;
       noteLink(event, from, 'bounded-delay', says);
     },

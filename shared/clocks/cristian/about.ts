@@ -1,12 +1,10 @@
 /** Cristian's algorithm: whose it is, what it rests on, and what it costs. */
 import { type About, remoteReading } from '../descriptor.ts';
-import { messages } from './messages.ts';
 
 export const cristian = {
   name: 'cristian',
   title: 'Cristian',
   source: 'F. Cristian 1989, Distributed Computing 3(3):146-158',
-  messages,
   purposes: { 'cristian.request': 'request', 'cristian.reply': 'reply' },
   timers: ['cristian.reading', 'cristian.attempt', 'cristian.silence'],
   commands: ['cristian.reply'],

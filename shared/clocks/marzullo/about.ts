@@ -6,7 +6,6 @@ export const marzullo = {
   name: 'marzullo',
   title: 'Marzullo',
   source: 'K. Marzullo 1984, thesis, Stanford University',
-  messages: cristian.messages,
   purposes: cristian.purposes,
   timers: ['marzullo.survey', 'marzullo.gather', 'marzullo.silence'],
   commands: cristian.commands,

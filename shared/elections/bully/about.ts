@@ -5,13 +5,12 @@ import { safeBully } from '../safe-bully/about.ts';
 import { classic } from '../variant.ts';
 import { bully as paper } from './bully.ts';
 import { cost, timeOuts, timesOf } from './cost.ts';
-import { messages, purposes } from './messages.ts';
+import { purposes } from './purposes.ts';
 
 export const bully = {
   name: 'bully',
   title: 'Bully',
   source: "H. Garcia-Molina 1982, IEEE ToC C-31(1):48-59, in Tanenbaum's form",
-  messages,
   purposes,
   commands: ['bully.coordinator'],
   timers: ['bully.answer', 'bully.coordinator'],

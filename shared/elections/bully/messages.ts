@@ -8,7 +8,6 @@ export const messages = {
   'bully.ok': { number: count, highest: count },
   'bully.coordinator': { term: ownTerm },
 };
-export const purposes = { 'bully.election': 'request', 'bully.ok': 'reply', 'bully.coordinator': 'announcement' } as const;
 export type Message = MessageOf<typeof messages>;
 
 export interface TimeOuts {

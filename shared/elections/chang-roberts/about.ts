@@ -6,13 +6,11 @@ import { planted } from '../options.ts';
 import { classic } from '../variant.ts';
 import { changRoberts as paper } from './chang-roberts.ts';
 import { cost } from './cost.ts';
-import { messages } from './messages.ts';
 
 export const changRoberts = {
   name: 'chang-roberts',
   title: 'Chang and Roberts',
   source: 'E. Chang and R. Roberts 1979, CACM 22(5):281-283',
-  messages,
   purposes: { 'chang-roberts.election': 'request', 'chang-roberts.elected': 'announcement' },
   timers: ['chang-roberts.lap'],
   forwards: true,

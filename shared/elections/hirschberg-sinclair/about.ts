@@ -6,13 +6,11 @@ import { onRing } from '../on-ring.ts';
 import { planted } from '../options.ts';
 import { classic } from '../variant.ts';
 import { hirschbergSinclair as paper } from './hirschberg-sinclair.ts';
-import { messages } from './messages.ts';
 
 export const hirschbergSinclair = {
   name: 'hirschberg-sinclair',
   title: 'Hirschberg and Sinclair',
   source: 'D. Hirschberg and J. Sinclair 1980, CACM 23(11):627-628',
-  messages,
   purposes: { 'hirschberg-sinclair.probe': 'request', 'hirschberg-sinclair.reply': 'reply', 'hirschberg-sinclair.elected': 'announcement' },
   timers: ['hirschberg-sinclair.lap'],
   forwards: true,

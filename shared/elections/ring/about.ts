@@ -5,14 +5,12 @@ import { type About, synchronous } from '../descriptor.ts';
 import { onRing } from '../on-ring.ts';
 import { planted } from '../options.ts';
 import { classic } from '../variant.ts';
-import { messages } from './messages.ts';
 import { ring as paper } from './ring.ts';
 
 export const ring = {
   name: 'ring',
   title: 'Ring',
   source: "G. Le Lann 1977, IFIP Congress, pages 155-160, in Tanenbaum's form",
-  messages,
   purposes: { 'ring.election': 'request', 'ring.coordinator': 'announcement' },
   timers: ['ring.lap'],
   forwards: true,

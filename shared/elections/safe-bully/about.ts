@@ -1,17 +1,15 @@
 /** Bully whose winner needs the votes of a majority: what it rests on, and what it costs. */
 import { bully as paper } from '../bully/bully.ts';
 import { cost, timeOuts, timesOf } from '../bully/cost.ts';
-import { messages as bully, purposes } from '../bully/messages.ts';
+import { purposes } from '../bully/purposes.ts';
 import { exactly } from '../cost.ts';
 import { type AboutVariant, synchronous } from '../descriptor.ts';
 import { planted } from '../options.ts';
-import { messages } from './messages.ts';
 import { safe } from './safe-bully.ts';
 
 export const safeBully = {
   title: 'Bully with votes',
   source: 'ours, after S. Stoller 1997 and the leases of C. Gray and D. Cheriton 1989, SOSP 12:202-210',
-  messages: { ...bully, ...messages },
   purposes: { ...purposes, 'bully.propose': 'request', 'bully.accept': 'reply', 'bully.refuse': 'refusal' },
   commands: ['bully.coordinator'],
   timers: ['bully.answer', 'bully.coordinator', 'bully.votes', 'bully.propose', 'bully.lease'],

@@ -4,14 +4,12 @@ import { exactly, type Limits } from '../cost.ts';
 import { type About, synchronous } from '../descriptor.ts';
 import { planted } from '../options.ts';
 import { classic } from '../variant.ts';
-import { messages } from './messages.ts';
 import { timed as paper } from './timed.ts';
 
 export const timed = {
   name: 'timed',
   title: 'Timed',
   source: 'R. Gusella and S. Zatti 1986, UCB/CSD-86-275',
-  messages,
   purposes: {
     'timed.election': 'request',
     'timed.accept': 'reply',

@@ -4,7 +4,6 @@ import { afterGrace } from '../grace.ts';
 import { ledBy } from '../led.ts';
 import { asItIs } from '../options.ts';
 import { centralLease as paper } from './central-lease.ts';
-import { messages } from './messages.ts';
 import { longest } from './words.ts';
 
 export const centralLease = {
@@ -13,7 +12,6 @@ export const centralLease = {
   idea: 'the coordinator grants leases, and the ledger looks at their tokens',
   source: 'C. G. Gray and D. R. Cheriton 1989, SOSP 12; M. Kleppmann 2016, "How to do distributed locking"',
   by: 'coordinator',
-  messages,
   purposes: {
     'central-lease.request': 'request',
     'central-lease.grant': 'lease',

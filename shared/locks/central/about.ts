@@ -4,7 +4,6 @@ import { afterGrace } from '../grace.ts';
 import { ledBy } from '../led.ts';
 import { asItIs } from '../options.ts';
 import { central as paper } from './central.ts';
-import { messages } from './messages.ts';
 
 export const central = {
   name: 'central',
@@ -12,7 +11,6 @@ export const central = {
   idea: 'the textbook coordinator grants one request at a time',
   source: 'M. van Steen and A. S. Tanenbaum, "Distributed Systems"',
   by: 'coordinator',
-  messages,
   purposes: { 'central.request': 'request', 'central.grant': 'grant', 'central.release': 'release' },
   timers: ['central.open'],
   safety: ['no-long-pause', 'accurate-detector', 'one-coordinator', 'no-loss'],

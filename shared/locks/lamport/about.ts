@@ -2,7 +2,6 @@
 import { type About, calm, exact } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
 import { lamport as paper } from './lamport.ts';
-import { messages } from './messages.ts';
 
 export const lamport = {
   name: 'lamport',
@@ -10,7 +9,6 @@ export const lamport = {
   idea: "Lamport's queues, the same for all, over links that keep the order",
   source: 'L. Lamport 1978, CACM 21(7):558-565',
   by: 'permission',
-  messages,
   purposes: { 'lamport.request': 'request', 'lamport.ack': 'reply', 'lamport.release': 'release' },
   fairness: 'request-order',
   timers: [],

@@ -5,7 +5,6 @@ import { type About, calm } from '../descriptor.ts';
 import { afterGrace } from '../grace.ts';
 import { asItIs } from '../options.ts';
 import { maekawa as paper } from './maekawa.ts';
-import { messages } from './messages.ts';
 import { quorumsOf } from './quorums.ts';
 
 export const maekawa = {
@@ -15,7 +14,6 @@ export const maekawa = {
   source: 'M. Maekawa 1985, ACM TOCS 3(2):145-159; B. A. Sanders 1987, ACM TOCS 5(3):284-299',
   by: 'permission',
   topology: 'quorums',
-  messages,
   purposes: {
     'maekawa.request': 'request',
     'maekawa.grant': 'grant',

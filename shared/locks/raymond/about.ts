@@ -1,9 +1,8 @@
 /** Raymond's lock: whose it is, what it rests on, and what it costs. */
 import { type About, calm } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
-import { upkeep } from '../token/messages.ts';
+import { upkeep } from '../token/kinds.ts';
 import { oneToken } from '../token/one-token.ts';
-import { messages } from './messages.ts';
 import { raymond as paper } from './raymond.ts';
 import { distances } from './trees.ts';
 
@@ -14,7 +13,6 @@ export const raymond = {
   source: 'K. Raymond 1989, ACM TOCS 7(1):61-77',
   by: 'token',
   topology: 'tree',
-  messages,
   purposes: { 'raymond.request': 'request', 'raymond.token': 'token' },
   pooled: true,
   timers: ['mutex.locate'],

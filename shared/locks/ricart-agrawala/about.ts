@@ -1,7 +1,6 @@
 /** Ricart and Agrawala's lock: whose it is, what it rests on, and what it costs. */
 import { type About, calm, exact } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
-import { messages } from './messages.ts';
 import { ricartAgrawala as paper } from './ricart-agrawala.ts';
 
 export const ricartAgrawala = {
@@ -10,7 +9,6 @@ export const ricartAgrawala = {
   idea: 'everyone has to agree, and who asked first agrees last',
   source: 'G. Ricart and A. K. Agrawala 1981, CACM 24(1):9-17',
   by: 'permission',
-  messages,
   purposes: { 'ricart-agrawala.request': 'request', 'ricart-agrawala.reply': 'reply' },
   fairness: 'request-order',
   timers: [],

@@ -1,7 +1,6 @@
 /** Carvalho and Roucairol's lock: whose it is, what it rests on, and what it costs. */
 import { type About, calm } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
-import { messages } from './messages.ts';
 import { roucairolCarvalho as paper } from './roucairol-carvalho.ts';
 
 export const roucairolCarvalho = {
@@ -10,7 +9,6 @@ export const roucairolCarvalho = {
   idea: 'a permission lasts until it is asked back',
   source: 'O. S. F. Carvalho and G. Roucairol 1983, CACM 26(2):146-147',
   by: 'permission',
-  messages,
   purposes: { 'roucairol-carvalho.request': 'request', 'roucairol-carvalho.reply': 'reply' },
   timers: [],
   safety: [],

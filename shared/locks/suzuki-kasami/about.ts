@@ -1,9 +1,8 @@
 /** Suzuki and Kasami's lock: whose it is, what it rests on, and what it costs. */
 import { type About, calm } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
-import { upkeep } from '../token/messages.ts';
+import { upkeep } from '../token/kinds.ts';
 import { oneToken } from '../token/one-token.ts';
-import { messages } from './messages.ts';
 import { suzukiKasami as paper } from './suzuki-kasami.ts';
 
 export const suzukiKasami = {
@@ -12,7 +11,6 @@ export const suzukiKasami = {
   idea: 'the token comes to a process that asks for it',
   source: 'I. Suzuki and T. Kasami 1985, ACM TOCS 3(4):344-349',
   by: 'token',
-  messages,
   purposes: { 'suzuki-kasami.request': 'request', 'suzuki-kasami.token': 'token' },
   fairness: 'bounded-bypass',
   timers: ['mutex.locate'],

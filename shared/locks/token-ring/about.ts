@@ -1,9 +1,8 @@
 /** The token ring: whose it is, what it rests on, and what it costs. */
 import { type About, calm } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
-import { upkeep } from '../token/messages.ts';
+import { upkeep } from '../token/kinds.ts';
 import { oneToken } from '../token/one-token.ts';
-import { messages } from './messages.ts';
 import { tokenRing as paper } from './token-ring.ts';
 
 export const tokenRing = {
@@ -13,7 +12,6 @@ export const tokenRing = {
   source: 'G. Le Lann 1977, IFIP Congress, pages 155-160',
   by: 'token',
   topology: 'ring',
-  messages,
   purposes: { 'token-ring.token': 'token' },
   pooled: true,
   fairness: 'bounded-bypass',

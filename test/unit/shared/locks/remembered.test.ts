@@ -33,7 +33,7 @@ const size = (state: unknown): number =>
 it.each(lockNames)('%s remembers only so much of it', (name) => {
   const lock = locks[name].lock(mutexDefaults);
   const times = 2 * mostWaiting;
-  for (const kind of Object.keys(locks[name].messages) as (keyof typeof messages)[]) {
+  for (const kind of Object.keys(locks[name].purposes) as (keyof typeof messages)[]) {
     const said = fc.sample(arbitrary(messages[kind], named), { numRuns: 40, seed: 1 }) as LockMessage[];
     // To a coordinator, ahead of the news of its epoch, and while nobody leads.
     for (const [leader, number] of [

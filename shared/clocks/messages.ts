@@ -1,0 +1,10 @@
+/** The message schemas of all clock algorithms. They are separate from `index.ts`, so that the simulator loads no schema library. */
+import type { Shapes } from '../model/schema.ts';
+import { messages as berkeley } from './berkeley/messages.ts';
+import { messages as cristian } from './cristian/messages.ts';
+import type { ClockKind } from './index.ts';
+
+export const clockShapes = {
+  ...cristian,
+  ...berkeley,
+} satisfies Shapes<ClockKind>;

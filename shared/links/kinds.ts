@@ -1,0 +1,2 @@
+/** The message kinds that sessions send. Their schemas are in `messages.ts`. */
+export const sessionKinds: readonly string[] = ['session.hello', 'session.ack', 'session.resent'];
