@@ -53,7 +53,9 @@ export type WorldEvent =
 export type Happening = Node['event'] | WorldEvent;
 /** Fields of events that are fields of the header as well, which would hide them: there must be none. */
 type Hidden = Happening extends infer H ? (H extends unknown ? Extract<keyof H, keyof Header> : never) : never;
-export type HistoryEvent = [Hidden] extends [never] ? Header & Happening : never;
+/** Merges an intersection into one object type, which is assignable to a type with an index signature. */
+type Merged<T> = { [K in keyof T]: T[K] };
+export type HistoryEvent = [Hidden] extends [never] ? Merged<Header & Happening> : never;
 /** Events of one kind, or of several. */
 export type EventOf<K extends HistoryEvent['kind']> = Extract<HistoryEvent, { kind: K }>;
 

@@ -8,9 +8,12 @@
 import type { Status } from '../../shared/clocks/sync-state.ts';
 import type { Algorithm, Mode } from '../../shared/elections/config.ts';
 import type { RunInfo } from '../../shared/formats/run-record.ts';
+import type { Header } from '../../shared/history.ts';
 import type { Catalogue } from '../../shared/node/catalogue.ts';
 import type { Choice } from '../../shared/node.ts';
 import type { LockStructure } from '../../shared/view.ts';
+
+export type { HistoryEvent } from '../../shared/history.ts';
 
 /** A clock that knows where it should be, and is far from there, is catching up. */
 export type SyncStatus = Status | 'catching-up';
@@ -209,25 +212,22 @@ export type MomentView = Pick<StateView, 'leader' | 'term' | 'nodes' | 'spreadUs
 /** The rest: what runs, what was counted and what is judged of it. */
 export type TotalsView = Omit<StateView, keyof MomentView>;
 
-/** One event of one node, as `GET /api/history` answers it; what else it carries depends on its kind. */
-export interface HistoryEvent {
-  /** Its place in the control room's history, over all nodes. */
-  readonly seq: number;
-  /** The id of the node where it happened. */
-  readonly node: number;
-  readonly incarnation: number;
-  readonly trueUs: number;
+/** `T` with plain numbers in place of branded ones. */
+type Unbranded<T> = T extends number ? number : { readonly [K in keyof T]: Unbranded<T[K]> };
+type PlainHeader = Unbranded<Header>;
+
+/**
+ * An entry of the console's history, as `GET /api/history` returns it: a `HistoryEvent` of a node, or a note that the console added
+ * (`noteKinds`). `seq` counts over all nodes. Live frames omit `vector` and `hybrid`, which are half the size of most events.
+ */
+export interface ConsoleEvent extends Omit<PlainHeader, 'clockUs' | 'vector' | 'hybrid'>, Partial<Pick<PlainHeader, 'vector' | 'hybrid'>> {
   readonly clockUs: number | null;
-  readonly lamport: number;
-  /** Pages are told neither of these with what happens: they are half of most events, and a page that needs them asks for the history. */
-  readonly vector?: Readonly<Record<string, number>>;
-  readonly hybrid?: { readonly l: number; readonly c: number };
   readonly kind: string;
   readonly [field: string]: unknown;
 }
 
 /** The response to `GET /api/history`. `run` and `completeUntilUs` come only with `since=0`, and not from a console of release 0.1.0. */
-export interface HistoryResponse<Event = HistoryEvent> {
+export interface HistoryResponse<Event = ConsoleEvent> {
   readonly events: readonly Event[];
   /** The value of `since` for the next page. */
   readonly next: number;
@@ -307,7 +307,7 @@ export interface EventsFrame {
   readonly v: 1;
   readonly seq: number;
   readonly type: 'events';
-  readonly events: readonly HistoryEvent[];
+  readonly events: readonly ConsoleEvent[];
 }
 
 /** Single messages, for pages that have asked for them. */

@@ -14,7 +14,6 @@ import { type EventRead, readEvent, type Telling } from '../../shared/wire/event
 import { setup } from '../../shared/wire/node-events.ts';
 import { beyond } from '../../shared/wire/plausible.ts';
 import { furthest, messageKinds } from '../../shared/wire.ts';
-import type { HistoryEvent } from './live-frames.ts';
 import type { NodeFrame } from './room/told.ts';
 
 /** Who speaks, and when. */
@@ -78,7 +77,7 @@ export function decodeNodeFrame(raw: string, speaker: Speaker): NodeFrame | unde
     const read = parsed.events.map((event) => translated(readEvent(event, speaker), speaker));
     return {
       type: 'events',
-      events: read.flatMap((r) => (r.ok ? [r.event as unknown as HistoryEvent] : [])),
+      events: read.flatMap((r) => (r.ok ? [r.event] : [])),
       unreadable: read.filter((r) => !r.ok),
     };
   }

@@ -59,7 +59,7 @@ export interface ElectionProtocol extends Protocol<Election> {
 
 export function election(config: ElectionConfig): ElectionProtocol {
   const about = aboutElection(config.algorithm, config.mode);
-  const variant = about.variant(config) as unknown as Variant<AnyElection>;
+  const variant = about.variant(config) as Variant<AnyElection>;
   const ownAccord = config.begins === 'by-itself';
   /** A minority cannot elect anybody; it tries when someone who is missing is heard again. */
   const mayElect = (leadership: Leadership): boolean => variant.mayElect?.(leadership) !== false;

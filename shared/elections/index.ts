@@ -25,7 +25,7 @@ export type ElectionTimer = WordsOf<Each>['timer'];
 export type Progress = WordsOf<Each>['state'];
 
 export const electionNames: readonly Algorithm[] = all.map(({ name }) => name);
-export const elections = Object.fromEntries(all.map((about) => [about.name, about])) as unknown as Readonly<Record<Algorithm, About>>;
+export const elections = Object.fromEntries<About>(all.map((about) => [about.name, about])) as Readonly<Record<Algorithm, About>>;
 
 /** The election of this name, classic or safe. Where there is no safe variant, the classic one. */
 export const aboutElection = (algorithm: Algorithm, mode: 'classic' | 'safe'): AboutVariant =>

@@ -112,7 +112,7 @@ function readEvent({ number, fields }: Line, fileVersion: number): HistoryEvent 
     );
   const issue = schema.safeParse(event).error?.issues.find((found) => !isWireLimit(found));
   if (issue !== undefined) throw notAnEvent(number, `${event.kind}: ${describe(issue)}`);
-  return event as unknown as HistoryEvent;
+  return event as HistoryEvent;
 }
 
 /** The wire limits sizes and values. The simulator does not, so a scenario with 100 nodes or an absurd drift writes events beyond them. */

@@ -25,7 +25,7 @@ export type LockMessage = MessageOf<Pick<typeof lockMessages, KindOf<Locks> | Up
 export type LockTimer = Locks['timers'][number];
 
 export const lockNames: readonly MutexAlgorithm[] = all.map(({ name }) => name);
-export const locks = Object.fromEntries(all.map((about) => [about.name, about])) as unknown as Readonly<Record<MutexAlgorithm, About>>;
+export const locks = Object.fromEntries<About>(all.map((about) => [about.name, about])) as Readonly<Record<MutexAlgorithm, About>>;
 
 /** What a lock is counted by. */
 export const kindsOf = (name: MutexAlgorithm): readonly string[] => Object.keys(locks[name].purposes);

@@ -9,44 +9,47 @@ import type { ClockTime, Duration, MonoTime, Ppm, RawTime } from '../time.ts';
 /** Zod would otherwise probe for `eval`, which a page under a content security policy reports. It probes when the first schema is built. */
 z.config({ jitless: true });
 
+/** Narrows a number schema to a branded number. A brand exists only at compile time, so the result is the same schema object. */
+const branded = <T extends number>(schema: z.ZodType<number>) => schema as z.ZodType<T>;
+
 export const whole = z.int();
 export const count = z.int().min(0);
 /** A member of the cluster. */
-export const id = z.int().min(0).max(9999) as unknown as z.ZodType<NodeId>;
+export const id = branded<NodeId>(z.int().min(0).max(9999));
 /** Any node of the cluster: a member, a device or the ledger. */
-export const anyone = z.int().min(0).max(9999) as unknown as z.ZodType<NodeId>;
+export const anyone = branded<NodeId>(z.int().min(0).max(9999));
 /** The incarnation of the sender: it speaks for this start of itself, and for no other. */
-export const own = z.int().min(0) as unknown as z.ZodType<Incarnation>;
+export const own = branded<Incarnation>(z.int().min(0));
 export const truth = z.boolean();
 /** Several fields in one. */
 export const record = z.strictObject;
 export const rate = z.number().min(-1_000_000).max(1_000_000);
-export const incarnation = count as unknown as z.ZodType<Incarnation>;
-export const duration = count as unknown as z.ZodType<Duration>;
+export const incarnation = branded<Incarnation>(count);
+export const duration = branded<Duration>(count);
 /** A duration that may be negative: how far one clock is ahead of another. */
-export const offset = whole as unknown as z.ZodType<Duration>;
+export const offset = branded<Duration>(whole);
 /** What a disciplined clock shows. */
-export const clockTime = whole as unknown as z.ZodType<ClockTime>;
+export const clockTime = branded<ClockTime>(whole);
 /** What the raw clock of a node shows: of the sender, where nothing else is said. */
-export const rawTime = whole as unknown as z.ZodType<RawTime>;
-export const ratePpm = rate as unknown as z.ZodType<Ppm>;
+export const rawTime = branded<RawTime>(whole);
+export const ratePpm = branded<Ppm>(rate);
 /** How fast a clock may be slewed at most. */
-export const slewLimit = z.number().min(0).max(1_000_000) as unknown as z.ZodType<Ppm>;
+export const slewLimit = branded<Ppm>(z.number().min(0).max(1_000_000));
 /** On the counter of its sender. */
-export const mono = whole as unknown as z.ZodType<MonoTime>;
-export const term = z.strictObject({ number: count, node: id, incarnation: count }) as unknown as z.ZodType<Term>;
+export const mono = branded<MonoTime>(whole);
+export const term: z.ZodType<Term> = z.strictObject({ number: count, node: id, incarnation });
 /** A term in which the sender leads: what only its leader may order or grant. */
-export const ownTerm = z.strictObject({ number: count, node: id, incarnation: count }) as unknown as z.ZodType<Term>;
+export const ownTerm: z.ZodType<Term> = z.strictObject({ number: count, node: id, incarnation });
 /**
  * A term that the ledger has persisted. Its node was a member once and may have left the cluster since, so any valid id is accepted.
  * Such a term may only be compared and displayed: no node follows its leader or sends to it.
  */
-export const persistedTerm = z.strictObject({ number: count, node: z.int().min(0).max(9999), incarnation: count }) as unknown as z.ZodType<Term>;
+export const persistedTerm: z.ZodType<Term> = z.strictObject({ number: count, node: branded<NodeId>(z.int().min(0).max(9999)), incarnation });
 export const nullable = <T extends z.ZodType>(type: T) => z.union([type, z.null()]);
 /** Round a ring: in the direction of travel, or against it. */
 export const way = z.union([z.literal(1), z.literal(-1)]);
 /** One of each member at most. */
-export const several = <T extends z.ZodType>(type: T) => z.array(type).max(mostMembers) as unknown as z.ZodType<readonly z.output<T>[]>;
+export const several = <T extends z.ZodType>(type: T): z.ZodType<readonly z.output<T>[]> => z.array(type).max(mostMembers);
 
 /** A message of this kind, with the number of the sender's setup. Whatever else it bears is refused. */
 export const spoken = <K extends string, S extends z.core.$ZodLooseShape>(kind: K, shape: S) =>
@@ -60,7 +63,7 @@ export type MessageOf<S extends Shapes> = { readonly [K in keyof S]: { readonly 
 
 /** The schemas of all these kinds, as they travel. */
 export const allSpoken = <S extends Shapes>(shapes: S) =>
-  Object.fromEntries(Object.entries(shapes).map(([kind, shape]) => [kind, spoken(kind, shape)])) as unknown as {
+  Object.fromEntries(Object.entries(shapes).map(([kind, shape]) => [kind, spoken(kind, shape)])) as {
     readonly [K in keyof S & string]: ReturnType<typeof spoken<K, S[K]>>;
   };
 

@@ -8,7 +8,7 @@ import { type Algorithm, electionDefaults, type Mode } from '../elections/config
 import { type Election, type ElectionState, election } from '../elections/election.ts';
 import { isPassedOn } from '../elections/index.ts';
 import { type ClockReadings, type Input, incarnation, type NodeId, nodeId, type PersistentState, type Reading, type Step } from '../protocol.ts';
-import { none, ppm, type RawTime } from '../time.ts';
+import { type ClockTime, type MonoTime, none, ppm, type RawTime } from '../time.ts';
 import { endsOf, explore, linkOf, type Model, type OnTheWay, type Reached, removeMessage, type Searched, sent } from './explore.ts';
 import { type Timeline, timelinesOf } from './replay.ts';
 
@@ -40,7 +40,15 @@ export interface ElectionBounds {
   readonly mostStates: number;
 }
 
-const readings: ClockReadings = { mono: 0, raw: 0, clock: 0, pending: none, slewing: ppm(0), chance: 0.5 } as unknown as ClockReadings;
+const readings: ClockReadings = {
+  mono: 0 as MonoTime,
+  raw: 0 as RawTime,
+  clock: 0 as ClockTime,
+  pending: none,
+  slewing: ppm(0),
+  frequency: ppm(0),
+  chance: 0.5,
+};
 const now: Reading = { ...readings, lamport: 0 };
 
 export function searchElection(

@@ -62,7 +62,7 @@ export function searchLock(name: MutexAlgorithm, bounds: LockBounds, plant: Plan
   let found: AnyLock | undefined;
   const plants: Plant = (of, paper) => {
     const planted = plant(of, paper);
-    found = planted as unknown as AnyLock;
+    found = planted as AnyLock;
     return planted;
   };
   locks[name].lock({ ...mutexDefaults, yields: bounds.yields ?? true, quorums: bounds.quorums ?? 'grid', plant: plants });

@@ -43,7 +43,7 @@ export function readEvent(value: unknown, { node, cluster, wallUs, isNewer }: Te
 /** Checks the shape of an event alone. */
 function eventOf(value: unknown, isNewer = false): EventRead {
   const parsed = event.safeParse(value);
-  if (parsed.success) return { ok: true, event: parsed.data as unknown as HistoryEvent };
+  if (parsed.success) return { ok: true, event: parsed.data as HistoryEvent };
   const known = isNewer ? knownPart(value, parsed.error.issues) : undefined;
   if (known !== undefined) return eventOf(known.value);
   const [issue] = parsed.error.issues;

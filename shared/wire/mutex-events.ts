@@ -1,6 +1,5 @@
 /** What happens around critical sections and at the ledger, as it is recorded. */
 import { z } from 'zod';
-import type { LockMessage } from '../locks/index.ts';
 import { anyone, count, id, nullable, term, whole } from '../model/schema.ts';
 import { mostMembers } from '../protocol.ts';
 import { eventSchema, kindName, token } from './event-schema.ts';
@@ -19,7 +18,7 @@ export const mutexEvents = {
   'mutex.reclaimed': eventSchema('mutex.reclaimed', { from: anyone, why: z.enum(['crashed', 'lapsed']) }),
   'mutex.regenerated': eventSchema('mutex.regenerated', { term, instead: nullable(term) }),
   'mutex.refused': eventSchema('mutex.refused', { message: kindName, from: anyone, why: z.enum(['stale-term', 'duplicate', 'outdated']) }),
-  'mutex.recovered': eventSchema('mutex.recovered', { from: anyone, message: lockMessage as unknown as z.ZodType<LockMessage> }),
+  'mutex.recovered': eventSchema('mutex.recovered', { from: anyone, message: lockMessage }),
   'mutex.written': eventSchema('mutex.written', { request: count, value: count }),
   'mutex.fenced': eventSchema('mutex.fenced', { request: count, token: nullable(token), highest: nullable(highestToken) }),
   'mutex.unwritten': eventSchema('mutex.unwritten', { request: count }),

@@ -1,7 +1,7 @@
 /** Nothing is drawn that did not happen: two hundred messages, at three instants of their ways on average, held against the history and to the pixel. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { HistoryEvent } from '../../services/console/live-frames.ts';
+import type { ConsoleEvent } from '../../services/console/live-frames.ts';
 import { openPage, startChromium, type Watched } from './chromium.ts';
 import { type SimulatedLab, startSimulated } from './simulated.ts';
 
@@ -50,10 +50,10 @@ const drawnAt = (instants: readonly number[]): Promise<readonly Drawn[]> =>
     })(${JSON.stringify(instants)})`,
   );
 
-type Received = HistoryEvent & { readonly from: number; readonly delayUs: number };
+type Received = ConsoleEvent & { readonly from: number; readonly delayUs: number };
 
 it('draws each message within a pixel of the very part of its way, and none without an event', async () => {
-  const history: HistoryEvent[] = [];
+  const history: ConsoleEvent[] = [];
   for (let seq = lab.room.history.newest - 8_000; seq < lab.room.history.newest; ) {
     const page = lab.room.history.after(seq, 1_000);
     history.push(...page.events);

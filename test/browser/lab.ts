@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import type { HistoryEvent, StateView } from '../../services/console/live-frames.ts';
+import type { ConsoleEvent, StateView } from '../../services/console/live-frames.ts';
 
 export interface Lab {
   /** The control room's address, with the operator's token. */
@@ -10,7 +10,7 @@ export interface Lab {
   readonly token: string;
   state(): Promise<StateView>;
   /** As `GET /api/history` answers. */
-  history(asked: { readonly since: number; readonly limit: number }): Promise<readonly HistoryEvent[]>;
+  history(asked: { readonly since: number; readonly limit: number }): Promise<readonly ConsoleEvent[]>;
   command(verb: string, ...args: readonly string[]): Promise<void>;
   stop(): Promise<void>;
 }
@@ -48,7 +48,7 @@ export async function startLab(...options: readonly string[]): Promise<Lab> {
     state: async () => (await (await fetch(`${consoleUrl}/api/state`, { headers })).json()) as StateView,
     async history({ since, limit }) {
       const answer = await fetch(`${consoleUrl}/api/history?since=${since}&limit=${limit}`, { headers });
-      return ((await answer.json()) as { readonly events: readonly HistoryEvent[] }).events;
+      return ((await answer.json()) as { readonly events: readonly ConsoleEvent[] }).events;
     },
     async command(verb, ...args) {
       commands += 1;

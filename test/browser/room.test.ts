@@ -6,7 +6,7 @@ import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { HistoryEvent } from '../../services/console/live-frames.ts';
+import type { ConsoleEvent } from '../../services/console/live-frames.ts';
 import { signed } from '../../services/console/page/format.ts';
 import { scriptsLoadedFirst } from './bundle.ts';
 import { openPage, startChromium, type Watched } from './chromium.ts';
@@ -61,7 +61,7 @@ describe('the stage', () => {
       for (const { id, part, at } of await drawn()) {
         const [event] = await lab.history({ since: id - 1, limit: 1 });
         expect(event?.kind).toBe('message.received');
-        const { trueUs, delayUs } = event as HistoryEvent & { readonly delayUs: number };
+        const { trueUs, delayUs } = event as ConsoleEvent & { readonly delayUs: number };
         expect(part).toBeCloseTo((at - (trueUs - delayUs)) / delayUs, 6);
         seen += 1;
       }

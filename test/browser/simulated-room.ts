@@ -1,7 +1,7 @@
 /** The control room over a simulated cluster: its nodes tell what they do as real ones would, and obey commands. No sockets, and no time of its own. */
 import { type Operator, operator } from '../../services/console/commands.ts';
 import { LinkFaults } from '../../services/console/link-faults.ts';
-import type { HelloFrame, SetupView, HistoryEvent as Told } from '../../services/console/live-frames.ts';
+import type { ConsoleEvent, HelloFrame, SetupView } from '../../services/console/live-frames.ts';
 import { outside, type Tell, undone } from '../../services/console/outside.ts';
 import { ControlRoom } from '../../services/console/room/control-room.ts';
 import { playable } from '../../services/console/timelines.ts';
@@ -74,7 +74,7 @@ export function simulatedRoom({ members, ...other }: Other = {}): SimulatedRoom 
     const events = untold.splice(0).map((event) => {
       const key = `${event.node} ${event.incarnation}`;
       numbers.set(key, (numbers.get(key) ?? 0) + 1);
-      return { ...event, seq: numbers.get(key) } as unknown as Told;
+      return { ...event, seq: numbers.get(key) } as unknown as ConsoleEvent;
     });
     for (const node of room.nodes) {
       const { up, incarnation, state } = sim.process(node.id);

@@ -1,7 +1,7 @@
 /** Every story of the page comes to its end on a cluster as it is started, and says at each station what truly happened. */
 
 import { describe, expect, it } from 'vitest';
-import type { HistoryEvent } from '../../services/console/live-frames.ts';
+import type { ConsoleEvent } from '../../services/console/live-frames.ts';
 import { learn } from '../../services/console/page/algorithms.ts';
 import { stories } from '../../services/console/page/stories/index.ts';
 import { castOf, type Reached, type Story } from '../../services/console/page/stories/story.ts';
@@ -23,7 +23,7 @@ async function told(story: Story): Promise<readonly Reached[]> {
   const reached: Reached[] = [];
   let sinceUs = nowUs();
   let seq = room.history.newest;
-  const events: HistoryEvent[] = [];
+  const events: ConsoleEvent[] = [];
   for (const station of story.stations) {
     if (station.deeds !== undefined) {
       sinceUs = room.picture.atUs;

@@ -4,7 +4,7 @@
  * for whoever knows all, and for a control room that hears nothing of a node as long as it is paused.
  */
 import { describe, expect, it } from 'vitest';
-import type { HistoryEvent as Told } from '../../services/console/live-frames.ts';
+import type { ConsoleEvent } from '../../services/console/live-frames.ts';
 import { ControlRoom } from '../../services/console/room/control-room.ts';
 import { ClockJudge } from '../../shared/checkers/clock.ts';
 import type { Verdict } from '../../shared/checkers/verdict.ts';
@@ -59,7 +59,7 @@ class Watch {
     }
     const seq = (this.#seqs.get(event.node) ?? 0) + 1;
     this.#seqs.set(event.node, seq);
-    this.#hear(event.node, { type: 'events', events: [{ ...event, seq } as unknown as Told] }, event.trueUs);
+    this.#hear(event.node, { type: 'events', events: [{ ...event, seq } as unknown as ConsoleEvent] }, event.trueUs);
   }
 
   /** Says that it has told everything up to here, if it runs. */

@@ -1,13 +1,13 @@
 /** What the page asks of the control room beside its live stream. */
 import { type HistoryHeader, headerOf } from '../../../shared/formats/history.ts';
 import type { RunInfo } from '../../../shared/formats/run-record.ts';
-import type { HistoryEvent, HistoryResponse } from '../live-frames.ts';
+import type { ConsoleEvent, HistoryResponse } from '../live-frames.ts';
 import { takeToken } from './token.ts';
 
 const most = 1_000;
 
 export interface Span {
-  readonly events: readonly HistoryEvent[];
+  readonly events: readonly ConsoleEvent[];
   /** What a history file of these events records beside them. */
   readonly header: HistoryHeader<RunInfo>;
   /** After this instant the console has the events of some nodes only. */
@@ -39,7 +39,7 @@ const askWorker = async (fromUs: number, toUs: number): Promise<Span> =>
 async function askConsole(fromUs: number, toUs: number): Promise<Span> {
   const token = takeToken();
   const headers: Record<string, string> = token === undefined ? {} : { authorization: `Bearer ${token}` };
-  const found: HistoryEvent[] = [];
+  const found: ConsoleEvent[] = [];
   let first: HistoryResponse | undefined;
   for (let since = 0; ; ) {
     const asked = new URLSearchParams({ from: `${Math.max(0, Math.floor(fromUs))}`, to: `${Math.ceil(toUs)}`, since: `${since}`, limit: `${most}` });

@@ -1,6 +1,6 @@
 /** The message that the viewer has chosen, and what it has to do with all others. */
 import { computed, signal } from '@preact/signals';
-import type { HistoryEvent } from '../live-frames.ts';
+import type { ConsoleEvent } from '../live-frames.ts';
 import { historyOf } from './api.ts';
 import { coneAround } from './cone.ts';
 import { store } from './model.ts';
@@ -13,7 +13,7 @@ const furthestUs = 3_000_000;
 const mostMessages = 2_000;
 
 /** With the events around it. */
-export const chosenMessage = signal<{ readonly message: Message; readonly told: readonly HistoryEvent[] } | undefined>(undefined);
+export const chosenMessage = signal<{ readonly message: Message; readonly told: readonly ConsoleEvent[] } | undefined>(undefined);
 /** Whether a cone leaves heartbeats out. */
 export const isDrawnOnly = signal(false);
 /** There is none for a message whose events the control room keeps no more, or did not send. */

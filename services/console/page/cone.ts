@@ -5,7 +5,7 @@
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { isNote } from '../../../shared/history.ts';
 import { coneByVectors, coneOf, sendings } from '../../../shared/sim/causality.ts';
-import type { HistoryEvent as Told } from '../live-frames.ts';
+import type { ConsoleEvent } from '../live-frames.ts';
 import type { Message } from './time/messages.ts';
 
 export interface Cone {
@@ -25,8 +25,8 @@ export interface Cone {
 }
 
 /** `undefined` where the message's own events are not among those told. */
-export function coneAround(of: Message, told: readonly Told[], drawnOnly = false): Cone | undefined {
-  const events = told.filter(({ kind }) => kind !== 'clock.line' && !isNote(kind)) as unknown as readonly HistoryEvent[];
+export function coneAround(of: Message, told: readonly ConsoleEvent[], drawnOnly = false): Cone | undefined {
+  const events = told.filter(({ kind }) => kind !== 'clock.line' && !isNote(kind)) as HistoryEvent[];
   const sendingOf = sendings(events);
   const last = events.find(({ seq }) => seq === of.id);
   const first = last === undefined ? undefined : (sendingOf(last) ?? last);

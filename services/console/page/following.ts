@@ -2,7 +2,7 @@
  * How a clock follows another, as the pictures of it need it: the exchanges around the line that was laid through them, how the clock's
  * errors are spread inside its claim, and how steadily it runs.
  */
-import type { HistoryEvent } from '../live-frames.ts';
+import type { ConsoleEvent } from '../live-frames.ts';
 
 interface Exchange {
   readonly at: number;
@@ -10,7 +10,7 @@ interface Exchange {
   readonly low: number;
 }
 
-interface Fitted extends HistoryEvent {
+interface Fitted extends ConsoleEvent {
   readonly of: number;
   readonly at: number;
   readonly ahead: number;
@@ -36,14 +36,14 @@ export interface Strip {
   readonly ratePpm: number;
 }
 
-const isFitted = (event: HistoryEvent): event is Fitted => event.kind === 'clock.fitted';
+const isFitted = (event: ConsoleEvent): event is Fitted => event.kind === 'clock.fitted';
 const most = 256;
 
-const linesBetween = (events: readonly HistoryEvent[], node: number, leader: number): readonly Fitted[] =>
+const linesBetween = (events: readonly ConsoleEvent[], node: number, leader: number): readonly Fitted[] =>
   events.filter(isFitted).filter((e) => (e.node === node && e.of === leader) || (e.node === leader && e.of === node));
 
 /** The newest line between `node` and its leader, whichever of the two has laid it: nobody else's, and nothing where there is none. */
-export function stripOf(events: readonly HistoryEvent[], node: number, leader: number): Strip | undefined {
+export function stripOf(events: readonly ConsoleEvent[], node: number, leader: number): Strip | undefined {
   const lines = linesBetween(events, node, leader);
   const newest = lines.at(-1);
   if (newest === undefined) return undefined;
@@ -74,7 +74,7 @@ export interface Rates {
 }
 
 /** `drifts` are the true rates of both crystals, in the order of time. */
-export function ratesOf(events: readonly HistoryEvent[], node: number, leader: number, drifts: readonly Drifts[], nowUs: number): Rates {
+export function ratesOf(events: readonly ConsoleEvent[], node: number, leader: number, drifts: readonly Drifts[], nowUs: number): Rates {
   const lines = linesBetween(events, node, leader);
   const ago = (atUs: number): number => (nowUs - atUs) / 1e6;
   return {

@@ -3,7 +3,7 @@
  * looks more closely. No answer is written down anywhere.
  */
 
-import type { HistoryEvent, StateView } from '../live-frames.ts';
+import type { ConsoleEvent, StateView } from '../live-frames.ts';
 import { algorithm } from './algorithms.ts';
 import { allowed, span } from './format.ts';
 
@@ -14,7 +14,7 @@ export interface Question {
   /** What has to be done for the answer, if anything. */
   readonly todo: string;
   /** What came out, once it has: `is` is one of the options. `since` was the state when it was asked, `told` are the events from then on. */
-  answer(since: StateView, now: StateView, told: readonly HistoryEvent[], nameOf: (id: unknown) => string): Outcome | undefined;
+  answer(since: StateView, now: StateView, told: readonly ConsoleEvent[], nameOf: (id: unknown) => string): Outcome | undefined;
 }
 
 export interface Outcome {

@@ -6,7 +6,7 @@
  */
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { type CurvePoints, pointsOf } from '../curves.ts';
-import type { HelloFrame, HistoryEvent, NodeView, PastFrame, ServerFrame, StateView } from '../live-frames.ts';
+import type { ConsoleEvent, HelloFrame, NodeView, PastFrame, ServerFrame, StateView } from '../live-frames.ts';
 import { learn } from './algorithms.ts';
 import { type Change, changes } from './changes.ts';
 import { Chronicle, type Entry } from './log.ts';
@@ -179,7 +179,7 @@ export function createStore(playbackOver: (time: TrueTime) => Playback = createP
     if (!isOwnRun()) announcement.value = text;
   }
 
-  function record(event: HistoryEvent): void {
+  function record(event: ConsoleEvent): void {
     const { seq, node, trueUs, kind } = event;
     if (seq <= seen) return;
     seen = seq;

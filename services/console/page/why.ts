@@ -5,7 +5,7 @@
  * own, a command, or its failure detector. Every kind of event has a reason here, or `null`, where there is none to give.
  */
 
-import type { HistoryEvent, SetupView } from '../live-frames.ts';
+import type { ConsoleEvent, SetupView } from '../live-frames.ts';
 import { algorithm } from './algorithms.ts';
 import { signed, span } from './format.ts';
 import type { Message } from './time/messages.ts';
@@ -18,7 +18,7 @@ export interface Circumstances {
   readonly setup: SetupView | null;
 }
 
-type Reason = (event: HistoryEvent, nameOf: Circumstances['nameOf']) => string;
+type Reason = (event: ConsoleEvent, nameOf: Circumstances['nameOf']) => string;
 
 const said = (value: unknown): string => (typeof value === 'string' ? value.replaceAll(/(?<=[a-z])-(?=[a-z])/g, ' ') : '');
 /** A reason that the process told itself. */
@@ -129,7 +129,7 @@ const papers: Readonly<Record<string, string>> = {
 };
 
 /** The reason in a sentence or two; `undefined` where there is none to give. */
-export function why(event: HistoryEvent, { nameOf, cause, setup }: Circumstances): string | undefined {
+export function why(event: ConsoleEvent, { nameOf, cause, setup }: Circumstances): string | undefined {
   const reason = Object.hasOwn(reasons, event.kind) ? reasons[event.kind]?.(event, nameOf) : undefined;
   if (reason === undefined) return undefined;
   const moved = cause === undefined ? '' : ` ${nameOf(cause.from)}’s ${cause.kind} had just arrived, after ${span(cause.delayUs)}.`;

@@ -2,7 +2,7 @@
  * Says in one sentence what an event of the history means. Events that say nothing to an onlooker (each single sample,
  * each frame that was ignored) have no sentence here, and do not reach the log.
  */
-import type { HistoryEvent } from '../live-frames.ts';
+import type { ConsoleEvent } from '../live-frames.ts';
 import { ppm, signed, span } from './format.ts';
 
 /** How an entry of the log is marked. */
@@ -17,7 +17,7 @@ export interface Sentence {
   readonly label?: string;
 }
 
-type Worded = (event: HistoryEvent, who: string, nameOf: (id: unknown) => string) => Sentence | undefined;
+type Worded = (event: ConsoleEvent, who: string, nameOf: (id: unknown) => string) => Sentence | undefined;
 
 const number = (value: unknown): number | null => (typeof value === 'number' ? value : null);
 const text = (value: unknown): string => (value === undefined || value === null ? '' : String(value));
@@ -34,14 +34,14 @@ const listed = (ids: unknown, nameOf: (id: unknown) => string): string => (Array
 const many = (list: unknown): number => (Array.isArray(list) ? list.length : 0);
 
 /** Whom a client that asked several servers believed. */
-function selection(e: HistoryEvent, nameOf: (id: unknown) => string): string {
+function selection(e: ConsoleEvent, nameOf: (id: unknown) => string): string {
   const liars = listed(e.falsetickers, nameOf);
   const heard = many(e.truechimers) + many(e.falsetickers);
   return `${many(e.truechimers)} of ${heard} servers agree${liars === '' ? '' : `, not ${liars}`}`;
 }
 
 /** What happened to a node's raw clock, and how a chart marks it. */
-function fault(e: HistoryEvent, who: string): Sentence | undefined {
+function fault(e: ConsoleEvent, who: string): Sentence | undefined {
   const by = signed(number(e.by));
   switch (e.fault) {
     case 'step':
@@ -207,7 +207,7 @@ export const withNames = (reason: string, nameOf: (id: unknown) => string): stri
   reason.replaceAll(/\b\d+(?= (?:is suspected|leads, which|still runs))/g, (id) => nameOf(Number(id)));
 
 /** The sentence for an event, or nothing where the event is not one for the log. */
-export function describe(event: HistoryEvent, nameOf: (id: unknown) => string): Sentence | undefined {
+export function describe(event: ConsoleEvent, nameOf: (id: unknown) => string): Sentence | undefined {
   const sentence = Object.hasOwn(words, event.kind) ? words[event.kind]?.(event, nameOf(event.node), nameOf) : undefined;
   return sentence && { ...sentence, text: withNames(sentence.text, nameOf) };
 }

@@ -6,10 +6,10 @@
  * reader who names the last one it has seen misses none and gets none twice.
  */
 import { KeptLines, type Page } from '../../../shared/kept-lines.ts';
-import type { HistoryEvent } from '../live-frames.ts';
+import type { ConsoleEvent } from '../live-frames.ts';
 
 export interface HistoryPage {
-  readonly events: readonly HistoryEvent[];
+  readonly events: readonly ConsoleEvent[];
   /** What to ask for next: the number of the last event of this page, or the one asked for where there is none after it. */
   readonly next: number;
 }
@@ -22,7 +22,7 @@ const largestPage = 512 * 1024;
 /** What a control room keeps its history in. */
 export interface Kept {
   readonly newest: number;
-  append(event: HistoryEvent): void;
+  append(event: ConsoleEvent): void;
   after(seq: number, limit: number): HistoryPage;
   between(from: number, to: number, seq: number, limit: number): HistoryPage;
 }
@@ -39,7 +39,7 @@ export class HistoryRing implements Kept {
     return this.#lines.last;
   }
 
-  append(event: HistoryEvent): void {
+  append(event: ConsoleEvent): void {
     this.#lines.push(JSON.stringify({ ...event, seq: this.newest + 1 }));
   }
 
@@ -57,7 +57,7 @@ export class HistoryRing implements Kept {
   }
 }
 
-const pageOf = ({ lines, last }: Page): HistoryPage => ({ events: lines.map((line) => JSON.parse(line) as HistoryEvent), next: last });
+const pageOf = ({ lines, last }: Page): HistoryPage => ({ events: lines.map((line) => JSON.parse(line) as ConsoleEvent), next: last });
 
 /** When an event happened, without reading all of it. */
 function happened(line: string): number {

@@ -10,11 +10,10 @@
  * of. Of a node that tells even later than that, or of whom events were lost, the history is not complete.
  */
 
-import { type HistoryEvent, isClockEvent, isElectionEvent, isMessageEvent, isNote } from '../../../shared/history.ts';
+import { type Happening, type HistoryEvent, isClockEvent, isElectionEvent, isMessageEvent, isNote } from '../../../shared/history.ts';
 import type { ClockLine } from '../../../shared/oracle.ts';
 import { type NodeId, parseTerm } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
-import type { HistoryEvent as Told } from '../live-frames.ts';
 import { leftBy } from './background.ts';
 import { lineOf } from './told.ts';
 import { lineAt, type Watched } from './watched.ts';
@@ -62,16 +61,15 @@ export class InOrder {
     return this.#at;
   }
 
-  happened(event: Told): void {
+  happened(event: HistoryEvent): void {
     if (isNote(event.kind)) return;
-    const told = event as unknown as HistoryEvent;
-    const { node, incarnation, seq } = told;
+    const { node, incarnation, seq } = event;
     const before = this.#heard.get(node);
     if (before?.incarnation === incarnation && seq > before.seq + 1)
-      this.#gaps.push({ node, incarnation, before: told, missing: seq - before.seq - 1 });
+      this.#gaps.push({ node, incarnation, before: event, missing: seq - before.seq - 1 });
     this.#heard.set(node, { incarnation, seq });
-    if (told.kind === 'node.started') this.#starts.set(node, incarnation);
-    this.#waiting.push(told);
+    if (event.kind === 'node.started') this.#starts.set(node, incarnation);
+    this.#waiting.push(event);
   }
 
   /** Something that no node told. */
@@ -222,7 +220,7 @@ export class InOrder {
   #leads(node: Watched, incarnation: number, since: number, newest: ClockLine | undefined, own: readonly HistoryEvent[]): readonly HistoryEvent[] {
     const first = own.find(({ kind }) => kind === 'election.elected' || kind === 'clock.line');
     if (first?.kind === 'election.elected') return [];
-    const line = first === undefined ? newest : lineOf(first as unknown as Told);
+    const line = first === undefined ? newest : lineOf(first);
     const term = line?.term == null ? undefined : parseTerm(line.term);
     return line?.leader == null || term === undefined
       ? []
@@ -239,7 +237,7 @@ const isCourse = (kind: HistoryEvent['kind']): boolean => kind === 'node.started
 const ordered = (events: readonly HistoryEvent[]): readonly HistoryEvent[] => events.toSorted((a, b) => a.trueUs - b.trueUs);
 
 /** Something that the node itself did not tell. */
-const notice = ({ id }: Watched, incarnation: number, trueUs: number, fields: object): HistoryEvent =>
+const notice = ({ id }: Watched, incarnation: number, trueUs: number, fields: Happening): HistoryEvent =>
   ({
     seq: 0,
     node: id,
@@ -250,4 +248,4 @@ const notice = ({ id }: Watched, incarnation: number, trueUs: number, fields: ob
     vector: {},
     hybrid: { l: trueUs, c: 0 },
     ...fields,
-  }) as unknown as HistoryEvent;
+  }) as HistoryEvent;

@@ -6,7 +6,7 @@
  * see, kinds that are rare come first, and what is left out is counted by link.
  */
 import { columns, type Fate, fates } from '../fates.ts';
-import type { HistoryEvent, MessagesFrame } from '../live-frames.ts';
+import type { ConsoleEvent, MessagesFrame } from '../live-frames.ts';
 
 interface Message {
   readonly id: number;
@@ -47,7 +47,7 @@ export class MessageRows {
   #allowed = mostInSecond;
 
   /** `id` is the event's number in the control room's history. */
-  take(event: HistoryEvent, id: number): void {
+  take(event: ConsoleEvent, id: number): void {
     const { kind: what, node, trueUs, lamport } = event;
     const kind = (event.message as { readonly kind?: string } | undefined)?.kind;
     if (kind === undefined) return;

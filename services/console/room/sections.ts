@@ -5,7 +5,7 @@
  * drawn for an instant that lies a little back: who is inside at that instant, and not who was heard of last.
  */
 import type { TrueTime } from '../../../shared/time.ts';
-import type { HistoryEvent, LedgerView, MutexView } from '../live-frames.ts';
+import type { ConsoleEvent, LedgerView, MutexView } from '../live-frames.ts';
 
 export type SectionState = Pick<MutexView, 'state' | 'token' | 'entries'>;
 
@@ -26,7 +26,7 @@ export const restarted = ({ told }: Sections): Sections => ({
 /** More than change in the moments that a picture may lie back. A watermark ends the older ones, but may not come. */
 const mostTold = 2_000;
 
-export function took({ told }: Sections, { kind, trueUs, token, number, generation }: HistoryEvent): void {
+export function took({ told }: Sections, { kind, trueUs, token, number, generation }: ConsoleEvent): void {
   const last = told.at(-1)?.standing ?? outside;
   if (told.length >= mostTold) told.splice(0, mostTold / 2);
   switch (kind) {
@@ -57,7 +57,7 @@ export function forget({ told }: Sections, since: number): void {
 /** What the ledger took and refused since the control room hears it. */
 export const noWrites: Omit<LedgerView, 'overlaps'> = { value: null, accepted: 0, refused: 0, stale: 0, highest: null };
 
-export function written(ledger: typeof noWrites, event: HistoryEvent): typeof noWrites {
+export function written(ledger: typeof noWrites, event: ConsoleEvent): typeof noWrites {
   const { kind, value, token, stale } = event;
   if (kind === 'ledger.refused') return { ...ledger, refused: ledger.refused + 1 };
   if (kind !== 'ledger.accepted' || typeof value !== 'number') return ledger;

@@ -1,8 +1,8 @@
 /** What nodes tell the control room, whichever way it reaches it, and what it reads off single events. */
-import type { HistoryEvent as Told } from '../../../shared/history.ts';
+import type { HistoryEvent } from '../../../shared/history.ts';
 import type { ClockLine } from '../../../shared/oracle.ts';
 import type { EventRead } from '../../../shared/wire/events.ts';
-import type { HistoryEvent, HostClockView, MessageCount, SetupView } from '../live-frames.ts';
+import type { HostClockView, MessageCount, SetupView } from '../live-frames.ts';
 
 export type NodeFrame =
   | {
@@ -36,14 +36,12 @@ export type Unreadable = Extract<EventRead, { readonly ok: false }>;
 
 /** What an event of kind `node.switched` says that the node runs from then on. */
 export function setupOf(event: HistoryEvent): SetupView | undefined {
-  const told = event as unknown as Told;
-  if (told.kind !== 'node.switched') return undefined;
-  const { number, election, mode, clock, discipline, mutex } = told;
+  if (event.kind !== 'node.switched') return undefined;
+  const { number, election, mode, clock, discipline, mutex } = event;
   return { number, election, mode, clock, discipline, mutex };
 }
 
 /** The clock's line that an event of kind `clock.line` carries flat. */
 export function lineOf(event: HistoryEvent): ClockLine | undefined {
-  const told = event as unknown as Told;
-  return told.kind === 'clock.line' ? told : undefined;
+  return event.kind === 'clock.line' ? event : undefined;
 }

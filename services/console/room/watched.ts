@@ -5,11 +5,11 @@
  * are the whole truth about its clock; after it, they may already have been bent without our knowing. So a picture of
  * the cluster is only ever drawn for an instant that no watermark of a node that is up has yet to reach.
  */
-import type { HistoryEvent as Event } from '../../../shared/history.ts';
+import type { HistoryEvent } from '../../../shared/history.ts';
 import { type ClockLine, clockAt, pendingAt } from '../../../shared/oracle.ts';
 import type { Incarnation, NodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
-import type { HistoryEvent, HostClockView, MessageCount, Role, SetupView } from '../live-frames.ts';
+import type { HostClockView, MessageCount, Role, SetupView } from '../live-frames.ts';
 import { forget, noSections, noWrites, restarted, type Sections, took, written } from './sections.ts';
 import { lineOf, setupOf, type Watermark } from './told.ts';
 
@@ -121,8 +121,7 @@ export function happened(node: Watched, event: HistoryEvent): boolean {
   node.setup = setupOf(event) ?? node.setup;
   took(node.sections, event);
   node.ledger = written(node.ledger, event);
-  const { kind, status, why } = event;
-  if (kind === 'clock.status' && typeof status === 'string' && typeof why === 'string') node.told = { status, why };
+  if (event.kind === 'clock.status') node.told = { status: event.status, why: event.why };
   return true;
 }
 
@@ -147,12 +146,14 @@ export const isUp = (node: Watched, at: number, nowUs: number): boolean =>
 export const lineAt = (node: Watched, at: TrueTime): ClockLine | undefined => node.lines.findLast((line) => line.trueUs <= at);
 
 /** The line in force at `at` as if it began there, in the words of the history; no number, since the node did not tell it so. */
-export function lineEvent(node: Watched, at: TrueTime): Event | undefined {
+export function lineEvent(node: Watched, at: TrueTime): HistoryEvent | undefined {
   const line = lineAt(node, at);
   if (line === undefined) return undefined;
   const { trueOffsetUs: _, ...now } = clockAt(line, undefined, at);
-  const header = { seq: 0, node: node.id, incarnation: node.incarnation, clockUs: at + now.errorUs, lamport: 0, vector: {}, hybrid: { l: at, c: 0 } };
-  return { ...line, ...header, kind: 'clock.line', trueUs: at, ...now, pendingUs: pendingAt(line, at) } as unknown as Event;
+  // The node recorded no logical time for this event, so true time stands in for its hybrid clock.
+  const hybrid: { readonly l: number; readonly c: number } = { l: at, c: 0 };
+  const header = { seq: 0, node: node.id, incarnation: node.incarnation, clockUs: at + now.errorUs, lamport: 0, vector: {}, hybrid };
+  return { ...line, ...header, kind: 'clock.line', trueUs: at, ...now, pendingUs: pendingAt(line, at) } as HistoryEvent;
 }
 
 export function total(counts: readonly MessageCounts[]): MessageCounts {

@@ -3,7 +3,7 @@
  * and finds nobody guilty of having been heard late.
  */
 import { describe, expect, it } from 'vitest';
-import type { HistoryEvent as Told } from '../../../services/console/live-frames.ts';
+import type { ConsoleEvent } from '../../../services/console/live-frames.ts';
 import { ControlRoom } from '../../../services/console/room/control-room.ts';
 import type { Watched } from '../../../services/console/room/watched.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
@@ -75,7 +75,7 @@ function speaking(room: ControlRoom, name: string): { tell(events: readonly Hist
     tell(events) {
       const incarnation = events[0]?.incarnation ?? 0;
       if (node.incarnation !== incarnation) room.hear(node, { type: 'hello', bootId: 'b', name, role: node.role, incarnation, trueUs: 0 }, 0);
-      room.hear(node, { type: 'events', events: events as unknown as readonly Told[] }, 0);
+      room.hear(node, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, 0);
     },
     upto: (at) => room.hear(node, { type: 'upto', trueUs: at, messages: {}, awaits: [] }, at),
   };

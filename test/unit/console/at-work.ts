@@ -1,6 +1,6 @@
 /** A simulated cluster whose nodes tell the control room what they do, as real ones would. */
 import { expect } from 'vitest';
-import type { HistoryEvent as Told } from '../../../services/console/live-frames.ts';
+import type { ConsoleEvent } from '../../../services/console/live-frames.ts';
 import { ControlRoom } from '../../../services/console/room/control-room.ts';
 import { defaults as berkeley } from '../../../shared/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../shared/clocks/cristian/cristian.ts';
@@ -152,7 +152,7 @@ export class Watched {
     const events = this.#untold.filter((event) => event.node === one.id && event.trueUs <= upto);
     this.#untold = this.#untold.filter((event) => event.node !== one.id || event.trueUs > upto);
     if (!one.connected) this.room.hear(one, { type: 'hello', bootId: 'b', name: one.name, role: one.role, incarnation, trueUs: now }, now);
-    this.room.hear(one, { type: 'events', events: events as unknown as readonly Told[] }, now);
+    this.room.hear(one, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, now);
     if (upto >= (one.upto ?? 0)) this.room.hear(one, { type: 'upto', trueUs: upto, messages: {}, awaits: [] }, now);
   }
 
@@ -163,7 +163,7 @@ export class Watched {
       const events = this.#untold.filter((event) => event.node === one.id && event.kind !== 'node.stopped');
       if ((one.incarnation !== incarnation || !one.connected) && up)
         this.room.hear(one, { type: 'hello', bootId: 'b', name: one.name, role: one.role, incarnation, trueUs: 0 }, now);
-      this.room.hear(one, { type: 'events', events: events as unknown as readonly Told[] }, now);
+      this.room.hear(one, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, now);
       if (up) this.room.hear(one, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
     }
     this.#untold = this.#untold.filter((event) => only !== undefined && !this.room.nodes.some((n) => n.id === event.node && only.has(n.name)));

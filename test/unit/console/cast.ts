@@ -1,6 +1,6 @@
 /** A small cluster for the tests of the control room, and how its nodes speak. */
 
-import type { HistoryEvent } from '../../../services/console/live-frames.ts';
+import type { ConsoleEvent } from '../../../services/console/live-frames.ts';
 import { ControlRoom } from '../../../services/console/room/control-room.ts';
 import type { Watched } from '../../../services/console/room/watched.ts';
 import type { ClockLine } from '../../../shared/oracle.ts';
@@ -68,7 +68,7 @@ export function speaker(room: ControlRoom, name: string): Speaker {
       ...fields,
       kind,
     };
-    room.hear(node, { type: 'events', events: [said as HistoryEvent] }, now);
+    room.hear(node, { type: 'events', events: [said as ConsoleEvent] }, now);
   };
   return {
     node,

@@ -1,9 +1,9 @@
 /** The ring of the newest events: numbered without gaps, read in pages. */
 import { expect, it } from 'vitest';
-import type { HistoryEvent } from '../../../services/console/live-frames.ts';
+import type { ConsoleEvent } from '../../../services/console/live-frames.ts';
 import { HistoryRing } from '../../../services/console/room/history-ring.ts';
 
-const event: HistoryEvent = { seq: 77, node: 1, incarnation: 1, trueUs: 0, clockUs: 0, lamport: 0, vector: {}, hybrid: { l: 0, c: 0 }, kind: 'k' };
+const event: ConsoleEvent = { seq: 77, node: 1, incarnation: 1, trueUs: 0, clockUs: 0, lamport: 0, vector: {}, hybrid: { l: 0, c: 0 }, kind: 'k' };
 
 function filled(count: number, budget?: number): HistoryRing {
   const ring = new HistoryRing(budget);
@@ -49,7 +49,7 @@ it('forgets the oldest, and then begins with the oldest it has', () => {
 it('weighs what it keeps, so that a few large events take no more room than many small ones', () => {
   const ring = new HistoryRing(1_000_000);
   for (let i = 0; i < 150; i += 1) ring.append({ ...event, padding: (i % 2 === 0 ? 'x' : 'ж').repeat(90_000) });
-  const kept: HistoryEvent[] = [];
+  const kept: ConsoleEvent[] = [];
   for (let next = 0; next < ring.newest; ) {
     const page = ring.after(next, 1_000);
     kept.push(...page.events);

@@ -1,7 +1,7 @@
 /** Single messages in short: what each row says, when it is said, and what is left out where there are too many. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { columns, fates } from '../../../services/console/fates.ts';
-import type { HistoryEvent } from '../../../services/console/live-frames.ts';
+import type { ConsoleEvent } from '../../../services/console/live-frames.ts';
 import { MessageRows } from '../../../services/console/room/message-rows.ts';
 
 let rows: MessageRows;
@@ -26,7 +26,7 @@ const say = (kind: string, node: number, trueUs: number, fields: Readonly<Record
       kind,
       message: { kind: message },
       ...fields,
-    } as HistoryEvent,
+    } as ConsoleEvent,
     id,
   );
 };

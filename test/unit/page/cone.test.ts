@@ -1,6 +1,6 @@
 /** What could have caused a message, and what it could have caused: the rest is concurrent with it. */
 import { expect, it } from 'vitest';
-import type { HistoryEvent } from '../../../services/console/live-frames.ts';
+import type { ConsoleEvent } from '../../../services/console/live-frames.ts';
 import { coneAround } from '../../../services/console/page/cone.ts';
 import type { Message } from '../../../services/console/page/time/messages.ts';
 import { anyCluster } from '../../../shared/sim/any-cluster.ts';
@@ -9,7 +9,7 @@ import { play } from '../../../shared/sim/play.ts';
 import { seconds } from '../../../shared/time.ts';
 
 let seq = 0;
-const told = (node: number, lamport: number, kind: string, fields: object): HistoryEvent => {
+const told = (node: number, lamport: number, kind: string, fields: object): ConsoleEvent => {
   seq += 1;
   return {
     seq,
@@ -25,8 +25,8 @@ const told = (node: number, lamport: number, kind: string, fields: object): Hist
     ...fields,
   };
 };
-const sent = (from: number, to: number, lamport: number): HistoryEvent => told(from, lamport, 'message.sent', { to });
-const received = (from: number, to: number, sentLamport: number, lamport: number): HistoryEvent =>
+const sent = (from: number, to: number, lamport: number): ConsoleEvent => told(from, lamport, 'message.sent', { to });
+const received = (from: number, to: number, sentLamport: number, lamport: number): ConsoleEvent =>
   told(to, lamport, 'message.received', { from, sentLamport, delayUs: (lamport - sentLamport) * 1_000 });
 
 it('follows messages, and nothing else', () => {

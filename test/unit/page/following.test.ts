@@ -1,13 +1,13 @@
 /** The pictures of how a clock follows another, from events and errors that are known. */
 import { describe, expect, it } from 'vitest';
-import type { HistoryEvent } from '../../../services/console/live-frames.ts';
+import type { ConsoleEvent } from '../../../services/console/live-frames.ts';
 import { allanOf, histogramOf, ratesOf, stripOf, uncorrected } from '../../../services/console/page/following.ts';
 
-const fitted = (node: number, of: number, at: number, over: object = {}): HistoryEvent =>
+const fitted = (node: number, of: number, at: number, over: object = {}): ConsoleEvent =>
   ({
     ...{ kind: 'clock.fitted', node, of, incarnation: 1, trueUs: at, at, ahead: 1_000, rate: 100, margin: 50, exchanges: 2 },
     ...{ heard: [{ at, high: 1_060, low: 950 }], ...over },
-  }) as unknown as HistoryEvent;
+  }) as unknown as ConsoleEvent;
 
 describe('the strip of a clock', () => {
   it('is drawn around the newest line, which slopes as the other crystal gains', () => {

@@ -1,6 +1,6 @@
 /** Frames and states for the page's tests: a cluster of two members, in step unless a test says otherwise. */
 
-import type { ClockView, HelloFrame, HistoryEvent, NodeView, StateFrame, StateView } from '../../../services/console/live-frames.ts';
+import type { ClockView, ConsoleEvent, HelloFrame, NodeView, StateFrame, StateView } from '../../../services/console/live-frames.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 
 const inStep: ClockView = {
@@ -69,7 +69,7 @@ export const hello: HelloFrame = {
 /** A whole state, which a page is told first, and whenever somebody comes or goes. */
 export const tick = (atUs: number, state: StateView = stateView()): StateFrame => ({ v: 1, seq: 2, type: 'state', atUs, state });
 
-export const event = (seq: number, kind: string, fields: Readonly<Record<string, unknown>> = {}): HistoryEvent => ({
+export const event = (seq: number, kind: string, fields: Readonly<Record<string, unknown>> = {}): ConsoleEvent => ({
   seq,
   node: 1,
   incarnation: 7,

@@ -1,6 +1,6 @@
 /** What the strip shows of a span of true time: which sections overlap, where the names of faults stand, and how crowded it is. */
 import { expect, it } from 'vitest';
-import type { HistoryEvent } from '../../../services/console/live-frames.ts';
+import type { ConsoleEvent } from '../../../services/console/live-frames.ts';
 import { type Source, sceneOf } from '../../../services/console/page/spacetime/scene.ts';
 import { Lanes } from '../../../services/console/page/time/lanes.ts';
 import { Messages } from '../../../services/console/page/time/messages.ts';
@@ -14,8 +14,8 @@ const from = (fromUs: number, source: Source) => sceneOf({ fromUs, usPerPx: 1, w
 it('marks each section that overlaps another, and none that only touches one', () => {
   const source = empty();
   const inside = (node: number, fromUs: number, toUs: number): void => {
-    source.lanes.take({ node, incarnation: 1, seq: 1, kind: 'mutex.entered', trueUs: fromUs } as HistoryEvent);
-    source.lanes.take({ node, incarnation: 1, seq: 1, kind: 'mutex.exited', trueUs: toUs } as HistoryEvent);
+    source.lanes.take({ node, incarnation: 1, seq: 1, kind: 'mutex.entered', trueUs: fromUs } as ConsoleEvent);
+    source.lanes.take({ node, incarnation: 1, seq: 1, kind: 'mutex.exited', trueUs: toUs } as ConsoleEvent);
   };
   inside(1, 10, 100);
   inside(2, 20, 30);
@@ -54,7 +54,7 @@ it('draws the lane of a killed node up to its last message, and not up to those 
     ['node.silent', 100, 1],
     ['node.started', 300, 2],
   ] as const;
-  for (const [kind, trueUs, incarnation] of told) source.lanes.take({ node: 1, incarnation, seq: 1, kind, trueUs } as HistoryEvent);
+  for (const [kind, trueUs, incarnation] of told) source.lanes.take({ node: 1, incarnation, seq: 1, kind, trueUs } as ConsoleEvent);
   const sent = [
     [1, 150],
     [3, 200],

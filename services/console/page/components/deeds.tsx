@@ -1,6 +1,6 @@
 /** What the selected node did last, up to the playhead's instant, and why it did the last of it. */
 import { signal } from '@preact/signals';
-import type { HistoryEvent } from '../../live-frames.ts';
+import type { ConsoleEvent } from '../../live-frames.ts';
 import { timeOfDay } from '../format.ts';
 import { east, store } from '../model.ts';
 import { useInstant } from '../use-playhead.ts';
@@ -17,7 +17,7 @@ export const givesReasons = signal(true);
 export const nameOf = (id: unknown): string => store.hello.peek()?.cluster.find((node) => node.id === id)?.name ?? `node ${String(id)}`;
 
 /** The reason for an event, with the message that had just arrived. */
-export function reasonFor(event: HistoryEvent): string | undefined {
+export function reasonFor(event: ConsoleEvent): string | undefined {
   const { node, trueUs } = event;
   const cause = store.messages
     .between(trueUs, trueUs)

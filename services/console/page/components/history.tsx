@@ -1,7 +1,7 @@
 /** The history as a table: filtered, read back from the playhead, and saved for other programs. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import type { HistoryEvent } from '../../live-frames.ts';
+import type { ConsoleEvent } from '../../live-frames.ts';
 import { choose } from '../choice.ts';
 import { span, timeOfDay } from '../format.ts';
 import { east, everybody, store } from '../model.ts';
@@ -19,7 +19,7 @@ const spare = 6;
 const renewMs = 1_000;
 
 const wordsOf = {
-  event: (event: HistoryEvent): string => describe(event, nameOf)?.text ?? why(event, { nameOf, cause: undefined, setup: null }) ?? '',
+  event: (event: ConsoleEvent): string => describe(event, nameOf)?.text ?? why(event, { nameOf, cause: undefined, setup: null }) ?? '',
   message: ({ to, delayUs, fate }: Message): string => `to ${nameOf(to)}, ${fate === 'received' ? `arrived after ${span(delayUs)}` : fate}`,
 };
 

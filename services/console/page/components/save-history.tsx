@@ -71,7 +71,7 @@ async function exportSpan(name: FormatName, fromUs: number, toUs: number): Promi
   const { events: fetched, header, completeUntilUs = toUs } = await historyOf(name === 'svg' ? 0 : fromUs, toUs);
   // The playhead runs ahead of a stalled node for a moment.
   const untilUs = Math.min(toUs, completeUntilUs);
-  const events = fetched.filter(({ trueUs }) => trueUs <= untilUs) as unknown as readonly HistoryEvent[];
+  const events = fetched.filter(({ trueUs }) => trueUs <= untilUs) as HistoryEvent[];
   if (!events.some(({ trueUs }) => trueUs >= fromUs)) throw new Error('Nothing happened in that time. Choose a longer one.');
   if (name === 'jsonl') return { text: writeHistorySpan({ header, events, untilUs }).trimEnd() };
   const nodes = everybody.peek();

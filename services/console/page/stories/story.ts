@@ -2,7 +2,7 @@
  * A story is told at the cluster that runs, station by station: what is asked of the class, what is then done, and what came of it. Nothing
  * that is said of an outcome is written down beforehand: names, times and numbers are read off the history.
  */
-import type { HistoryEvent, SetupView, StateView } from '../../live-frames.ts';
+import type { ConsoleEvent, SetupView, StateView } from '../../live-frames.ts';
 import type { Deed } from '../components/operate/deeds.ts';
 import type { View } from '../place.ts';
 import type { Question } from '../questions.ts';
@@ -25,7 +25,7 @@ export interface Seen {
   readonly now: StateView;
   readonly nowUs: number;
   /** In the order of true time. */
-  readonly told: readonly HistoryEvent[];
+  readonly told: readonly ConsoleEvent[];
   readonly nameOf: (id: unknown) => string;
 }
 
@@ -71,12 +71,12 @@ export function first(
   { told, nameOf }: Seen,
   kind: string,
   of?: string,
-  is: (event: HistoryEvent) => boolean = () => true,
-): HistoryEvent | undefined {
+  is: (event: ConsoleEvent) => boolean = () => true,
+): ConsoleEvent | undefined {
   return told.find((event) => event.kind === kind && (of === undefined || nameOf(event.node) === of) && is(event));
 }
 
-export const at = (event: HistoryEvent | undefined, says: (event: HistoryEvent) => string): Reached | undefined =>
+export const at = (event: ConsoleEvent | undefined, says: (event: ConsoleEvent) => string): Reached | undefined =>
   event && { atUs: event.trueUs, says: says(event) };
 
 /** As things are, without anything that has to happen. */
@@ -85,4 +85,4 @@ export const asItIs = (ahead: string, says: (seen: Seen) => string): Station => 
   reached: (seen) => ({ atUs: seen.nowUs, says: says(seen) }),
 });
 
-export const termNumber = (event: HistoryEvent): number => (event.term as { readonly number: number }).number;
+export const termNumber = (event: ConsoleEvent): number => (event.term as { readonly number: number }).number;

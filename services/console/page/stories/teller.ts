@@ -5,7 +5,6 @@
  * where the station was reached, until somebody goes on.
  */
 import { effect } from '@preact/signals';
-import type { StateView } from '../../live-frames.ts';
 import { nameOf } from '../components/deeds.tsx';
 import { armed, send } from '../components/operate/operator.ts';
 import { story as named, prefersStillness, store, view } from '../model.ts';
@@ -29,7 +28,7 @@ const newestUs = (): number => moments.last?.atUs ?? 0;
 export const nextStation = ({ story, reached }: Telling): Station | undefined => story.stations[reached.length];
 
 export function begin(story: Story): void {
-  const cast = castOf(moments.last?.state ?? ({ nodes: [], leader: null, setup: null } as unknown as StateView));
+  const cast = moments.last && castOf(moments.last.state);
   if (cast === undefined) return;
   isChoosing.value = false;
   view.value = story.view;

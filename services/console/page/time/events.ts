@@ -1,20 +1,20 @@
 /** What nodes told in the last minutes, in the order of true time, and the way from one thing that happened to the next. */
-import type { HistoryEvent } from '../../live-frames.ts';
+import type { ConsoleEvent } from '../../live-frames.ts';
 import type { Messages } from './messages.ts';
 import { Series } from './series.ts';
 
 const most = 20_000;
-const instant = ({ trueUs }: HistoryEvent): number => trueUs;
+const instant = ({ trueUs }: ConsoleEvent): number => trueUs;
 
 export class Events {
   readonly all = new Series(instant, 500);
 
-  take(event: HistoryEvent): void {
+  take(event: ConsoleEvent): void {
     this.all.insert(event);
     this.all.forget(0, most);
   }
 
-  between(fromUs: number, toUs: number): readonly HistoryEvent[] {
+  between(fromUs: number, toUs: number): readonly ConsoleEvent[] {
     return this.all.between(fromUs - 1, toUs);
   }
 

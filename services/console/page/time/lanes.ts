@@ -6,7 +6,7 @@
  */
 
 import { isNote } from '../../../../shared/history.ts';
-import type { HistoryEvent, StateView } from '../../live-frames.ts';
+import type { ConsoleEvent, StateView } from '../../live-frames.ts';
 import { worded } from '../faults.ts';
 import { term, token } from '../format.ts';
 import { lastUpTo, rememberedUs } from './series.ts';
@@ -116,7 +116,7 @@ export class Lanes {
     }
   }
 
-  take(event: HistoryEvent): void {
+  take(event: ConsoleEvent): void {
     const { node, kind, trueUs } = event;
     this.version += 1;
     this.uptoUs = trueUs;

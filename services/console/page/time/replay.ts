@@ -1,5 +1,5 @@
 /** Which part of true time to show again, to see how something came about: at the slow speed of the transport bar by which it lasts nearest to eight seconds. */
-import type { HistoryEvent } from '../../live-frames.ts';
+import type { ConsoleEvent } from '../../live-frames.ts';
 import { speeds } from './playback.ts';
 
 export interface Replay {
@@ -19,7 +19,7 @@ const goneUs = 500_000;
 const ends: ReadonlySet<string> = new Set(['node.silent', 'node.stopped']);
 
 /** `told` are the events before and around `atUs`, in the order of true time. */
-export function replayOf(atUs: number, told: readonly HistoryEvent[]): Replay {
+export function replayOf(atUs: number, told: readonly ConsoleEvent[]): Replay {
   const before = told.filter(({ trueUs }) => trueUs <= atUs && trueUs >= atUs - electionUs);
   const elected = before.some(({ kind, trueUs }) => kind === 'election.elected' && trueUs >= atUs - aroundUs);
   const newest = (kinds: ReadonlySet<string>, withinUs: number) =>

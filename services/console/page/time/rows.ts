@@ -1,5 +1,5 @@
 /** The history as rows of a table, the newest first: what nodes told, and single messages beside it. */
-import type { HistoryEvent } from '../../live-frames.ts';
+import type { ConsoleEvent } from '../../live-frames.ts';
 import type { Message } from './messages.ts';
 import type { Series } from './series.ts';
 
@@ -8,7 +8,7 @@ export interface Row {
   readonly node: number;
   readonly kind: string;
   readonly text: string;
-  readonly event?: HistoryEvent;
+  readonly event?: ConsoleEvent;
   readonly message?: Message;
 }
 
@@ -17,10 +17,10 @@ const most = 2_000;
 
 /** What was sent after `toUs`, or is not wanted, is left out. */
 export function rowsOf(
-  events: Series<HistoryEvent>,
+  events: Series<ConsoleEvent>,
   messages: Series<Message> | undefined,
   toUs: number,
-  wordsOf: { event(event: HistoryEvent): string; message(message: Message): string },
+  wordsOf: { event(event: ConsoleEvent): string; message(message: Message): string },
   isWanted: (row: Row) => boolean,
 ): readonly Row[] {
   const rows: Row[] = [];

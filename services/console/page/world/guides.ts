@@ -3,7 +3,7 @@
  * a sheet of the same name in `docs/guide`, for a class with a real cluster.
  */
 
-import type { HistoryEvent, StateView } from '../../live-frames.ts';
+import type { ConsoleEvent, StateView } from '../../live-frames.ts';
 import { algorithm, senderOf } from '../algorithms.ts';
 import { span } from '../format.ts';
 import type { Outcome } from './outcome.ts';
@@ -12,12 +12,12 @@ export interface Seen {
   readonly outcome: Outcome;
   /** Every tenth of a second. */
   readonly states: readonly StateView[];
-  readonly told: readonly HistoryEvent[];
+  readonly told: readonly ConsoleEvent[];
 }
 
 export interface Station {
   readonly says: string;
-  readonly reached: (event: HistoryEvent, nameOf: (id: number) => string) => boolean;
+  readonly reached: (event: ConsoleEvent, nameOf: (id: number) => string) => boolean;
 }
 
 export interface Guide {
@@ -33,10 +33,10 @@ export interface Guide {
 }
 
 const kind =
-  (wanted: string, of?: string, also: (event: HistoryEvent) => boolean = () => true): Station['reached'] =>
+  (wanted: string, of?: string, also: (event: ConsoleEvent) => boolean = () => true): Station['reached'] =>
   (event, nameOf) =>
     event.kind === wanted && (of === undefined || nameOf(event.node) === of) && also(event);
-const wins = (event: HistoryEvent): boolean => event.leader === event.node;
+const wins = (event: ConsoleEvent): boolean => event.leader === event.node;
 const clockOf = (state: StateView | undefined, name: string) => state?.nodes.find((node) => node.name === name)?.clock;
 /** Messages that arrived of one algorithm. */
 const delivered = ({ outcome }: Seen, name: string): number =>
@@ -210,9 +210,9 @@ export const afterUs = 2_000;
 /** When each station is reached, one after the other; those that never are, are left out. */
 export function instantsOf(
   { stations }: Guide,
-  told: readonly HistoryEvent[],
+  told: readonly ConsoleEvent[],
   nameOf: (id: number) => string,
-): readonly { readonly atUs: number; readonly station: Station; readonly event: HistoryEvent }[] {
+): readonly { readonly atUs: number; readonly station: Station; readonly event: ConsoleEvent }[] {
   let from = 0;
   return stations.flatMap((station) => {
     const place = told.findIndex((event, i) => i >= from && station.reached(event, nameOf));

@@ -11,7 +11,7 @@ import { assumedBy, type Scenario } from '../../../../shared/scenario.ts';
 import { type Duration, later, milliseconds, type TrueTime } from '../../../../shared/time.ts';
 import { delaysOf, electionOf, mutexOf } from '../../../../shared/tuning.ts';
 import { structureOf } from '../../../../shared/view.ts';
-import type { HelloFrame, ServerFrame, SetupView, HistoryEvent as Told, VerdictView } from '../../live-frames.ts';
+import type { ConsoleEvent, HelloFrame, ServerFrame, SetupView, VerdictView } from '../../live-frames.ts';
 import { ControlRoom } from '../../room/control-room.ts';
 import { parted, shownOf } from '../../room/shown.ts';
 import type { Watched } from '../../room/watched.ts';
@@ -90,7 +90,7 @@ export class Listener {
       room.hear(node, { type: 'hello', bootId: 'browser', name, role, incarnation, trueUs, ...(setup && { setup }) }, trueUs);
     }
     // A simulated cluster numbers its events over all nodes, as a control room does, and a real node its own.
-    room.hear(node, { type: 'events', events: [{ ...event, seq: node.seq + 1 } as unknown as Told] }, trueUs);
+    room.hear(node, { type: 'events', events: [{ ...event, seq: node.seq + 1 }] }, trueUs);
     if (event.kind !== 'node.stopped') return;
     this.vouch(node, trueUs);
     room.lost(node);
@@ -132,7 +132,7 @@ export class Listener {
   }
 
   /** What was told of a span of true time, with single messages and lines of clocks. */
-  between(fromUs: number, toUs: number): readonly Told[] {
+  between(fromUs: number, toUs: number): readonly ConsoleEvent[] {
     return this.room.history.between(fromUs, toUs, 0, Number.POSITIVE_INFINITY).events;
   }
 

@@ -1,7 +1,7 @@
 /** What the page and its worker say to each other. */
 import type { HistoryFile, HistoryHeader } from '../../../../shared/formats/history.ts';
 import type { RunInfo } from '../../../../shared/formats/run-record.ts';
-import type { HistoryEvent, ServerFrame } from '../../live-frames.ts';
+import type { ConsoleEvent, ServerFrame } from '../../live-frames.ts';
 import type { Experiment } from './experiment.ts';
 import type { Outcome } from './outcome.ts';
 import type { Found, Wanted } from './search.ts';
@@ -40,4 +40,4 @@ export type FromWorker =
   | { readonly is: 'frames'; readonly run: number; readonly uptoUs: number; readonly frames: readonly ServerFrame[] }
   | { readonly is: 'over'; readonly run: number; readonly outcome: Outcome }
   | { readonly is: 'wrong'; readonly run: number; readonly errors: readonly string[] }
-  | { readonly is: 'history'; readonly ask: number; readonly events: readonly HistoryEvent[]; readonly header: HistoryHeader<RunInfo> };
+  | { readonly is: 'history'; readonly ask: number; readonly events: readonly ConsoleEvent[]; readonly header: HistoryHeader<RunInfo> };

@@ -2,7 +2,7 @@
 import type { HistoryHeader } from '../../../../shared/formats/history.ts';
 import type { RunInfo } from '../../../../shared/formats/run-record.ts';
 import type { Judgement, Run } from '../../../../shared/scenario.ts';
-import type { HistoryEvent, ServerFrame } from '../../live-frames.ts';
+import type { ConsoleEvent, ServerFrame } from '../../live-frames.ts';
 
 export interface Played {
   readonly uptoUs: number;
@@ -16,5 +16,5 @@ export interface Played {
   /** The next tenth of a second, and what a page is told of it. */
   tick(): readonly ServerFrame[];
   /** All that was told of a span of true time. */
-  between(fromUs: number, toUs: number): readonly HistoryEvent[];
+  between(fromUs: number, toUs: number): readonly ConsoleEvent[];
 }

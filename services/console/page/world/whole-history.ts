@@ -1,15 +1,15 @@
 /** The history of a run that ends: all of it, as objects, where a control room that runs for weeks keeps text within a budget. */
-import type { HistoryEvent } from '../../live-frames.ts';
+import type { ConsoleEvent } from '../../live-frames.ts';
 import type { HistoryPage, Kept } from '../../room/history-ring.ts';
 
 export class WholeHistory implements Kept {
-  readonly #events: HistoryEvent[] = [];
+  readonly #events: ConsoleEvent[] = [];
 
   get newest(): number {
     return this.#events.length;
   }
 
-  append(event: HistoryEvent): void {
+  append(event: ConsoleEvent): void {
     this.#events.push({ ...event, seq: this.newest + 1 });
   }
 

@@ -93,7 +93,8 @@ export const freeze = (node: string): Deed => ({
 /** `choice`: `election=ring`, `mutex=off`. */
 export function change(choice: Readonly<Record<string, string>>, { setup }: Pick<StateView, 'setup'>): Deed {
   const args = Object.entries(choice).map(([part, name]) => `${part}=${name}`);
-  const before = Object.keys(choice).map((part) => `${part}=${(setup as unknown as Record<string, string | null>)?.[part] ?? 'off'}`);
+  const current: Readonly<Record<string, string | number | null>> = { ...setup };
+  const before = Object.keys(choice).map((part) => `${part}=${current[part] ?? 'off'}`);
   const undo = setup === null ? undefined : { label: 'As before', deed: { verb: 'switch', args: before, says: `Runs ${before.join(', ')} again` } };
   return { verb: 'switch', args, says: `Runs ${args.join(', ')} now`, guarded: 'always', undo };
 }
