@@ -164,7 +164,7 @@ function simulator(experiment: Experiment, seed: number, observe: (event: Histor
 function configOf(experiment: Experiment): NodeConfig {
   const { samples, attempts, acceptWithin, leastDelay, estimator, average, gamma, clock } = experiment;
   const rho = rhoOf(experiment);
-  const period = sum(seconds(1), longestReading(experiment));
+  const period = periodOf({ ...experiment, clock: 'cristian' });
   return {
     role: 'member',
     clock,
@@ -181,7 +181,10 @@ const rhoOf = ({ drift }: Experiment): Ppm => ppm(Math.max(50, Math.abs(drift)))
 
 const longestReading = ({ attempts }: Experiment): Duration => (attempts * answerWithin) as Duration;
 
-const spanOf = (e: Experiment): Duration => e.span ?? (e.clock === 'cristian' ? sum(cristianDefaults.settle, longestReading(e)) : seconds(60));
+/** The time from one reading or round to the next. */
+export const periodOf = (e: Experiment): Duration => (e.clock === 'cristian' ? sum(seconds(1), longestReading(e)) : berkeleyPeriod);
+
+export const spanOf = (e: Experiment): Duration => e.span ?? (e.clock === 'cristian' ? sum(cristianDefaults.settle, longestReading(e)) : seconds(60));
 
 /** The lowest members lie, each by another second. */
 const liesOf = ({ liars }: Experiment): readonly Lie[] => Array.from({ length: liars }, (_, i) => ({ from: nodeId(i + 1), by: seconds(i + 1) }));

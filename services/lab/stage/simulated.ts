@@ -13,7 +13,8 @@ export interface Limits {
   readonly steps: number;
 }
 
-const defaultLimits: Limits = { heapBytes: getHeapStatistics().heap_size_limit, steps: 200_000_000 };
+export const maxSteps = 200_000_000;
+const defaultLimits: Limits = { heapBytes: getHeapStatistics().heap_size_limit, steps: maxSteps };
 /** Node's limit includes the space for new objects, and the checkers need room too. */
 const usableShareOfHeap = 0.85;
 const stepsBetweenHeapChecks = 1_024;

@@ -5,6 +5,7 @@ import { type MeasuredElection, measureElection } from '../../../shared/sim/meas
 import { type Duration, milliseconds } from '../../../shared/time.ts';
 import { isVariant, whichIsSafe } from '../../../shared/wire.ts';
 import { exitCodes, Failure } from '../failure.ts';
+import { checkElectionSize } from './simulate-size.ts';
 
 export interface ElectionFlags {
   readonly election?: Algorithm;
@@ -29,7 +30,9 @@ export function simulateElection(flags: ElectionFlags): readonly [MeasuredElecti
   const dead = initiators.find((id) => down.includes(id));
   if (dead !== undefined) throw usage(`--initiators: ${dead} is down, and notices nothing`);
   if (initiators.length === 0) throw usage('--down: somebody must be left to notice');
-  const measured = measureElection({ algorithm: election, mode, nodes, down, initiators, delay, loss, span: flags.for, runs, seed });
+  const experiment = { algorithm: election, mode, nodes, down, initiators, delay, loss, span: flags.for, runs, seed };
+  checkElectionSize(experiment);
+  const measured = measureElection(experiment);
   return [measured, told(measured)];
 }
 

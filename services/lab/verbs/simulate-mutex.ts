@@ -6,6 +6,7 @@ import { fifoLocks, locksOn } from '../../../shared/node/catalogue.ts';
 import { type MeasuredMutex, measureMutex, type Times } from '../../../shared/sim/measure-mutex.ts';
 import { type Duration, milliseconds } from '../../../shared/time.ts';
 import { exitCodes, Failure } from '../failure.ts';
+import { checkMutexSize } from './simulate-size.ts';
 
 export interface MutexFlags {
   readonly mutex?: MutexAlgorithm;
@@ -38,7 +39,9 @@ export function simulateMutex(flags: MutexFlags): readonly [MeasuredMutex, reado
     throw usage('--quorums plane: there is one for 7 or 13 members');
   const workload = { think: flags.think ?? 'saturated', shortest: section, longest: section } as const;
   const lock = { algorithm, workload, tree, quorums, yields, onCrash, links };
-  const measured = measureMutex({ lock, nodes, down, entries, delay, loss, runs, seed });
+  const experiment = { lock, nodes, down, entries, delay, loss, runs, seed };
+  checkMutexSize(experiment, section, flags.think);
+  const measured = measureMutex(experiment);
   return [measured, told(measured, algorithm)];
 }
 

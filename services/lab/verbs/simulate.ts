@@ -13,6 +13,7 @@ import { exitCodeOf, exitCodes, Failure } from '../failure.ts';
 import { delay, duration, idle, ids, real, seed, span, whole } from '../options.ts';
 import { type ElectionFlags, simulateElection } from './simulate-election.ts';
 import { type MutexFlags, simulateMutex } from './simulate-mutex.ts';
+import { checkClockSize } from './simulate-size.ts';
 
 interface ClockFlags {
   readonly clock: ClockRule;
@@ -151,7 +152,7 @@ function simulateClock(flags: ClockFlags): readonly [Measured, readonly string[]
   const nodes = flags.nodes ?? (flags.clock === 'cristian' ? 2 : 5);
   if (nodes < 2) throw new Failure('--nodes must be at least 2: one clock alone needs no synchronisation', exitCodes.usage);
   if (flags.liars >= nodes) throw new Failure(`--liars must be less than the ${nodes} nodes there are`, exitCodes.usage);
-  const measured = measure({
+  const experiment = {
     ...flags,
     delay: flags.delay ?? uniform(milliseconds(5), milliseconds(25)),
     nodes,
@@ -162,7 +163,9 @@ function simulateClock(flags: ClockFlags): readonly [Measured, readonly string[]
     drift: ppm(flags.drift),
     offset: flags.offset ?? none,
     span: flags.for,
-  });
+  };
+  checkClockSize(experiment);
+  const measured = measure(experiment);
   return [measured, told(measured)];
 }
 
