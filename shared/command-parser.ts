@@ -1,6 +1,6 @@
 /**
- * The parser of commands for a cluster, such as `kill master --for 3s`. Timelines and the HTTP API use it for every fault and
- * request. The command line uses it for link faults and for faults inside a node, and commander for its other commands.
+ * The parser of commands for a cluster, such as `kill master --for 3s`. The command line, timelines and the HTTP API use it for
+ * every fault and request.
  *
  * A duration may be given by `--for` or as the last argument, and `--message KIND` as `message=KIND`. Commands, options, and the names of nodes,
  * algorithms and messages match in any letter case.

@@ -1,6 +1,5 @@
 /** How the command line reads its values: each reader says what is allowed, and commander turns that into exit code 2. */
 import { type Command, InvalidArgumentError } from 'commander';
-import { isSpell } from '../../shared/faults/deed-text.ts';
 import { constant, type Delay, delayExamples, parseDelay } from '../../shared/faults/delay.ts';
 import { didYouMean, listChoices, matchName, suggestNames } from '../../shared/names.ts';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
@@ -58,13 +57,6 @@ export function ids(text: string): readonly number[] {
 
 /** Whom each member asks, the first one first: `1,2,3/2,3/3`. */
 export const quorums = (text: string): readonly (readonly NodeId[])[] => text.split('/').map((asked) => ids(asked).map(nodeId));
-
-/** How long something that is done to a live cluster may last. */
-export function spell(text: string): Duration {
-  const lasts = parseDuration(text);
-  if (!isSpell(lasts)) throw durationError(text, 'a time such as 30s, up to 10min');
-  return lasts;
-}
 
 /** Several of these names, by commas. */
 export const listOf =

@@ -34,13 +34,15 @@ export async function runLab(argv: readonly string[], { out, err }: Outlets, env
     .version(version, '--version', 'print the version')
     .helpCommand('help [verb]', 'show what a verb does')
     .addHelpText('before', examples)
-    // Every verb has options: to say so of each would only push the descriptions aside.
-    .configureHelp({ subcommandTerm: (command) => new Help().subcommandTerm(command).replace(' [options]', '') })
+    // Every verb has options: to say so of each would only push the descriptions aside. Aliases are old names, and are left out too.
+    .configureHelp({ subcommandTerm: (command) => new Help().subcommandTerm(command).replace(/\|\S+| \[options\]/g, '') })
     .exitOverride()
     .configureOutput({ writeOut: out, writeErr: err })
     .showHelpAfterError('Try --help.');
   await registerVerbs(program, isRunByNpm(env) ? undefined : argv[0]);
   acceptAnyCase(program);
+  // The shared parser decides which arguments a cluster command takes.
+  for (const command of program.commands) if (commandNames.includes(command.name())) command.allowExcessArguments();
   try {
     const eaten = eatenByNpm(program, argv, env);
     if (eaten !== undefined) throw new Failure(eaten, exitCodes.usage);
@@ -64,7 +66,8 @@ export async function runLab(argv: readonly string[], { out, err }: Outlets, env
  * is unknown.
  */
 function asked(program: Command, argv: readonly string[]): readonly string[] {
-  const verbOf = (word: string): string | undefined => program.commands.find((command) => command.name() === word.toLowerCase())?.name();
+  const verbOf = (word: string): string | undefined =>
+    program.commands.find((command) => [command.name(), ...command.aliases()].includes(word.toLowerCase()))?.name();
   const [first, second, ...rest] = argv;
   if (first === undefined) return argv;
   if (first !== 'help' || second === undefined) return [verbOf(first) ?? first, ...argv.slice(1)];
@@ -72,10 +75,11 @@ function asked(program: Command, argv: readonly string[]): readonly string[] {
   return verb === undefined ? argv.slice(1) : [first, verb, ...rest];
 }
 
-/** Joins a value that the shell split, such as `6 s`. The parser itself joins the arguments of `lie`, because that needs the names of the nodes. */
+/** Joins a value that the shell split, such as `6 s`, and writes options in lower case. The parser itself joins the arguments of `lie`, because that needs the names of the nodes. */
 function joinValues(argv: readonly string[]): readonly string[] {
-  const [verb = '', ...rest] = argv;
+  const [verb = '', ...typed] = argv;
   if (!commandNames.includes(verb)) return argv;
+  const rest = typed.map((word) => word.replace(/^--[^=]+/, (option) => option.toLowerCase()));
   const firstOption = rest.findIndex((word) => word.startsWith('--'));
   const from = verb !== 'lie' ? 0 : firstOption < 0 ? rest.length : firstOption;
   return [verb, ...rest.slice(0, from), ...joinWords(rest.slice(from))];

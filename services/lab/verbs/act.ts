@@ -1,15 +1,15 @@
 /** `lockstep kill`, `restart`, `pause` and so on: done to a node from outside, whether it is a process or a container. */
 import { setTimeout as passed } from 'node:timers/promises';
 import type { Command } from 'commander';
-import { endOf, type NodeDeed } from '../../../shared/faults/deeds.ts';
+import { endOf } from '../../../shared/faults/deeds.ts';
 import { nodeSentence } from '../../../shared/faults/sentences.ts';
 import type { Duration } from '../../../shared/time.ts';
 import type { OutsideVerb } from '../../console/outside.ts';
 import { Failure, misused } from '../failure.ts';
 import { interruption } from '../interrupts.ts';
-import { spell } from '../options.ts';
 import type { Cluster } from '../running/find.ts';
 import { type LiveFlags, live, onCluster } from './live.ts';
+import { typedCommand } from './typed-command.ts';
 
 const described: Readonly<Record<OutsideVerb, string>> = {
   kill: 'end a node at once, as a power cut would',
@@ -21,31 +21,29 @@ const described: Readonly<Record<OutsideVerb, string>> = {
 };
 const spells: readonly OutsideVerb[] = ['kill', 'wipe', 'pause'];
 
-interface Flags extends LiveFlags {
-  readonly for?: Duration;
-}
-
 export function registerActs(program: Command): void {
   for (const [verb, what] of Object.entries(described) as [OutsideVerb, string][]) {
     const command = program.command(verb).description(what).argument('<node>', 'the name or the id of a node, or console');
-    if (spells.includes(verb)) command.option('--for <time>', 'undo it after so long, up to ten minutes, and wait for that', spell);
-    live(command.addHelpText('before', examples(verb))).action((asked: string, flags: Flags) =>
-      onCluster(flags, async (cluster, meanwhile) => {
-        const node = cluster.nameOf(asked);
+    if (spells.includes(verb)) command.option('--for <time>', 'undo it after so long, up to ten minutes, and wait for that');
+    live(command.addHelpText('before', examples(verb))).action((_: string, flags: LiveFlags) => {
+      const typed = typedCommand<OutsideVerb>(command);
+      const lasts = 'lasts' in typed ? typed.lasts : undefined;
+      return onCluster(flags, async (cluster, meanwhile) => {
+        const node = cluster.nameOf(typed.node);
         if (verb === 'wipe' && node === 'console') throw misused('the control room keeps nothing on a disk');
-        const deed = { verb, node, ...(flags.for === undefined ? {} : { lasts: flags.for }) } as NodeDeed<string>;
-        await act(cluster, verb, node, flags.for);
+        const deed = { ...typed, node };
+        await act(cluster, verb, node, lasts);
         const end = endOf(deed);
-        if (end === undefined || flags.for === undefined || cluster.undoTimedFaults === undefined)
+        if (end === undefined || lasts === undefined || cluster.undoTimedFaults === undefined)
           return { said: { verb, node }, text: `${node} ${nodeSentence(deed)}` };
         meanwhile(`${node} ${nodeSentence(deed)}`);
-        await passedOrInterrupted(flags.for);
+        await passedOrInterrupted(lasts);
         const [undone] = await cluster.undoTimedFaults();
         if (undone?.ok === false) throw new Failure(undone.error ?? `${end.verb} ${node} failed`);
         const outcome = undone?.remains ? `stays ${verb === 'pause' ? 'paused' : 'down'}: another fault lasts longer` : nodeSentence(end);
-        return { said: { verb, node, lastedUs: flags.for }, text: `${node} ${outcome}` };
-      }),
-    );
+        return { said: { verb, node, lastedUs: lasts }, text: `${node} ${outcome}` };
+      });
+    });
   }
 }
 

@@ -64,15 +64,11 @@ export function registerDisturbances(program: Command): void {
       // A negative value is no option.
       .allowUnknownOption();
     if (optionsOf(verb).includes('for')) command.option('--for <time>', 'how long, up to ten minutes, such as 30s');
-    live(command).action(async (node: string, ...rest: unknown[]) => {
-      const values = rest
-        .slice(0, -2)
-        .flat()
-        .filter((value) => value !== undefined)
-        .map(String);
+    live(command).action(async (node: string) => {
+      const values = command.args.slice(1);
       const unknown = values.find((value) => /^-\D/.test(value));
       if (unknown !== undefined) command.error(`error: unknown option '${unknown}'`);
-      const flags = rest.at(-2) as LiveFlags & { readonly for?: string };
+      const flags = command.opts<LiveFlags & { readonly for?: string }>();
       await onCluster(flags, ({ console }) => disturb(console, verb, node, values, flags.for));
     });
   }

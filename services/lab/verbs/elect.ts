@@ -6,6 +6,7 @@ import { Failure } from '../failure.ts';
 import { fetchState, type Place } from '../running/console-client.ts';
 import { eventually } from '../running/wait.ts';
 import { type Done, type LiveFlags, live, nodeNamed, onCluster, order } from './live.ts';
+import { typedCommand } from './typed-command.ts';
 
 const examples = `
 Examples:
@@ -24,7 +25,10 @@ export function registerElect(program: Command): void {
       .description('let a member call for an election, and say who won')
       .addHelpText('before', examples)
       .option('--from <node>', 'the name or the id of the member (default: the lowest that is up)'),
-  ).action((flags: LiveFlags & { readonly from?: string }) => onCluster(flags, ({ console }) => elect(console, flags.from)));
+  ).action((flags: LiveFlags, command: Command) => {
+    const { node } = typedCommand<'elect'>(command);
+    return onCluster(flags, ({ console }) => elect(console, node));
+  });
 }
 
 async function elect(console: Place, from: string | undefined): Promise<Done> {

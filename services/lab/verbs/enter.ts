@@ -2,12 +2,12 @@
 import type { Command } from 'commander';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { formatToken } from '../../../shared/protocol.ts';
-import { type Duration, format, seconds } from '../../../shared/time.ts';
+import { type Duration, format, parseDuration, seconds } from '../../../shared/time.ts';
 import { Failure } from '../failure.ts';
-import { duration } from '../options.ts';
 import { fetchHistory, fetchState, newestEvent, type Place } from '../running/console-client.ts';
 import { eventually } from '../running/wait.ts';
 import { type Done, type LiveFlags, live, nodeNamed, onCluster, order } from './live.ts';
+import { typedCommand } from './typed-command.ts';
 
 const examples = `
 Examples:
@@ -26,10 +26,12 @@ export function registerEnter(program: Command): void {
       .description('let a member take the critical section; fails where its write is refused')
       .addHelpText('before', examples)
       .argument('<node>', 'the name or the id of a member')
-      .option('--within <time>', 'how long to wait for it to enter, and to leave (default: 60s)', duration),
-  ).action((asked: string, { within = seconds(60), ...flags }: LiveFlags & { readonly within?: Duration }) =>
-    onCluster(flags, ({ console }, meanwhile) => enter(console, asked, within / 1_000, meanwhile)),
-  );
+      .option('--within <time>', 'how long to wait for it to enter, and to leave (default: 60s)'),
+  ).action((_: string, flags: LiveFlags & { readonly within?: string }, command: Command) => {
+    const { node } = typedCommand<'enter'>(command);
+    const within = parseDuration(flags.within ?? '') ?? seconds(60);
+    return onCluster(flags, ({ console }, meanwhile) => enter(console, node, within / 1_000, meanwhile));
+  });
 }
 
 async function enter(place: Place, asked: string, withinMs: number, meanwhile: (line: string) => void): Promise<Done> {

@@ -65,7 +65,7 @@ const forTime = ['--for <time>', 'how long, up to ten minutes, such as 30s (defa
 export function registerLinks(program: Command): void {
   for (const [verb, { what, args, examples }] of Object.entries(described) as [LinkVerb, Described][]) {
     const command = withExamples(program, verb, args, what, examples);
-    if (optionsOf(verb).includes('for')) command.option(...forTime).allowExcessArguments();
+    if (optionsOf(verb).includes('for')) command.option(...forTime);
     if (verb === 'partition') command.option('--one-way', 'cut only what the first side says to the second');
     if (optionsOf(verb).includes('message'))
       command.option('--message <kind>', 'only messages of this kind, such as bully.ok').option('--nth <n>', 'only the nth of them from now on');

@@ -1,24 +1,21 @@
 /** `lockstep nemesis` looses random misfortunes on the running cluster, and `lockstep profile` lets a node live as a phone or a laptop does. */
 import { Argument, type Command, Option } from 'commander';
+import type { FaultPlan } from '../../../shared/command-parser.ts';
 import { isLinkDeed } from '../../../shared/faults/deeds.ts';
-import { type Misfortune, type Misfortunes, misfortunes } from '../../../shared/faults/nemesis.ts';
-import { livingAs, type Profile, profiles } from '../../../shared/faults/profiles.ts';
+import { misfortunes } from '../../../shared/faults/nemesis.ts';
+import { profiles } from '../../../shared/faults/profiles.ts';
 import { linkSentence, nodeSentence } from '../../../shared/faults/sentences.ts';
 import { type Deed, isUse } from '../../../shared/scenario.ts';
-import { type Duration, seconds } from '../../../shared/time.ts';
-import { planFaults } from '../../../shared/timeline.ts';
+import { defaultPlanDuration, planFaults } from '../../../shared/timeline.ts';
 import { trueNow } from '../../node/clock.ts';
 import { interruption } from '../interrupts.ts';
-import { listOf, seed, spell } from '../options.ts';
 import { fetchState } from '../running/console-client.ts';
 import type { Cluster } from '../running/find.ts';
 import { carryOut } from '../stage/timeline.ts';
 import { type Done, type LiveFlags, live, nodeNamed, onCluster } from './live.ts';
+import { typedCommand } from './typed-command.ts';
 
 interface Flags extends LiveFlags {
-  readonly for: Duration;
-  readonly seed: number;
-  readonly kinds?: readonly Misfortune[];
   readonly plan?: boolean;
 }
 
@@ -29,7 +26,7 @@ Examples:
   npx lockstep nemesis --seed 7 --plan
 `;
 
-const forSoLong = (): Option => new Option('--for <time>', 'how long, up to ten minutes').argParser(spell).default(seconds(60), '60s');
+const forSoLong = (): Option => new Option('--for <time>', 'how long, up to ten minutes').default(defaultPlanDuration, '60s');
 
 export function registerNemesis(program: Command): void {
   live(
@@ -37,17 +34,11 @@ export function registerNemesis(program: Command): void {
       .command('nemesis')
       .description('loose random misfortunes on the cluster that runs; all of them are over at the end, also where it is interrupted')
       .addHelpText('before', examples)
-      .option('--seed <n>', 'same seed, same misfortunes', seed, 1)
+      .addOption(new Option('--seed <n>', 'same seed, same misfortunes').default(1))
       .addOption(forSoLong())
-      .option('--kinds <names>', `by commas, of ${misfortunes.join(', ')}`, listOf(misfortunes))
+      .option('--kinds <names>', `by commas, of ${misfortunes.join(', ')}`)
       .option('--plan', 'say what would happen, and do nothing'),
-  ).action((flags: Flags) =>
-    onCluster(flags, async (cluster, meanwhile) => {
-      const { nodes } = await fetchState(cluster.console);
-      const plan = planFaults({ verb: 'nemesis', seed: flags.seed, lasts: flags.for, ...(flags.kinds && { kinds: flags.kinds }) }, nodes);
-      return loose(plan, flags, cluster, meanwhile);
-    }),
-  );
+  ).action((_: Flags, command: Command) => injectPlan(command));
   live(
     program
       .command('profile')
@@ -55,22 +46,21 @@ export function registerNemesis(program: Command): void {
       .addHelpText('before', '\nExamples:\n  npx lockstep profile mobile kmc\n  npx lockstep profile laptop 3 --for 2min\n')
       .addArgument(new Argument('<profile>', 'what it is to be').choices([...profiles]))
       .argument('<node>', 'the name or the id of a node')
-      .option('--seed <n>', 'when it sleeps', seed, 1)
+      .addOption(new Option('--seed <n>', 'when it sleeps').default(1))
       .addOption(forSoLong()),
-  ).action((profile: Profile, node: string, flags: Flags) =>
-    onCluster(flags, async (cluster, meanwhile) => {
-      const { name } = nodeNamed(await fetchState(cluster.console), node);
-      return loose(livingAs(profile, name, flags.for, flags.seed), flags, cluster, meanwhile);
-    }),
-  );
+  ).action((_profile: string, _node: string, _flags: Flags, command: Command) => injectPlan(command));
 }
 
-async function loose(
-  timeline: Misfortunes,
-  { for: span, seed: used, plan }: Flags,
-  cluster: Cluster,
-  meanwhile: (line: string) => void,
-): Promise<Done> {
+function injectPlan(command: Command): Promise<void> {
+  const typed = typedCommand<FaultPlan['verb']>(command);
+  const flags = command.opts<Flags>();
+  return onCluster(flags, (cluster, meanwhile) => loose(typed, flags, cluster, meanwhile));
+}
+
+async function loose(typed: FaultPlan, { plan }: Flags, cluster: Cluster, meanwhile: (line: string) => void): Promise<Done> {
+  const { seed: used, lasts: span = defaultPlanDuration } = typed;
+  const state = await fetchState(cluster.console);
+  const timeline = planFaults(typed.verb === 'profile' ? { ...typed, node: nodeNamed(state, typed.node).name } : typed, state.nodes);
   const told = timeline.map((deed) => sentence(deed));
   if (plan === true) return { said: { seed: used, plan: told }, text: [...told, `${told.length} misfortunes, none of them done`].join('\n') };
   const failed: string[] = [];

@@ -1,6 +1,7 @@
 /** `lockstep scramble`: sets the clocks of the running cluster apart again. */
 import type { Command } from 'commander';
 import { type LiveFlags, live, onCluster, order } from './live.ts';
+import { typedCommand } from './typed-command.ts';
 
 const examples = `
 Examples:
@@ -13,11 +14,13 @@ const note = 'These steps are clock faults, so clock.bound shows expected-violat
 
 export function registerScramble(program: Command): void {
   live(program.command('scramble').description('set the clocks apart again, to watch them synchronise').addHelpText('before', examples)).action(
-    (flags: LiveFlags) =>
-      onCluster(flags, async ({ console }) => {
-        const { steps = [] } = await order(console, 'scramble', []);
+    (flags: LiveFlags, command: Command) => {
+      const { verb } = typedCommand<'scramble'>(command);
+      return onCluster(flags, async ({ console }) => {
+        const { steps = [] } = await order(console, verb, []);
         const lines = steps.map(({ node, byUs }) => `${node}: clock stepped by ${byUs > 0 ? '+' : ''}${byUs / 1_000} ms`);
-        return { said: { verb: 'scramble', steps }, text: [...lines, note].join('\n') };
-      }),
+        return { said: { verb, steps }, text: [...lines, note].join('\n') };
+      });
+    },
   );
 }

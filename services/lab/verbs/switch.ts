@@ -1,11 +1,13 @@
 /** `lockstep switch`: the running cluster elects, keeps time or takes turns in another way from now on. */
 import { type Command, Option } from 'commander';
-import { switchable } from '../../../shared/node/switching.ts';
+import type { Choice } from '../../../shared/node/setup.ts';
+import { switchArguments, switchable } from '../../../shared/node/switching.ts';
 import type { SetupView } from '../../console/live-frames.ts';
 import { misused } from '../failure.ts';
 import { fetchState, type Place } from '../running/console-client.ts';
 import { eventually } from '../running/wait.ts';
 import { type LiveFlags, live, onCluster, order } from './live.ts';
+import { typedCommand } from './typed-command.ts';
 
 const examples = `
 Examples:
@@ -18,7 +20,7 @@ Examples:
 /** A member that is inside the critical section is waited for. */
 const withinMs = 10_000;
 
-type Asked = Partial<Record<keyof typeof switchable, string>>;
+type Asked = Partial<Choice>;
 
 export function registerSwitch(program: Command): void {
   live(
@@ -31,10 +33,12 @@ export function registerSwitch(program: Command): void {
       .addOption(new Option('--clock <rule>', "the members' clock rule").choices(switchable.clock))
       .addOption(new Option('--discipline <name>', 'how clocks are run that follow another').choices(switchable.discipline))
       .addOption(new Option('--mutex <name>', 'who may enter the critical section, and when').choices(switchable.mutex)),
-  ).action(({ json, project, ...asked }: Asked & LiveFlags) => {
-    if (Object.keys(asked).length === 0) throw misused('say what to switch: --election, --mode, --clock, --discipline or --mutex');
+  ).action(({ json, project, ...options }: LiveFlags, command: Command) => {
+    if (Object.keys(options).length + command.args.length === 0)
+      throw misused('say what to switch: --election, --mode, --clock, --discipline or --mutex');
+    const { choice, node } = typedCommand<'switch'>(command);
     return onCluster({ json, project }, async ({ console }) => {
-      const setup = await switched(console, asked);
+      const setup = await switched(console, choice, node);
       const { number, election, mode, clock, discipline, mutex } = setup;
       const text = `change ${number}: elections by ${election} (${mode}), clocks by ${clock} (${discipline}), critical section by ${mutex ?? 'nobody'}`;
       return { said: { verb: 'switch', setup }, text };
@@ -43,9 +47,8 @@ export function registerSwitch(program: Command): void {
 }
 
 /** Orders it, and waits until the cluster says that it is so. */
-async function switched(place: Place, asked: Asked): Promise<SetupView> {
-  const parts = Object.entries(asked).map(([part, name]) => `${part}=${name}`);
-  await order(place, 'switch', parts);
+async function switched(place: Place, asked: Asked, node: string | undefined): Promise<SetupView> {
+  await order(place, 'switch', [...(node === undefined ? [] : [node]), ...switchArguments(asked)]);
   return eventually(withinMs, 'the leader did not switch', async () => {
     const { setup } = await fetchState(place);
     return setup !== null && runs(setup, asked) ? setup : undefined;
@@ -53,4 +56,4 @@ async function switched(place: Place, asked: Asked): Promise<SetupView> {
 }
 
 const runs = (setup: SetupView, asked: Asked): boolean =>
-  (Object.keys(asked) as (keyof Asked)[]).every((part) => (setup[part] ?? 'off') === asked[part]);
+  (Object.keys(asked) as (keyof Asked)[]).every((part) => (setup[part] ?? null) === asked[part]);
