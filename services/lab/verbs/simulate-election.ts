@@ -1,11 +1,12 @@
 /** `lockstep simulate --election`: who is down, who notices, and what it costs until there is a leader, beside the closed forms. */
 import type { Algorithm, Mode } from '../../../shared/elections/config.ts';
 import { constant, type Delay } from '../../../shared/faults/delay.ts';
+import { estimateElectionSteps } from '../../../shared/sim/experiment-size.ts';
 import { type MeasuredElection, measureElection } from '../../../shared/sim/measure-election.ts';
 import { type Duration, milliseconds } from '../../../shared/time.ts';
 import { isVariant, whichIsSafe } from '../../../shared/wire.ts';
 import { exitCodes, Failure } from '../failure.ts';
-import { checkElectionSize } from './simulate-size.ts';
+import { checkSize } from './simulate-size.ts';
 
 export interface ElectionFlags {
   readonly election?: Algorithm;
@@ -31,7 +32,7 @@ export function simulateElection(flags: ElectionFlags): readonly [MeasuredElecti
   if (dead !== undefined) throw usage(`--initiators: ${dead} is down, and notices nothing`);
   if (initiators.length === 0) throw usage('--down: somebody must be left to notice');
   const experiment = { algorithm: election, mode, nodes, down, initiators, delay, loss, span: flags.for, runs, seed };
-  checkElectionSize(experiment);
+  checkSize(estimateElectionSteps(experiment), '--runs, --nodes or --for');
   const measured = measureElection(experiment);
   return [measured, told(measured)];
 }

@@ -3,10 +3,11 @@
 import { type Delay, uniform } from '../../../shared/faults/delay.ts';
 import type { MutexAlgorithm, MutexConfig } from '../../../shared/locks/config.ts';
 import { fifoLocks, locksOn } from '../../../shared/node/catalogue.ts';
+import { estimateMutexSteps } from '../../../shared/sim/experiment-size.ts';
 import { type MeasuredMutex, measureMutex, type Times } from '../../../shared/sim/measure-mutex.ts';
 import { type Duration, milliseconds } from '../../../shared/time.ts';
 import { exitCodes, Failure } from '../failure.ts';
-import { checkMutexSize } from './simulate-size.ts';
+import { checkSize } from './simulate-size.ts';
 
 export interface MutexFlags {
   readonly mutex?: MutexAlgorithm;
@@ -40,7 +41,7 @@ export function simulateMutex(flags: MutexFlags): readonly [MeasuredMutex, reado
   const workload = { think: flags.think ?? 'saturated', shortest: section, longest: section } as const;
   const lock = { algorithm, workload, tree, quorums, yields, onCrash, links };
   const experiment = { lock, nodes, down, entries, delay, loss, runs, seed };
-  checkMutexSize(experiment, section, flags.think);
+  checkSize(estimateMutexSteps(experiment, section, flags.think), '--runs, --nodes, --entries, --section or --think');
   const measured = measureMutex(experiment);
   return [measured, told(measured, algorithm)];
 }

@@ -6,6 +6,7 @@ import type { Estimator } from '../../../shared/clocks/cristian/estimators.ts';
 import { type Delay, uniform } from '../../../shared/faults/delay.ts';
 import { fifoLocks, locksOn } from '../../../shared/node/catalogue.ts';
 import type { ClockRule } from '../../../shared/node.ts';
+import { estimateClockSteps } from '../../../shared/sim/experiment-size.ts';
 import { type Measured, measure } from '../../../shared/sim/measure.ts';
 import { type Duration, milliseconds, none, ppm } from '../../../shared/time.ts';
 import { choices } from '../../../shared/wire.ts';
@@ -13,7 +14,7 @@ import { exitCodeOf, exitCodes, Failure } from '../failure.ts';
 import { delay, duration, idle, ids, real, seed, span, whole } from '../options.ts';
 import { type ElectionFlags, simulateElection } from './simulate-election.ts';
 import { type MutexFlags, simulateMutex } from './simulate-mutex.ts';
-import { checkClockSize } from './simulate-size.ts';
+import { checkSize } from './simulate-size.ts';
 
 interface ClockFlags {
   readonly clock: ClockRule;
@@ -164,7 +165,7 @@ function simulateClock(flags: ClockFlags): readonly [Measured, readonly string[]
     offset: flags.offset ?? none,
     span: flags.for,
   };
-  checkClockSize(experiment);
+  checkSize(estimateClockSteps(experiment), '--runs, --nodes or --for');
   const measured = measure(experiment);
   return [measured, told(measured)];
 }
