@@ -24,7 +24,7 @@ import {
   signedDuration,
   thinkTime,
 } from './scenario-file/values.ts';
-import type { Tuning } from './tuning.ts';
+import { parseElectionStart, type Tuning } from './tuning.ts';
 import { choices } from './wire.ts';
 
 /** A file of a later version is refused. */
@@ -51,9 +51,11 @@ const nodeList = anyForm({
 const election = mapping({
   algorithm: choice(choices.election).prefault('bully'),
   mode: choice(choices.mode).prefault('classic').describe('safe: a leader needs the votes of a majority. Only for bully.'),
-  begins: choice(['by-itself', 'when-told'])
-    .prefault('by-itself')
-    .describe('when-told: the highest member leads, and only `elect` starts an election.'),
+  begins: scalar('auto or manual', { enum: ['auto', 'manual', 'by-itself', 'when-told'] }, parseElectionStart, (text) =>
+    didYouMean(text, ['auto', 'manual']),
+  )
+    .prefault('auto')
+    .describe('manual: the highest member leads, and only `elect` starts an election. by-itself and when-told are old names.'),
   ring: nodeList.optional().describe('Every member once, in the direction of the ring. Default: ascending ids.'),
   detector: mapping({
     every: positiveDuration.prefault('250ms').describe('The time between heartbeats.'),

@@ -9,6 +9,7 @@ import { allowingFor, answeredWithin, type ElectionConfig, electionDefaults } fr
 import type { LinkDeed } from './faults/deeds.ts';
 import { type Delay, longestOf, usualOf } from './faults/delay.ts';
 import { type MutexConfig, mutexDefaults } from './locks/config.ts';
+import { matchName } from './names.ts';
 import type { ClockRule, NodeConfig, Role } from './node.ts';
 import { type Duration, longest, microseconds, none } from './time.ts';
 
@@ -82,4 +83,12 @@ export function electionOf({ election, ...network }: Network & { readonly electi
 export function mutexOf(mutex: Partial<MutexConfig>, delays: Delays = []): MutexConfig {
   const margin = microseconds(1.25 * slowest(delays, longestOf));
   return { ...mutexDefaults, leaseMargin: longest(mutexDefaults.leaseMargin, margin), ...mutex };
+}
+
+const electionStarts = { auto: 'by-itself', manual: 'when-told', 'by-itself': 'by-itself', 'when-told': 'when-told' } as const;
+
+/** Reads `auto` or `manual`, in any letter case. Histories store the old names, which are accepted too. */
+export function parseElectionStart(text: string): ElectionConfig['begins'] | undefined {
+  const name = matchName(text, Object.keys(electionStarts) as (keyof typeof electionStarts)[]);
+  return name && electionStarts[name];
 }

@@ -1,5 +1,5 @@
 /**
- * A helper on the host of the containers, `lab hands`, which may do to them what nobody inside may: it dials `/hands` with the
+ * A helper on the host of the containers, `lockstep agent`, which may do to them what nobody inside may: it dials `/agent` with the
  * operator's token, and is asked as a launcher would be. No container ever reaches the engine.
  */
 

@@ -4,7 +4,7 @@ import { type Delay, delayExamples, parseDelay } from '../../shared/faults/delay
 import { matchName } from '../../shared/names.ts';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
 import { type Duration, milliseconds, type Ppm, ppm } from '../../shared/time.ts';
-import { mutexOf } from '../../shared/tuning.ts';
+import { mutexOf, parseElectionStart } from '../../shared/tuning.ts';
 import { choices } from '../../shared/wire.ts';
 import { membersOf, parseCluster } from './cluster.ts';
 import type { TrueTimeSource } from './hosts.ts';
@@ -97,7 +97,14 @@ export const variables = {
     type: choice(choices.election).default('bully'),
     allowed: `${choices.election.slice(0, -1).join(', ')} or ${choices.election.at(-1)}`,
   },
-  ELECTION_BEGINS: { type: choice(['by-itself', 'when-told']).default('by-itself'), allowed: 'by-itself or when-told' },
+  ELECTION_BEGINS: {
+    type: z
+      .string()
+      .transform(parseElectionStart)
+      .pipe(z.enum(['by-itself', 'when-told']))
+      .default('by-itself'),
+    allowed: 'auto or manual',
+  },
   ELECTION_RING: { type: idList.optional(), allowed: 'the nodes of the ring in order: the id of each member once, with commas between' },
   MODE: { type: choice(['classic', 'safe']).default('classic'), allowed: 'classic or safe' },
   HEARTBEAT_MS: { type: duration(20, 60_000).optional(), allowed: 'milliseconds, 20 to 60000' },

@@ -24,6 +24,7 @@ export function parsePlace(fragment: string): Place {
     return Number.isFinite(value) && value > 0 ? value : undefined;
   };
   return {
+    // `overview`, its old name `room` and every unknown name give the first view.
     view: views.find((view) => view === said.get('view')) ?? 'room',
     node: said.get('node') ?? undefined,
     atUs: number('at'),
@@ -34,7 +35,7 @@ export function parsePlace(fragment: string): Place {
 }
 
 export function formatPlace({ view, node, atUs, speed, run, story }: Place): string {
-  const said = new URLSearchParams({ ...(run === undefined ? {} : { run }), view });
+  const said = new URLSearchParams({ ...(run === undefined ? {} : { run }), view: view === 'room' ? 'overview' : view });
   if (node !== undefined) said.set('node', node);
   if (atUs !== undefined) said.set('at', `${Math.round(atUs)}`);
   if (speed !== undefined && speed !== 1) said.set('speed', `${speed}`);

@@ -1,5 +1,5 @@
 /**
- * `lockstep hands`: lends the control room of a cluster in containers a hand on their host.
+ * `lockstep agent`: runs on the Docker host, and stops, starts and pauses containers for the console.
  *
  * No container reaches the engine, and so a node can be killed and paused only as far as it can do that itself. While this runs, the
  * control room asks it instead: whole containers stop and start, and a node that is paused can be resumed early.
@@ -16,8 +16,8 @@ import type { Passing } from '../running/passing.ts';
 
 const examples = `
 Examples:
-  npx lockstep hands
-  npx lockstep hands --project lockstep
+  npx lockstep agent
+  npx lockstep agent --project lockstep
   npx lockstep kill master       the same by hand, one node at a time
 `;
 
@@ -25,7 +25,8 @@ const ended = 1001;
 
 export function registerHands(program: Command): void {
   program
-    .command('hands')
+    .command('agent')
+    .alias('hands')
     .description('let the control room kill, restart, pause and resume containers, for as long as this runs')
     .addHelpText('before', examples)
     .option('--project <name>', 'containers of this Compose project, whichever folder started it (default: what this folder started)')
@@ -48,9 +49,9 @@ async function lend(project: string | undefined): Promise<void> {
 }
 
 /** Does what the control room asks until the line to it is lost; whether there was one. */
-function serve({ console: place, name }: Cluster, act: Passing['act'], leave: AbortSignal): Promise<boolean> {
-  const { consoleUrl, token } = place;
-  const socket = new WebSocket(`${consoleUrl.replace(/^http/, 'ws')}/hands`, {
+function serve(cluster: Cluster, act: Passing['act'], leave: AbortSignal, route = '/agent'): Promise<boolean> {
+  const { consoleUrl, token } = cluster.console;
+  const socket = new WebSocket(`${consoleUrl.replace(/^http/, 'ws')}${route}`, {
     headers: { authorization: `Bearer ${token}` },
     perMessageDeflate: false,
   });
@@ -59,7 +60,7 @@ function serve({ console: place, name }: Cluster, act: Passing['act'], leave: Ab
   let served = false;
   socket.on('open', () => {
     served = true;
-    console.log(`the control room can ${outsideVerbs.join(', ')} the containers of the ${name} now; Ctrl-C ends that`);
+    console.log(`the control room can ${outsideVerbs.join(', ')} the containers of the ${cluster.name} now; Ctrl-C ends that`);
   });
   socket.on('message', async (data) => {
     const { id, verb, node, lasts } = JSON.parse(String(data)) as ActMessage;
@@ -68,11 +69,16 @@ function serve({ console: place, name }: Cluster, act: Passing['act'], leave: Ab
     socket.send(JSON.stringify({ type: 'acted', id, ...result } satisfies ActedMessage), () => undefined);
   });
   return new Promise((resolve, reject) => {
-    socket.once('unexpected-response', (_, { statusCode }) => reject(new Failure(`the control room does not let this in (status ${statusCode})`)));
+    socket.once('unexpected-response', (_, { statusCode }) => {
+      // A console of version 0.1.0 has only the route /hands.
+      if (statusCode === 404 && route === '/agent') resolve(serve(cluster, act, leave, '/hands'));
+      else reject(new Failure(`the console refused the agent (status ${statusCode})`));
+      socket.terminate();
+    });
     socket.on('error', () => undefined);
     socket.once('close', (code, reason) => {
       leave.removeEventListener('abort', close);
-      if (served && code === ended && String(reason).startsWith('another')) reject(new Failure('another helper took this one’s place'));
+      if (served && code === ended && String(reason).startsWith('another')) reject(new Failure('another agent replaced this one'));
       else resolve(served);
     });
   });

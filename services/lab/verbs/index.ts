@@ -17,7 +17,7 @@ const sources: Readonly<Record<string, readonly (readonly [verbs: string, regist
     ['elect', async () => (await import('./elect.ts')).registerElect],
     ['enter', async () => (await import('./enter.ts')).registerEnter],
     ['switch', async () => (await import('./switch.ts')).registerSwitch],
-    ['hands', async () => (await import('./hands.ts')).registerHands],
+    ['agent', async () => (await import('./hands.ts')).registerHands],
   ],
   'Trouble for its clocks and processes': [
     [

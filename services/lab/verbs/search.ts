@@ -27,7 +27,7 @@ Examples:
   npx lockstep search bully --mode safe --timers 1
   npx lockstep search lamport --nodes 2 --reorder
   npx lockstep search maekawa --no-yields
-  npx lockstep search maekawa --quorums 1,2,3/2,3/3 --planted leaves-out-the-displaced
+  npx lockstep search maekawa --quorums 1,2,3/2,3/3 --mutant leaves-out-the-displaced
   npx lockstep search roucairol-carvalho --crashes 1 --json
   npx lockstep search register --unfenced
 `;
@@ -44,7 +44,7 @@ interface Flags {
   readonly reorder?: boolean;
   readonly yields: boolean;
   readonly quorums?: readonly (readonly NodeId[])[];
-  readonly planted?: string;
+  readonly mutant?: string;
   readonly unfenced?: boolean;
   readonly mode: Mode;
   readonly states: number;
@@ -66,13 +66,15 @@ export function registerSearch(program: Command): void {
     .option('--reorder', 'messages overtake others on their link')
     .option('--no-yields', "Maekawa's arbiters do not ask grants back")
     .option('--quorums <sets>', "whom each asks under Maekawa's lock, itself among them (default: a grid)", quorums)
-    .option('--planted <bug>', 'search a lock with one of its planted bugs, as `mutants` names them')
+    .option('--mutant <name>', 'search a lock with one of its deliberate bugs, as `mutants` names them')
+    .addOption(new Option('--planted <name>', 'the old name of --mutant').hideHelp().conflicts('mutant'))
     .option('--unfenced', 'the register takes every write')
     .addOption(new Option('--mode <mode>', 'how the winner of Bully comes to lead').choices(choices.mode).default('classic'))
     .addOption(new Option('--states <n>', 'give up after so many states').argParser(whole(1, 10_000_000)).default(1_000_000))
     .option('--scenario <file>', 'write the way to the violation there, as a scenario that `run` plays again')
     .option('--json', 'print one JSON object')
-    .action((name: string, flags: Flags, command: Command) => {
+    .action((name: string, { planted, ...given }: Flags & { readonly planted?: string }, command: Command) => {
+      const flags = planted === undefined ? given : { ...given, mutant: planted };
       const { timelines, ...found } = searched(name, flags);
       for (const line of idle(command, [name], listeners)) console.error(line);
       const { states, complete, violation } = found;
@@ -105,9 +107,9 @@ const listeners: Readonly<Record<string, readonly string[]>> = {
 
 function searched(name: string, { states: mostStates, mode, ...flags }: Flags): Found {
   const { nodes, crashes, losses, timers } = flags;
-  const ofLocks = Object.entries({ quorums: flags.quorums, planted: flags.planted }).find(([, value]) => value !== undefined);
+  const ofLocks = Object.entries({ quorums: flags.quorums, mutant: flags.mutant }).find(([, value]) => value !== undefined);
   if (ofLocks !== undefined && !isOneOf(choices.mutex, name)) throw misused(`--${ofLocks[0]} is for locks, and ${name} is none`);
-  if (flags.planted !== undefined && flags.scenario !== undefined) throw misused('--scenario: a scenario runs the paper without the planted bug');
+  if (flags.mutant !== undefined && flags.scenario !== undefined) throw misused('--scenario: a scenario cannot run a mutant');
   if (name === 'register') {
     const { way, ...found } = searchRegister({ nodes, crashes, fencing: flags.unfenced !== true, mostStates });
     return found;
@@ -121,8 +123,8 @@ function searched(name: string, { states: mostStates, mode, ...flags }: Flags): 
     throw misused(`there is no ${name} to search: there are ${[...choices.mutex, ...choices.election, 'register'].join(', ')}`);
   const lock = name as MutexAlgorithm;
   if (!searchable(lock)) throw misused(`${name} rests on timers, and time does not pass in a search`);
-  const plant = flags.planted === undefined ? undefined : plantOf(lock, flags.planted);
-  if (flags.planted !== undefined && plant === undefined) throw misused(`--planted: ${lock} has ${bugsOf(lock).join(', ')}`);
+  const plant = flags.mutant === undefined ? undefined : plantOf(lock, flags.mutant);
+  if (flags.mutant !== undefined && plant === undefined) throw misused(`--mutant: ${lock} has ${bugsOf(lock).join(', ')}`);
   return searchLock(lock, { ...flags, ...quorumsFor(lock, flags), hold, mostStates }, plant);
 }
 

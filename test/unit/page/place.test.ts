@@ -16,3 +16,7 @@ it('shows the room where an address says nothing, or nonsense', () => {
   const room = { view: 'room', node: undefined, atUs: undefined, speed: undefined };
   for (const fragment of ['', '#', '#view=cellar&at=soon&speed=-1', '#a%']) expect(parsePlace(fragment)).toEqual(room);
 });
+
+it.each(['#view=overview', '#view=room'])('opens %s, and writes it as #view=overview', (fragment) => {
+  expect(formatPlace(parsePlace(`${fragment}&node=kmc`))).toBe('#view=overview&node=kmc');
+});

@@ -1,17 +1,12 @@
 /** Gives the same lines to the command line and to a timeline. The cluster is a fake that records what the command line sends. */
-import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { runLab } from '../../../services/lab/program.ts';
 import { findCluster } from '../../../services/lab/running/find.ts';
 import { commandNames, findNode } from '../../../shared/command-parser.ts';
 import { parseTimelineLine } from '../../../shared/timeline.ts';
 import { messageKinds } from '../../../shared/wire.ts';
 
-// Test files share loaded modules, and a loaded module would keep the real cluster, or later the fake one.
-vi.hoisted(() => vi.resetModules());
-afterAll(() => {
-  vi.restoreAllMocks();
-  vi.resetModules();
-});
+// No command may reach a real cluster.
 beforeAll(() => expect(findCluster(undefined).name).toBe('fake'));
 
 const { nodes, sent } = vi.hoisted(() => ({
@@ -64,8 +59,8 @@ const accepted = [
   ...['nemesis', 'nemesis 7 30s', 'nemesis --seed 7 --for 30s --kinds Crash, pause', 'profile mobile KMC', 'profile Laptop 2 --seed 3 --for 2min'],
 ];
 
-it('has a line for every command', () => {
-  expect(new Set(accepted.map((line) => line.split(' ')[0].toLowerCase()))).toEqual(new Set(commandNames));
+it('has a line for every command but commit, which the command line does not have', () => {
+  expect(new Set(accepted.map((line) => line.split(' ')[0].toLowerCase()))).toEqual(new Set(commandNames.filter((name) => name !== 'commit')));
 });
 
 it.each(accepted)('both read "%s" alike', async (line) => {
