@@ -102,6 +102,13 @@ it("under Cristian a restarted leader stops reading its members once it has adop
   expect(readings.map(({ how }) => how)).toEqual(['step', ...Array(31).fill('slew')]);
 });
 
+it.each(['0ms', '2ms'])('under Cristian a restarted leader reports the whole round trip, with a least delay of %s', (leastDelay) => {
+  const run = play({ clock: 'cristian', delay: 'constant:5ms', tuning: { cristian: { leastDelay } }, span: '20s', timeline: ['10s kill master 2s'] });
+  const readings = run.events.filter(({ kind, name }) => kind === 'cristian.read' && name === 'master');
+  expect(readings.length).toBeGreaterThan(1);
+  for (const { roundTrip } of readings) expect(Math.abs(roundTrip - 10_000)).toBeLessThanOrEqual(2);
+});
+
 describe('a Berkeley leader does not stay apart from its followers', () => {
   it('that stalls while it reads them', () => {
     const timeline = ['0s kill mit 7.2s', '0s kill sols 7.3s', '5.7s stall master 2.1s', '7.5s delay master uniform:2ms:480ms 4s'];

@@ -5,10 +5,9 @@
  * their median. One short reading cannot give a rate, so it goes on reading them, and slews, until its lines are as good as theirs were.
  */
 import { type NodeId, peers, type Reading, type Step, unchanged } from '../../protocol.ts';
-import { type Duration, longest, microseconds, minus, none, ppm, type RawTime, sum } from '../../time.ts';
+import { type Duration, elapsed, longest, microseconds, minus, none, ppm, type RawTime, shortest, sum } from '../../time.ts';
 import { fitLine } from '../along.ts';
 import { correction, steered } from '../correction.ts';
-import { width } from '../exchange.ts';
 import { medianEstimate, remoteEstimate } from '../holdover.ts';
 import { exchangeOf, farthest, toldBy } from '../remote-target.ts';
 import type { Paper } from '../rule.ts';
@@ -120,7 +119,9 @@ function finishReading(config: Config, state: State, adoption: Adoption, now: Re
   const adjustment = decided.how === 'step' ? decided : { ...decided, rate: ppm(policy.leader - Math.abs(frequency)) };
   const [of, { track, clock }] = first;
   const error = farthest(aged(track.sure, now.raw, rho), clock, target);
-  const roundTrip = microseconds(Math.max(0, Math.min(...track.exchanges.map(width))));
+  const latest = track.exchanges.slice(-samples);
+  // An exchange counts as asked `leastDelay` after its request departed.
+  const roundTrip = sum(shortest(...latest.map(({ asked, at }) => elapsed(asked, at))), state.leastDelay);
   const sync = serving(correctedBy(state.sync, { error, asOf: now.raw }), now);
   const readings = adoption.readings + 1;
   const isOver = discipline === 'offset' || readings * samples >= maxExchanges;
@@ -131,7 +132,7 @@ function finishReading(config: Config, state: State, adoption: Adoption, now: Re
     how: adjustment.how,
     error,
     roundTrip,
-    samples: Math.min(samples, track.exchanges.length),
+    samples: latest.length,
     attempts: samples,
   };
   return {
