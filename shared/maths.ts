@@ -1,5 +1,5 @@
 /**
- * Logarithm, power and sine, the same to the last bit in every engine.
+ * Logarithm, power, sine and median, the same to the last bit in every engine.
  *
  * ECMAScript leaves their accuracy to the engine, and a delay that is a microsecond longer makes another run. Here stands nothing but
  * what IEEE 754 fixes: sums, products, quotients and roots.
@@ -30,6 +30,12 @@ export function exp(x: number): number {
 /** `base` above nought. */
 export const power = (base: number, exponent: number): number => exp(exponent * log(base));
 export const square = (x: number): number => x * x;
+
+/** The middle value, or the mean of the middle two. `values` must not be empty. */
+export function median(values: readonly number[]): number {
+  const sorted = values.toSorted((a, b) => a - b);
+  return ((sorted[Math.floor((sorted.length - 1) / 2)] as number) + (sorted[Math.floor(sorted.length / 2)] as number)) / 2;
+}
 
 /** The sine of an angle in turns: folded into a quarter to each side of nought, where Taylor's series is short. */
 export function sine(turns: number): number {

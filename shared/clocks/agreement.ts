@@ -4,7 +4,8 @@
  * Gusella and Zatti (1989) average the largest set of clocks that lie within gamma of each other, so that one wild clock
  * does not move the rest. The other rules stand beside it to be compared with it.
  */
-import { type Duration, half, mean, minus, sum } from '../time.ts';
+import { median as exactMedian } from '../maths.ts';
+import { type Duration, mean, microseconds, minus } from '../time.ts';
 
 export const averages = ['mean', 'gamma', 'median', 'trimmed', 'historical'] as const;
 export type Average = (typeof averages)[number];
@@ -35,13 +36,8 @@ export function agree(rule: Average, offsets: readonly Duration[], gamma: Durati
   }
 }
 
-/** The middle offset, or the mean of the middle two. */
-export function median(offsets: readonly Duration[]): Duration {
-  const sorted = ascending(offsets);
-  const upper = sorted[Math.floor(sorted.length / 2)] as Duration;
-  const lower = sorted[Math.floor((sorted.length - 1) / 2)] as Duration;
-  return half(sum(lower, upper));
-}
+/** The median, rounded to the nearest microsecond. */
+export const median = (offsets: readonly Duration[]): Duration => microseconds(exactMedian(offsets));
 
 /** The most offsets that lie within `gamma` of each other; of several such sets the latest, as timed has it. */
 export function largestSubset(offsets: readonly Duration[], gamma: Duration): readonly Duration[] {

@@ -1,8 +1,8 @@
 /** Reads another node's raw clock along a line through what exchanges with it said. */
-import { elapsed, type Ppm, type RawTime } from '../time.ts';
+import type { Ppm, RawTime } from '../time.ts';
 import type { Line } from './disciplines/descriptor.ts';
 import { type Discipline, disciplines } from './disciplines/index.ts';
-import { type Prediction, withHoldover } from './holdover.ts';
+import { aheadAt, type Prediction, withHoldover } from './holdover.ts';
 import { type Steady, steadily } from './steady-rates.ts';
 import { aged, type Sure } from './sure.ts';
 import type { Track } from './track.ts';
@@ -26,7 +26,7 @@ export function fitLine(discipline: Discipline, { exchanges: [first, ...rest], e
 export function readAlong(discipline: Discipline, measured: Line, track: Track, now: RawTime, rho: Ppm, prediction?: Prediction): Along {
   const line = prediction === undefined || discipline === 'offset' ? measured : withHoldover(disciplines[discipline], measured, track, prediction);
   const sure = aged(track.sure, now, rho);
-  const alongLine = line.ahead + (line.rate * elapsed(line.at, now)) / 1e6;
+  const alongLine = aheadAt(line, now);
   // No line is believed beyond what is sure, except while the remote clock is settling: then it is that clock which may be wrong, not the line.
   const isSettling = (prediction?.maxWeight ?? Number.POSITIVE_INFINITY) < track.exchanges.length;
   const ahead = isSettling ? alongLine : Math.min(Math.max(alongLine, sure.low), sure.high);

@@ -5,7 +5,7 @@
  * estimates of the same clock. They are combined like a prediction and a measurement in a Kalman filter, each weighted by its precision. The
  * error bounds do not depend on this: they come from `track.ts`, and are computed for wherever the clock is put.
  */
-import { square } from '../maths.ts';
+import { median, square } from '../maths.ts';
 import type { Reading } from '../protocol.ts';
 import { type Duration, elapsed, type Ppm, ppm, type RawTime } from '../time.ts';
 import type { AboutDiscipline, Line } from './disciplines/descriptor.ts';
@@ -53,7 +53,8 @@ export function holdoverOf({ status, updates, corrected }: SyncState, schedule: 
 /** Holdover ends when the track is full, because the new measurements are then as good as any, or when a clock has jumped. */
 export const isHoldoverOver = ({ exchanges, contradicted }: Track): boolean => contradicted || exchanges.length >= maxExchanges;
 
-const aheadAt = ({ at, ahead, rate }: ClockEstimate, when: RawTime): number => ahead + (rate * elapsed(at, when)) / 1e6;
+/** How far the estimated clock is ahead of our raw clock at `when`, in microseconds. */
+export const aheadAt = ({ at, ahead, rate }: ClockEstimate, when: RawTime): number => ahead + (rate * elapsed(at, when)) / 1e6;
 
 export const ownEstimate = ({ asOf, corrected, frequency }: Told): ClockEstimate => ({ at: asOf, ahead: corrected, rate: frequency });
 
@@ -70,11 +71,6 @@ export const medianEstimate = (estimates: readonly ClockEstimate[], at: RawTime)
   ahead: median(estimates.map((estimate) => aheadAt(estimate, at))),
   rate: ppm(median(estimates.map(({ rate }) => rate))),
 });
-
-function median(values: readonly number[]): number {
-  const sorted = values.toSorted((a, b) => a - b);
-  return ((sorted[Math.floor((sorted.length - 1) / 2)] as number) + (sorted[Math.floor(sorted.length / 2)] as number)) / 2;
-}
 
 /** What holdover predicts: the remote node's target clock, `remote`, shows the time of the `group`. */
 export interface Prediction {
