@@ -19,7 +19,10 @@ export interface Forgotten {
   readonly term: Term;
 }
 
-/** Why a process that is higher than who leads calls for an election. */
+/**
+ * The `why` of an election that a node starts because the leader has a lower id. Do not reword it: the checker of message counts looks for
+ * this text, also in histories that earlier releases wrote.
+ */
 export const objectingTo = (leader: NodeId): string => `${leader} leads, which is lower`;
 
 export type ElectionEvent =

@@ -1,5 +1,6 @@
 /** The lab sheet's third program: a master and four named slaves, KMC, MIT, TAPMI and SOLS. */
 import { defaults } from '../clocks/berkeley/berkeley.ts';
+import { noPeerAnswered } from '../clocks/berkeley/vocabulary.ts';
 import { uniform } from '../faults/delay.ts';
 import { nodeId } from '../protocol.ts';
 import type { Run, Scenario } from '../scenario.ts';
@@ -75,5 +76,5 @@ export const berkeleyJoining: Scenario = {
 const heardIn = ({ history }: Run): readonly number[] =>
   history.flatMap((e) => {
     if (e.kind === 'berkeley.round-finished') return [e.heard - 1];
-    return e.kind === 'berkeley.round-refused' && e.reason === 'no peer answered' ? [0] : [];
+    return e.kind === 'berkeley.round-refused' && e.reason === noPeerAnswered ? [0] : [];
   });

@@ -13,7 +13,7 @@ import type { Report, Unfinished } from './messages.ts';
 import { changes, judged, type Trusts } from './outliers.ts';
 import { type PeerReading, peerReading, probed } from './probes.ts';
 import * as steady from './steady.ts';
-import { type Berkeley, type Config, ignored, type State } from './vocabulary.ts';
+import { type Berkeley, type Config, ignored, noPeerAnswered, type State } from './vocabulary.ts';
 
 /** Ends the round that was spread over the last period, if one was, and begins the next. */
 export function next(config: Config, state: State, now: Reading): Step<Berkeley> {
@@ -88,7 +88,7 @@ function finish(config: Config, state: State, now: Reading): Step<Berkeley> {
     config.discipline === 'offset'
       ? [...gathering.probed].map(([of, p]) => peerReading(of, p, span, config.rho)).filter((r) => r.error > 0)
       : lines.map(({ reading }) => reading);
-  if (readings.length === 0 && peers(state.member).length > 0) return refuse(idle, 'no peer answered');
+  if (readings.length === 0 && peers(state.member).length > 0) return refuse(idle, noPeerAnswered);
   const { voters, rule, agreement } = decide(config, state, readings, held?.adopted === true, now);
   if (agreement.kind === 'refused') return refuse(idle, agreement.reason);
   const frequency = steady.commonRate(

@@ -58,6 +58,9 @@ export interface Berkeley {
   readonly event: Event;
 }
 
+/** The `reason` of a round without any reply. Do not reword it: a scenario looks for this text, also in histories that earlier releases wrote. */
+export const noPeerAnswered = 'no peer answered';
+
 export type Event =
   | { readonly kind: 'berkeley.round-started'; readonly round: number; readonly polled: number }
   | ({ readonly kind: 'berkeley.sampled' } & Omit<PeerReading, 'asOf' | 'rate' | 'steady'>)
