@@ -18,11 +18,11 @@ export function restsOf({ algorithm, onCrash }: Pick<MutexConfig, 'algorithm' | 
 }
 
 /**
- * Over fair-loss links nothing removes duplicates, or messages from before a restart or before two nodes have met. One such message can corrupt
+ * Over fair-loss links nothing removes duplicates, or messages from before a restart. One such message can corrupt
  * the state of a lock for good. `more` lists the other link faults that the invariant cannot survive. Perfect links excuse nothing.
  */
 export const linkFaults = ({ links }: Pick<MutexConfig, 'links'>, at: TrueTime, more: readonly Assumption[] = []): Cause | undefined =>
-  links === 'fair-loss' ? { at, since: 0 as TrueTime, rests: [...more, 'no-duplication', 'no-restart', 'known-peers'] } : undefined;
+  links === 'fair-loss' ? { at, since: 0 as TrueTime, rests: [...more, 'no-duplication', 'no-restart'] } : undefined;
 
 /** Before a lock opens that was switched on, everybody has left the one before, apart from those who are taken for crashed. */
 export const switching: readonly Assumption[] = ['no-long-pause', 'accurate-detector', 'stable-membership', 'no-loss', 'one-coordinator'];

@@ -24,7 +24,8 @@ export interface Header {
   readonly heard: number;
 }
 export type Frame<M extends Message> =
-  | (M & { readonly link: Header })
+  /** Fair-loss links add no header. */
+  | (M & { readonly link?: Header })
   /** A message that was not acknowledged in time. */
   | { readonly kind: 'session.resent'; readonly link: Header; readonly message: M }
   /** A greeting wants to be answered at once. `of` says whose session it is: another protocol may have run here before. */

@@ -9,7 +9,6 @@ export const assumptions = {
   'no-loss': 'links lose no message',
   'no-duplication': 'links deliver no message twice',
   fifo: 'what is sent first over a link arrives first',
-  'known-peers': 'a lock sends and receives messages only after the first heartbeat of the peer',
   'bounded-delay': 'no message takes longer than time-outs allow for',
   'least-delay': 'no message takes less time than readings of clocks allow for',
   'accurate-detector': 'nobody is suspected who lives (strong accuracy, Chandra and Toueg 1996)',

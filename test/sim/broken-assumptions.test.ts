@@ -27,14 +27,25 @@ describe('over fair-loss links', () => {
   const duplicates = { links: ['duplicate all 0.3'] };
   const jitter = { delay: 'uniform:1ms:60ms', nodes: 4, seed: 2 };
   it.each([
-    ['mutex.order', 'lamport', { loss: 0.2 }, /was lost/],
+    ['mutex.order', 'lamport', { loss: 0.2, seed: 4 }, /was lost/],
     ['mutex.census', 'suzuki-kasami', duplicates, /arrived twice/],
     ['mutex.exclusion', 'raymond', duplicates, /arrived twice/],
-    ['mutex.exclusion', 'roucairol-carvalho', jitter, /not FIFO/],
-    ['mutex.votes', 'maekawa', jitter, /before the first heartbeat/],
+    ['mutex.votes', 'maekawa', jitter, /not FIFO/],
   ])('expects %s of %s to be violated with %j', (invariant, algorithm, fields, cause) => {
     const mutex = { algorithm, links: 'fair-loss', think: '20ms', hold: '5ms:20ms' };
     expect(verdictOn(invariant, { span: '5s', mutex, ...fields })).toMatchObject(found('expected-violation', cause));
+  });
+
+  it('roucairol-carvalho keeps mutual exclusion when messages overtake each other', () => {
+    const mutex = { algorithm: 'roucairol-carvalho', links: 'fair-loss', think: '20ms', hold: '5ms:20ms' };
+    expect(verdictOn('mutex.exclusion', { span: '5s', mutex, ...jitter })).toMatchObject({ verdict: 'holds' });
+  });
+
+  it('lamport serves members that request it before the first heartbeat', () => {
+    const mutex = { algorithm: 'lamport', links: 'fair-loss', think: 'saturated', hold: '20ms' };
+    // Each link keeps the order, and kmc meets the others long before they meet kmc.
+    const fields = { span: '12s', delay: 'constant:2ms', links: ['delay kmc:all constant:30ms'], mutex };
+    expect(verdictOn('mutex.progress', fields)).toMatchObject({ verdict: 'holds' });
   });
 });
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MutexConfig, Workload } from '../../shared/locks/config.ts';
 import type { Plant } from '../../shared/locks/options.ts';
-import { nodeId } from '../../shared/protocol.ts';
+import { incarnation, nodeId } from '../../shared/protocol.ts';
 import { milliseconds } from '../../shared/time.ts';
 import { equal, Locks, onDemand, type Setup } from './mutex-harness.ts';
 
@@ -31,6 +31,21 @@ describe("Lamport's lock over links that keep no order", () => {
     const { overlaps, entries } = scripted('perfect');
     expect(overlaps).toBe(0);
     expect(entries.map(({ node }) => node)).toEqual([1, 2]);
+  });
+});
+
+describe.each(['maekawa', 'lamport', 'ricart-agrawala', 'roucairol-carvalho'] as const)('%s over fair-loss links', (algorithm) => {
+  // Both nodes request the lock at 0 ms and again after a minute. A message takes 5 ms.
+  const times = [1, 7, 12, 30];
+  it.each(times.flatMap((first) => times.map((second) => [first, second])))('works when the first heartbeats arrive at %d and %d ms', (...heard) => {
+    const locks = new Locks({ config: { algorithm, workload: onDemand(), links: 'fair-loss' }, size: 2, delay: equal(5), hears: () => false });
+    for (const id of [1, 2]) {
+      locks.enter(id);
+      locks.at(heard[id - 1], () => locks.signal(id, { kind: 'trusted', peer: nodeId(3 - id), incarnation: incarnation(1) }));
+      locks.at(60_000, () => locks.enter(id));
+    }
+    const { entries, overlaps, waiting } = locks.run();
+    expect({ entries: entries.length, overlaps, waiting }).toEqual({ entries: 4, overlaps: 0, waiting: [] });
   });
 });
 

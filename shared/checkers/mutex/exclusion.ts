@@ -68,12 +68,13 @@ export function exclusion(config: MutexConfig, observer: Observer, runs: (node: 
   }
 
   /**
-   * A fault of fair-loss links, if there was one and `cause` explains nothing. Only Ricart-Agrawala is safe in any order of messages, and
-   * for Lamport's lock `cause` says exactly which reorderings matter.
+   * A fault of fair-loss links, if there was one and `cause` explains nothing. Ricart-Agrawala and Roucairol-Carvalho are safe in any
+   * order of messages, and for Lamport's lock `cause` says exactly which reorderings matter.
    */
   function orLinkFault(cause: Cause, algorithm: MutexAlgorithm): Cause {
     const isBroken = (found: Cause): boolean => breaches.before(found.rests ?? [], found) !== undefined;
-    const ofLinks = linkFaults(config, cause.at, algorithm === 'ricart-agrawala' || cause.rests?.includes('fifo') ? [] : ['fifo']);
+    const isSafeInAnyOrder = algorithm === 'ricart-agrawala' || algorithm === 'roucairol-carvalho';
+    const ofLinks = linkFaults(config, cause.at, isSafeInAnyOrder || cause.rests?.includes('fifo') ? [] : ['fifo']);
     return ofLinks !== undefined && !isBroken(cause) && isBroken(ofLinks) ? ofLinks : cause;
   }
 

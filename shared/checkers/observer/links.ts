@@ -20,8 +20,6 @@ export function links(monitor: Monitor): Fold {
   const sent = new Map<number, Set<number>>();
   /** By sender and receiver, the messages that have arrived from the sender's current start, where nothing removes duplicates. */
   const arrived = new Map<NodeId, Map<NodeId, Set<string>>>();
-  /** By node, the peers whose heartbeat it has received since it started. */
-  const met = new Map<NodeId, Set<NodeId>>();
   /** By link, how many messages were lost since the last that arrived. */
   const inVain = new Map<number, number>();
 
@@ -59,19 +57,6 @@ export function links(monitor: Monitor): Fold {
     return false;
   }
 
-  /** A lock resets its state for a peer when it meets that peer, and repeats its request. */
-  function requireMet(event: EventOf<'message.sent' | 'message.received'>, peer: NodeId): void {
-    const { node, message } = event;
-    if (!unaided?.(message.kind) || met.get(node)?.has(peer)) return;
-    const did = event.kind === 'message.sent' ? 'sent' : 'received';
-    monitor.breaks(
-      event,
-      'known-peers',
-      [node, peer],
-      `${cluster.name(node)} ${did} ${message.kind} before the first heartbeat of ${cluster.name(peer)}`,
-    );
-  }
-
   function broke(event: EventOf<'message.received'>, assumption: Assumption, how: string): void {
     const { node, from, message } = event;
     monitor.breaks(event, assumption, [from, node], `${message.kind} from ${cluster.name(from)} to ${cluster.name(node)} ${how}`);
@@ -79,14 +64,8 @@ export function links(monitor: Monitor): Fold {
 
   return {
     ...(unaided && {
-      'node.started': ({ node }) => {
-        arrived.delete(node);
-        met.delete(node);
-      },
-      'heartbeat.trusted': ({ node, peer }) => met.set(node, (met.get(node) ?? new Set()).add(peer)),
-      'message.sent': (event) => {
-        const { node, to, message, lamport } = event;
-        requireMet(event, to);
+      'node.started': ({ node }) => arrived.delete(node),
+      'message.sent': ({ node, to, message, lamport }) => {
         const link = linkOf(node, to);
         if (unaided(message.kind)) sent.set(link, (sent.get(link) ?? new Set()).add(lamport));
       },
@@ -102,7 +81,6 @@ export function links(monitor: Monitor): Fold {
         broke(event, 'bounded-delay', `took ${ms(delayUs)}, more than the ${ms(longestDelay)} allowed for`);
       if (delayUs + (apart?.(from, node) ?? 0) < leastDelay)
         broke(event, 'least-delay', `took ${ms(delayUs)}, less than the ${ms(leastDelay)} assumed`);
-      requireMet(event, from);
       if (unaided?.(message.kind) && isDuplicate(event)) broke(event, 'no-duplication', 'arrived twice');
       if (sent.size > 0 && overtook(event)) broke(event, 'fifo', 'overtook another: links are not FIFO');
     },
