@@ -1,7 +1,7 @@
 /** Matches names as people type them, and suggests known names for a mistyped one. */
 
-/** The form in which names are compared: lower case, with `-` for `_`. */
-export const foldName = (text: string): string => text.trim().toLowerCase().replaceAll('_', '-');
+/** The form in which names are compared: lower case, with `-` for `_` and ASCII for full-width letters. */
+export const foldName = (text: string): string => text.normalize('NFKC').trim().toLowerCase().replaceAll('_', '-');
 
 /**
  * The name that `text` stands for, in any letter case and with `_` for `-`. An exact match wins, so two names that differ only in this

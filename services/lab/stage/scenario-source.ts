@@ -33,8 +33,10 @@ interface Located {
 /** Throws a usage failure that lists the mistakes, one on each line. */
 export function readScenarioFile(path: string): Scenario {
   // Text that was copied from a web page or a PDF has no-break spaces, which YAML does not take for indentation.
+  // A Markdown code fence around the text is emptied, so that line numbers stay.
   const text = decode(readBytes(path))
     .replaceAll(/\r\n?/g, '\n')
+    .replace(/^(\s*)```\w* *(\n.*\n)```\s*$/s, '$1$2')
     .replaceAll(/(?<=^[ \u00a0]*|[:,-])\u00a0/gm, ' ');
   const lineCounter = new LineCounter();
   // The library's own check for repeated keys takes quadratic time.

@@ -20,6 +20,7 @@ const play = (body) => playWithinLimits(read(body), 1);
 it.each([
   ['Mutex: Ricart_Agrawala', 'mutex: ricart-agrawala'],
   ['span: 6 s', 'span: 6s'],
+  ['election: ｒｉｎｇ', 'election: ring'],
   ['fencing: on', 'fencing: true'],
   ['mutex: off\nelection: none\ntimeline:', ''],
   ['delay: none', 'delay: constant:0ms'],
@@ -28,6 +29,12 @@ it.each([
   ['nodes: [0, 7]', 'nodes: { p0: { id: 0 }, p7: { id: 7 } }'],
   ['timeline: [3s KILL Master]', 'timeline: [3s kill master]'],
 ])('reads %j as %j', (typed, usual) => expect(fileOf(read(typed))).toEqual(fileOf(read(usual))));
+
+it('reads a file that was copied with its Markdown code fence, and keeps its line numbers', () => {
+  const fenced = (body) => readScenarioFile(write(`\`\`\`yaml\n${header}${body}\n\`\`\`\n`));
+  expect(fenced('span: 6s').span).toBe(6_000_000);
+  expect(() => fenced('span: soon')).toThrow('line 4: span');
+});
 
 const text = `${header}title: Café\n`;
 it.each([
