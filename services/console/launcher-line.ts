@@ -4,6 +4,7 @@
  * When the launcher dies its line closes, and the process ends too: nobody should have to look for what is left of a
  * cluster.
  */
+import type { Duration } from '../../shared/time.ts';
 import { actLine } from './act-line.ts';
 import type { Act, OutsideVerb, Result } from './outside.ts';
 
@@ -12,6 +13,8 @@ export interface DoneMessage extends Result {
   readonly type: 'done';
   readonly verb: OutsideVerb;
   readonly node: string;
+  /** The launcher undoes it after this time. */
+  readonly lasts?: Duration | undefined;
 }
 
 export interface LauncherLine {

@@ -5,7 +5,7 @@
 import { rmSync } from 'node:fs';
 import { describe, expect, onTestFinished, vi } from 'vitest';
 import type { NodeView, StateView } from '../../services/console/live-frames.ts';
-import { fetchHistory, newestEvent } from '../../services/lab/running/console-client.ts';
+import { fetchHistory, newestEvent, sendCommand } from '../../services/lab/running/console-client.ts';
 import type { EventOf, HistoryEvent } from '../../shared/history.ts';
 import { compareTokens } from '../../shared/protocol.ts';
 import { inCluster, isAlive, type Up } from '../worlds/lab/command-line.ts';
@@ -198,6 +198,15 @@ describe('a process', () => {
     expect(await cluster.lab('crash', 'mit')).toMatchObject({ code: 0 });
     await cluster.until((state) => !of('mit', state).up);
     expect(await cluster.lab('wipe', 'mit', '--for', '200ms')).toMatchObject({ code: 0, out: expect.stringContaining('mit runs again') });
+    expect(bugs(await cluster.until(synchronized))).toEqual([]);
+  });
+
+  it('stays paused when a short pause from the command line ends during a longer one from the web UI', async ({ cluster }) => {
+    await cluster.until(synchronized);
+    expect(await sendCommand(cluster, { id: 'long-pause', verb: 'pause', args: ['kmc', '--for', '5min'] })).toMatchObject({ ok: true });
+    expect(await cluster.lab('pause', 'kmc', '--for', '200ms')).toMatchObject({ code: 0, out: expect.stringContaining('kmc stays paused') });
+    await cluster.until(({ faults }) => faults.length === 1 && faults[0]?.verb === 'pause' && faults[0].untilUs !== null);
+    expect(await cluster.lab('resume', 'kmc')).toMatchObject({ code: 0 });
     expect(bugs(await cluster.until(synchronized))).toEqual([]);
   });
 });

@@ -2,7 +2,8 @@
  * etcd's lock under the same measurement: five contenders, each at a member of its own, over the JSON gateway, which
  * costs a request of HTTP each way. Its lock is replicated and on disk before it is granted; ours is neither.
  */
-import { parsed, ask as request } from '../running/request.ts';
+import { parseJson } from '../../../shared/formats/json.ts';
+import { ask as request } from '../running/request.ts';
 import { etcd } from './etcd.ts';
 import { type Stay, trueNow } from './subject.ts';
 
@@ -27,7 +28,7 @@ export async function etcdLock(version: string, entries: number): Promise<readon
 async function contend(port: number, stays: Stay[], entries: number): Promise<void> {
   const ask = async (path: string, body: object): Promise<Readonly<Record<string, string>>> => {
     const answer = await request(`http://127.0.0.1:${port}/v3/${path}`, { method: 'POST', body: JSON.stringify(body), withinMs: lockedWithinMs });
-    return parsed(answer.body) as Readonly<Record<string, string>>;
+    return parseJson(answer.body) as Readonly<Record<string, string>>;
   };
   const { ID: lease } = await ask('lease/grant', { TTL: leaseSeconds });
   while (stays.length < entries) {

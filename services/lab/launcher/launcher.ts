@@ -20,13 +20,13 @@ import { bootId } from '../../node/clock.ts';
 import { readConfig as readNodeConfig } from '../../node/config.ts';
 import { packageFolder } from '../../node/package.ts';
 import { cannotStart, exitCodes, Failure, isOfTheSystem, reasonOf } from '../failure.ts';
-import { passing } from '../running/passing.ts';
+import { type Expired, passing } from '../running/passing.ts';
 import { findRuns, privateFolder, runFileIn, sweep, writeRunFile } from '../running/run-file.ts';
 import { publicUrl } from './address.ts';
 import { type Child, type Ended, start } from './child.ts';
 import type { LabNode } from './cluster.ts';
 import { consoleEnvironment, keyFileIn, nodeEnvironment, type Place, type Settings, stateDirIn } from './environment.ts';
-import { type Line, openLine } from './line.ts';
+import { type LauncherRequest, type Line, openLine } from './line.ts';
 import { lastLines, rotate } from './log-file.ts';
 import { choosePorts, loopback, type Ports } from './ports.ts';
 
@@ -143,7 +143,7 @@ export class Launcher {
         this.#readyMs.set(program.name, performance.now() - began);
       }),
     );
-    this.#line = await openLine(this.place.token, (verb, name) => this.#ordered(verb, name));
+    this.#line = await openLine(this.place.token, (request) => this.#ordered(request));
     this.#remember();
     // Systems tidy up what is old in their folder for temporary files, and a cluster may run for weeks.
     this.#looking = setInterval(() => existsSync(runFileIn(this.place.folder)) || this.#remember(), lookEveryMs);
@@ -169,10 +169,12 @@ export class Launcher {
   }
 
   /** Asked for on the launcher's own line: the control room hears of it for its history. */
-  async #ordered(verb: OutsideVerb, node: string): Promise<Result> {
-    const result = await this.act(verb, node);
-    this.#programs.get(consoleName)?.child.say({ type: 'done', verb, node, ...result } satisfies DoneMessage);
-    return result;
+  async #ordered({ verb, node, lasts, deadline }: LauncherRequest): Promise<Expired> {
+    const outcome: Expired = await (deadline === undefined ? this.act(verb, node, lasts) : this.#passing.expire(node, deadline));
+    const { undid, remains, ...result } = outcome;
+    if (deadline === undefined || undid || !result.ok)
+      this.#programs.get(consoleName)?.child.say({ type: 'done', verb, node, lasts, ...result } satisfies DoneMessage);
+    return outcome;
   }
 
   async #act(program: Program, verb: OutsideVerb): Promise<Result> {

@@ -5,14 +5,20 @@
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
+import { isSpell } from '../../../shared/faults/deed-text.ts';
+import type { Duration } from '../../../shared/time.ts';
 import { type Access, bearer, knownHost, loopbackHosts, mayCommand } from '../../console/access.ts';
-import { type Act, type OutsideVerb, outsideVerbs, type Result } from '../../console/outside.ts';
+import { type OutsideVerb, outsideVerbs, type Result } from '../../console/outside.ts';
 import { openPort, prove } from '../../node/port.ts';
 import { loopback } from './ports.ts';
 
 export interface LauncherRequest {
   readonly verb: OutsideVerb;
   readonly node: string;
+  /** The launcher undoes the fault after this time. */
+  readonly lasts?: Duration | undefined;
+  /** With `restart` or `resume`: ends a timed fault, unless another lasts beyond this wall-clock time in milliseconds. */
+  readonly deadline?: number;
 }
 
 export interface Line {
@@ -24,7 +30,7 @@ export interface Line {
 const strangers = 64;
 
 /** Listens on any free port of loopback. */
-export async function openLine(operatorToken: string, act: Act): Promise<Line> {
+export async function openLine(operatorToken: string, act: (request: LauncherRequest) => Promise<Result>): Promise<Line> {
   const access: Access = { hosts: new Set(loopbackHosts), origins: new Set(), basePath: '', operatorToken, viewerToken: undefined };
   const { server, cutOff } = openPort((request, response) => {
     const answer = (status: number, result: Result): void =>
@@ -35,7 +41,7 @@ export async function openLine(operatorToken: string, act: Act): Promise<Line> {
     // On a busy machine a node may take a minute to start.
     response.setTimeout(0);
     json(request)
-      .then((body) => (isOrder(body) ? act(body.verb, body.node) : { ok: false, error: 'this is no order' }))
+      .then((body) => (isOrder(body) ? act(body) : { ok: false, error: 'this is no order' }))
       .then((result) => answer(200, result))
       .catch(() => answer(400, { ok: false, error: 'this is no order' }));
   }, strangers);
@@ -61,4 +67,6 @@ const isOrder = (body: unknown): body is LauncherRequest =>
   'verb' in body &&
   'node' in body &&
   typeof body.node === 'string' &&
+  (!('lasts' in body) || (typeof body.lasts === 'number' && isSpell(body.lasts as Duration))) &&
+  (!('deadline' in body) || typeof body.deadline === 'number') &&
   outsideVerbs.includes(body.verb as OutsideVerb);

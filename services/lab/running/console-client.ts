@@ -1,10 +1,11 @@
 /** Asks a running console over HTTP: what the other verbs and tests see is what the page sees. */
+import { parseJson } from '../../../shared/formats/json.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Command } from '../../console/commands.ts';
 import type { HistoryResponse, StateView } from '../../console/live-frames.ts';
 import type { Result } from '../../console/outside.ts';
 import { Failure } from '../failure.ts';
-import { type Answer, type Asked, ask, parsed } from './request.ts';
+import { type Answer, type Asked, ask } from './request.ts';
 
 /** Of the pings by which every connection is watched: a request is one that lasts as long as its answer. */
 const answerMs = (): number => 10 * (Number(process.env.PING_MS) || 500);
@@ -30,7 +31,7 @@ export async function fetchState(place: Place): Promise<StateView> {
   const open = await asked(place, '/api/state');
   const answer = open.status === 401 && place.token !== undefined ? await asked(place, '/api/state', { headers: bearer(place) }) : open;
   if (answer.status === 401) throw new Failure(`the console at ${consoleUrl} shows itself to those who have its token only`);
-  const state = parsed(answer.body);
+  const state = parseJson(answer.body);
   if (answer.status !== 200 || !isState(state)) throw new Failure(`what answers at ${consoleUrl} is no console of Lockstep`);
   return state;
 }
@@ -55,7 +56,7 @@ export const fetchRunInfo = (place: Place): Promise<Pick<HistoryResponse, 'run' 
 async function historyPage(place: Place, since: number, limit: number): Promise<HistoryResponse<HistoryEvent>> {
   const { status, body } = await asked(place, `/api/history?since=${since}&limit=${limit}`, { headers: bearer(place) });
   if (status !== 200) throw new Failure(`the console at ${place.consoleUrl} answered with status ${status}`);
-  return parsed(body) as HistoryResponse<HistoryEvent>;
+  return parseJson(body) as HistoryResponse<HistoryEvent>;
 }
 
 export interface Answered extends Result {
@@ -66,7 +67,7 @@ export interface Answered extends Result {
 export async function sendCommand(place: Place, command: Command): Promise<Answered> {
   const headers = { ...bearer(place), 'content-type': 'application/json' };
   const { status, body } = await asked(place, '/api/commands', { method: 'POST', headers, body: JSON.stringify(command), withinMs: commandMs });
-  const result = (parsed(body) ?? { ok: false, error: `the console answered with status ${status}` }) as Result;
+  const result = (parseJson(body) ?? { ok: false, error: `the console answered with status ${status}` }) as Result;
   return status === 400 ? { ...result, isMisuse: true } : result;
 }
 

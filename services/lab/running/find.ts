@@ -14,7 +14,7 @@ import { loopback, portIn } from '../launcher/ports.ts';
 import { clusterOfService } from './compose-service.ts';
 import type { Place } from './console-client.ts';
 import { actOn, type Container, containers, tokenOf } from './containers.ts';
-import { actByLauncher } from './launcher-client.ts';
+import { launcherClient } from './launcher-client.ts';
 import { type Expired, passing } from './passing.ts';
 import { findRuns, isAlive, type RunFile } from './run-file.ts';
 import { undoFiles } from './undo-files.ts';
@@ -95,10 +95,7 @@ function real(folder: string): string {
 const asProcesses = (run: RunFile): Cluster => {
   const { consoleUrl, token, consolePid, nodes } = run;
   const ended = consolePid === undefined || !isAlive(consolePid);
-  const { act, over } = passing(
-    (verb, node) => actByLauncher(run, verb, node),
-    undoFiles((node) => `${run.pid}-${node}`),
-  );
+  const { act, over } = launcherClient(run);
   return {
     world: 'processes',
     name: consoleUrl,

@@ -17,10 +17,14 @@ export type UndoStore = Pick<Map<string, PendingUndo>, 'get'> & {
 export interface Expired extends Result {
   /** Another fault lasts longer, so the node stays as it is. */
   readonly remains?: true;
+  /** This call undid the fault; it had not ended before. */
+  readonly undid?: true;
 }
 
 export interface Passing {
   readonly act: Act;
+  /** Undoes the faults of a node now, unless one of them lasts beyond `deadline`, in wall-clock milliseconds. */
+  expire(node: string, deadline: number): Promise<Expired>;
   /** Ends the timed faults that `act` began, without waiting for their time. */
   over(): Promise<readonly Expired[]>;
 }
@@ -35,15 +39,15 @@ export function passing(act: Act, store: UndoStore = new Map()): Passing {
     return done;
   }
 
-  /** Undoes the faults of a node now, unless one of them lasts beyond `deadline`. */
   const expire = (node: string, deadline: number): Promise<Expired> =>
     inTurn(node, async () => {
       const pending = store.get(node);
       if (pending === undefined) return { ok: true };
       if (pending.until === null || pending.until > deadline) return { ok: true, remains: true };
       const result = await act(pending.undo, node);
-      if (result.ok) store.delete(node);
-      return result;
+      if (!result.ok) return result;
+      store.delete(node);
+      return { ...result, undid: true };
     });
 
   async function begin(verb: OutsideVerb, node: string, lasts: number | undefined): Promise<Result> {
@@ -72,6 +76,7 @@ export function passing(act: Act, store: UndoStore = new Map()): Passing {
 
   return {
     act: (verb, node, lasts) => inTurn(node, () => begin(verb, node, lasts)),
+    expire,
     over: () => Promise.all([...deadlines].map(([node, deadline]) => expire(node, deadline))),
   };
 }

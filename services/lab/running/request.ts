@@ -32,12 +32,3 @@ export function ask(url: string, { method = 'GET', headers = {}, body, withinMs 
     asked.end(body);
   });
 }
-
-/** What a body of JSON holds; `undefined` where it is none. */
-export function parsed(body: string): unknown {
-  try {
-    return JSON.parse(body);
-  } catch {
-    return undefined;
-  }
-}
