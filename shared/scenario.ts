@@ -20,7 +20,7 @@ import type { MutexConfig } from './locks/config.ts';
 import type { Choice, ClockRule, NodeConfig, Role } from './node.ts';
 import type { ClockAt } from './oracle.ts';
 import type { NodeId } from './protocol.ts';
-import { type Duration, later, type Ppm, sum, type TrueTime } from './time.ts';
+import { type Duration, later, longest, none, type Ppm, sum, type TrueTime } from './time.ts';
 import { atPaceOf, delaysOf, electionOf, mutexOf, nodeConfig, type Tuning } from './tuning.ts';
 
 export interface ScenarioNode {
@@ -85,6 +85,8 @@ export interface Scenario {
   /** What is other about some links from the start, such as another delay in one direction. */
   readonly links?: readonly Exclude<LinkDeed<string>, { verb: 'heal' | 'break' }>[];
   readonly tuning?: Tuning;
+  /** Only for a recorded live cluster: see `ClusterConfig`. */
+  readonly prometheusWait?: Duration;
   readonly span: Duration;
   readonly timeline: readonly Deed[];
   readonly expectations: readonly Expectation[];
@@ -143,16 +145,18 @@ function ledgerIn({ nodes }: Scenario): Pick<MutexConfig, 'ledger'> {
 }
 
 /** What the algorithms assume, as the scenario has tuned them. */
-export const assumedBy = (scenario: Scenario): Assumed => assumedByNode(configOf(scenario, 'member'));
+export const assumedBy = (scenario: Scenario): Assumed => assumedByNode(configOf(scenario, 'member'), scenario.prometheusWait);
 
-export function assumedByNode(config: Pick<NodeConfig, 'clock' | 'cristian' | 'berkeley' | 'marzullo'>): Assumed {
+/** `heldFor`: the runtime may hold back a node's first reading until so long after its start. */
+export function assumedByNode(config: Pick<NodeConfig, 'clock' | 'cristian' | 'berkeley' | 'marzullo'>, heldFor: Duration = none): Assumed {
+  const progress = progressLimitsOf(config);
   const { rho, period } = config[config.clock];
   return {
     rho,
     period,
     leastDelay: config.cristian.leastDelay,
     average: config.berkeley.average,
-    progress: progressLimitsOf(config),
+    progress: { ...progress, settle: longest(progress.settle, heldFor) },
     gamma: config.berkeley.gamma,
   };
 }
@@ -168,13 +172,7 @@ export class Judges {
     const { election, mutex, fencing = true } = scenario;
     this.clocks = new ClockJudge(assumedBy(scenario));
     const config = electionOf(scenario);
-    this.#elections =
-      election &&
-      new ElectionJudge(
-        config,
-        undefined,
-        heartbeatFaults({ ...scenario, timeline: scenario.timeline.filter((deed) => deed.verb !== 'scramble') }, config.detector, from),
-      );
+    this.#elections = election && new ElectionJudge(config, undefined, heartbeatFaults(scenario, config.detector, from));
     const lock = mutex && { ...mutexOf(mutex, delaysOf(scenario)), fencing };
     this.#sections = lock !== undefined || switchesLockOn ? new MutexJudge(lock, config.detector.every) : undefined;
   }

@@ -5,11 +5,15 @@
  */
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
+import type { Breach } from '../../shared/checkers/breaches.ts';
 import type { Assumed } from '../../shared/checkers/clock.ts';
+import { heartbeatFaults } from '../../shared/checkers/election/heartbeat-faults.ts';
 import type { ElectionConfig } from '../../shared/elections/config.ts';
 import { type ClusterConfig, clusterConfigOf } from '../../shared/formats/run-record.ts';
 import type { MutexConfig } from '../../shared/locks/config.ts';
 import { assumedByNode } from '../../shared/scenario.ts';
+import { lineOf } from '../../shared/scenario-text.ts';
+import type { TrueTime } from '../../shared/time.ts';
 import { type Cluster, parseCluster } from '../node/cluster.ts';
 import { electionConfig, unheld } from '../node/elections.ts';
 import { readKey } from '../node/files.ts';
@@ -17,7 +21,7 @@ import { longestWait } from '../node/first-samples.ts';
 import type { TrueTimeSource } from '../node/hosts.ts';
 import { type LogFormat, plain } from '../node/log.ts';
 import { unguarded } from '../node/mutexes.ts';
-import { linkRulesOf } from '../node/network.ts';
+import { type LinkFault, linkFaultsOf } from '../node/network.ts';
 import { protocolConfig } from '../node/protocol-config.ts';
 import { choice, settingOf, variables as told } from '../node/variables.ts';
 import { type Access, loopbackHosts } from './access.ts';
@@ -35,6 +39,8 @@ export interface Config {
   readonly clocks: Assumed;
   /** How the nodes hold elections. */
   readonly election: ElectionConfig;
+  /** The configured losses and delays that can keep heartbeats from arriving. */
+  readonly heartbeatFaults: readonly Breach[];
   /** How the nodes guard the critical section; `undefined` where nobody takes it. */
   readonly mutex: (MutexConfig & { readonly fencing: boolean }) | undefined;
   /** The configuration that saved histories record. */
@@ -131,20 +137,22 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
   const parsed = parseCluster(settingOf(env, 'CLUSTER') ?? '');
   if (!parsed.ok) errors.push(...parsed.errors.map((error) => `CLUSTER ${error}`));
   errors.push(...unguarded(values, parsed.ok ? parsed.cluster : undefined));
-  const links = parsed.ok ? linkRulesOf(values, parsed.cluster) : undefined;
+  const links = parsed.ok ? linkFaultsOf(values, parsed.cluster) : [];
   if (typeof links === 'string') errors.push(links);
   const keyFile = settingOf(env, 'KEY_FILE') ?? '/run/lockstep/cluster.key';
   const key = readKey(keyFile);
   if (typeof key === 'string') errors.push(`KEY_FILE=${keyFile} ${key}`);
-  if (!parsed.ok || typeof key === 'string' || errors.length > 0) return { ok: false, errors };
-  return { ok: true, config: configured(values, parsed.cluster, key) };
+  if (!parsed.ok || typeof key === 'string' || typeof links === 'string' || errors.length > 0) return { ok: false, errors };
+  return { ok: true, config: configured(values, parsed.cluster, key, links) };
 }
 
-function configured(values: Values, cluster: Cluster, key: Buffer): Config {
+function configured(values: Values, cluster: Cluster, key: Buffer, links: readonly LinkFault[]): Config {
   // The token is shown with it, and localhost may lead to somebody else, on [::1].
   const publicUrl = values.PUBLIC_URL ?? `http://127.0.0.1:${values.CONSOLE_PORT}`;
-  // The wait for Prometheus delays the first reading as SETTLE_MS does, and is at least as long as the largest SETTLE_MS.
-  const member = protocolConfig(values.WAIT_FOR_PROMETHEUS ? { ...values, SETTLE_MS: longestWait } : values, 'member', cluster);
+  const member = protocolConfig(values, 'member', cluster);
+  const election = electionConfig(values);
+  const prometheusWait = values.WAIT_FOR_PROMETHEUS ? longestWait : undefined;
+  const network = { nodes: cluster, delay: values.LINK_DELAY, loss: values.LINK_LOSS, links: links.map(withoutDuration), timeline: [] };
   const docker = values.WORLD === 'docker';
   const { hostname, origin, pathname } = new URL(publicUrl);
   const names = values.ALLOWED_HOSTS?.toLowerCase().split(',') ?? [];
@@ -155,10 +163,15 @@ function configured(values: Values, cluster: Cluster, key: Buffer): Config {
     consolePort: values.CONSOLE_PORT,
     metricsPort: values.METRICS_PORT,
     world: values.WORLD,
-    clocks: assumedByNode(member),
-    election: electionConfig(values),
+    clocks: assumedByNode(member, prometheusWait),
+    election,
+    heartbeatFaults: heartbeatFaults(network, election.detector, 0 as TrueTime),
     mutex: member.mutex && { ...member.mutex, fencing: values.FENCING },
-    recorded: clusterConfigOf(cluster, member, values.LINK_DELAY, values.LINK_LOSS),
+    recorded: {
+      ...clusterConfigOf(cluster, member, network.delay, network.loss),
+      ...(links.length > 0 && { links: network.links.map(lineOf) }),
+      ...(prometheusWait !== undefined && { prometheusWait }),
+    },
     access: {
       hosts: new Set([...loopbackHosts, hostname, ...names]),
       // In front of a name of its own stands a proxy that speaks TLS, on the port of it.
@@ -175,6 +188,13 @@ function configured(values: Values, cluster: Cluster, key: Buffer): Config {
     logLevel: values.LOG_LEVEL,
     logFormat: values.LOG_FORMAT,
   };
+}
+
+/** A node applies the faults of LINKS for as long as it runs, whatever duration they state. */
+function withoutDuration(fault: LinkFault): LinkFault {
+  if (!('lasts' in fault) || fault.verb === 'hold') return fault;
+  const { lasts, ...endless } = fault;
+  return endless;
 }
 
 /** A token that is refused is a secret all the same. */

@@ -16,9 +16,10 @@ import type { Tell } from './outside.ts';
 import type { ControlRoom } from './room/control-room.ts';
 import type { Watched } from './room/watched.ts';
 
-/** What lasts for a while; a node that missed a message that was singled out, or a broken connection, has missed it. */
 type Lasting = Exclude<LinkDeed<string>, { verb: 'heal' | 'break' }>;
-const isLasting = (deed: LinkDeed<string>): deed is Lasting => deed.verb !== 'heal' && deed.verb !== 'break' && !('nth' in deed);
+const isLasting = (deed: LinkDeed<string>): deed is Lasting => deed.verb !== 'heal' && deed.verb !== 'break';
+/** An `--nth` fault is sent to a node only once: the node would start to count again, and hit a second message. */
+const isNth = ({ args }: FaultView): boolean => args.some((arg) => `${arg}`.startsWith('nth='));
 
 /** A node that is down or silent gets the fault when it is back. */
 const isRefusal = ({ ok, error = '' }: Awaited<ReturnType<Tell>>): boolean => !ok && !/ (?:is down|does not answer)$/.test(error);
@@ -43,7 +44,8 @@ export class LinkFaults {
     if (verb === 'heal' && args.length === 1) {
       if (!this.#inForce().some(({ id }) => `${id}` === `${number}`))
         return { ok: false, error: `nothing is in force under the number ${number}`, understood: false };
-      inForce.end(({ id }) => `${id}` === `${number}`);
+      // The nodes heal everything and get the remaining faults again.
+      inForce.end((fault) => `${fault.id}` === `${number}` || isNth(fault));
       return this.#tellAll(verb, args, (node) => this.#anew(node));
     }
     const parsed = parseClusterCommand([verb, ...args.map(String)], { nodes, seed: 0, messages: messageKinds });
@@ -89,7 +91,8 @@ export class LinkFaults {
 
   #repeat(node: Watched): Promise<Awaited<ReturnType<Tell>>[]> {
     const now = this.#nowUs();
-    return Promise.all(this.#inForce().map(({ verb, args, untilUs }) => this.#tell(node, verb, [...args, `${Math.ceil((untilUs ?? now) - now)}us`])));
+    const faults = this.#inForce().filter((fault) => !isNth(fault));
+    return Promise.all(faults.map(({ verb, args, untilUs }) => this.#tell(node, verb, [...args, `${Math.ceil((untilUs ?? now) - now)}us`])));
   }
 
   #inForce(): readonly FaultView[] {

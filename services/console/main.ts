@@ -49,6 +49,7 @@ async function run(config: Config): Promise<void> {
   const log = createLog('console', config.logLevel, config.logFormat);
   const room = new ControlRoom(cluster, world, config.clocks, config.election, config.mutex, {
     origin: { release: version, config: config.recorded },
+    heartbeatFaults: config.heartbeatFaults,
   });
   const collector = collect(cluster, config.key, room, {
     nowUs,
@@ -64,11 +65,11 @@ async function run(config: Config): Promise<void> {
   const links = new LinkFaults(room, collector.tell, nowUs);
   const launcher = launcherLine(
     () => process.exit(0),
-    ({ type: _, verb, node: name, ...result }) => {
+    ({ type: _, verb, node: name, lasts, ...result }) => {
       const node = room.nodes.find((one) => one.name === name);
       if (node === undefined) return;
       room.note(node, 'command.result', { verb, args: [name], ...result });
-      if (result.ok) remember(room, verb, name, null);
+      if (result.ok) remember(room, verb, name, lasts === undefined ? null : nowUs() + lasts);
     },
   );
   const hands = new Hands(access, config.pingMs);

@@ -3,7 +3,7 @@
  * whose turn it is. Such a failure is printed as it is, and never with a stack trace.
  */
 import { getSystemErrorMap } from 'node:util';
-import type { Verdict } from '../../shared/checkers/verdict.ts';
+import { isFailure, type Verdict } from '../../shared/checkers/verdict.ts';
 
 export const exitCodes = { held: 0, failed: 1, usage: 2, cannotStart: 78, interrupted: 130 } as const;
 
@@ -16,9 +16,7 @@ export class Failure extends Error {
   }
 }
 
-/** A violation with a cause that was foreseen is the lesson; a bug, and what could not be judged, is not. */
-export const exitCodeOf = (verdicts: readonly Pick<Verdict, 'verdict'>[]): number =>
-  verdicts.some(({ verdict }) => verdict === 'bug' || verdict === 'inconclusive') ? exitCodes.failed : exitCodes.held;
+export const exitCodeOf = (verdicts: readonly Pick<Verdict, 'verdict'>[]): number => (verdicts.some(isFailure) ? exitCodes.failed : exitCodes.held);
 
 export const cannotStart = (message: string): Failure => new Failure(message, exitCodes.cannotStart);
 export const misused = (message: string): Failure => new Failure(message, exitCodes.usage);

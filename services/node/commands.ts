@@ -80,7 +80,7 @@ const idIn = (cluster: Named, text: string): NodeId | undefined => findNode(clus
 
 type ParsedShaping = { readonly ok: true; readonly deed: LinkDeed<NodeId> } | { readonly ok: false; readonly error: string };
 
-export function parseShaping(verb: LinkVerb, args: readonly string[], cluster: Named): ParsedShaping {
+function parseShaping(verb: LinkVerb, args: readonly string[], cluster: Named): ParsedShaping {
   const parsed = parseDeed(verb, args, namesIn({ nodes: cluster, messages: messageKinds }));
   return parsed.ok ? { ok: true, deed: renamed(parsed.deed, (name) => idIn(cluster, name) as NodeId) } : parsed;
 }

@@ -16,6 +16,7 @@ import { elections, type Held, type Setting } from './election/held.ts';
 import { oneLeader } from './election/one-leader.ts';
 import { oneLease } from './election/one-lease.ts';
 import { rings } from './election/rings.ts';
+import { ShapedLinks } from './election/shaped-links.ts';
 import { suspicions } from './election/suspicions.ts';
 import { terms } from './election/terms.ts';
 import { Observer } from './observer.ts';
@@ -28,6 +29,7 @@ export class ElectionJudge {
   readonly #held: ReturnType<typeof elections> | undefined;
   readonly #configured: ElectionConfig;
   readonly #unrecorded: readonly Breach[];
+  readonly #shaped: ShapedLinks;
   /** How elections are held, and the rules of that. */
   #config: ElectionConfig;
   #rules: Rules;
@@ -48,6 +50,7 @@ export class ElectionJudge {
       drift: config.leaseRho,
     });
     for (const id of setting?.members ?? []) this.observer.cluster.members.add(id);
+    this.#shaped = new ShapedLinks(config.detector, (id) => this.observer.cluster.name(id));
     this.#terms = terms(this.observer);
     this.#held = setting && elections(this.observer, setting, () => this.#config);
     this.#configured = config;
@@ -62,6 +65,7 @@ export class ElectionJudge {
     this.#wasSwitched ||= event.kind === 'node.switched';
     const found =
       event.kind === 'node.switched' || (event.kind === 'node.started' && this.#wasSwitched) ? this.#rules.verdicts(event.trueUs) : undefined;
+    this.#shaped.observe(event);
     this.#tell(event);
     if (found !== undefined) this.#exchange(this.observer.cluster.electing(this.#configured), found);
   }
@@ -87,7 +91,7 @@ export class ElectionJudge {
       config.mode === 'safe' ? oneLease(observer, safety) : oneLeader(observer, safety, overlap),
       agreement(config, observer, () => minus(settle(), settleOf(config, 0))),
       rings(observer),
-      suspicions(observer, config.detector, this.#unrecorded),
+      suspicions(observer, config.detector, this.#unrecorded, this.#shaped),
     ]);
     const held = this.#held === undefined ? [] : [this.#held.on];
     return [rules, telling([...observer.folds, this.#terms.on, ...held, ...rules.folds, observer.cluster.on])];

@@ -170,3 +170,6 @@ export function finding(isViolated: boolean, broken: string | undefined): Findin
 }
 
 const evidenceOf = ({ node, incarnation, seq, kind, trueUs }: HistoryEvent): Evidence => ({ node, incarnation, seq, kind, trueUs });
+
+/** A bug fails a run, and so does an invariant that could not be checked. A violation that a broken assumption explains does not. */
+export const isFailure = ({ verdict }: Pick<Verdict, 'verdict'>): boolean => verdict === 'bug' || verdict === 'inconclusive';

@@ -77,6 +77,8 @@ const config = z.object({
     .refine((text) => parseDelay(text) !== undefined, 'expected a delay such as uniform:2ms:8ms')
     .nullable(),
   loss: z.number().min(0).max(1),
+  links: z.array(z.string()).exactOptional(),
+  prometheusWait: duration.exactOptional(),
 });
 
 const scenario = z.object({

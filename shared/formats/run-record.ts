@@ -11,7 +11,7 @@ import type { ClockRule, NodeConfig, Role } from '../node.ts';
 import type { NodeId } from '../protocol.ts';
 import { configOf, type Judgement, type Run, type Scenario } from '../scenario.ts';
 import { lineOf } from '../scenario-text.ts';
-import { later } from '../time.ts';
+import { type Duration, later } from '../time.ts';
 
 type Settings<Config> = Omit<Config, 'plant' | 'policy'>;
 
@@ -28,6 +28,10 @@ export interface ClusterConfig {
   /** In the syntax of LINK_DELAY; `null` if links add no delay. */
   readonly delay: string | null;
   readonly loss: number;
+  /** The faults of LINKS on a live cluster, as lines of a scenario file. */
+  readonly links?: readonly string[];
+  /** Present if the nodes wait for Prometheus: the longest time after its start for which a node holds back its first clock reading. */
+  readonly prometheusWait?: Duration;
 }
 
 /** A change of algorithms, at the time when the first node applied it. */

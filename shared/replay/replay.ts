@@ -1,6 +1,6 @@
 /** Checks a history file again. A violation is a bug only if the file has everything that the checker needs; otherwise it is inconclusive. */
 import { settleOf } from '../checkers/election.ts';
-import type { Verdict } from '../checkers/verdict.ts';
+import { isFailure, type Verdict } from '../checkers/verdict.ts';
 import { isElectionKind } from '../elections/index.ts';
 import { parseDelay } from '../faults/delay.ts';
 import { type HistoryFile, inTimeOrder } from '../formats/history.ts';
@@ -53,7 +53,7 @@ function whySettingsAreUnknown({ version }: HistoryFile, given: Scenario | undef
 }
 
 function recordedScenario({ config, scenario }: RunRecord): Scenario {
-  const { nodes, clock, servers, cristian, berkeley, election, mutex, fencing, delay, loss } = config;
+  const { nodes, clock, servers, cristian, berkeley, election, mutex, fencing, delay, loss, links, prometheusWait } = config;
   return {
     ...unnamedScenario,
     nodes: nodes.map((node) => ({ ...node, offset: none, drift: ppm(0) })),
@@ -64,6 +64,8 @@ function recordedScenario({ config, scenario }: RunRecord): Scenario {
     fencing,
     delay: parseDelay(delay ?? '') ?? unnamedScenario.delay,
     loss,
+    ...(links && recordedFaults({ links, seed: 0 }, nodes)),
+    ...(prometheusWait !== undefined && { prometheusWait }),
     ...(scenario && {
       name: scenario.name,
       title: scenario.title,
@@ -76,7 +78,7 @@ function recordedScenario({ config, scenario }: RunRecord): Scenario {
 }
 
 function recordedFaults(
-  { links = [], timeline = [], seed }: ScenarioRecord,
+  { links = [], timeline = [], seed }: Pick<ScenarioRecord, 'links' | 'timeline' | 'seed'>,
   nodes: RunRecord['config']['nodes'],
 ): Pick<Scenario, 'links' | 'timeline'> {
   return {
@@ -105,7 +107,7 @@ export function judgeReplay(replay: Replay): Judgement {
     verdicts: decided,
     expectations: [],
     unexpected: [],
-    held: decided.every(({ verdict }) => verdict !== 'bug' && verdict !== 'inconclusive'),
+    held: !decided.some(isFailure),
   };
 }
 

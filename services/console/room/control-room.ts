@@ -4,6 +4,7 @@
  * It has no sockets and no clock of its own. The collector tells it what nodes say, and it is told the time, so that
  * everything here can be tested without a cluster.
  */
+import type { Breach } from '../../../shared/checkers/breaches.ts';
 import type { Assumed } from '../../../shared/checkers/clock.ts';
 import type { JudgedMutex } from '../../../shared/checkers/mutex.ts';
 import type { ElectionConfig } from '../../../shared/elections/config.ts';
@@ -37,6 +38,8 @@ interface Options {
   readonly history?: Kept;
   /** Written into the histories that are saved from this cluster. */
   readonly origin?: Pick<RunInfo, 'release' | 'config'>;
+  /** The configured losses and delays that can keep heartbeats from arriving. */
+  readonly heartbeatFaults?: readonly Breach[];
 }
 
 export class ControlRoom {
@@ -65,7 +68,7 @@ export class ControlRoom {
     clocks: Assumed,
     election?: ElectionConfig,
     mutex?: MutexConfig & JudgedMutex,
-    { history = new HistoryRing(), origin }: Options = {},
+    { history = new HistoryRing(), origin, heartbeatFaults }: Options = {},
   ) {
     this.#origin = origin;
     this.history = history;
@@ -73,7 +76,7 @@ export class ControlRoom {
     this.nodes = cluster.map(({ id, name, role }) => watched(id, name, role));
     this.lock = mutex ?? mutexOf({});
     this.#running = { clock: 'berkeley', election, mutex: mutex?.algorithm };
-    this.#judge = new Judge(clocks, this.nodes, election, mutex);
+    this.#judge = new Judge(clocks, this.nodes, election, mutex, heartbeatFaults);
     this.#picture = picture(this.nodes, 0 as TrueTime, 0, world, this.#judge.verdicts());
   }
 

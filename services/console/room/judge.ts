@@ -6,6 +6,7 @@
  * were never heard, hosts with clocks of their own, and that it stood still itself.
  */
 
+import type { Breach } from '../../../shared/checkers/breaches.ts';
 import { type Assumed, ClockJudge } from '../../../shared/checkers/clock.ts';
 import { ElectionJudge } from '../../../shared/checkers/election.ts';
 import { type JudgedMutex, MutexJudge } from '../../../shared/checkers/mutex.ts';
@@ -42,12 +43,12 @@ export class Judge {
   #woke: TrueTime | undefined;
   #severalHosts = false;
 
-  constructor(clocks: Assumed, nodes: readonly Watched[], election?: ElectionConfig, mutex?: JudgedMutex) {
+  constructor(clocks: Assumed, nodes: readonly Watched[], election?: ElectionConfig, mutex?: JudgedMutex, heartbeatFaults?: readonly Breach[]) {
     const members = nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
     // Nobody waits for devices that start, so what their clocks did before they were heard is told late.
     this.#silent = new Set(nodes.flatMap(({ id, role }) => (role === 'device' ? [id] : [])));
     this.#clocks = new ClockJudge(clocks);
-    this.#elections = new ElectionJudge(election, { equalDelays: false, members });
+    this.#elections = new ElectionJudge(election, { equalDelays: false, members }, heartbeatFaults);
     this.#exclusion = new MutexJudge(mutex, election?.detector.every);
     this.#observers = [this.#clocks, this.#elections, this.#exclusion].map(({ observer }) => observer);
     for (const { cluster } of this.#observers) for (const { id, name } of nodes) cluster.call(id, name);

@@ -3,20 +3,19 @@
  * the checker of the failure detector takes these faults from the scenario.
  */
 import { type DetectorConfig, timeout } from '../../detector/heartbeat.ts';
-import { type Deed as Fault, isLinkDeed, type LinkDeed, renamed, rulesOfDeed } from '../../faults/deeds.ts';
+import { isLinkDeed, type LinkDeed, renamed, rulesOfDeed } from '../../faults/deeds.ts';
 import { type Delay, longestOf } from '../../faults/delay.ts';
 import type { Rule } from '../../faults/rules.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
+import type { Deed } from '../../scenario.ts';
 import { type Duration, later, none, type TrueTime } from '../../time.ts';
 import { type Breach, forever } from '../breaches.ts';
-
-type Deed = { readonly at: Duration } & (Fault<string> | { readonly verb: 'elect' | 'enter' | 'commit' | 'switch' });
 
 /** The fields of a scenario that are read here. */
 interface Scenario {
   readonly nodes: readonly { readonly id: NodeId; readonly name: string; readonly role: string }[];
-  readonly delay: Delay;
+  readonly delay: Delay | null;
   readonly loss: number;
   readonly links?: readonly LinkDeed<string>[];
   readonly timeline: readonly Deed[];
@@ -74,14 +73,14 @@ export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, st
   const always = spanOf(none, undefined);
   return [
     ...ofRule({ does: 'lose', probability: loss }, always),
-    ...ofRule({ does: 'delay', delay }, always),
+    ...(delay === null ? [] : ofRule({ does: 'delay', delay }, always)),
     ...links.flatMap((deed) => ofLinkFault(deed, none)),
     ...timeline.flatMap(ofDeed),
   ];
 }
 
 /** A rule for one numbered message affects one heartbeat at most, which the detector allows for. */
-function brokenBy(rule: Rule, detector: DetectorConfig): Assumption | undefined {
+export function brokenBy(rule: Rule, detector: DetectorConfig): Assumption | undefined {
   if (rule.nth !== undefined || (rule.message ?? 'heartbeat.beat') !== 'heartbeat.beat') return undefined;
   switch (rule.does) {
     case 'cut':

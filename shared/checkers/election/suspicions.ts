@@ -10,9 +10,10 @@ import type { Observer } from '../observer.ts';
 import { detectors } from '../rests.ts';
 import type { Rule } from '../rule.ts';
 import { graver, type Verdict } from '../verdict.ts';
+import type { ShapedLinks } from './shaped-links.ts';
 
-/** `unrecorded` lists the faults that affect heartbeats and that the history does not show. */
-export function suspicions(observer: Observer, detector: DetectorConfig, unrecorded: readonly Breach[]): Rule {
+/** `unrecorded` lists the faults that affect heartbeats and that the history does not show; `shaped` has those that it shows. */
+export function suspicions(observer: Observer, detector: DetectorConfig, unrecorded: readonly Breach[], shaped: ShapedLinks): Rule {
   const { cluster, breaches } = observer;
   const findings = observer.findings('detector.suspicions', detectors);
   const limit = 2 * longestTimeout(detector);
@@ -37,7 +38,9 @@ export function suspicions(observer: Observer, detector: DetectorConfig, unrecor
     const isUp = cluster.up.has(peer);
     const concerns = ({ assumption, of }: Breach): boolean =>
       assumption === 'no-long-pause' ? of[0] === node || (isUp && of[0] === peer) : isUp && (of.length === 0 || (of[0] === peer && of[1] === node));
-    const fault = unrecorded.find((breach) => breach.from <= at && breach.until >= since && concerns(breach));
+    const fault =
+      unrecorded.find((breach) => breach.from <= at && breach.until >= since && concerns(breach)) ??
+      (isUp ? shaped.find(peer, node, since, at) : undefined);
     // Heartbeats and time-outs are timed by the hardware clocks.
     return fault ?? breaches.before(['bounded-drift'], { at, since, about: isUp ? [node, peer] : [node] });
   }

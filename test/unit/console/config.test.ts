@@ -4,6 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { readConfig } from '../../../services/console/config.ts';
+import { writeHistory } from '../../../shared/formats/history.ts';
+import { replayOf } from '../../../shared/replay/replay.ts';
+import { assumedBy } from '../../../shared/scenario.ts';
+import { historyIn } from '../../released-history.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -71,3 +75,34 @@ it('says at once all that is wrong, and no secret', () => {
     expect(said).toContain(part);
   expect(said).not.toContain('too short');
 });
+
+function configWith(env) {
+  const read = readConfig({ CLUSTER: '1=kmc@kmc:4100,2=mit@mit:4100', KEY_FILE, ...env });
+  return read.ok ? read.config : expect.fail(read.errors.join());
+}
+
+/** The scenario that `replay` builds from a history that was exported under this configuration. */
+function replayed({ recorded }) {
+  const run = { release: '0.2.0', runtime: 'docker', config: recorded, switches: [], caveats: [], fromUs: 0, untilUs: 1 };
+  const header = { seq: 1, node: 1, incarnation: 1, trueUs: 0, clockUs: 0, lamport: 1, vector: {}, hybrid: { l: 0, c: 0 } };
+  return replayOf(historyIn(writeHistory({ version: 3, run }, [{ ...header, kind: 'node.started', name: 'kmc', role: 'member' }]))).run.scenario;
+}
+
+it.each([
+  ['off', 3e6],
+  ['http://prometheus:9090', 60e6],
+])('records the real SETTLE_MS with WAIT_FOR_PROMETHEUS=%s, and allows %i us for the first correction', (WAIT_FOR_PROMETHEUS, settle) => {
+  const config = configWith({ SETTLE_MS: '3000', WAIT_FOR_PROMETHEUS });
+  expect(config.recorded).toMatchObject({ berkeley: { settle: 3e6 }, cristian: { settle: 3e6 } });
+  expect(config.clocks.progress).toMatchObject({ settle });
+  expect(assumedBy(replayed(config)).progress).toMatchObject({ settle });
+});
+
+it.each([
+  [{}, []],
+  [{ LINK_LOSS: '0.5' }, [{ assumption: 'no-loss', of: [] }]],
+  [{ LINKS: 'duplicate all 0.5; lose KMC:2 1 5s' }, [{ assumption: 'no-loss', of: [1, 2], until: Number.POSITIVE_INFINITY }]],
+])('knows how %j affects heartbeats', (env, expected) => expect(configWith(env).heartbeatFaults).toMatchObject(expected));
+
+it('records LINKS for replay', () =>
+  expect(replayed(configWith({ LINKS: 'lose kmc:mit 1' })).links).toMatchObject([{ verb: 'lose', links: { from: ['kmc'], to: ['mit'] } }]));

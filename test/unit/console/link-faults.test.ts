@@ -79,3 +79,16 @@ it('link faults are read as in a timeline', async () => {
   await links.perform('drop', ['bully.ok', 'kmc:mit']);
   expect(said).toEqual(['partition kmc,mit/master 6000000us', 'lose kmc:mit 1 message=bully.ok nth=1']);
 });
+
+it('an --nth fault is listed, is not sent again, and ends with the healing of another', async () => {
+  const { links, said } = begin();
+  await links.perform('heal', []);
+  const { fault } = await links.perform('drop', ['bully.ok', 'kmc:mit', '--for', '5s']);
+  expect(room.inForce.at(0)).toMatchObject([{ id: fault, verb: 'lose', args: ['kmc:mit', '1', 'message=bully.ok', 'nth=1'], untilUs: 5e6 }]);
+  said.length = 0;
+  await links.remind(mit ?? expect.fail());
+  expect(said).toEqual([]);
+  const other = await links.perform('partition', ['kmc/mit']);
+  await links.perform('heal', [other.fault ?? 0]);
+  expect(room.inForce.at(0)).toEqual([]);
+});
