@@ -3,14 +3,19 @@
  * the checker of the failure detector takes these faults from the scenario.
  */
 import { type DetectorConfig, timeout } from '../../detector/heartbeat.ts';
-import { isLinkDeed, type LinkDeed, renamed, rulesOfDeed } from '../../faults/deeds.ts';
+import { type Deed as Fault, isLinkDeed, isLinkVerb, type LinkDeed, renamed, rulesOfDeed } from '../../faults/deeds.ts';
 import { type Delay, longestOf } from '../../faults/delay.ts';
 import type { Rule } from '../../faults/rules.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
-import type { Deed } from '../../scenario.ts';
 import { type Duration, later, none, type TrueTime } from '../../time.ts';
 import { type Breach, forever } from '../breaches.ts';
+
+interface Entry {
+  readonly at: Duration;
+  readonly verb: string;
+}
+type Deed = Entry & Fault<string>;
 
 /** The fields of a scenario that are read here. */
 interface Scenario {
@@ -18,16 +23,18 @@ interface Scenario {
   readonly delay: Delay | null;
   readonly loss: number;
   readonly links?: readonly LinkDeed<string>[];
-  readonly timeline: readonly Deed[];
+  readonly timeline: readonly Entry[];
 }
 
 /** These end a pause, because they resume the process or end it. */
-const pauseEnders: readonly Deed['verb'][] = ['resume', 'kill', 'crash', 'wipe', 'stop', 'restart'];
+const pauseEnders: readonly string[] = ['resume', 'kill', 'crash', 'wipe', 'stop', 'restart'];
+
+const affectsHeartbeats = (entry: Entry): entry is Deed => isLinkVerb(entry.verb) || ['pause', 'stall', ...pauseEnders].includes(entry.verb);
 
 /** `start` is the true time at which the timeline starts. */
 export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, start: TrueTime): readonly Breach[] {
   const { nodes, loss, delay, links = [] } = scenario;
-  const timeline = scenario.timeline.toSorted((a, b) => a.at - b.at);
+  const timeline = scenario.timeline.filter(affectsHeartbeats).toSorted((a, b) => a.at - b.at);
   const ids = new Map(nodes.map(({ name, id }) => [name, id]));
   const idOf = (name: string): NodeId => ids.get(name) as NodeId;
   const members = nodes.filter(({ role }) => role === 'member');
