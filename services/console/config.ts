@@ -69,7 +69,7 @@ const variables = {
   LISTEN_HOST: { type: z.string().min(1).default('0.0.0.0'), allowed: 'a name or an address' },
   CONSOLE_PORT: { type: port(8080), allowed: 'a port, 1 to 65535' },
   METRICS_PORT: { type: port(4100), allowed: 'a port, 1 to 65535' },
-  WORLD: { type: choice(['processes', 'docker']).default('docker'), allowed: 'processes or docker' },
+  RUNTIME: { type: choice(['processes', 'docker']).default('docker'), allowed: 'processes or docker' },
   RHO_PPM: told.RHO_PPM,
   CLOCK_PERIOD_MS: told.CLOCK_PERIOD_MS,
   ELECTION: told.ELECTION,
@@ -127,9 +127,11 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
   const errors: string[] = [];
   const values = Object.fromEntries(
     Object.entries(variables).map(([name, { type, allowed }]) => {
-      const given = settingOf(env, name);
+      // WORLD is the old name of RUNTIME.
+      const used = name === 'RUNTIME' && settingOf(env, name) === undefined ? 'WORLD' : name;
+      const given = settingOf(env, used);
       const parsed = type.safeParse(given);
-      if (!parsed.success) errors.push(`${name}=${shown(name, given)} is refused: allowed is ${allowed}`);
+      if (!parsed.success) errors.push(`${used}=${shown(name, given)} is refused: allowed is ${allowed}`);
       return [name, parsed.data];
     }),
   ) as Values;
@@ -153,7 +155,7 @@ function configured(values: Values, cluster: Cluster, key: Buffer, links: readon
   const election = electionConfig(values);
   const prometheusWait = values.WAIT_FOR_PROMETHEUS ? longestWait : undefined;
   const network = { nodes: cluster, delay: values.LINK_DELAY, loss: values.LINK_LOSS, links: links.map(withoutDuration), timeline: [] };
-  const docker = values.WORLD === 'docker';
+  const docker = values.RUNTIME === 'docker';
   const { hostname, origin, pathname } = new URL(publicUrl);
   const names = values.ALLOWED_HOSTS?.toLowerCase().split(',') ?? [];
   return {
@@ -162,7 +164,7 @@ function configured(values: Values, cluster: Cluster, key: Buffer, links: readon
     listenHost: values.LISTEN_HOST,
     consolePort: values.CONSOLE_PORT,
     metricsPort: values.METRICS_PORT,
-    world: values.WORLD,
+    world: values.RUNTIME,
     clocks: assumedByNode(member, prometheusWait),
     election,
     heartbeatFaults: heartbeatFaults(network, election.detector, 0 as TrueTime),

@@ -95,7 +95,7 @@ async function run(config: Config): Promise<void> {
     },
     can: operates.ways,
   });
-  openDoors(port.server, access, { '/live': live, '/hands': hands });
+  openDoors(port.server, access, { '/live': live, '/agent': hands, '/hands': hands });
   const health = createHealthPort(cluster, room, consoleMetrics(room, live, { version, url: config.publicUrl }));
 
   await Promise.all([
