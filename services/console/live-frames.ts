@@ -13,8 +13,6 @@ import type { Catalogue } from '../../shared/node/catalogue.ts';
 import type { Choice } from '../../shared/node.ts';
 import type { LockStructure } from '../../shared/view.ts';
 
-export type { HistoryEvent } from '../../shared/history.ts';
-
 /** A clock that knows where it should be, and is far from there, is catching up. */
 export type SyncStatus = Status | 'catching-up';
 export type Role = 'member' | 'device' | 'ledger';

@@ -9,7 +9,7 @@ import type { Assumed } from '../../../shared/checkers/clock.ts';
 import type { JudgedMutex } from '../../../shared/checkers/mutex.ts';
 import type { ElectionConfig } from '../../../shared/elections/config.ts';
 import type { RunInfo } from '../../../shared/formats/run-record.ts';
-import type { Note, HistoryEvent as Told } from '../../../shared/history.ts';
+import type { HistoryEvent, Note } from '../../../shared/history.ts';
 import type { MutexConfig } from '../../../shared/locks/config.ts';
 import type { Running } from '../../../shared/metrics/kinds.ts';
 import type { Incarnation, NodeId } from '../../../shared/protocol.ts';
@@ -113,7 +113,7 @@ export class ControlRoom {
         for (const event of frame.events) {
           if (!happened(node, event)) continue;
           this.#judge.happened(event);
-          this.#follow(node, event as unknown as Told);
+          this.#follow(node, event);
           this.history.append(event);
           this.messages.take(event, this.history.newest);
         }
@@ -182,7 +182,7 @@ export class ControlRoom {
     return this.#picture;
   }
 
-  #follow(node: Watched, event: Told): void {
+  #follow(node: Watched, event: HistoryEvent): void {
     this.suspicions.sign(node.id, event.trueUs);
     if (event.kind === 'node.switched') this.#switches.observe(event);
     if (event.kind === 'heartbeat.suspected') this.suspicions.suspected(event.peer, event.trueUs);

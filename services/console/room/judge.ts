@@ -17,7 +17,7 @@ import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Assumption } from '../../../shared/model/assumptions.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../shared/time.ts';
-import type { ElectionView, HistoryEvent as Told } from '../live-frames.ts';
+import type { ElectionView } from '../live-frames.ts';
 import { InOrder } from './in-order.ts';
 import { lastElection } from './last-election.ts';
 import { truthOf } from './picture.ts';
@@ -69,7 +69,7 @@ export class Judge {
     return [breaches.ever('complete-history'), breaches.ever('common-time')].flatMap((breach) => breach?.says ?? []);
   }
 
-  happened(event: Told): void {
+  happened(event: HistoryEvent): void {
     this.#order.happened(event);
   }
 
