@@ -180,7 +180,7 @@ services:
     volumes: ["cluster-key:/run/lockstep:ro", "console-token:/var/lib/lockstep"]
     environment:
       <<: [*env, *clock]
-      WORLD: docker
+      RUNTIME: docker
       CONSOLE_PORT: "8080"
       METRICS_PORT: "4100"
       TOKEN_FILE: /var/lib/lockstep/token

@@ -96,7 +96,7 @@ services:
     command: ["node", "services/console/main.ts"]
     environment:
       <<: *env
-      WORLD: docker
+      RUNTIME: docker
       PUBLIC_URL: "${PUBLIC_URL:-http://127.0.0.1:8080}"
       OPERATOR_TOKEN: "${OPERATOR_TOKEN:-}"
       VIEWER_TOKEN: "${VIEWER_TOKEN:-}"

@@ -27,7 +27,7 @@ spec:
           image: lockstep/node
           command: [node, services/console/main.ts]
           envFrom: [{configMapRef: {name: cluster}}]
-          env: [{name: WORLD, value: docker}]
+          env: [{name: RUNTIME, value: docker}]
           ports: [{name: http, containerPort: 8080}, {name: metrics, containerPort: 4100}]
           readinessProbe: {httpGet: {path: /readyz, port: metrics}, periodSeconds: 2}
           livenessProbe: {httpGet: {path: /healthz, port: metrics}, periodSeconds: 10, timeoutSeconds: 5}

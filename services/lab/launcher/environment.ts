@@ -53,7 +53,7 @@ export function nodeEnvironment(node: LabNode, nodes: readonly LabNode[], settin
 
 export const consoleEnvironment = (nodes: readonly LabNode[], settings: Settings, place: Place): Environment => ({
   ...common(nodes, settings, place),
-  WORLD: 'processes',
+  RUNTIME: 'processes',
   CONSOLE_PORT: `${place.ports.console}`,
   METRICS_PORT: `${portOf(place.ports, consoleId)}`,
   PUBLIC_URL: publicUrl(place.ports.console),

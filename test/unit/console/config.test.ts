@@ -106,3 +106,7 @@ it.each([
 
 it('records LINKS for replay', () =>
   expect(replayed(configWith({ LINKS: 'lose kmc:mit 1' })).links).toMatchObject([{ verb: 'lose', links: { from: ['kmc'], to: ['mit'] } }]));
+
+it.each([{ RUNTIME: 'processes' }, { WORLD: 'processes' }, { RUNTIME: 'processes', WORLD: 'docker' }])('reads the runtime from %o', (env) =>
+  expect(readConfig({ CLUSTER, KEY_FILE, ...env })).toMatchObject({ ok: true, config: { world: 'processes' } }),
+);

@@ -72,7 +72,7 @@ it('tells every program the same cluster, and only what was asked for', () => {
   expect(console).toMatchObject({
     CLUSTER: kmc.CLUSTER,
     KEY_FILE: kmc.KEY_FILE,
-    WORLD: 'processes',
+    RUNTIME: 'processes',
     CONSOLE_PORT: '8090',
     METRICS_PORT: '5100',
     OPERATOR_TOKEN: 't',
