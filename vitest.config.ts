@@ -1,6 +1,6 @@
 /**
  * The suites, in order of worth: unit (a rule or a formula), golden (transcripts byte by byte), sim (whole clusters in the
- * simulator), worlds (real processes and sockets on loopback). `npm test` runs these four and needs nothing but npm.
+ * simulator), integration (real processes and sockets on loopback). `npm test` runs these four and needs nothing but npm.
  * swarm plays random clusters for as long as there is time, and endurance keeps real processes at work for long.
  * browser and e2e need chromium and a Docker engine; `test/run.ts` asks for them before it starts.
  *
@@ -28,10 +28,10 @@ interface Suite {
 }
 
 const suites: readonly Suite[] = [
-  { name: 'unit', include: ['test/unit/**/*.test.ts', 'test/house.test.ts'], workers: cores, turn: 0, isolate: false, limit: 60 },
+  { name: 'unit', include: ['test/unit/**/*.test.ts', 'test/architecture/architecture.test.ts'], workers: cores, turn: 0, isolate: false, limit: 60 },
   { name: 'golden', workers: cores, turn: 0, isolate: false, native: true, limit: 60 },
   { name: 'sim', workers: cores, turn: 0, isolate: false, native: true, limit: 120 },
-  { name: 'worlds', workers: 1, turn: 1, limit: 90 },
+  { name: 'integration', workers: 1, turn: 1, limit: 90 },
   { name: 'swarm', workers: cores, turn: 2, isolate: false, native: true, limit: 600 },
   { name: 'endurance', workers: 1, turn: 3, limit: 180 },
   { name: 'browser', workers: 1, turn: 4, limit: 240 },

@@ -1,6 +1,6 @@
 /** What can be read off a node's state, beside what it says of its clock: for the code that shows or measures it. */
-import { type Drift, estimateDrift } from './clocks/drift.ts';
-import { type Interval, interval } from './clocks/interval.ts';
+import { type Drift, estimateDrift } from './clocks/estimation/drift.ts';
+import { type Interval, interval } from './clocks/estimation/interval.ts';
 import type { MutexAlgorithm, MutexConfig } from './locks/config.ts';
 import { type MutexProtocol, mutex } from './locks/contention.ts';
 import { quorumsOf } from './locks/maekawa/quorums.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { Recording } from '../services/console/page/world/recording.ts';
+import { Recording } from '../services/web/simulation/worker/recording.ts';
 import { readHistory } from '../shared/formats/history-reader.ts';
 import { lockstep, temporaryFolder } from './run-command.ts';
 

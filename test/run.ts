@@ -19,7 +19,7 @@ interface Suite {
 const suites: Readonly<Record<string, Suite>> = {
   browser: {
     missing: () => (chromium() === undefined ? ['chromium: install it (Debian: apt-get install chromium), or set CHROMIUM to its path.'] : []),
-    prepare: [[], ['--mode', 'site']].map((mode) => ['vite', 'build', 'services/console/page', ...mode, '--logLevel', 'warn']),
+    prepare: [[], ['--mode', 'site']].map((mode) => ['vite', 'build', 'services/web', ...mode, '--logLevel', 'warn']),
   },
   e2e: { missing: missingForContainers, prepare: [] },
   matrix: { missing: missingForContainers, prepare: [], part: ['e2e', 'test/e2e/matrix.test.ts'], env: { MATRIX: 'all' } },

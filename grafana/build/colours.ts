@@ -1,10 +1,10 @@
 /** Series colours. Node colours come from the web UI: its style sheet has the values, and `assignHues` decides which node gets which. */
 import { readFileSync } from 'node:fs';
-import { assignHues, ledgerHue } from '../../services/console/page/hues.ts';
+import { assignHues, ledgerHue } from '../../services/web/styles/hues.ts';
 import { electionKinds, electionNames } from '../../shared/elections/index.ts';
 import type { Override } from './schema.ts';
 
-const styleSheet = readFileSync(new URL('../../services/console/page/styles/tokens.css', import.meta.url), 'utf8');
+const styleSheet = readFileSync(new URL('../../services/web/styles/tokens.css', import.meta.url), 'utf8');
 
 /** The first definition of a property belongs to the dark theme, which is also Grafana's default. */
 function cssColour(property: string): string {

@@ -158,7 +158,7 @@ const faults = timeSeries({
 const lag = timeSeries({
   title: 'Event loop lag',
   description: 'How late each process runs its timers (99th percentile). Above 10 ms the host is overloaded, and timing measurements are unreliable.',
-  // From one look at the clock to the next: a tenth of a second, where it is not late (`services/node/metrics.ts`).
+  // From one look at the clock to the next: a tenth of a second, where it is not late (`services/common/metrics.ts`).
   queries: [{ expr: 'clamp_min(nodejs_eventloop_lag_p99_seconds{job="lockstep"} - 0.1, 0)', legend: '{{node}}' }],
   unit: 's',
   min: 0,

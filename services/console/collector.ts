@@ -7,17 +7,17 @@
  */
 import { WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../shared/backoff.ts';
-import { type Cluster, consoleId, fingerprint, type Peer, rolesOf } from '../node/cluster.ts';
-import { dialler, type Identity, type Outcome, shake } from '../node/handshake.ts';
-import { keepAlive, patiently } from '../node/liveness.ts';
-import { plain, seldom } from '../node/log.ts';
-import { answerMs, dialLimits, payload } from '../node/socket-limits.ts';
-import type { Command } from './commands.ts';
-import { decodeNodeFrame } from './node-frames.ts';
-import type { Result, Tell } from './outside.ts';
-import type { ControlRoom } from './room/control-room.ts';
-import type { Unreadable } from './room/told.ts';
-import type { Watched } from './room/watched.ts';
+import { type Cluster, consoleId, fingerprint, type Peer, rolesOf } from '../common/cluster.ts';
+import { plain, seldom } from '../common/log.ts';
+import { dialler, type Identity, type Outcome, shake } from '../common/net/handshake.ts';
+import { keepAlive, patiently } from '../common/net/liveness.ts';
+import { answerMs, dialLimits, payload } from '../common/net/socket-limits.ts';
+import type { Command } from './control/commands.ts';
+import type { Result, Tell } from './control/outside.ts';
+import type { ControlRoom } from './monitor/control-room.ts';
+import type { Unreadable } from './monitor/told.ts';
+import type { Watched } from './monitor/watched.ts';
+import { decodeNodeFrame } from './protocol/node-frames.ts';
 
 export interface Surroundings {
   /** The console's own monotonic clock, in microseconds, which it shares with all programs of the same boot id. */

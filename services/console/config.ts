@@ -11,20 +11,20 @@ import { heartbeatFaults } from '../../shared/checkers/election/heartbeat-faults
 import type { ElectionConfig } from '../../shared/elections/config.ts';
 import { type ClusterConfig, clusterConfigOf } from '../../shared/formats/run-record.ts';
 import type { MutexConfig } from '../../shared/locks/config.ts';
-import { assumedByNode } from '../../shared/scenario.ts';
-import { lineOf } from '../../shared/scenario-text.ts';
+import { assumedByNode } from '../../shared/scenario/scenario.ts';
+import { lineOf } from '../../shared/scenario/text.ts';
 import type { TrueTime } from '../../shared/time.ts';
-import { type Cluster, parseCluster } from '../node/cluster.ts';
-import { electionConfig, unheld } from '../node/elections.ts';
-import { readKey } from '../node/files.ts';
-import { longestWait } from '../node/first-samples.ts';
-import type { TrueTimeSource } from '../node/hosts.ts';
-import { type LogFormat, plain } from '../node/log.ts';
-import { unguarded } from '../node/mutexes.ts';
-import { type LinkFault, linkFaultsOf } from '../node/network.ts';
-import { protocolConfig } from '../node/protocol-config.ts';
-import { choice, settingOf, variables as told } from '../node/variables.ts';
-import { type Access, loopbackHosts } from './access.ts';
+import { type Cluster, parseCluster } from '../common/cluster.ts';
+import { electionConfig, unheld } from '../common/config/elections.ts';
+import { unguarded } from '../common/config/mutexes.ts';
+import { type LinkFault, linkFaultsOf } from '../common/config/network.ts';
+import { protocolConfig } from '../common/config/protocol-config.ts';
+import { choice, settingOf, variables as told } from '../common/config/variables.ts';
+import { readKey } from '../common/files.ts';
+import { longestWait } from '../common/first-samples.ts';
+import type { TrueTimeSource } from '../common/hosts.ts';
+import { type LogFormat, plain } from '../common/log.ts';
+import { type Access, loopbackHosts } from './server/access.ts';
 
 z.config({ jitless: true });
 

@@ -2,9 +2,9 @@
  * Logs what only the console can know: the leader and the clock spread at intervals, nodes that go down or return, and the result
  * of each election.
  */
-import type { Logger } from '../node/log.ts';
-import { inMilliseconds } from '../node/log-text.ts';
-import type { ElectionView, StateView } from './live-frames.ts';
+import type { Logger } from '../common/log.ts';
+import { inMilliseconds } from '../common/log-text.ts';
+import type { ElectionView, StateView } from './protocol/live-frames.ts';
 
 const statusEveryMs = 10_000;
 /** Often enough that the URL is always on the last screen of a quiet cluster's log. */

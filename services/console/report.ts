@@ -4,7 +4,7 @@
  * The token stands in the fragment of the address, which browsers keep to themselves: it is in no request and in no log
  * of a server.
  */
-import type { StateView } from './live-frames.ts';
+import type { StateView } from './protocol/live-frames.ts';
 
 export interface Places {
   readonly consoleUrl: string;

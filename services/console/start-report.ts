@@ -6,7 +6,7 @@
  * the command line reads here too.
  */
 import type { Config } from './config.ts';
-import type { StateView } from './live-frames.ts';
+import type { StateView } from './protocol/live-frames.ts';
 import { leaderLine, placesLines, readyLine } from './report.ts';
 
 const timeoutMs = 5_000;

@@ -5,13 +5,13 @@
  * what the operating system refuses; a stack trace is printed only for what is a fault of the program itself.
  */
 import { Command, CommanderError, Help } from 'commander';
-import { commandNames } from '../../shared/command-parser.ts';
 import { joinWords } from '../../shared/faults/words.ts';
-import { version } from '../node/package.ts';
+import { commandNames } from '../../shared/scenario/command-parser.ts';
+import { version } from '../common/package.ts';
+import { registerVerbs } from './commands/index.ts';
 import { exitCodes, Failure, isOfTheSystem, reasonOf } from './failure.ts';
 import { eatenByNpm, isRunByNpm } from './npm.ts';
 import { acceptAnyCase } from './options.ts';
-import { registerVerbs } from './verbs/index.ts';
 
 const examples = `
 Examples:

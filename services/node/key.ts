@@ -7,8 +7,8 @@
  */
 import { randomBytes } from 'node:crypto';
 import { renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { why } from './files.ts';
-import { createLog, plain } from './log.ts';
+import { why } from '../common/files.ts';
+import { createLog, plain } from '../common/log.ts';
 
 const KEY_BYTES = 32;
 

@@ -1,12 +1,12 @@
 /** Runs one node of the cluster, as its environment says, until it is asked to leave. */
 import closeWithGrace from 'close-with-grace';
-import { readConfig } from './config.ts';
-import { reckonBy } from './hosts.ts';
-import { createLog } from './log.ts';
+import { readConfig } from '../common/config/node-config.ts';
+import { reckonBy } from '../common/hosts.ts';
+import { createLog } from '../common/log.ts';
+import { version } from '../common/package.ts';
+import { Printer } from '../common/printer.ts';
+import { staysDown } from './control/ordered-down.ts';
 import { startNode } from './node.ts';
-import { staysDown } from './ordered-down.ts';
-import { version } from './package.ts';
-import { Printer } from './printer.ts';
 
 /** Cannot start as configured: nothing is gained by starting again (sysexits, EX_CONFIG). */
 const cannotStart = 78;

@@ -15,8 +15,8 @@ import { VirtualClock } from '../../shared/host/virtual-clock.ts';
 import { type Incarnation, incarnation, type PersistentState } from '../../shared/protocol.ts';
 import { stream } from '../../shared/random.ts';
 import { none, type Ppm, ppm, type TrueTime } from '../../shared/time.ts';
-import type { OscillatorConfig } from './config.ts';
-import { unusableState, why } from './files.ts';
+import type { OscillatorConfig } from '../common/config/node-config.ts';
+import { unusableState, why } from '../common/files.ts';
 import { type NodeState, parseState, serializeState, stateVersion } from './state-format.ts';
 
 export interface Start {

@@ -10,10 +10,10 @@ import type { Reading } from '../protocol.ts';
 import { type Duration, elapsed, type Ppm, ppm, type RawTime } from '../time.ts';
 import type { AboutDiscipline, Line } from './disciplines/descriptor.ts';
 import { wander } from './disciplines/strip/strip.ts';
-import { type Exchange, width } from './exchange.ts';
-import { keepingUp, type Told, targetAt } from './remote-target.ts';
+import { type Exchange, width } from './estimation/exchange.ts';
+import { keepingUp, type Told, targetAt } from './estimation/remote-target.ts';
+import { maxExchanges, type Track } from './estimation/track.ts';
 import { type SyncState, targetOf } from './sync-state.ts';
-import { maxExchanges, type Track } from './track.ts';
 
 /** The measurements behind the group's time: so many exchanges, one every `spacing`, the last at `until` on our raw clock. */
 export interface Evidence {

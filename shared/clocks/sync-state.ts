@@ -23,7 +23,7 @@ import {
   shortest,
   sum,
 } from '../time.ts';
-import { type DriftSample, estimateDrift, isWithin, kept } from './drift.ts';
+import { type DriftSample, estimateDrift, isWithin, kept } from './estimation/drift.ts';
 
 export type Status = 'unknown' | 'synchronized' | 'free-running' | 'disrupted';
 

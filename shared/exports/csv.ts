@@ -1,5 +1,5 @@
 /** Events as CSV, quoted as in RFC 4180. */
-import { nameOf } from '../sim/transcript.ts';
+import { nameOf } from '../report/transcript.ts';
 import { type Excerpt, type Exported, eventsInSpan, namesIn } from './excerpt.ts';
 
 export function csv(excerpt: Excerpt): Exported {

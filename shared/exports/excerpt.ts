@@ -2,7 +2,7 @@
 import { type HistoryEvent, isNote } from '../history.ts';
 import type { NodeId } from '../protocol.ts';
 import { addStops, silentNodes } from '../replay/inferred-events.ts';
-import type { Names } from '../sim/transcript.ts';
+import type { Names } from '../report/transcript.ts';
 
 export interface ExportedNode {
   readonly id: number;

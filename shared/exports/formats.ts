@@ -1,8 +1,9 @@
 /** The formats that a history can be exported to, beside its own JSONL. docs/reference/exports.md describes them. */
-import { shiviz, tsviz } from '../sim/shiviz.ts';
+
 import { csv } from './csv.ts';
 import { type Excerpt, type Exported, eventsInSpan, namesIn, nodeEvents } from './excerpt.ts';
 import { mermaid } from './mermaid.ts';
+import { shiviz, tsviz } from './shiviz.ts';
 import { type SvgStyle, svg } from './svg.ts';
 
 export interface ExportFormat {

@@ -1,6 +1,6 @@
 /** Messages as a Mermaid sequence diagram. */
 import type { HistoryEvent } from '../history.ts';
-import { printable } from '../sim/transcript.ts';
+import { printable } from '../report/transcript.ts';
 import { type Excerpt, type Exported, eventsInSpan, inDisplayOrder } from './excerpt.ts';
 
 /** Mermaid's default `maxTextSize`: it shows an error instead of a longer diagram. */

@@ -2,7 +2,7 @@
 import type { HistoryEvent } from '../history.ts';
 import { catalogue } from '../node/catalogue.ts';
 import { addStarts } from '../replay/inferred-events.ts';
-import { printable } from '../sim/transcript.ts';
+import { printable } from '../report/transcript.ts';
 import { type Activity, type ActivityKind, activitiesIn, activityKinds } from './activities.ts';
 import { type Excerpt, type Exported, inDisplayOrder, nodeEvents } from './excerpt.ts';
 import { lightPalette } from './palette.ts';

@@ -9,8 +9,8 @@ import type { EventOf, HistoryEvent } from '../history.ts';
 import type { MutexConfig } from '../locks/config.ts';
 import type { ClockRule, NodeConfig, Role } from '../node.ts';
 import type { NodeId } from '../protocol.ts';
-import { configOf, type Judgement, type Run, type Scenario } from '../scenario.ts';
-import { lineOf } from '../scenario-text.ts';
+import { configOf, type Judgement, type Run, type Scenario } from '../scenario/scenario.ts';
+import { lineOf } from '../scenario/text.ts';
 import { type Duration, later } from '../time.ts';
 
 type Settings<Config> = Omit<Config, 'plant' | 'policy'>;

@@ -2,7 +2,7 @@
  * A transaction that commits once its timestamp is surely past on every clock (Corbett and others 2012, "Spanner", section 4.1.2):
  * it takes the latest time that it might be as its timestamp, and waits until that is over at the earliest.
  */
-import { interval, isPast } from '../clocks/interval.ts';
+import { interval, isPast } from '../clocks/estimation/interval.ts';
 import type { Happening } from '../history.ts';
 import { type Node, syncStateOf } from '../node.ts';
 import type { ClockReadings } from '../protocol.ts';

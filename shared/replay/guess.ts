@@ -4,7 +4,7 @@ import { constant } from '../faults/delay.ts';
 import type { HistoryEvent } from '../history.ts';
 import { kindsOf, lockNames } from '../locks/index.ts';
 import type { NodeId } from '../protocol.ts';
-import type { Scenario, ScenarioNode } from '../scenario.ts';
+import type { Scenario, ScenarioNode } from '../scenario/scenario.ts';
 import { none, ppm } from '../time.ts';
 
 /** `history` is in the order of true time. */

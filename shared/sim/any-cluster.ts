@@ -13,7 +13,7 @@ import { lockNames } from '../locks/index.ts';
 import type { ClockRule, Role } from '../node.ts';
 import { nodeId } from '../protocol.ts';
 import { between, pick, type Random, stream } from '../random.ts';
-import type { Scenario, ScenarioNode } from '../scenario.ts';
+import type { Scenario, ScenarioNode } from '../scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../time.ts';
 
 /** What is chosen, and not drawn. */

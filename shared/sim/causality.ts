@@ -8,7 +8,7 @@
  */
 import type { HistoryEvent } from '../history.ts';
 import type { Incarnation, NodeId } from '../protocol.ts';
-import { type Names, nameOf } from './transcript.ts';
+import { type Names, nameOf } from '../report/transcript.ts';
 
 export type Vector = Readonly<Record<string, number>>;
 type Sent = Extract<HistoryEvent, { kind: 'message.sent' }>;

@@ -2,7 +2,7 @@
  * Transactions one after the other on the nodes of a cluster, each with a timestamp from its own node's clock: do the
  * timestamps tell their order? With commit wait they must; without it, clocks that disagree show.
  */
-import { isPast } from '../clocks/interval.ts';
+import { isPast } from '../clocks/estimation/interval.ts';
 import { glance, timeAt } from '../host/commit.ts';
 import type { NodeId } from '../protocol.ts';
 import { type ClockTime, elapsed, milliseconds } from '../time.ts';

@@ -14,10 +14,10 @@ import type { HistoryEvent, MessageCount } from '../history.ts';
 import { type Node, node } from '../node.ts';
 import { compareTerms, type NodeId, nodeId, type Protocol, type Term } from '../protocol.ts';
 import { stream } from '../random.ts';
-import { rulesOf } from '../scenario.ts';
+import { added, nothing, worse } from '../report/tally.ts';
+import { rulesOf } from '../scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../time.ts';
 import { Simulator } from './simulator.ts';
-import { added, nothing, worse } from './tally.ts';
 
 export interface ElectionExperiment {
   readonly algorithm: Algorithm;

@@ -19,11 +19,11 @@ import { log } from '../maths.ts';
 import { type Node, node } from '../node.ts';
 import { type NodeId, nodeId, type Protocol } from '../protocol.ts';
 import { stream } from '../random.ts';
-import { rulesOf } from '../scenario.ts';
+import { added, nothing, worse } from '../report/tally.ts';
+import { Waits } from '../report/waits.ts';
+import { rulesOf } from '../scenario/scenario.ts';
 import { type Duration, later, microseconds, milliseconds, none, ppm, seconds, sum, type TrueTime } from '../time.ts';
 import { Simulator } from './simulator.ts';
-import { added, nothing, worse } from './tally.ts';
-import { Waits } from './waits.ts';
 
 export interface MutexExperiment {
   /** The algorithm, and how it departs from the defaults. A section takes 20 ms, and everyone wants in at once, unless this says otherwise. */

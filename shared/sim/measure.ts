@@ -16,11 +16,11 @@ import { square } from '../maths.ts';
 import { type ClockRule, type NodeConfig, node, syncStateOf } from '../node.ts';
 import { type NodeId, nodeId } from '../protocol.ts';
 import { between, stream } from '../random.ts';
-import { rulesOf } from '../scenario.ts';
+import { added, nothing } from '../report/tally.ts';
+import { rulesOf } from '../scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, type Ppm, ppm, seconds, sum, type TrueTime } from '../time.ts';
 import { type Committed, commitInTurn } from './commit-wait.ts';
 import { Simulator } from './simulator.ts';
-import { added, nothing } from './tally.ts';
 
 export interface Experiment {
   readonly clock: ClockRule;

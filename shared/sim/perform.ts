@@ -1,10 +1,10 @@
-/** Carries deeds out in the simulator: the same ones that are done to real nodes, in `services/node/own-deeds.ts` and by launchers. */
+/** Carries deeds out in the simulator: the same ones that are done to real nodes, in `services/common/control/own-deeds.ts` and by launchers. */
 import { type Deed, isLinkDeed, type NodeDeed } from '../faults/deeds.ts';
 import { groupOf } from '../faults/overlap.ts';
 import { scrambleSteps } from '../faults/scramble.ts';
 import { commit } from '../host/commit.ts';
 import { compareTerms, type NodeId } from '../protocol.ts';
-import type { Use } from '../scenario.ts';
+import type { Use } from '../scenario/scenario.ts';
 import { none } from '../time.ts';
 import type { Simulator } from './simulator.ts';
 

@@ -3,7 +3,7 @@ import { isLinkDeed, renamed, rulesOfDeed } from '../faults/deeds.ts';
 import type { HistoryEvent } from '../history.ts';
 import { type Node, node } from '../node.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
-import { configOf, type Deed, type Expiry, isUse, type Run, rulesOf, type Scenario, spelledOut } from '../scenario.ts';
+import { configOf, type Deed, type Expiry, isUse, type Run, rulesOf, type Scenario, spelledOut } from '../scenario/scenario.ts';
 import { later, none, type TrueTime } from '../time.ts';
 import { expire, perform, request } from './perform.ts';
 import { type Setup, Simulator } from './simulator.ts';

@@ -12,10 +12,10 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { WebSocket } from 'ws';
-import type { StateView } from '../../services/console/live-frames.ts';
+import { consoleId } from '../../services/common/cluster.ts';
+import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 import { launch } from '../../services/lab/launcher/launcher.ts';
-import { consoleId } from '../../services/node/cluster.ts';
 
 const { values } = parseArgs({
   options: {

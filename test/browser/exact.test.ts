@@ -1,7 +1,7 @@
 /** Nothing is drawn that did not happen: two hundred messages, at three instants of their ways on average, held against the history and to the pixel. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { ConsoleEvent } from '../../services/console/live-frames.ts';
+import type { ConsoleEvent } from '../../services/console/protocol/live-frames.ts';
 import { openPage, startChromium, type Watched } from './chromium.ts';
 import { type SimulatedLab, startSimulated } from './simulated.ts';
 

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import type { ConsoleEvent, StateView } from '../../services/console/live-frames.ts';
+import type { ConsoleEvent, StateView } from '../../services/console/protocol/live-frames.ts';
 
 export interface Lab {
   /** The control room's address, with the operator's token. */

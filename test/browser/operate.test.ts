@@ -4,7 +4,7 @@
  */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { StateView } from '../../services/console/live-frames.ts';
+import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { openPage, startChromium, type Watched } from './chromium.ts';
 import { type Lab, startLab } from './lab.ts';
 import { seriousIn } from './serious.ts';

@@ -1,12 +1,13 @@
 /** The control room over a simulated cluster: its nodes tell what they do as real ones would, and obey commands. No sockets, and no time of its own. */
-import { type Operator, operator } from '../../services/console/commands.ts';
-import { LinkFaults } from '../../services/console/link-faults.ts';
-import type { ConsoleEvent, HelloFrame, SetupView } from '../../services/console/live-frames.ts';
-import { outside, type Tell, undone } from '../../services/console/outside.ts';
-import { ControlRoom } from '../../services/console/room/control-room.ts';
-import { playable } from '../../services/console/timelines.ts';
+
+import { parseNodeCommand } from '../../services/common/control/commands.ts';
+import { type Operator, operator } from '../../services/console/control/commands.ts';
+import { LinkFaults } from '../../services/console/control/link-faults.ts';
+import { outside, type Tell, undone } from '../../services/console/control/outside.ts';
+import { playable } from '../../services/console/control/timelines.ts';
+import { ControlRoom } from '../../services/console/monitor/control-room.ts';
+import type { ConsoleEvent, HelloFrame, SetupView } from '../../services/console/protocol/live-frames.ts';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
-import { parseNodeCommand } from '../../services/node/commands.ts';
 import { electionDefaults } from '../../shared/elections/config.ts';
 import { uniform } from '../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
@@ -15,7 +16,7 @@ import { catalogue } from '../../shared/node/catalogue.ts';
 import { switchable } from '../../shared/node/switching.ts';
 import type { State } from '../../shared/node.ts';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
-import { configOf, type Scenario } from '../../shared/scenario.ts';
+import { configOf, type Scenario } from '../../shared/scenario/scenario.ts';
 import { perform } from '../../shared/sim/perform.ts';
 import { staged } from '../../shared/sim/play.ts';
 import { later, milliseconds, ppm, seconds } from '../../shared/time.ts';

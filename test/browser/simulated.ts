@@ -5,10 +5,10 @@
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import type { Page } from 'playwright-core';
-import type { Access } from '../../services/console/access.ts';
-import { createApp, createHttpPort } from '../../services/console/http.ts';
-import { serveLive } from '../../services/console/live.ts';
-import { openDoors } from '../../services/console/sockets.ts';
+import type { Access } from '../../services/console/server/access.ts';
+import { createApp, createHttpPort } from '../../services/console/server/http.ts';
+import { serveLive } from '../../services/console/server/live.ts';
+import { openDoors } from '../../services/console/server/sockets.ts';
 import { startChromium } from './chromium.ts';
 import { type Other, type SimulatedRoom, simulatedRoom, tickMs } from './simulated-room.ts';
 

@@ -9,8 +9,8 @@ import { createServer } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import type { NodeView, StateView } from '../../services/console/live-frames.ts';
-import { variables } from '../../services/node/variables.ts';
+import { variables } from '../../services/common/config/variables.ts';
+import type { NodeView, StateView } from '../../services/console/protocol/live-frames.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const run = promisify(execFile);

@@ -4,7 +4,7 @@
  * What stays empty is listed here, with the reason; everything else has to answer, in the shape that its panel needs.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { StateView } from '../../services/console/live-frames.ts';
+import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { clockStates, mutexStates } from '../../shared/metrics.ts';
 import { alerts, metricsIn, recording } from '../unit/expressions.ts';
 import { type Cluster, eventually, inStep, json, type Running, report, start, timed, type Watch } from './cluster.ts';

@@ -4,11 +4,11 @@
  * of those with votes and leases, which promise more: nobody is told anything by a leader that is none any more.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { StateView } from '../../services/console/live-frames.ts';
-import { fetchHistory } from '../../services/lab/running/console-client.ts';
-import { courseOf } from '../../services/lab/stage/course.ts';
+import type { StateView } from '../../services/console/protocol/live-frames.ts';
+import { fetchHistory } from '../../services/lab/client/console-client.ts';
+import { courseOf } from '../../services/lab/runner/course.ts';
 import { compareTerms } from '../../shared/protocol.ts';
-import { broken, commandsOf, lateSteps, lessons, reigns, termOf, verdictsOn } from '../worlds/course.ts';
+import { broken, commandsOf, lateSteps, lessons, reigns, termOf, verdictsOn } from '../integration/course.ts';
 import { type Cluster, claim, eventually, type Running, report, since as sinceThen, start, timed, type Watch } from './cluster.ts';
 
 const NODES = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop'];

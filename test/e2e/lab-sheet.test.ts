@@ -1,8 +1,8 @@
 /** The lab sheet's elections in containers: ten and eight of them, of whom the highest is killed. They cost exactly what their closed forms say. */
 import { expect, it, vi } from 'vitest';
-import { perform } from '../../services/lab/stage/stage.ts';
-import { judge } from '../../shared/scenario.ts';
-import { scenarios } from '../../shared/scenarios/index.ts';
+import { perform } from '../../services/lab/runner/stage.ts';
+import { scenarios } from '../../shared/scenario/catalog/index.ts';
+import { judge } from '../../shared/scenario/scenario.ts';
 
 // The test runner sets a MODE of its own, which is none of ours.
 vi.stubEnv('MODE', undefined);

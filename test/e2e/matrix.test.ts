@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { fetchHistory, newestEvent, sendCommand } from '../../services/lab/running/console-client.ts';
+import { fetchHistory, newestEvent, sendCommand } from '../../services/lab/client/console-client.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { apart, type Cluster, eventually, inStep, named, type Running, report, since, start, timed, type Watch } from './cluster.ts';
 

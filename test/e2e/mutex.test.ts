@@ -4,8 +4,8 @@
  */
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { LedgerView } from '../../services/console/live-frames.ts';
-import { fetchHistory, newestEvent, sendCommand } from '../../services/lab/running/console-client.ts';
+import type { LedgerView } from '../../services/console/protocol/live-frames.ts';
+import { fetchHistory, newestEvent, sendCommand } from '../../services/lab/client/console-client.ts';
 import type { EventOf, HistoryEvent } from '../../shared/history.ts';
 import { compareTokens } from '../../shared/protocol.ts';
 import { type Cluster, eventually, named, type Running, report, start, type Watch, waitUntilHealthy } from './cluster.ts';

@@ -1,7 +1,7 @@
 /** A cluster of containers that is updated service by service, to an image of a newer build. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { caveatsOf } from '../../services/console/caveats.ts';
-import type { StateView } from '../../services/console/live-frames.ts';
+import { caveatsOf } from '../../services/console/protocol/caveats.ts';
+import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { wireVersions } from '../../shared/wire.ts';
 import { ignored, newerBuild, refusals, total } from '../mixed-builds.ts';
 import { eventually, inStep, type Running, report, since, start, waitUntilHealthy } from './cluster.ts';

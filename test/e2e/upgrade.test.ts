@@ -7,10 +7,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import type { StateView } from '../../services/console/live-frames.ts';
+import { variables } from '../../services/common/config/variables.ts';
+import type { StateView } from '../../services/console/protocol/live-frames.ts';
+import { fetchHistory, fetchState, sendCommand } from '../../services/lab/client/console-client.ts';
 import { choosePorts } from '../../services/lab/launcher/ports.ts';
-import { fetchHistory, fetchState, sendCommand } from '../../services/lab/running/console-client.ts';
-import { variables } from '../../services/node/variables.ts';
 import { compareTerms, compareTokens, type Register, type Term } from '../../shared/protocol.ts';
 import { eventually } from './cluster.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Accuracy } from '../../services/lab/bench/clock.ts';
 import type { Compared } from '../../services/lab/bench/figures.ts';
 import { disciplineNames } from '../../shared/clocks/disciplines/index.ts';
-import { lab } from '../worlds/lab/command-line.ts';
+import { lab } from '../integration/lab/command-line.ts';
 
 test('failover is measured in each mode, with each settings, in each way', { timeout: 180_000 }, async () => {
   const { code, out, err } = await lab(['bench', 'failover', '--trials', '1', '--rest', '0', '--with', 'none', '--seed', '7', '--json']);

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 import { type Launcher, launch } from '../../services/lab/launcher/launcher.ts';
-import { open } from '../worlds/console/browser-like.ts';
+import { open } from '../integration/console/browser-like.ts';
 
 const viewers = 200;
 const watchedUs = 10_000_000;

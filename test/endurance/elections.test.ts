@@ -4,13 +4,13 @@
  */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import type { ElectionView, StateView } from '../../services/console/live-frames.ts';
-import { fetchHistory, sendCommand } from '../../services/lab/running/console-client.ts';
-import { courseOf } from '../../services/lab/stage/course.ts';
+import type { ElectionView, StateView } from '../../services/console/protocol/live-frames.ts';
+import { fetchHistory, sendCommand } from '../../services/lab/client/console-client.ts';
+import { courseOf } from '../../services/lab/runner/course.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { compareTerms, type Term } from '../../shared/protocol.ts';
-import { broken, commandsOf, type Held, lateSteps, lessons, reigns, termOf, verdictsOn } from '../worlds/course.ts';
-import { type Up, up } from '../worlds/lab/command-line.ts';
+import { broken, commandsOf, type Held, lateSteps, lessons, reigns, termOf, verdictsOn } from '../integration/course.ts';
+import { type Up, up } from '../integration/lab/command-line.ts';
 
 interface Story {
   readonly what: string;

@@ -3,11 +3,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
-import type { StateView } from '../../services/console/live-frames.ts';
+import type { StateView } from '../../services/console/protocol/live-frames.ts';
+import { fetchState } from '../../services/lab/client/console-client.ts';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 import { stateDirIn } from '../../services/lab/launcher/environment.ts';
 import { launch } from '../../services/lab/launcher/launcher.ts';
-import { fetchState } from '../../services/lab/running/console-client.ts';
 
 const preloaded = { NODE_OPTIONS: `--import=${fileURLToPath(new URL('./fail-point.ts', import.meta.url))}` };
 const work = { MUTEX_THINK_MS: '100', MUTEX_HOLD_MS: '1:10', LOG_LEVEL: 'warn' };

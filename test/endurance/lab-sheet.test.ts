@@ -3,9 +3,9 @@
  * expectations judge them as judge the simulator, and each costs exactly what its closed form says.
  */
 import { describe, expect, it, vi } from 'vitest';
-import { perform } from '../../services/lab/stage/stage.ts';
-import { type Judgement, judge, type Run, type Scenario } from '../../shared/scenario.ts';
-import { scenarios } from '../../shared/scenarios/index.ts';
+import { perform } from '../../services/lab/runner/stage.ts';
+import { scenarios } from '../../shared/scenario/catalog/index.ts';
+import { type Judgement, judge, type Run, type Scenario } from '../../shared/scenario/scenario.ts';
 
 // The test runner sets a MODE of its own, which is none of ours.
 vi.stubEnv('MODE', undefined);

@@ -1,7 +1,7 @@
 /** A member that tells a false clock to devices which ask all members is found out by the others, and the devices' clocks stay true. */
 import { expect, it } from 'vitest';
-import type { NodeView, StateView } from '../../services/console/live-frames.ts';
-import { up } from '../worlds/lab/command-line.ts';
+import type { NodeView, StateView } from '../../services/console/protocol/live-frames.ts';
+import { up } from '../integration/lab/command-line.ts';
 
 const synchronized = ({ nodes }: StateView): boolean =>
   nodes.every((n) => n.up && (n.role === 'ledger' || (n.clock.status === 'synchronized' && n.clock.boundUs !== null)));

@@ -3,7 +3,7 @@
  * take a quarter of the time; all of them: `MEMBERS=50 npm run test:endurance -- many-members`.
  */
 import { expect, test } from 'vitest';
-import { up } from '../worlds/lab/command-line.ts';
+import { up } from '../integration/lab/command-line.ts';
 
 const members = Number(process.env.MEMBERS ?? 25);
 

@@ -4,12 +4,12 @@
  */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { fetchHistory, sendCommand } from '../../services/lab/running/console-client.ts';
-import { courseOf } from '../../services/lab/stage/course.ts';
+import { fetchHistory, sendCommand } from '../../services/lab/client/console-client.ts';
+import { courseOf } from '../../services/lab/runner/course.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import { compareTokens, type FencingToken } from '../../shared/protocol.ts';
-import { inCluster, type Up, up } from '../worlds/lab/command-line.ts';
+import { inCluster, type Up, up } from '../integration/lab/command-line.ts';
 
 type Entered = Extract<HistoryEvent, { kind: 'mutex.entered' }>;
 const isEntry = (event: HistoryEvent): event is Entered => event.kind === 'mutex.entered';

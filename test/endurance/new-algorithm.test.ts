@@ -57,7 +57,7 @@ beforeAll(() => {
 afterAll(() => rmSync(copy, { recursive: true }));
 
 it('all compile, and are known to the page and the metrics', () => {
-  const tsconfig = { extends: './tsconfig.json', include: ['shared', 'services'], exclude: ['services/console/page'], files: [] };
+  const tsconfig = { extends: './tsconfig.json', include: ['shared', 'services'], exclude: ['services/web'], files: [] };
   writeFileSync(join(copy, 'tsconfig.copy.json'), JSON.stringify(tsconfig));
   expect(run('node_modules/typescript/bin/tsc', '--noEmit', '-p', 'tsconfig.copy.json')).toBe('');
   expect(exported('node/catalogue', 'catalogue')).toMatchObject({

@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { env } from 'node:process';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
-import { type Env, type Lab, lab, synchronized, until } from '../worlds/node/lab.ts';
+import { type Env, type Lab, lab, synchronized, until } from '../integration/node/lab.ts';
 
 let world: Lab;
 const sockets: Socket[] = [];

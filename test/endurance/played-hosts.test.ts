@@ -1,7 +1,7 @@
 /** Real nodes that play two hosts, whose clocks are 3 ms apart and vouch for 5 ms each. */
 import { expect, test } from 'vitest';
-import { caveatsOf } from '../../services/console/caveats.ts';
-import { up } from '../worlds/lab/command-line.ts';
+import { caveatsOf } from '../../services/console/protocol/caveats.ts';
+import { up } from '../integration/lab/command-line.ts';
 
 test('a cluster on two hosts falls into step, and nothing is called a bug, or true, that the hosts do not let one know', async () => {
   const cluster = await up(['--hosts', '2']);

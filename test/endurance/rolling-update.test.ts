@@ -4,11 +4,11 @@ import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { caveatsOf } from '../../services/console/caveats.ts';
-import type { StateView } from '../../services/console/live-frames.ts';
+import { caveatsOf } from '../../services/console/protocol/caveats.ts';
+import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { wireVersions } from '../../shared/wire.ts';
+import { type Up, up } from '../integration/lab/command-line.ts';
 import { ignored, newerBuild, refusals, total } from '../mixed-builds.ts';
-import { type Up, up } from '../worlds/lab/command-line.ts';
 
 /** Ends the node, and starts the other build of it in its place. */
 async function update(cluster: Up, name: string, build: string): Promise<void> {

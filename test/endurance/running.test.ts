@@ -4,11 +4,11 @@
  */
 import { rmSync } from 'node:fs';
 import { describe, expect, onTestFinished, vi } from 'vitest';
-import type { NodeView, StateView } from '../../services/console/live-frames.ts';
-import { fetchHistory, newestEvent, sendCommand } from '../../services/lab/running/console-client.ts';
+import type { NodeView, StateView } from '../../services/console/protocol/live-frames.ts';
+import { fetchHistory, newestEvent, sendCommand } from '../../services/lab/client/console-client.ts';
 import type { EventOf, HistoryEvent } from '../../shared/history.ts';
 import { compareTokens } from '../../shared/protocol.ts';
-import { inCluster, isAlive, type Up } from '../worlds/lab/command-line.ts';
+import { inCluster, isAlive, type Up } from '../integration/lab/command-line.ts';
 
 const env = {
   SETTLE_MS: '500',

@@ -3,9 +3,9 @@
  * checkers and held to the same expectations.
  */
 import { describe, expect, it, vi } from 'vitest';
-import { perform } from '../../services/lab/stage/stage.ts';
-import { judge, type Run, type Scenario } from '../../shared/scenario.ts';
-import { scenarios } from '../../shared/scenarios/index.ts';
+import { perform } from '../../services/lab/runner/stage.ts';
+import { scenarios } from '../../shared/scenario/catalog/index.ts';
+import { judge, type Run, type Scenario } from '../../shared/scenario/scenario.ts';
 import { play } from '../../shared/sim/play.ts';
 
 const worlds: Readonly<Record<string, (scenario: Scenario) => Promise<Run>>> = {

@@ -1,8 +1,8 @@
 /** Scenarios of mutual exclusion by real processes over real sockets, judged as in the simulator. */
 import { expect, it, vi } from 'vitest';
-import { perform } from '../../services/lab/stage/stage.ts';
-import { judge } from '../../shared/scenario.ts';
-import { scenarios } from '../../shared/scenarios/index.ts';
+import { perform } from '../../services/lab/runner/stage.ts';
+import { scenarios } from '../../shared/scenario/catalog/index.ts';
+import { judge } from '../../shared/scenario/scenario.ts';
 
 // The test runner sets a MODE of its own, which is none of ours.
 vi.stubEnv('MODE', undefined);

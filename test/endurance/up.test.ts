@@ -3,8 +3,8 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { privateFolder } from '../../services/lab/running/run-file.ts';
-import { begin, finishOf, isAlive, lab, up } from '../worlds/lab/command-line.ts';
+import { privateFolder } from '../../services/lab/client/run-file.ts';
+import { begin, finishOf, isAlive, lab, up } from '../integration/lab/command-line.ts';
 
 describe('the end', () => {
   it.each<[string, NodeJS.Signals[], number]>([

@@ -4,8 +4,8 @@
  */
 import { createServer, type Server } from 'node:http';
 import { WebSocket, WebSocketServer } from 'ws';
-import { type Cluster, consoleId, fingerprint, linked, type Peer, rolesOf } from '../../services/node/cluster.ts';
-import { acceptor, dialler, type Identity, SeenNonces, shake } from '../../services/node/handshake.ts';
+import { type Cluster, consoleId, fingerprint, linked, type Peer, rolesOf } from '../../services/common/cluster.ts';
+import { acceptor, dialler, type Identity, SeenNonces, shake } from '../../services/common/net/handshake.ts';
 import { Traitor } from './traitor.ts';
 
 /** As many frames a second as a peer may say to one node, less what its pings take. */

@@ -6,14 +6,14 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { WebSocket } from 'ws';
-import type { StateView } from '../../services/console/live-frames.ts';
+import { type Cluster, fingerprint } from '../../services/common/cluster.ts';
+import { dialler, shake } from '../../services/common/net/handshake.ts';
+import type { StateView } from '../../services/console/protocol/live-frames.ts';
+import { fetchState, sendCommand } from '../../services/lab/client/console-client.ts';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 import { keyFileIn, portOf } from '../../services/lab/launcher/environment.ts';
 import { type Death, type Launcher, launch } from '../../services/lab/launcher/launcher.ts';
 import { loopback } from '../../services/lab/launcher/ports.ts';
-import { fetchState, sendCommand } from '../../services/lab/running/console-client.ts';
-import { type Cluster, fingerprint } from '../../services/node/cluster.ts';
-import { dialler, shake } from '../../services/node/handshake.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { Intruder } from './intruder.ts';
 

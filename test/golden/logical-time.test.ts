@@ -1,9 +1,9 @@
 /** Logical time in print: the shortest scenario once more, each line with its Lamport, vector and hybrid time. */
 import { expect, it } from 'vitest';
-import { judge } from '../../shared/scenario.ts';
-import { scenarios } from '../../shared/scenarios/index.ts';
+import { report } from '../../shared/report/report.ts';
+import { scenarios } from '../../shared/scenario/catalog/index.ts';
+import { judge } from '../../shared/scenario/scenario.ts';
 import { play } from '../../shared/sim/play.ts';
-import { report } from '../../shared/sim/report.ts';
 
 it('the textbook average is printed as before, with its logical time', async () => {
   const run = play(scenarios.find(({ name }) => name === 'lab-sheet-average') ?? expect.fail());

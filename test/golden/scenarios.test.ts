@@ -3,10 +3,10 @@
  * and where it is right, let `npx vitest run --project golden --update` write the new one.
  */
 import { describe, expect, it } from 'vitest';
-import { judge } from '../../shared/scenario.ts';
-import { scenarios } from '../../shared/scenarios/index.ts';
+import { report } from '../../shared/report/report.ts';
+import { scenarios } from '../../shared/scenario/catalog/index.ts';
+import { judge } from '../../shared/scenario/scenario.ts';
 import { play } from '../../shared/sim/play.ts';
-import { report } from '../../shared/sim/report.ts';
 
 describe.each(scenarios.map((s) => [s.name, s] as const))('%s', (name, scenario) => {
   const run = play(scenario);

@@ -2,9 +2,9 @@
 import { Command } from 'commander';
 import { runLab } from '../../services/lab/program.ts';
 
+export { readConfig as readNodeConfig } from '../../services/common/config/node-config.ts';
+export { variables as nodeVariables } from '../../services/common/config/variables.ts';
 export { readConfig as readConsoleConfig } from '../../services/console/config.ts';
-export { readConfig as readNodeConfig } from '../../services/node/config.ts';
-export { variables as nodeVariables } from '../../services/node/variables.ts';
 export { metrics } from '../../shared/metrics.ts';
 
 /** The commander program that the command line builds, taken at the moment when it would parse its arguments. */

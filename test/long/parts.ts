@@ -1,6 +1,6 @@
 /** The parts of `npm run test:long`. A new file in `test/endurance/` or `test/e2e/` joins the part `endurance` or `containers` by itself. */
 import { join } from 'node:path';
-import { filesUnder } from '../house/sources.ts';
+import { filesUnder } from '../architecture/sources.ts';
 
 /** An npm script and its arguments. */
 export type Command = readonly [script: string, ...args: string[]];
@@ -34,8 +34,8 @@ export const parts: readonly Part[] = [
   },
   {
     name: 'mutation',
-    description: 'a seeded sample of the mutation list in test/planted/',
-    commands: [['test:planted', '--sample', '30', '--seed', seed]],
+    description: 'a seeded sample of the mutation list in test/mutation/',
+    commands: [['test:mutation', '--sample', '30', '--seed', seed]],
   },
   {
     name: 'endurance',

@@ -1,7 +1,7 @@
 /** Berkeley's settings are obeyed by the algorithm and by its checker. */
 import { expect, it } from 'vitest';
-import { finalClocks, judge } from '../../shared/scenario.ts';
-import { scenarioOf } from '../../shared/scenario-file.ts';
+import { scenarioOf } from '../../shared/scenario/file/reader.ts';
+import { finalClocks, judge } from '../../shared/scenario/scenario.ts';
 import { play } from '../../shared/sim/play.ts';
 
 function run(fields) {

@@ -4,7 +4,7 @@ import { uniform } from '../../shared/faults/delay.ts';
 import { mutexDefaults } from '../../shared/locks/config.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import { nodeId } from '../../shared/protocol.ts';
-import { type Deed, judge, type Scenario } from '../../shared/scenario.ts';
+import { type Deed, judge, type Scenario } from '../../shared/scenario/scenario.ts';
 import { play } from '../../shared/sim/play.ts';
 import { milliseconds, ppm, seconds } from '../../shared/time.ts';
 

@@ -1,7 +1,7 @@
 /** A sound algorithm whose assumption is broken gets a verdict that names the assumption, and never `bug`. */
 import { describe, expect, it } from 'vitest';
-import { judge } from '../../shared/scenario.ts';
-import { scenarioOf } from '../../shared/scenario-file.ts';
+import { scenarioOf } from '../../shared/scenario/file/reader.ts';
+import { judge } from '../../shared/scenario/scenario.ts';
 import { play } from '../../shared/sim/play.ts';
 
 function verdictOn(invariant: string, fields: object) {

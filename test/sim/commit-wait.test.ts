@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { node } from '../../shared/node.ts';
 import { nodeId } from '../../shared/protocol.ts';
-import { rulesOf } from '../../shared/scenario.ts';
-import { convergence } from '../../shared/scenarios/clock/averaging.ts';
+import { convergence } from '../../shared/scenario/catalog/clock/averaging.ts';
+import { rulesOf } from '../../shared/scenario/scenario.ts';
 import { type Committed, commitInTurn } from '../../shared/sim/commit-wait.ts';
 import { Simulator } from '../../shared/sim/simulator.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';

@@ -1,7 +1,7 @@
 /** A run does not pass unless something was checked: `clock.progress`, and no `holds` without evidence. */
 import { describe, expect, it } from 'vitest';
-import { judge } from '../../shared/scenario.ts';
-import { scenarioOf } from '../../shared/scenario-file.ts';
+import { scenarioOf } from '../../shared/scenario/file/reader.ts';
+import { judge } from '../../shared/scenario/scenario.ts';
 import { play } from '../../shared/sim/play.ts';
 
 function judged(fields: object) {

@@ -2,16 +2,16 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { StateView } from '../../services/console/live-frames.ts';
-import { learn } from '../../services/console/page/algorithms.ts';
-import { isLeading, standingOf } from '../../services/console/page/stage/standing.ts';
-import { createStore } from '../../services/console/page/store.ts';
-import { SimulatedCluster } from '../../services/console/page/world/cluster.ts';
-import { prepared } from '../../services/console/page/world/experiment.ts';
-import { afterUs, guides, instantsOf } from '../../services/console/page/world/guides.ts';
-import { outcomeOf } from '../../services/console/page/world/outcome.ts';
+import type { StateView } from '../../services/console/protocol/live-frames.ts';
+import { isLeading, standingOf } from '../../services/web/analysis/standing.ts';
+import { prepared } from '../../services/web/simulation/experiment/experiment.ts';
+import { afterUs, guides, instantsOf } from '../../services/web/simulation/experiment/guides.ts';
+import { outcomeOf } from '../../services/web/simulation/experiment/outcome.ts';
+import { SimulatedCluster } from '../../services/web/simulation/worker/cluster.ts';
+import { createStore } from '../../services/web/state/store.ts';
+import { learn } from '../../services/web/text/algorithms.ts';
 import { catalogue } from '../../shared/node/catalogue.ts';
-import { scenarios } from '../../shared/scenarios/index.ts';
+import { scenarios } from '../../shared/scenario/catalog/index.ts';
 
 learn(catalogue);
 

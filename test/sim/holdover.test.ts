@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { median } from '../../shared/clocks/agreement.ts';
 import { errorAt } from '../../shared/oracle.ts';
-import { Judges } from '../../shared/scenario.ts';
-import { scenarioOf } from '../../shared/scenario-file.ts';
+import { scenarioOf } from '../../shared/scenario/file/reader.ts';
+import { Judges } from '../../shared/scenario/scenario.ts';
 import { staged } from '../../shared/sim/play.ts';
 
 const members = {

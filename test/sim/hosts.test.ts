@@ -7,7 +7,7 @@ import { ClockJudge } from '../../shared/checkers/clock.ts';
 import type { Finding } from '../../shared/checkers/verdict.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { nodeId } from '../../shared/protocol.ts';
-import { scenarios } from '../../shared/scenarios/index.ts';
+import { scenarios } from '../../shared/scenario/catalog/index.ts';
 import { play } from '../../shared/sim/play.ts';
 import { type Duration, later, milliseconds, minus, none, ppm, sum } from '../../shared/time.ts';
 

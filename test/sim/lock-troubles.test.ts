@@ -7,7 +7,7 @@ import type { Algorithm } from '../../shared/elections/config.ts';
 import { uniform } from '../../shared/faults/delay.ts';
 import type { MutexAlgorithm } from '../../shared/locks/config.ts';
 import { nodeId } from '../../shared/protocol.ts';
-import { type Deed, Judges, type Scenario } from '../../shared/scenario.ts';
+import { type Deed, Judges, type Scenario } from '../../shared/scenario/scenario.ts';
 import { staged } from '../../shared/sim/play.ts';
 import { milliseconds, none, ppm, seconds } from '../../shared/time.ts';
 

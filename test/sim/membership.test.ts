@@ -10,7 +10,7 @@ import { unstamped } from '../../shared/logical/stamp.ts';
 import type { MemberState, Node } from '../../shared/node.ts';
 import { compareTokens, incarnation, nodeId, type PersistentState, type Protocol, type Register } from '../../shared/protocol.ts';
 import { pick, type Random, stream } from '../../shared/random.ts';
-import { Judges, type Scenario } from '../../shared/scenario.ts';
+import { Judges, type Scenario } from '../../shared/scenario/scenario.ts';
 import { staged } from '../../shared/sim/play.ts';
 import { type ClockTime, milliseconds, none, ppm, seconds } from '../../shared/time.ts';
 import { readEvent } from '../../shared/wire/events.ts';

@@ -2,12 +2,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { SimulatedCluster } from '../../services/console/page/world/cluster.ts';
-import { editOf, prepared } from '../../services/console/page/world/experiment.ts';
+import { editOf, prepared } from '../../services/web/simulation/experiment/experiment.ts';
+import { SimulatedCluster } from '../../services/web/simulation/worker/cluster.ts';
 import { writeHistorySpan } from '../../shared/formats/history.ts';
 import { between, pick, stream } from '../../shared/random.ts';
 import { judgeReplay, replayOf } from '../../shared/replay/replay.ts';
-import { scenarios } from '../../shared/scenarios/index.ts';
+import { scenarios } from '../../shared/scenario/catalog/index.ts';
 import { anyCluster } from '../../shared/sim/any-cluster.ts';
 import { historyIn, playInPage } from '../released-history.ts';
 import { lockstep, temporaryFolder } from '../run-command.ts';

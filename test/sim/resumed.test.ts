@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { electing, everyday } from '../../services/lab/mutants/clusters.ts';
 import { uniform } from '../../shared/faults/delay.ts';
 import { lockNames } from '../../shared/locks/index.ts';
-import { judge } from '../../shared/scenario.ts';
+import { judge } from '../../shared/scenario/scenario.ts';
 import { play } from '../../shared/sim/play.ts';
 import { later, milliseconds, seconds, type TrueTime } from '../../shared/time.ts';
 

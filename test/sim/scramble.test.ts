@@ -1,8 +1,8 @@
 /** `scramble` sets the clocks apart, and every clock algorithm brings them together again. */
 import { describe, expect, it } from 'vitest';
 import { errorAt } from '../../shared/oracle.ts';
-import { Judges } from '../../shared/scenario.ts';
-import { scenarioOf } from '../../shared/scenario-file.ts';
+import { scenarioOf } from '../../shared/scenario/file/reader.ts';
+import { Judges } from '../../shared/scenario/scenario.ts';
 import { staged } from '../../shared/sim/play.ts';
 
 const nodes = {

@@ -3,8 +3,8 @@
 import type { Verdict } from '../../shared/checkers/verdict.ts';
 import { uniform } from '../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
-import type { Run, Scenario } from '../../shared/scenario.ts';
-import { judge } from '../../shared/scenario.ts';
+import type { Run, Scenario } from '../../shared/scenario/scenario.ts';
+import { judge } from '../../shared/scenario/scenario.ts';
 import { type MeasuredMutex, type MutexExperiment, measureMutex } from '../../shared/sim/measure-mutex.ts';
 import { play } from '../../shared/sim/play.ts';
 import { milliseconds } from '../../shared/time.ts';

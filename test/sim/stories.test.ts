@@ -1,11 +1,11 @@
 /** Every story of the page comes to its end on a cluster as it is started, and says at each station what truly happened. */
 
 import { describe, expect, it } from 'vitest';
-import type { ConsoleEvent } from '../../services/console/live-frames.ts';
-import { learn } from '../../services/console/page/algorithms.ts';
-import { stories } from '../../services/console/page/stories/index.ts';
-import { castOf, type Reached, type Story } from '../../services/console/page/stories/story.ts';
-import { shownOf } from '../../services/console/room/shown.ts';
+import { shownOf } from '../../services/console/monitor/shown.ts';
+import type { ConsoleEvent } from '../../services/console/protocol/live-frames.ts';
+import { stories } from '../../services/web/stories/index.ts';
+import { castOf, type Reached, type Story } from '../../services/web/stories/story.ts';
+import { learn } from '../../services/web/text/algorithms.ts';
 import { catalogue } from '../../shared/node/catalogue.ts';
 import { simulatedRoom } from '../browser/simulated-room.ts';
 

@@ -7,7 +7,7 @@ import type { Algorithm, Mode } from '../../shared/elections/config.ts';
 import { electionNames } from '../../shared/elections/index.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import { between, stream } from '../../shared/random.ts';
-import { Judges } from '../../shared/scenario.ts';
+import { Judges } from '../../shared/scenario/scenario.ts';
 import { anyCluster, type Chosen } from '../../shared/sim/any-cluster.ts';
 import { staged } from '../../shared/sim/play.ts';
 import { failPoints } from '../../shared/sim/process.ts';

@@ -5,7 +5,7 @@
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
-import { Judges, type Scenario } from '../../shared/scenario.ts';
+import { Judges, type Scenario } from '../../shared/scenario/scenario.ts';
 import { anyCluster } from '../../shared/sim/any-cluster.ts';
 import { staged } from '../../shared/sim/play.ts';
 import type { Reached } from './marks.ts';

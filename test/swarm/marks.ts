@@ -4,7 +4,7 @@
  */
 import { Cluster } from '../../shared/checkers/cluster.ts';
 import type { EventOf, HistoryEvent } from '../../shared/history.ts';
-import type { Scenario } from '../../shared/scenario.ts';
+import type { Scenario } from '../../shared/scenario/scenario.ts';
 import type { Chosen } from '../../shared/sim/any-cluster.ts';
 import { ppm, seconds } from '../../shared/time.ts';
 

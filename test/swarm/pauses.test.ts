@@ -4,8 +4,8 @@
  * for whoever knows all, and for a control room that hears nothing of a node as long as it is paused.
  */
 import { describe, expect, it } from 'vitest';
-import type { ConsoleEvent } from '../../services/console/live-frames.ts';
-import { ControlRoom } from '../../services/console/room/control-room.ts';
+import { ControlRoom } from '../../services/console/monitor/control-room.ts';
+import type { ConsoleEvent } from '../../services/console/protocol/live-frames.ts';
 import { ClockJudge } from '../../shared/checkers/clock.ts';
 import type { Verdict } from '../../shared/checkers/verdict.ts';
 import { defaults as berkeley } from '../../shared/clocks/berkeley/berkeley.ts';

@@ -1,8 +1,8 @@
 /** Real processes draw other delays than the simulator, and add some of their own: no scenario may rest on its seed, or on delays that are exact. */
 import { expect, it } from 'vitest';
 import { longestOf, uniform } from '../../shared/faults/delay.ts';
-import { judge, type Scenario } from '../../shared/scenario.ts';
-import { scenarios } from '../../shared/scenarios/index.ts';
+import { scenarios } from '../../shared/scenario/catalog/index.ts';
+import { judge, type Scenario } from '../../shared/scenario/scenario.ts';
 import { play } from '../../shared/sim/play.ts';
 import { milliseconds, sum } from '../../shared/time.ts';
 import { swarm } from './swarm.ts';

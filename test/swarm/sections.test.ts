@@ -1,8 +1,8 @@
 /** The nine locks in whole clusters: nobody overlaps, an entry costs what it should, and pauses and crashes do what they must. */
 import { describe, expect, it } from 'vitest';
 import { lockNames } from '../../shared/locks/index.ts';
-import type { Scenario } from '../../shared/scenario.ts';
-import { scenarios } from '../../shared/scenarios/index.ts';
+import { scenarios } from '../../shared/scenario/catalog/index.ts';
+import type { Scenario } from '../../shared/scenario/scenario.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
 import { played, sections } from '../sim/sections.ts';
 import { amount, swarm } from './swarm.ts';

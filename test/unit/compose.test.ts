@@ -5,9 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { variables } from '../../services/common/config/variables.ts';
 import { clusterText, composeFile, withAbsolutePaths } from '../../services/lab/compose/compose-file.ts';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
-import { variables } from '../../services/node/variables.ts';
 import { byDefault, type Compose, deviations, type Service } from './posture.ts';
 
 const text = readFileSync(new URL('../../docker-compose.yml', import.meta.url), 'utf8');

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { parseEnv } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { assignHues, ledgerHue } from '../../services/console/page/hues.ts';
-import { parseCluster } from '../../services/node/cluster.ts';
+import { parseCluster } from '../../services/common/cluster.ts';
+import { assignHues, ledgerHue } from '../../services/web/styles/hues.ts';
 import { electionKinds, electionNames } from '../../shared/elections/index.ts';
 import { kindsOf, lockNames } from '../../shared/locks/index.ts';
 import { allValues, dashboards, panels } from './dashboards.ts';
@@ -81,7 +81,7 @@ describe('the home dashboard', () => {
 });
 
 describe('colours', () => {
-  const [darkTheme] = read('services/console/page/styles/tokens.css').split('@media');
+  const [darkTheme] = read('services/web/styles/tokens.css').split('@media');
   const hues = Object.fromEntries([...darkTheme.matchAll(/--hue-(\d+): (#\w+)/g)].map(([, hue, value]) => [hue, value]));
   const clusters = {
     'docker-compose.yml': /:-(.+)\}/.exec(parse(read('docker-compose.yml'), { merge: true }).services.kmc.environment.CLUSTER)[1],

@@ -1,7 +1,7 @@
-/** The mutation lists in `test/planted/` quote source fragments, and go stale when the source changes. */
+/** The mutation lists in `test/mutation/` quote source fragments, and go stale when the source changes. */
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { areas, drawSample, findStale, parseMutations, readMutations } from '../planted/list.ts';
+import { areas, drawSample, findStale, parseMutations, readMutations } from '../mutation/list.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 

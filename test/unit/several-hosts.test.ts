@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
+import { parseCluster } from '../../services/common/cluster.ts';
 import { composeFile } from '../../services/lab/compose/compose-file.ts';
 import { stackFile } from '../../services/lab/compose/stack-file.ts';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
-import { parseCluster } from '../../services/node/cluster.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');

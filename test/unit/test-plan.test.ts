@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join, matchesGlob } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import config from '../../vitest.config.ts';
-import { filesUnder } from '../house/sources.ts';
+import { filesUnder } from '../architecture/sources.ts';
 import { parts } from '../long/parts.ts';
 
 const root = join(import.meta.dirname, '..', '..');
@@ -53,7 +53,7 @@ describe('test:long', () => {
   it('runs the named parts alone, continues after a failure, and prints the result and time of each', () => {
     const cwd = mkdtempSync(join(tmpdir(), 'lockstep-long-'));
     onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
-    const fakes = { 'test:planted': 'node -e "process.exit(1)" --', 'test:swarm': 'echo', 'test:matrix': 'echo' };
+    const fakes = { 'test:mutation': 'node -e "process.exit(1)" --', 'test:swarm': 'echo', 'test:matrix': 'echo' };
     writeFileSync(join(cwd, 'package.json'), JSON.stringify({ scripts: fakes }));
     const args = [join(root, 'test/long/run.ts'), 'matrix', 'hours', 'mutation'];
     const { status, stdout } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });

@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { filesUnder, load } from '../house/sources.ts';
+import { filesUnder, load } from '../architecture/sources.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 

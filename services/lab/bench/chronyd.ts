@@ -8,8 +8,8 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { privateFolder } from '../client/run-file.ts';
 import { anyFree, loopback } from '../launcher/ports.ts';
-import { privateFolder } from '../running/run-file.ts';
 import { NtpClient } from './ntp-client.ts';
 import { type Relay, relay, type Way } from './relay.ts';
 

@@ -3,15 +3,15 @@ import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { bootId } from '../../node/clock.ts';
+import { bootId } from '../../common/clock.ts';
+import { fetchState } from '../client/console-client.ts';
+import { actOn, containers } from '../client/containers.ts';
+import { composeProject, docker } from '../client/docker.ts';
 import { clusterText } from '../compose/compose-file.ts';
 import { cannotStart } from '../failure.ts';
 import type { LabNode } from '../launcher/cluster.ts';
 import { anyFree, loopback } from '../launcher/ports.ts';
-import { fetchState } from '../running/console-client.ts';
-import { actOn, containers } from '../running/containers.ts';
-import { composeProject, docker } from '../running/docker.ts';
-import type { Stage } from '../stage/places.ts';
+import type { Stage } from '../runner/places.ts';
 import { found } from './subject.ts';
 
 /** Starts `nodes` and a console, each with `env`, and resolves when the console answers. `label` tells this process's clusters apart. */

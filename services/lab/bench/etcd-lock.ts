@@ -3,7 +3,7 @@
  * costs a request of HTTP each way. Its lock is replicated and on disk before it is granted; ours is neither.
  */
 import { parseJson } from '../../../shared/formats/json.ts';
-import { ask as request } from '../running/request.ts';
+import { ask as request } from '../client/request.ts';
 import { etcd } from './etcd.ts';
 import { type Stay, trueNow } from './subject.ts';
 

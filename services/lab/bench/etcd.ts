@@ -10,9 +10,9 @@ import { once } from 'node:events';
 import { closeSync, mkdtempSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as passed } from 'node:timers/promises';
+import { privateFolder } from '../client/run-file.ts';
 import { Failure } from '../failure.ts';
 import { anyFree, loopback } from '../launcher/ports.ts';
-import { privateFolder } from '../running/run-file.ts';
 import { type LeaderReport, type Status, sighted, statusOf } from './etcd-status.ts';
 import { type Fault, found, type Subject, type Trial, trueNow } from './subject.ts';
 

@@ -6,7 +6,7 @@
  * run, which makes the machine the same for each of them.
  */
 
-import type { StageName } from '../stage/places.ts';
+import type { StageName } from '../runner/places.ts';
 import { type Etcd, etcd } from './etcd.ts';
 import { type Case, type Compared, compared } from './figures.ts';
 import { lockstep, type settings } from './lockstep.ts';

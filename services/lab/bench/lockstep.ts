@@ -4,11 +4,11 @@
  */
 import { type HistoryEvent, isElectionEvent } from '../../../shared/history.ts';
 import type { NodeId, Term } from '../../../shared/protocol.ts';
+import { fetchHistory, type Place } from '../client/console-client.ts';
 import { Failure } from '../failure.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { launch } from '../launcher/launcher.ts';
-import { fetchHistory, type Place } from '../running/console-client.ts';
-import type { Stage, StageName } from '../stage/places.ts';
+import type { Stage, StageName } from '../runner/places.ts';
 import { accords, successor } from './agreement.ts';
 import { startContainers } from './containers.ts';
 import { type Fault, found, type Subject, type Trial, trueNow } from './subject.ts';

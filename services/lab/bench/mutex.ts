@@ -6,9 +6,9 @@
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { formatTable } from '../../../shared/table.ts';
+import { fetchHistory } from '../client/console-client.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { launch } from '../launcher/launcher.ts';
-import { fetchHistory } from '../running/console-client.ts';
 import { etcdLock } from './etcd-lock.ts';
 import { figures } from './figures.ts';
 import { found, type Stay } from './subject.ts';

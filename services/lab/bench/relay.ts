@@ -9,8 +9,8 @@ import { once } from 'node:events';
 import { type Delay, draw } from '../../../shared/faults/delay.ts';
 import { type Random, stream } from '../../../shared/random.ts';
 import { type Duration, later, minus, type TrueTime } from '../../../shared/time.ts';
-import { Alarms } from '../../node/alarm.ts';
-import { trueNow } from '../../node/clock.ts';
+import { Alarms } from '../../common/alarm.ts';
+import { trueNow } from '../../common/clock.ts';
 import { loopback } from '../launcher/ports.ts';
 
 /** A link in both directions. */

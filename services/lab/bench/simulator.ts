@@ -1,5 +1,5 @@
 /** How fast whole clusters are simulated and judged: the random ones of the swarms, through the same misfortunes each time. */
-import { Judges } from '../../../shared/scenario.ts';
+import { Judges } from '../../../shared/scenario/scenario.ts';
 import { anyCluster } from '../../../shared/sim/any-cluster.ts';
 import { staged } from '../../../shared/sim/play.ts';
 

@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { WebSocket, WebSocketServer } from 'ws';
 import { stream } from '../../../shared/random.ts';
-import { Alarms } from '../../node/alarm.ts';
+import { Alarms } from '../../common/alarm.ts';
 import { loopback } from '../launcher/ports.ts';
 import { punctual, type Way } from './relay.ts';
 

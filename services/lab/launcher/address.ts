@@ -1,5 +1,5 @@
 /** Where browsers find the control room: on loopback, unless something in front of it shows it under another address. */
-import { settingOf } from '../../node/variables.ts';
+import { settingOf } from '../../common/config/variables.ts';
 import { loopback } from './ports.ts';
 
 /** PUBLIC_URL says so itself; in GitHub Codespaces the address of each port follows from its number. */

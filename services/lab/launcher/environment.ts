@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { Algorithm, Mode } from '../../../shared/elections/config.ts';
 import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
-import { consoleId } from '../../node/cluster.ts';
+import { consoleId } from '../../common/cluster.ts';
 import { publicUrl } from './address.ts';
 import type { LabNode } from './cluster.ts';
 import { loopback, type Ports } from './ports.ts';

@@ -7,9 +7,9 @@ import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { isSpell } from '../../../shared/faults/deed-text.ts';
 import type { Duration } from '../../../shared/time.ts';
-import { type Access, bearer, knownHost, loopbackHosts, mayCommand } from '../../console/access.ts';
-import { type OutsideVerb, outsideVerbs, type Result } from '../../console/outside.ts';
-import { openPort, prove } from '../../node/port.ts';
+import { openPort, prove } from '../../common/net/port.ts';
+import { type OutsideVerb, outsideVerbs, type Result } from '../../console/control/outside.ts';
+import { type Access, bearer, knownHost, loopbackHosts, mayCommand } from '../../console/server/access.ts';
 import { loopback } from './ports.ts';
 
 export interface LauncherRequest {

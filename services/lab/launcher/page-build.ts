@@ -8,10 +8,10 @@ import { spawn } from 'node:child_process';
 import { globSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { packageFolder as root } from '../../node/package.ts';
+import { packageFolder as root } from '../../common/package.ts';
 
 const built = 'dist/page/index.html';
-const sources = ['services/console/page/**/*', 'services/console/live-frames.ts', 'shared/**/*.ts', 'package-lock.json'];
+const sources = ['services/web/**/*', 'services/console/protocol/live-frames.ts', 'shared/**/*.ts', 'package-lock.json'];
 
 export type PageState = 'current' | 'missing' | 'stale';
 
@@ -28,7 +28,7 @@ export async function buildPage(): Promise<string | undefined> {
   const vite = viteProgram();
   if (vite === undefined) return 'the tools that build it are not installed: npm ci';
   return new Promise((resolve) => {
-    const builder = spawn(process.execPath, [vite, 'build', 'services/console/page', '--logLevel', 'error', '--configLoader', 'native'], {
+    const builder = spawn(process.execPath, [vite, 'build', 'services/web', '--logLevel', 'error', '--configLoader', 'native'], {
       cwd: root,
       stdio: ['ignore', 'ignore', 'pipe'],
     });

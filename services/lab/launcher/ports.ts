@@ -6,7 +6,7 @@
  */
 import { createSocket } from 'node:dgram';
 import { createServer } from 'node:net';
-import { consoleId } from '../../node/cluster.ts';
+import { consoleId } from '../../common/cluster.ts';
 import { cannotStart, misused, reasonOf } from '../failure.ts';
 
 export const loopback = '127.0.0.1';

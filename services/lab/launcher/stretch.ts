@@ -2,7 +2,7 @@
  * What a crowd must do less often. Every member talks to every other, so that what keeps a cluster together grows with the square of its
  * members, and the machine does not: heartbeats and pings keep to what they are in all among sixteen.
  */
-import { settingOf } from '../../node/variables.ts';
+import { settingOf } from '../../common/config/variables.ts';
 
 /** Up to here everything is as usual. */
 const few = 16;

@@ -10,7 +10,7 @@ import { constant, uniform } from '../../../shared/faults/delay.ts';
 import { lockNames } from '../../../shared/locks/index.ts';
 import { lockMutants, planting } from '../../../shared/locks/mutants.ts';
 import { nodeId } from '../../../shared/protocol.ts';
-import type { Deed, Scenario } from '../../../shared/scenario.ts';
+import type { Deed, Scenario } from '../../../shared/scenario/scenario.ts';
 import { milliseconds, none, ppm, seconds } from '../../../shared/time.ts';
 import type { Tuning } from '../../../shared/tuning.ts';
 import { clocks, crowd, device, electing, member, noticed, nowAndThen, onDemand } from './clusters.ts';

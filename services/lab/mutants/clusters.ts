@@ -3,7 +3,7 @@ import { appointed, type ElectionConfig } from '../../../shared/elections/config
 import { constant, uniform } from '../../../shared/faults/delay.ts';
 import type { MutexConfig, Workload } from '../../../shared/locks/config.ts';
 import { nodeId } from '../../../shared/protocol.ts';
-import type { Deed, Scenario, ScenarioNode } from '../../../shared/scenario.ts';
+import type { Deed, Scenario, ScenarioNode } from '../../../shared/scenario/scenario.ts';
 import { milliseconds, ppm, seconds } from '../../../shared/time.ts';
 
 export const member = (id: number, offsetMs = 0, drift = 0): ScenarioNode => ({

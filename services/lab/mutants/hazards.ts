@@ -3,7 +3,7 @@
  * and one that has lost its disk.
  */
 import { type Incarnation, incarnation, type NodeId } from '../../../shared/protocol.ts';
-import type { Scenario } from '../../../shared/scenario.ts';
+import type { Scenario } from '../../../shared/scenario/scenario.ts';
 import { seconds } from '../../../shared/time.ts';
 import { electing } from './clusters.ts';
 import type { Mutant } from './mutant.ts';

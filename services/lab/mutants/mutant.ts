@@ -6,7 +6,7 @@ import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Node } from '../../../shared/node.ts';
 import type { Protocol } from '../../../shared/protocol.ts';
-import { judge, type Scenario } from '../../../shared/scenario.ts';
+import { judge, type Scenario } from '../../../shared/scenario/scenario.ts';
 import { play } from '../../../shared/sim/play.ts';
 
 export interface Mutant {

@@ -1,5 +1,5 @@
 /** What changed from one state to the next, where it is worth a line of its own. */
-import type { StateView } from '../../console/live-frames.ts';
+import type { StateView } from '../../console/protocol/live-frames.ts';
 
 /** Against nothing, everything that is not as it should be is a change. */
 export function changesOf(before: StateView | undefined, after: StateView): readonly string[] {

@@ -3,8 +3,8 @@ import { styleText } from 'node:util';
 import { formatTable } from '../../../shared/table.ts';
 import type { Duration } from '../../../shared/time.ts';
 import { format, formatBound } from '../../../shared/time.ts';
-import { caveatsOf } from '../../console/caveats.ts';
-import type { NodeView, StateView, VerdictView, VerdictWord } from '../../console/live-frames.ts';
+import { caveatsOf } from '../../console/protocol/caveats.ts';
+import type { NodeView, StateView, VerdictView, VerdictWord } from '../../console/protocol/live-frames.ts';
 
 type Style = Parameters<typeof styleText>[0];
 /** Colours, where they are wanted. */

@@ -5,7 +5,7 @@
  * Between two bends every clock, offset and bound is a straight line, so a claim that is true where a line begins and
  * where it ends was true at every instant between.
  */
-import { remembered } from '../../clocks/steady-rates.ts';
+import { remembered } from '../../clocks/estimation/steady-rates.ts';
 import type { EventOf } from '../../history.ts';
 import { type ClockAt, type ClockLine, clockAt, holds } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';

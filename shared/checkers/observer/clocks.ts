@@ -1,5 +1,5 @@
 /** Raw clocks that drift too much, whose rate jumps, or that jump themselves; and processes that tell another clock than they have. */
-import { remembered, steadiest } from '../../clocks/steady-rates.ts';
+import { remembered, steadiest } from '../../clocks/estimation/steady-rates.ts';
 import type { NodeId } from '../../protocol.ts';
 import { elapsed, later, type Ppm, type TrueTime } from '../../time.ts';
 import { forever, ms } from '../breaches.ts';

@@ -6,14 +6,14 @@
  */
 import { type NodeId, peers, type Reading, type Step } from '../../protocol.ts';
 import { type Duration, elapsed, microseconds, minus, none, type Ppm, ppm, type RawTime } from '../../time.ts';
-import { fitLine, readAlong } from '../along.ts';
 import type { Line } from '../disciplines/descriptor.ts';
-import type { Exchange } from '../exchange.ts';
+import { fitLine, readAlong } from '../estimation/along.ts';
+import type { Exchange } from '../estimation/exchange.ts';
+import { exchangeOf, farthest, growthOf, keepingUp, targetAt, toldBy } from '../estimation/remote-target.ts';
+import { ratesOf, steadilyAged } from '../estimation/steady-rates.ts';
+import { begun, heard } from '../estimation/track.ts';
 import { isHoldoverOver } from '../holdover.ts';
-import { exchangeOf, farthest, growthOf, keepingUp, targetAt, toldBy } from '../remote-target.ts';
-import { ratesOf, steadilyAged } from '../steady-rates.ts';
 import { type SteadyBound, targetOf } from '../sync-state.ts';
-import { begun, heard } from '../track.ts';
 import { type GroupClock, groupClock } from './holdover.ts';
 import type { Report } from './messages.ts';
 import type { PeerReading, SteadyReading } from './probes.ts';

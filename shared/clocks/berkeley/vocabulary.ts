@@ -6,10 +6,10 @@ import { type Duration, milliseconds, type Ppm, ppm, type RawTime, seconds } fro
 import type { Average } from '../agreement.ts';
 import { type CorrectionPolicy, defaultPolicy } from '../correction.ts';
 import type { Discipline, Fitted } from '../disciplines/index.ts';
+import type { Told } from '../estimation/remote-target.ts';
+import type { Track } from '../estimation/track.ts';
 import type { Holdover } from '../holdover.ts';
-import type { Told } from '../remote-target.ts';
 import type { Round, StatusChanged, SyncState } from '../sync-state.ts';
-import type { Track } from '../track.ts';
 import type { Message } from './messages.ts';
 import type { Change, Trusts } from './outliers.ts';
 import type { PeerReading, Probed, Sent } from './probes.ts';

@@ -6,14 +6,14 @@
  */
 import { type NodeId, peers, type Reading, type Step, unchanged } from '../../protocol.ts';
 import { type Duration, elapsed, longest, microseconds, minus, none, ppm, type RawTime, shortest, sum } from '../../time.ts';
-import { fitLine } from '../along.ts';
 import { correction, steered } from '../correction.ts';
+import { fitLine } from '../estimation/along.ts';
+import { exchangeOf, farthest, toldBy } from '../estimation/remote-target.ts';
+import { aged } from '../estimation/sure.ts';
+import { begun, heard, maxExchanges } from '../estimation/track.ts';
 import { medianEstimate, remoteEstimate } from '../holdover.ts';
-import { exchangeOf, farthest, toldBy } from '../remote-target.ts';
 import type { Paper } from '../rule.ts';
-import { aged } from '../sure.ts';
 import { correctedBy, statusChange, targetOf } from '../sync-state.ts';
-import { begun, heard, maxExchanges } from '../track.ts';
 import type { Reply } from './messages.ts';
 import { serving } from './time-server.ts';
 import type { Adoption, Config, Cristian, State } from './vocabulary.ts';

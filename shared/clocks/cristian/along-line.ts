@@ -6,13 +6,13 @@
 import { square } from '../../maths.ts';
 import type { Reading } from '../../protocol.ts';
 import { atMost, type Duration, elapsed, microseconds, type Ppm, ppm, type RawTime, sum } from '../../time.ts';
-import { fitLine, readAlong } from '../along.ts';
+import { fitLine, readAlong } from '../estimation/along.ts';
+import { exchangeOf, farthest, growthOf, keepingUp, steadyBound, targetAt, toldBy } from '../estimation/remote-target.ts';
+import type { Steady } from '../estimation/steady-rates.ts';
+import type { Sure } from '../estimation/sure.ts';
+import { begun, heard, type Track } from '../estimation/track.ts';
 import { isHoldoverOver, ownEstimate } from '../holdover.ts';
-import { exchangeOf, farthest, growthOf, keepingUp, steadyBound, targetAt, toldBy } from '../remote-target.ts';
-import type { Steady } from '../steady-rates.ts';
-import type { Sure } from '../sure.ts';
 import { apart, disrupted, type ErrorBound, type SyncState, targetOf } from '../sync-state.ts';
-import { begun, heard, type Track } from '../track.ts';
 import type { Sample } from './estimators.ts';
 import type { Reply } from './messages.ts';
 import type { Conclusion } from './reading.ts';

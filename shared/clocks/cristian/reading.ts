@@ -4,8 +4,8 @@
 import type { Reading } from '../../protocol.ts';
 import { atMost, type Duration, elapsed, minus, none, type Ppm, ppm, shortest, sum } from '../../time.ts';
 import type { Line } from '../disciplines/descriptor.ts';
-import type { DriftSample } from '../drift.ts';
-import type { Steady } from '../steady-rates.ts';
+import type { DriftSample } from '../estimation/drift.ts';
+import type { Steady } from '../estimation/steady-rates.ts';
 import { apart, contradiction, type ErrorBound, type SyncState } from '../sync-state.ts';
 import { type Assumptions, type Estimate, type Estimator, estimate, intersection, minRtt, roundTrip, type Sample, single } from './estimators.ts';
 import type { Reply } from './messages.ts';

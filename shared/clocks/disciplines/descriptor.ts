@@ -4,7 +4,7 @@
  * How right the line is decides how good our clock is, and nothing else: what is claimed of it rests on `track.ts`.
  */
 import type { Ppm, RawTime } from '../../time.ts';
-import type { Exchange } from '../exchange.ts';
+import type { Exchange } from '../estimation/exchange.ts';
 
 /** At `at` on our raw clock the other one was `ahead` of it, in microseconds, and gains on it by `rate`. */
 export interface Line {

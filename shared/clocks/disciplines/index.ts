@@ -1,7 +1,7 @@
 /** The disciplines, one a line. Whatever else knows their names has them from here. */
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, microseconds, type Ppm, type RawTime } from '../../time.ts';
-import type { Exchange } from '../exchange.ts';
+import type { Exchange } from '../estimation/exchange.ts';
 import type { AboutDiscipline, Line } from './descriptor.ts';
 import { kalman } from './kalman/about.ts';
 import { regression } from './regression/about.ts';

@@ -2,7 +2,7 @@
  * A bug planted into a discipline. No checker can name one: claims rest on `track.ts`, and stay true along any line. It shows in how far the
  * line is from the truth, which `test/unit/shared/disciplines.test.ts` holds against that of the sound discipline.
  */
-import type { Exchange } from '../exchange.ts';
+import type { Exchange } from '../estimation/exchange.ts';
 import type { Fit } from './descriptor.ts';
 
 export interface Mutant {

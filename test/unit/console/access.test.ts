@@ -1,6 +1,16 @@
 /** Who is let in, by name, by origin and by token. */
 import { describe, expect, it } from 'vitest';
-import { type Access, bearer, knownHost, loopbackHosts, mayCommand, mayWatch, ownOrigin, ownPage, pathOf } from '../../../services/console/access.ts';
+import {
+  type Access,
+  bearer,
+  knownHost,
+  loopbackHosts,
+  mayCommand,
+  mayWatch,
+  ownOrigin,
+  ownPage,
+  pathOf,
+} from '../../../services/console/server/access.ts';
 
 const access: Access = {
   hosts: new Set([...loopbackHosts, 'lab.example']),

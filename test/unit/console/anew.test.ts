@@ -3,16 +3,16 @@
  * and finds nobody guilty of having been heard late.
  */
 import { describe, expect, it } from 'vitest';
-import type { ConsoleEvent } from '../../../services/console/live-frames.ts';
-import { ControlRoom } from '../../../services/console/room/control-room.ts';
-import type { Watched } from '../../../services/console/room/watched.ts';
+import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import type { Watched } from '../../../services/console/monitor/watched.ts';
+import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
 import { uniform } from '../../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
 import { lockNames } from '../../../shared/locks/index.ts';
 import { nodeId } from '../../../shared/protocol.ts';
-import type { Deed } from '../../../shared/scenario.ts';
+import type { Deed } from '../../../shared/scenario/scenario.ts';
 import { play } from '../../../shared/sim/play.ts';
 import { milliseconds, ppm, seconds } from '../../../shared/time.ts';
 import { mutexOf } from '../../../shared/tuning.ts';

@@ -1,8 +1,8 @@
 /** Nodes that tell anything that an event may say, in any order: whatever the rules make of it, the control room goes on. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { decodeNodeFrame } from '../../../services/console/node-frames.ts';
-import { ControlRoom } from '../../../services/console/room/control-room.ts';
+import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import { decodeNodeFrame } from '../../../services/console/protocol/node-frames.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
 import { mutexDefaults } from '../../../shared/locks/config.ts';
 import { nodeId } from '../../../shared/protocol.ts';

@@ -1,7 +1,7 @@
 /** A simulated cluster whose nodes tell the control room what they do, as real ones would. */
 import { expect } from 'vitest';
-import type { ConsoleEvent } from '../../../services/console/live-frames.ts';
-import { ControlRoom } from '../../../services/console/room/control-room.ts';
+import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 import { defaults as berkeley } from '../../../shared/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../shared/clocks/cristian/cristian.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';

@@ -1,8 +1,8 @@
 /** A small cluster for the tests of the control room, and how its nodes speak. */
 
-import type { ConsoleEvent } from '../../../services/console/live-frames.ts';
-import { ControlRoom } from '../../../services/console/room/control-room.ts';
-import type { Watched } from '../../../services/console/room/watched.ts';
+import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import type { Watched } from '../../../services/console/monitor/watched.ts';
+import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 import type { ClockLine } from '../../../shared/oracle.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { ppm } from '../../../shared/time.ts';

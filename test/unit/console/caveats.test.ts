@@ -1,7 +1,7 @@
 /** What is said above everything else: on which truth the numbers stand, and that versions are mixed. */
 import { describe, expect, it } from 'vitest';
-import { apartUs, caveatsOf } from '../../../services/console/caveats.ts';
-import type { HostView } from '../../../services/console/live-frames.ts';
+import { apartUs, caveatsOf } from '../../../services/console/protocol/caveats.ts';
+import type { HostView } from '../../../services/console/protocol/live-frames.ts';
 
 const host = (maximumUs: number | null, source: HostView['source'] = 'chronyd'): HostView => ({
   nodes: ['kmc'],

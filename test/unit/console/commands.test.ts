@@ -1,9 +1,9 @@
 /** What an operator may ask for, who does it, and what is answered where nobody can. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { operator as operate, parseCommand } from '../../../services/console/commands.ts';
-import { type Act, outside, type Tell } from '../../../services/console/outside.ts';
-import { ControlRoom } from '../../../services/console/room/control-room.ts';
-import { playable } from '../../../services/console/timelines.ts';
+import { operator as operate, parseCommand } from '../../../services/console/control/commands.ts';
+import { type Act, outside, type Tell } from '../../../services/console/control/outside.ts';
+import { playable } from '../../../services/console/control/timelines.ts';
+import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
 import { ppm } from '../../../shared/time.ts';
 import { cluster, newRoom, steady } from './cast.ts';
 

@@ -6,7 +6,7 @@ import { afterAll, expect, it } from 'vitest';
 import { readConfig } from '../../../services/console/config.ts';
 import { writeHistory } from '../../../shared/formats/history.ts';
 import { replayOf } from '../../../shared/replay/replay.ts';
-import { assumedBy } from '../../../shared/scenario.ts';
+import { assumedBy } from '../../../shared/scenario/scenario.ts';
 import { historyIn } from '../../released-history.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));

@@ -1,7 +1,7 @@
 /** What the live judge finds of elections, of nodes that are killed and of nodes that are silent for a while. */
 import { describe, expect, it } from 'vitest';
-import type { VerdictView } from '../../../services/console/live-frames.ts';
-import type { ControlRoom } from '../../../services/console/room/control-room.ts';
+import type { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import type { VerdictView } from '../../../services/console/protocol/live-frames.ts';
 import { newRoom, type Speaker, speaker } from './cast.ts';
 
 const names = ['kmc', 'mit', 'master'] as const;

@@ -1,7 +1,7 @@
 /** The ring of the newest events: numbered without gaps, read in pages. */
 import { expect, it } from 'vitest';
-import type { ConsoleEvent } from '../../../services/console/live-frames.ts';
-import { HistoryRing } from '../../../services/console/room/history-ring.ts';
+import { HistoryRing } from '../../../services/console/monitor/history-ring.ts';
+import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 
 const event: ConsoleEvent = { seq: 77, node: 1, incarnation: 1, trueUs: 0, clockUs: 0, lamport: 0, vector: {}, hybrid: { l: 0, c: 0 }, kind: 'k' };
 

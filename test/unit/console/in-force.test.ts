@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { InForce } from '../../../services/console/room/in-force.ts';
+import { InForce } from '../../../services/console/monitor/in-force.ts';
 
 describe('a node that was paused', () => {
   const paused = (): InForce => {

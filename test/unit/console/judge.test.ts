@@ -1,7 +1,7 @@
 /** What the live judge finds, and when it says that it cannot know. */
 import { describe, expect, it } from 'vitest';
-import type { VerdictView } from '../../../services/console/live-frames.ts';
-import type { ControlRoom } from '../../../services/console/room/control-room.ts';
+import type { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import type { VerdictView } from '../../../services/console/protocol/live-frames.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { newRoom, type Speaker, steady } from './cast.ts';
 

@@ -1,7 +1,7 @@
 /** What is done to the links of a whole cluster reaches every node, also those that were away meanwhile. */
 import { expect, it } from 'vitest';
-import { LinkFaults } from '../../../services/console/link-faults.ts';
-import type { Tell } from '../../../services/console/outside.ts';
+import { LinkFaults } from '../../../services/console/control/link-faults.ts';
+import type { Tell } from '../../../services/console/control/outside.ts';
 import { newRoom } from './cast.ts';
 
 const room = newRoom();

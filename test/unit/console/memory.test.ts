@@ -2,9 +2,9 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { decodeNodeFrame } from '../../../services/console/node-frames.ts';
-import { ControlRoom } from '../../../services/console/room/control-room.ts';
-import { HistoryRing } from '../../../services/console/room/history-ring.ts';
+import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import { HistoryRing } from '../../../services/console/monitor/history-ring.ts';
+import { decodeNodeFrame } from '../../../services/console/protocol/node-frames.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
 import { mutexDefaults } from '../../../shared/locks/config.ts';
 import { nodeId } from '../../../shared/protocol.ts';

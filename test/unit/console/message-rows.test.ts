@@ -1,8 +1,8 @@
 /** Single messages in short: what each row says, when it is said, and what is left out where there are too many. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { columns, fates } from '../../../services/console/fates.ts';
-import type { ConsoleEvent } from '../../../services/console/live-frames.ts';
-import { MessageRows } from '../../../services/console/room/message-rows.ts';
+import { MessageRows } from '../../../services/console/monitor/message-rows.ts';
+import { columns, fates } from '../../../services/console/protocol/fates.ts';
+import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 
 let rows: MessageRows;
 let id = 0;

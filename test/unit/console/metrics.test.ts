@@ -1,7 +1,7 @@
 /** What the console exports is what its page shows: the same picture, the same verdicts, at the same instant. */
 import { describe, expect, it } from 'vitest';
-import { consoleMetrics } from '../../../services/console/metrics.ts';
-import { ControlRoom } from '../../../services/console/room/control-room.ts';
+import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import { consoleMetrics } from '../../../services/console/server/metrics.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
 import { ppm } from '../../../shared/time.ts';
 import { cluster, steady } from './cast.ts';

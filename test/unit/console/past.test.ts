@@ -1,9 +1,9 @@
 /** What the console keeps for pages that are opened later. */
 import { describe, expect, it } from 'vitest';
-import type { NodeView } from '../../../services/console/live-frames.ts';
-import type { ControlRoom } from '../../../services/console/room/control-room.ts';
-import { Past } from '../../../services/console/room/past.ts';
-import type { Picture } from '../../../services/console/room/picture.ts';
+import type { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import { Past } from '../../../services/console/monitor/past.ts';
+import type { Picture } from '../../../services/console/monitor/picture.ts';
+import type { NodeView } from '../../../services/console/protocol/live-frames.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import { newRoom, type Speaker, steady } from './cast.ts';
 

@@ -1,6 +1,6 @@
 /** What is drawn from lines and watermarks, and for which instant. */
 import { describe, expect, it } from 'vitest';
-import type { NodeView } from '../../../services/console/live-frames.ts';
+import type { NodeView } from '../../../services/console/protocol/live-frames.ts';
 import { newRoom, speaker, steady } from './cast.ts';
 
 const of = (name: string, nodes: readonly NodeView[]): NodeView => {

@@ -1,6 +1,6 @@
 /** A suspicion is judged by the signs of life from around its instant. All instants are in milliseconds. */
 import { describe, expect, it } from 'vitest';
-import { Suspicions } from '../../../services/console/room/suspicions.ts';
+import { Suspicions } from '../../../services/console/monitor/suspicions.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 
 const MASTER = nodeId(5);

@@ -1,6 +1,6 @@
 /** The switches that a console reports for saved histories. */
 import { expect, it } from 'vitest';
-import { ControlRoom } from '../../../services/console/room/control-room.ts';
+import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
 import { cluster, speaker } from './cast.ts';
 
 const choice = { election: 'ring', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'raymond' };

@@ -4,8 +4,8 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeNodeFrame, type Speaker } from '../../../services/console/node-frames.ts';
-import { ControlRoom } from '../../../services/console/room/control-room.ts';
+import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import { decodeNodeFrame, type Speaker } from '../../../services/console/protocol/node-frames.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
 import { mutexDefaults } from '../../../shared/locks/config.ts';
 import { nodeId } from '../../../shared/protocol.ts';

@@ -6,7 +6,7 @@ import { exportFormats } from '../../../shared/exports/formats.ts';
 import { maxMermaidLength } from '../../../shared/exports/mermaid.ts';
 import { lightPalette } from '../../../shared/exports/palette.ts';
 import { plotWidth } from '../../../shared/exports/svg.ts';
-import { scenarios } from '../../../shared/scenarios/index.ts';
+import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { play } from '../../../shared/sim/play.ts';
 
 function excerptOf(name) {
@@ -104,7 +104,7 @@ describe('SVG', () => {
     expect(exportFormats.svg.write(repeated(split, 10)).warning).toContain(`all ${10 * messagesIn(split).length} messages`));
 
   it('has the colours of the light theme', () => {
-    const css = readFileSync(new URL('../../../services/console/page/styles/tokens.css', import.meta.url), 'utf8');
+    const css = readFileSync(new URL('../../../services/web/styles/tokens.css', import.meta.url), 'utf8');
     const light = css.slice(css.indexOf('prefers-color-scheme: light'));
     expect(Object.fromEntries([...light.matchAll(/--([\w-]+): (#\w+);/g)].map(([, name, value]) => [name, value]))).toMatchObject(lightPalette);
   });

@@ -2,11 +2,11 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { exportFormats } from '../../../shared/exports/formats.ts';
-import { judge } from '../../../shared/scenario.ts';
-import { scenarios } from '../../../shared/scenarios/index.ts';
+import { report } from '../../../shared/report/report.ts';
+import { printable } from '../../../shared/report/transcript.ts';
+import { scenarios } from '../../../shared/scenario/catalog/index.ts';
+import { judge } from '../../../shared/scenario/scenario.ts';
 import { play } from '../../../shared/sim/play.ts';
-import { report } from '../../../shared/sim/report.ts';
-import { printable } from '../../../shared/sim/transcript.ts';
 
 const run = play(scenarios.find(({ name }) => name === 'lab-sheet-average'));
 const judgement = judge(run);

@@ -1,6 +1,6 @@
 /** The digest of a shared run follows what happened, not how it is worded. */
 import { expect, it } from 'vitest';
-import { scenarios } from '../../../shared/scenarios/index.ts';
+import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { digestOf, proseFields } from '../../../shared/sim/digest.ts';
 import { play } from '../../../shared/sim/play.ts';
 import { text } from '../../../shared/wire/event-schema.ts';

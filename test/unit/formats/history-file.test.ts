@@ -4,9 +4,9 @@ import { writeHistory } from '../../../shared/formats/history.ts';
 import { readHistory } from '../../../shared/formats/history-reader.ts';
 import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
 import { judgeReplay, replayOf } from '../../../shared/replay/replay.ts';
-import { judge } from '../../../shared/scenario.ts';
-import { scenarioOf } from '../../../shared/scenario-file.ts';
-import { scenarios } from '../../../shared/scenarios/index.ts';
+import { scenarios } from '../../../shared/scenario/catalog/index.ts';
+import { scenarioOf } from '../../../shared/scenario/file/reader.ts';
+import { judge } from '../../../shared/scenario/scenario.ts';
 import { play } from '../../../shared/sim/play.ts';
 import { historyIn } from '../../released-history.ts';
 

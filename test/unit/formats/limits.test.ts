@@ -2,8 +2,8 @@
 import { truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { packed, readSavedRun, unpacked, writeSavedRun } from '../../../services/console/page/world/address.ts';
-import { Recording } from '../../../services/console/page/world/recording.ts';
+import { packed, readSavedRun, unpacked, writeSavedRun } from '../../../services/web/simulation/experiment/address.ts';
+import { Recording } from '../../../services/web/simulation/worker/recording.ts';
 import { exportFormats } from '../../../shared/exports/formats.ts';
 import { readHistory } from '../../../shared/formats/history-reader.ts';
 import * as limits from '../../../shared/formats/limits.ts';

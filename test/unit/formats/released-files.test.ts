@@ -2,10 +2,10 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { parsePlace } from '../../../services/console/page/place.ts';
-import { compareWithRecorded, readSavedRun, unpacked } from '../../../services/console/page/world/address.ts';
-import { prepared } from '../../../services/console/page/world/experiment.ts';
-import { scenarios } from '../../../shared/scenarios/index.ts';
+import { compareWithRecorded, readSavedRun, unpacked } from '../../../services/web/simulation/experiment/address.ts';
+import { prepared } from '../../../services/web/simulation/experiment/experiment.ts';
+import { parsePlace } from '../../../services/web/state/place.ts';
+import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { expectOpensWhole, historyIn } from '../../released-history.ts';
 import { lockstep } from '../../run-command.ts';
 

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { parseCluster } from '../../../services/common/cluster.ts';
 import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { consoleEnvironment, nodeEnvironment } from '../../../services/lab/launcher/environment.ts';
-import { parseCluster } from '../../../services/node/cluster.ts';
 import { byDefault } from '../posture.ts';
 
 interface Compose {

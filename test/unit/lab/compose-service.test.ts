@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
-import { writeTokenFile } from '../../../services/console/token-file.ts';
-import { clusterOfService } from '../../../services/lab/running/compose-service.ts';
+import { writeTokenFile } from '../../../services/console/server/token-file.ts';
+import { clusterOfService } from '../../../services/lab/client/compose-service.ts';
 import { seconds } from '../../../shared/time.ts';
 
 function environment(LOCKSTEP_CONSOLE) {

@@ -3,7 +3,7 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { actOn, type Container } from '../../../services/lab/running/containers.ts';
+import { actOn, type Container } from '../../../services/lab/client/containers.ts';
 
 const kmc: Container = { id: 'c0ffee', project: 'lockstep', folder: '/', service: 'kmc', image: 'lockstep/node:dev', env: {}, port: undefined };
 

@@ -1,11 +1,11 @@
 /** Where the end of a node that could not tell of it is put. */
 import { expect, it } from 'vitest';
-import { commonSpan, courseOf } from '../../../services/lab/stage/course.ts';
+import { commonSpan, courseOf } from '../../../services/lab/runner/course.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { guessScenario } from '../../../shared/replay/guess.ts';
-import { judge } from '../../../shared/scenario.ts';
-import { scenarios } from '../../../shared/scenarios/index.ts';
+import { scenarios } from '../../../shared/scenario/catalog/index.ts';
+import { judge } from '../../../shared/scenario/scenario.ts';
 import { play } from '../../../shared/sim/play.ts';
 
 const at = (trueUs: number, node: number, incarnation: number, kind = 'heartbeat.stalled', more: object = {}) =>

@@ -1,7 +1,7 @@
 /** Who calls for an election where nobody in particular is asked to. */
 import { expect, it } from 'vitest';
-import type { NodeView } from '../../../services/console/live-frames.ts';
-import { callerOf } from '../../../services/lab/verbs/elect.ts';
+import type { NodeView } from '../../../services/console/protocol/live-frames.ts';
+import { callerOf } from '../../../services/lab/commands/cluster/elect.ts';
 
 const node = (id: number, name: string, up: boolean, role: NodeView['role'] = 'member') => ({ id, name, role, up }) as NodeView;
 const nodes = [node(101, 'mobile', true, 'device'), node(10, 'p10', true), node(9, 'p9', true), node(1, 'kmc', false)];

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runLab } from '../../../services/lab/program.ts';
+import { shiviz } from '../../../shared/exports/shiviz.ts';
 import { readHistory } from '../../../shared/formats/history-reader.ts';
-import { namesOf } from '../../../shared/scenario.ts';
-import { scenarios } from '../../../shared/scenarios/index.ts';
+import { scenarios } from '../../../shared/scenario/catalog/index.ts';
+import { namesOf } from '../../../shared/scenario/scenario.ts';
 import { play } from '../../../shared/sim/play.ts';
-import { shiviz } from '../../../shared/sim/shiviz.ts';
 
 const scenario = scenarios.find(({ name }) => name === 'lab-sheet-average') ?? expect.fail();
 const { history } = play(scenario);

@@ -3,12 +3,12 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { NodeView } from '../../../services/console/live-frames.ts';
-import { type Container, containersIn } from '../../../services/lab/running/containers.ts';
-import { type Candidates, chosen, type Wanted } from '../../../services/lab/running/find.ts';
-import { findRuns, type RunFile, writeRunFile } from '../../../services/lab/running/run-file.ts';
-import { nodeNamed } from '../../../services/lab/verbs/live.ts';
-import { bootId } from '../../../services/node/clock.ts';
+import { bootId } from '../../../services/common/clock.ts';
+import type { NodeView } from '../../../services/console/protocol/live-frames.ts';
+import { type Container, containersIn } from '../../../services/lab/client/containers.ts';
+import { type Candidates, chosen, type Wanted } from '../../../services/lab/client/find.ts';
+import { findRuns, type RunFile, writeRunFile } from '../../../services/lab/client/run-file.ts';
+import { nodeNamed } from '../../../services/lab/commands/live.ts';
 
 const run = (checkout: string, port: number): RunFile => ({
   pid: process.pid,

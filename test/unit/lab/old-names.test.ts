@@ -1,8 +1,8 @@
 /** Each new name does what its old name does, and help shows only the new one. See "Old names" in docs/reference/compatibility.md. */
 import { afterEach, expect, it, vi } from 'vitest';
+import { variables } from '../../../services/common/config/variables.ts';
 import { runLab } from '../../../services/lab/program.ts';
-import { variables } from '../../../services/node/variables.ts';
-import { scenarioOf } from '../../../shared/scenario-file.ts';
+import { scenarioOf } from '../../../shared/scenario/file/reader.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();

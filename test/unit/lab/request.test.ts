@@ -19,7 +19,7 @@ it('no proxy hears of the token', async () => {
   const toProxy: string[] = [];
   const port = await serving('{"events":[],"next":7}', heard);
   const proxy = await serving('{"events":[],"next":0}', toProxy);
-  const client = new URL('../../../services/lab/running/console-client.ts', import.meta.url);
+  const client = new URL('../../../services/lab/client/console-client.ts', import.meta.url);
   const script = `import { newestEvent } from '${client}'; console.log(await newestEvent({ consoleUrl: 'http://127.0.0.1:${port}', token: 'secret' }));`;
   const child = spawn(process.execPath, ['--input-type=module', '--eval', script], {
     env: { ...process.env, NODE_USE_ENV_PROXY: '1', HTTP_PROXY: `http://127.0.0.1:${proxy}`, NO_PROXY: '' },

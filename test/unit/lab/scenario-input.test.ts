@@ -2,10 +2,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readScenarioFile } from '../../../services/lab/stage/scenario-source.ts';
-import { playWithinLimits } from '../../../services/lab/stage/simulated.ts';
-import { judge } from '../../../shared/scenario.ts';
-import { fileOf } from '../../../shared/scenario-text.ts';
+import { readScenarioFile } from '../../../services/lab/runner/scenario-source.ts';
+import { playWithinLimits } from '../../../services/lab/runner/simulated.ts';
+import { judge } from '../../../shared/scenario/scenario.ts';
+import { fileOf } from '../../../shared/scenario/text.ts';
 import { lockstep, temporaryFolder } from '../../run-command.ts';
 
 function write(content) {

@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
-import { SimulatedCluster } from '../../../services/console/page/world/cluster.ts';
-import { prepared } from '../../../services/console/page/world/experiment.ts';
-import { search } from '../../../services/console/page/world/search.ts';
 import { runLab } from '../../../services/lab/program.ts';
-import { judge } from '../../../shared/scenario.ts';
-import { searchable } from '../../../shared/search/locks.ts';
+import { prepared } from '../../../services/web/simulation/experiment/experiment.ts';
+import { search } from '../../../services/web/simulation/experiment/search.ts';
+import { SimulatedCluster } from '../../../services/web/simulation/worker/cluster.ts';
+import { searchable } from '../../../shared/model-check/locks.ts';
+import { judge } from '../../../shared/scenario/scenario.ts';
 import { choices } from '../../../shared/wire.ts';
 
 afterEach(() => {

@@ -3,10 +3,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { findRuns, privateFolder } from '../../../services/lab/client/run-file.ts';
 import { failureIn } from '../../../services/lab/launcher/page-build.ts';
 import { openOutput } from '../../../services/lab/output.ts';
 import { runLab } from '../../../services/lab/program.ts';
-import { findRuns, privateFolder } from '../../../services/lab/running/run-file.ts';
 import { foregroundIn, isInteractive } from '../../../services/lab/terminal/terminal.ts';
 
 let folder: string;

@@ -1,12 +1,12 @@
 /** How the lab words what it sees: the table, the lines for what changed, and the report of a start. */
 import type { WriteStream } from 'node:tty';
 import { describe, expect, it } from 'vitest';
-import type { StateView } from '../../../services/console/live-frames.ts';
+import type { StateView } from '../../../services/console/protocol/live-frames.ts';
 import { controlRoomUrl, leaderLine, placesLines, readyLine } from '../../../services/console/report.ts';
+import { checkMemory } from '../../../services/lab/commands/cluster/doctor.ts';
 import { changesOf } from '../../../services/lab/terminal/changes.ts';
 import { fitted, screen } from '../../../services/lab/terminal/screen.ts';
 import { plain, tableOf } from '../../../services/lab/terminal/table.ts';
-import { checkMemory } from '../../../services/lab/verbs/doctor.ts';
 
 type Node = StateView['nodes'][number];
 

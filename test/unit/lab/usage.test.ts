@@ -1,8 +1,8 @@
 /** How the command line answers to those who get it wrong, and to those who ask for help. */
 import { Command } from 'commander';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { verbSources } from '../../../services/lab/commands/index.ts';
 import { runLab } from '../../../services/lab/program.ts';
-import { verbSources } from '../../../services/lab/verbs/index.ts';
 
 async function lab(args: readonly string[]): Promise<{ readonly code: number | undefined; readonly out: string; readonly err: string }> {
   const said = { out: '', err: '' };

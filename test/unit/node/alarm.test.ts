@@ -1,7 +1,7 @@
 /** Alarms of true time: never early, in their order, and not at all once they are stopped. */
 import { describe, expect, it } from 'vitest';
-import { Alarms } from '../../../services/node/alarm.ts';
-import { trueNow } from '../../../services/node/clock.ts';
+import { Alarms } from '../../../services/common/alarm.ts';
+import { trueNow } from '../../../services/common/clock.ts';
 import { later, microseconds, type TrueTime } from '../../../shared/time.ts';
 
 const inTime = (us: number): TrueTime => later(trueNow(), microseconds(us));

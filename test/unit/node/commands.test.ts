@@ -1,7 +1,7 @@
 /** What operators may order of a node's protocol, and what is refused, in words that say what would do. */
 import { describe, expect, it } from 'vitest';
-import { parseCluster } from '../../../services/node/cluster.ts';
-import { parseNodeCommand } from '../../../services/node/commands.ts';
+import { parseCluster } from '../../../services/common/cluster.ts';
+import { parseNodeCommand } from '../../../services/common/control/commands.ts';
 
 const parsed = parseCluster('1=kmc@kmc:4100,2=mit@mit:4100');
 const order = (verb: string, ...args: readonly string[]) =>

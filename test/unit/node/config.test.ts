@@ -3,7 +3,7 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type Config, readConfig } from '../../../services/node/config.ts';
+import { type Config, readConfig } from '../../../services/common/config/node-config.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
 import { mutexDefaults } from '../../../shared/locks/config.ts';
 import { milliseconds } from '../../../shared/time.ts';

@@ -1,7 +1,7 @@
 /** What a node's own events come to as metrics of elections. */
 import { expect, it } from 'vitest';
-import { ElectionMeter } from '../../../services/node/election-meter.ts';
-import { meters } from '../../../services/node/metrics.ts';
+import { meters } from '../../../services/common/metrics.ts';
+import { ElectionMeter } from '../../../services/node/metrics/election-meter.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 
 const at = (trueUs: number, kind: string, more: object = {}) => ({ node: 2, trueUs, kind, ...more }) as unknown as HistoryEvent;

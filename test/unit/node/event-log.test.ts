@@ -1,10 +1,10 @@
 /** The log lines that a node derives from its events. */
 import pino from 'pino';
 import { describe, expect, it } from 'vitest';
-import { eventLogger } from '../../../services/node/event-log.ts';
+import { eventLogger } from '../../../services/node/log/event-log.ts';
 import { ledBy, unheard } from '../../../shared/clocks/sync-state.ts';
 import { electionNames, isElectionKind } from '../../../shared/elections/index.ts';
-import { scenarios } from '../../../shared/scenarios/index.ts';
+import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { play } from '../../../shared/sim/play.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];

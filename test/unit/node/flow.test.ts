@@ -1,6 +1,6 @@
 /** How a flood is kept away: so many frames a second from one socket, so many in one turn of the event loop. */
 import { describe, expect, it } from 'vitest';
-import { Allowance, Inbox } from '../../../services/node/flow.ts';
+import { Allowance, Inbox } from '../../../services/node/mesh/flow.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 
 const taken = (allowance: Allowance, at: number, tries: number): number =>

@@ -1,8 +1,8 @@
 /** What is read off a node at one instant: each number under its own name, in seconds, and nothing made up where nothing is claimed. */
 import { expect, it } from 'vitest';
-import { setClock } from '../../../services/node/gauges.ts';
-import type { Glance } from '../../../services/node/world.ts';
-import type { DriftSample } from '../../../shared/clocks/drift.ts';
+import { setClock } from '../../../services/node/metrics/gauges.ts';
+import type { Glance } from '../../../services/node/runtime.ts';
+import type { DriftSample } from '../../../shared/clocks/estimation/drift.ts';
 import { type SyncState, unheard } from '../../../shared/clocks/sync-state.ts';
 import type { MetricName } from '../../../shared/metrics.ts';
 import { incarnation, nodeId } from '../../../shared/protocol.ts';

@@ -1,6 +1,6 @@
 /** The handshake, frame by frame: who is let in, and what each way of not belonging is called. */
 import { describe, expect, it } from 'vitest';
-import { acceptor, dialler, type Identity, type Move, SeenNonces } from '../../../services/node/handshake.ts';
+import { acceptor, dialler, type Identity, type Move, SeenNonces } from '../../../services/common/net/handshake.ts';
 import { wireVersions } from '../../../shared/wire.ts';
 
 const { most } = wireVersions;

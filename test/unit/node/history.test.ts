@@ -1,6 +1,6 @@
 /** What a node keeps of its history: the newest events, numbered without a gap, in pieces of a size. */
 import { describe, expect, it } from 'vitest';
-import { History } from '../../../services/node/history.ts';
+import { History } from '../../../services/node/control/history.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 
 const event = (seq: number): HistoryEvent => ({ seq }) as unknown as HistoryEvent;

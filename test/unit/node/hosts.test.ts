@@ -1,6 +1,6 @@
 /** What a host's own clock is known to be worth: as its daemon says, as the kernel does, or not at all. */
 import { describe, expect, it } from 'vitest';
-import { byDaemon, byKernel } from '../../../services/node/hosts.ts';
+import { byDaemon, byKernel } from '../../../services/common/hosts.ts';
 
 describe("a host's clock", () => {
   it('is as good as chronyd says: the last correction, the dispersion and half the delay together', () => {

@@ -1,8 +1,8 @@
 /** One link: what it answers, when it gives up, and that it queues no more than it may. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { trueNow } from '../../../services/node/clock.ts';
-import { Allowance, Inbox } from '../../../services/node/flow.ts';
-import { Link } from '../../../services/node/link.ts';
+import { trueNow } from '../../../services/common/clock.ts';
+import { Allowance, Inbox } from '../../../services/node/mesh/flow.ts';
+import { Link } from '../../../services/node/mesh/link.ts';
 import { FakeSocket } from './socket.ts';
 
 let socket: FakeSocket;

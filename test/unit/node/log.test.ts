@@ -1,7 +1,7 @@
 /** The text format, untrusted text, and rate-limited messages. */
 import { describe, expect, it } from 'vitest';
-import { seldom } from '../../../services/node/log.ts';
-import { inMilliseconds, plain, toText } from '../../../services/node/log-text.ts';
+import { seldom } from '../../../services/common/log.ts';
+import { inMilliseconds, plain, toText } from '../../../services/common/log-text.ts';
 
 const text = (fields) => toText(JSON.stringify({ level: 'info', time: '2030-01-02T03:04:05.678Z', node: 'kmc', msg: 'stopped', ...fields }));
 

@@ -1,7 +1,7 @@
 /** What a node is measured by follows what it runs, whom it suspects, and what is done to it. */
 import { expect, it } from 'vitest';
-import { metering } from '../../../services/node/metering.ts';
-import type { Glance } from '../../../services/node/world.ts';
+import { metering } from '../../../services/node/metrics/metering.ts';
+import type { Glance } from '../../../services/node/runtime.ts';
 import { afflicted, oscillator, wander } from '../../../shared/clocks/oscillator.ts';
 import { type SyncState, unheard } from '../../../shared/clocks/sync-state.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';

@@ -1,6 +1,6 @@
 /** The registry, and what events and scrapes make of it: every series from the start, and no label from the wire. */
 import { describe, expect, it } from 'vitest';
-import { meters } from '../../../services/node/metrics.ts';
+import { meters } from '../../../services/common/metrics.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { lockNames } from '../../../shared/locks/index.ts';
 import { labelsOf } from '../../../shared/metrics/kinds.ts';

@@ -1,7 +1,7 @@
 /** What a node's own events come to as metrics of the critical section. */
 import { expect, it } from 'vitest';
-import { meters } from '../../../services/node/metrics.ts';
-import { MutexMeter } from '../../../services/node/mutex-meter.ts';
+import { meters } from '../../../services/common/metrics.ts';
+import { MutexMeter } from '../../../services/node/metrics/mutex-meter.ts';
 import { labelsOf } from '../../../shared/metrics/kinds.ts';
 
 it('tells where the node stands, and counts entries under the algorithm that runs', async () => {

@@ -1,7 +1,7 @@
 /** By which names a program of the cluster may be asked: its own and addresses, and no name that anybody else may have lead there. */
 import { expect, it } from 'vitest';
-import { parseCluster } from '../../../services/node/cluster.ts';
-import { namesOf } from '../../../services/node/names.ts';
+import { parseCluster } from '../../../services/common/cluster.ts';
+import { namesOf } from '../../../services/common/net/names.ts';
 
 const parsed = parseCluster('1=kmc@kmc.lab:4100,2=mit@mit:4100');
 const knows = namesOf(parsed.ok ? parsed.cluster : []);

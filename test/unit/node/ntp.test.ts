@@ -1,9 +1,9 @@
 /** What NTP clients are told, byte by byte as RFC 5905 lays it out, and what of a node's sync state goes into it. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { claimOf } from '../../../services/node/ntp.ts';
-import { encodeReply, packetBytes, parseRequest, type Reply, shortFormat, timestamp } from '../../../services/node/ntp-packet.ts';
-import { allowed } from '../../../services/node/wall-anchor.ts';
+import { allowed } from '../../../services/common/wall-anchor.ts';
+import { claimOf } from '../../../services/node/ntp/ntp.ts';
+import { encodeReply, packetBytes, parseRequest, type Reply, shortFormat, timestamp } from '../../../services/node/ntp/ntp-packet.ts';
 import { type SyncState, unheard } from '../../../shared/clocks/sync-state.ts';
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');

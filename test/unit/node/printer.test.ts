@@ -1,6 +1,6 @@
 /** What a program prints where not everything can be written. */
 import { expect, it } from 'vitest';
-import { Printer } from '../../../services/node/printer.ts';
+import { Printer } from '../../../services/common/printer.ts';
 
 it('loses lines where there is no room, goes on, and says how many once there is', () => {
   let room = 10;

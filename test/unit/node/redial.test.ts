@@ -1,6 +1,6 @@
 /** When and where a peer is dialled again, and which failures count as evidence that it is gone. */
 import { expect, it } from 'vitest';
-import { Redial } from '../../../services/node/redial.ts';
+import { Redial } from '../../../services/node/mesh/redial.ts';
 
 const address = '127.0.0.2';
 

@@ -1,7 +1,7 @@
 /** The stream to consoles: in pieces that fit, with a watermark only once all is told, and not for who does not read. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { History } from '../../../services/node/history.ts';
-import { Watchers } from '../../../services/node/watchers.ts';
+import { History } from '../../../services/node/control/history.ts';
+import { Watchers } from '../../../services/node/control/watchers.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import { FakeSocket } from './socket.ts';

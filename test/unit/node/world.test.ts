@@ -1,8 +1,8 @@
 /** What becomes of frames that nobody takes, and which frames are counted: a node's world over a mesh that is a list. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { trueNow } from '../../../services/node/clock.ts';
-import { parseCluster } from '../../../services/node/cluster.ts';
-import { NodeWorld } from '../../../services/node/world.ts';
+import { trueNow } from '../../../services/common/clock.ts';
+import { parseCluster } from '../../../services/common/cluster.ts';
+import { NodeWorld } from '../../../services/node/runtime.ts';
 import { oscillator } from '../../../shared/clocks/oscillator.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
 import { constant } from '../../../shared/faults/delay.ts';

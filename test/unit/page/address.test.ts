@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { release } from '../../../services/console/page/release.ts';
+import { version } from '../../../services/common/package.ts';
 import {
   compareWithRecorded,
   longestAddress,
@@ -9,10 +9,10 @@ import {
   type Shared,
   unpacked,
   writeSavedRun,
-} from '../../../services/console/page/world/address.ts';
-import { cruelties } from '../../../services/console/page/world/presets.ts';
-import { version } from '../../../services/node/package.ts';
+} from '../../../services/web/simulation/experiment/address.ts';
+import { cruelties } from '../../../services/web/simulation/experiment/presets.ts';
 import { between, pick, stream } from '../../../shared/random.ts';
+import { release } from '../../../shared/release.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const deeds = [

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { alike } from '../../../services/console/page/world/alike.ts';
-import { prepared } from '../../../services/console/page/world/experiment.ts';
-import { scenarios } from '../../../shared/scenarios/index.ts';
+import { alike } from '../../../services/web/simulation/experiment/alike.ts';
+import { prepared } from '../../../services/web/simulation/experiment/experiment.ts';
+import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { hello, stateView } from './frames.ts';
 
 it('makes of a live cluster one that can be simulated', () => {

@@ -1,6 +1,6 @@
 /** The names of instants beneath the space-time diagram. */
 import { expect, it } from 'vitest';
-import { marksOf } from '../../../services/console/page/spacetime/axis.ts';
+import { marksOf } from '../../../services/web/spacetime/axis.ts';
 
 const hourUs = 3_600_000_000;
 

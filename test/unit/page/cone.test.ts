@@ -1,8 +1,8 @@
 /** What could have caused a message, and what it could have caused: the rest is concurrent with it. */
 import { expect, it } from 'vitest';
-import type { ConsoleEvent } from '../../../services/console/live-frames.ts';
-import { coneAround } from '../../../services/console/page/cone.ts';
-import type { Message } from '../../../services/console/page/time/messages.ts';
+import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
+import { coneAround } from '../../../services/web/analysis/cone.ts';
+import type { Message } from '../../../services/web/history/messages.ts';
 import { anyCluster } from '../../../shared/sim/any-cluster.ts';
 import { coneByVectors, coneOf, counted, hosts } from '../../../shared/sim/causality.ts';
 import { play } from '../../../shared/sim/play.ts';

@@ -1,6 +1,6 @@
 /** The way from the page to the dashboards keeps the minute that is shown, and the node that was chosen. */
 import { expect, it } from 'vitest';
-import { dashboardsAt } from '../../../services/console/page/dashboards.ts';
+import { dashboardsAt } from '../../../services/web/text/dashboards.ts';
 
 it('leads to the last minute while the view moves on, and to the one it shows while it stands still', () => {
   expect(dashboardsAt('http://localhost:3000', undefined)).toBe('http://localhost:3000/d/lockstep-clocks?from=now-1m&to=now');

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { SimulatedCluster } from '../../../services/console/page/world/cluster.ts';
-import { type Experiment, type Prepared, prepared } from '../../../services/console/page/world/experiment.ts';
-import { beginsUs, front, neededUs, slow } from '../../../services/console/page/world/front.ts';
-import { behindUs, Ready } from '../../../services/console/page/world/ready.ts';
-import { Recording } from '../../../services/console/page/world/recording.ts';
+import { type Experiment, type Prepared, prepared } from '../../../services/web/simulation/experiment/experiment.ts';
+import { beginsUs, front, neededUs, slow } from '../../../services/web/simulation/experiment/front.ts';
+import { SimulatedCluster } from '../../../services/web/simulation/worker/cluster.ts';
+import { behindUs, Ready } from '../../../services/web/simulation/worker/ready.ts';
+import { Recording } from '../../../services/web/simulation/worker/recording.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
-import { scenarios } from '../../../shared/scenarios/index.ts';
+import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { digestOf } from '../../../shared/sim/digest.ts';
 import { historyIn } from '../../released-history.ts';
 

@@ -2,11 +2,11 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { learn } from '../../../services/console/page/algorithms.ts';
-import { flightAt } from '../../../services/console/page/stage/flight.ts';
-import { familyOf, shapeOf } from '../../../services/console/page/stage/kinds.ts';
-import { along } from '../../../services/console/page/stage/layout.ts';
-import type { Message } from '../../../services/console/page/time/messages.ts';
+import type { Message } from '../../../services/web/history/messages.ts';
+import { familyOf, shapeOf } from '../../../services/web/styles/message-style.ts';
+import { learn } from '../../../services/web/text/algorithms.ts';
+import { flightAt } from '../../../services/web/topology/flight.ts';
+import { along } from '../../../services/web/topology/layout.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 import { isHousekeeping } from '../../../shared/node/routing.ts';
 import { messageKinds } from '../../../shared/wire.ts';

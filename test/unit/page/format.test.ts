@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { allowed, bound, count, ppm, signed, span, term, timeOfDay } from '../../../services/console/page/format.ts';
+import { allowed, bound, count, ppm, signed, span, term, timeOfDay } from '../../../services/web/text/format.ts';
 
 /** Tests are easier to read with plain spaces than with those that do not break. */
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ');

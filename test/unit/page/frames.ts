@@ -1,6 +1,6 @@
 /** Frames and states for the page's tests: a cluster of two members, in step unless a test says otherwise. */
 
-import type { ClockView, ConsoleEvent, HelloFrame, NodeView, StateFrame, StateView } from '../../../services/console/live-frames.ts';
+import type { ClockView, ConsoleEvent, HelloFrame, NodeView, StateFrame, StateView } from '../../../services/console/protocol/live-frames.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 
 const inStep: ClockView = {

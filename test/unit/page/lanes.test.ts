@@ -1,7 +1,7 @@
 /** What nodes are at, read off events and pictures: in whichever order they come, and also where a node says nothing more. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { standingOf } from '../../../services/console/page/stage/standing.ts';
-import { type BarKind, Lanes } from '../../../services/console/page/time/lanes.ts';
+import { standingOf } from '../../../services/web/analysis/standing.ts';
+import { type BarKind, Lanes } from '../../../services/web/history/lanes.ts';
 import { event, nodeView, stateView } from './frames.ts';
 
 let lanes: Lanes;

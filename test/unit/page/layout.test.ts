@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { arrange, type Placeable } from '../../../services/console/page/stage/layout.ts';
+import { arrange, type Placeable } from '../../../services/web/topology/layout.ts';
 
 const cluster = (members: number): readonly Placeable[] => [
   ...Array.from({ length: members }, (_, i) => ({ id: i + 1, name: `p${i + 1}`, role: 'member' as const })),

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { keepLive, type Socket } from '../../../services/console/page/live.ts';
-import { createStore, type Store } from '../../../services/console/page/store.ts';
+import { keepLive, type Socket } from '../../../services/web/connection/live.ts';
+import { createStore, type Store } from '../../../services/web/state/store.ts';
 import { backoffMs, browserBackoff } from '../../../shared/backoff.ts';
 import { event, hello, stateView, tick } from './frames.ts';
 

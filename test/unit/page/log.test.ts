@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Entry, longest, note } from '../../../services/console/page/log.ts';
+import { type Entry, longest, note } from '../../../services/web/history/log.ts';
 
 const entry = (id: number, topic: string, routine = false): Omit<Entry, 'times'> => ({
   id,

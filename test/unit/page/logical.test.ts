@@ -1,11 +1,11 @@
 /** The diagram by Lamport time, the way of a token, and what two nodes were at once. */
 
 import { describe, expect, it } from 'vitest';
-import { learn } from '../../../services/console/page/algorithms.ts';
-import { logicalScene } from '../../../services/console/page/spacetime/logical.ts';
-import { Messages } from '../../../services/console/page/time/messages.ts';
-import { overlapsOf } from '../../../services/console/page/time/overlaps.ts';
-import { tokenWay } from '../../../services/console/page/time/token.ts';
+import { overlapsOf } from '../../../services/web/analysis/overlaps.ts';
+import { tokenWay } from '../../../services/web/analysis/token-path.ts';
+import { Messages } from '../../../services/web/history/messages.ts';
+import { logicalScene } from '../../../services/web/spacetime/logical.ts';
+import { learn } from '../../../services/web/text/algorithms.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 
 learn(catalogue);

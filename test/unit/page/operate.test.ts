@@ -1,10 +1,10 @@
 /** What operators do from the page: the control room understands each of it, and where more than a lesson is lost it is asked first. */
 import { describe, expect, it } from 'vitest';
-import * as deeds from '../../../services/console/page/components/operate/deeds.ts';
-import { firstSplit, linksBetween } from '../../../services/console/page/components/operate/sides.ts';
-import { meaningOf } from '../../../services/console/page/components/operate/stroke.ts';
-import { parseCluster } from '../../../services/node/cluster.ts';
-import { parseNodeCommand } from '../../../services/node/commands.ts';
+import { parseCluster } from '../../../services/common/cluster.ts';
+import { parseNodeCommand } from '../../../services/common/control/commands.ts';
+import * as deeds from '../../../services/web/control/deeds.ts';
+import { firstSplit, linksBetween } from '../../../services/web/control/sides.ts';
+import { meaningOf } from '../../../services/web/control/stroke.ts';
 import { nodeView, stateView } from './frames.ts';
 
 const parsed = parseCluster('1=kmc@kmc:4100,2=mit@mit:4100,101=mobile:device@mobile:4100');

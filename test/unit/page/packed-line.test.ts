@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { deflateRawSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { Socket } from '../../../services/console/page/live.ts';
-import { packedLine } from '../../../services/console/page/packed-line.ts';
+import type { Socket } from '../../../services/web/connection/live.ts';
+import { packedLine } from '../../../services/web/connection/packed-line.ts';
 
 class Given {
   static readonly OPEN = WebSocket.OPEN;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { formatPlace, parsePlace, views } from '../../../services/console/page/place.ts';
+import { formatPlace, parsePlace, views } from '../../../services/web/state/place.ts';
 
 it('says in an address where the viewer is, and goes back there', () => {
   const place = fc.record({

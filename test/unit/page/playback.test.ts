@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { createPlayback, delayUs, type Playback } from '../../../services/console/page/time/playback.ts';
-import { type TrueTime, trueTime } from '../../../services/console/page/true-time.ts';
+import { createPlayback, delayUs, type Playback } from '../../../services/web/playback/playback.ts';
+import { type TrueTime, trueTime } from '../../../services/web/playback/true-time.ts';
 
 let time: TrueTime;
 let playback: Playback;

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest';
-import type { Playback } from '../../../services/console/page/time/playback.ts';
-import { playheadOf, type Reach } from '../../../services/console/page/world/playhead.ts';
+import type { Playback } from '../../../services/web/playback/playback.ts';
+import { playheadOf, type Reach } from '../../../services/web/playback/playhead.ts';
 
 let reach: Reach;
 let playhead: Playback;

@@ -1,9 +1,9 @@
 /** Questions are answered by what the cluster did afterwards, and by the first of it. */
 
 import { describe, expect, it } from 'vitest';
-import type { StateView } from '../../../services/console/live-frames.ts';
-import { learn } from '../../../services/console/page/algorithms.ts';
-import { type Question, questions } from '../../../services/console/page/questions.ts';
+import type { StateView } from '../../../services/console/protocol/live-frames.ts';
+import { type Question, questions } from '../../../services/web/analysis/questions.ts';
+import { learn } from '../../../services/web/text/algorithms.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 import { event, nodeView, stateView } from './frames.ts';
 

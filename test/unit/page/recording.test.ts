@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { writeHistorySpan } from '../../../shared/formats/history.ts';
 import { scenarioConfigOf } from '../../../shared/formats/run-record.ts';
-import { scenarios } from '../../../shared/scenarios/index.ts';
+import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { play } from '../../../shared/sim/play.ts';
 import { historyIn, playInPage } from '../../released-history.ts';
 

@@ -1,6 +1,6 @@
 /** From when on a replay shows how something came about, and how slowly. */
 import { expect, it } from 'vitest';
-import { replayOf } from '../../../services/console/page/time/replay.ts';
+import { replayOf } from '../../../services/web/playback/replay.ts';
 import { event } from './frames.ts';
 
 const atUs = 10_000_000;

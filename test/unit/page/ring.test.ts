@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { joined, newest, push, ring, window } from '../../../services/console/page/ring.ts';
+import { joined, newest, push, ring, window } from '../../../services/web/history/ring.ts';
 
 describe('a ring of samples', () => {
   it('hands out what was put in, oldest first', () => {

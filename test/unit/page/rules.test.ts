@@ -1,7 +1,7 @@
 /** Every rule that a checker can find broken is explained to whoever reads its verdict. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { rules } from '../../../services/console/page/rules.ts';
+import { rules } from '../../../services/web/text/rules.ts';
 
 it('says of each rule what it demands, and of no other', () => {
   const sources = globSync('shared/checkers/**/*.ts').map((path) => readFileSync(path, 'utf8'));

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sharing } from '../../../services/console/page/time/same.ts';
+import { sharing } from '../../../services/web/history/same.ts';
 
 describe('what is shared with what came before', () => {
   it('says the same as it was told', () => {

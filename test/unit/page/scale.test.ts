@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { angle, arc, extent, follow, niceRange, niceStep } from '../../../services/console/page/scale.ts';
+import { angle, arc, extent, follow, niceRange, niceStep } from '../../../services/web/charts/scale.ts';
 
 describe('the gauge', () => {
   it('shows true time at the top, and the same error on either side alike', () => {

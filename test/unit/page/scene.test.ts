@@ -1,10 +1,10 @@
 /** What the strip shows of a span of true time: which sections overlap, where the names of faults stand, and how crowded it is. */
 import { expect, it } from 'vitest';
-import type { ConsoleEvent } from '../../../services/console/live-frames.ts';
-import { type Source, sceneOf } from '../../../services/console/page/spacetime/scene.ts';
-import { Lanes } from '../../../services/console/page/time/lanes.ts';
-import { Messages } from '../../../services/console/page/time/messages.ts';
-import { Moments } from '../../../services/console/page/time/moments.ts';
+import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
+import { Lanes } from '../../../services/web/history/lanes.ts';
+import { Messages } from '../../../services/web/history/messages.ts';
+import { Moments } from '../../../services/web/history/moments.ts';
+import { type Source, sceneOf } from '../../../services/web/spacetime/scene.ts';
 
 const rows = [1, 2, 3].map((id) => ({ id, name: `p${id}`, hue: id, y: 20 * id }));
 const empty = (): Source => ({ lanes: new Lanes(), messages: new Messages(), moments: new Moments(), wallUs: 0 });

@@ -1,10 +1,10 @@
 /** What the page remembers comes back as it was told, although most of it is packed. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { StateView } from '../../../services/console/live-frames.ts';
-import { Moments } from '../../../services/console/page/time/moments.ts';
-import { packed } from '../../../services/console/page/time/packed.ts';
-import { Series } from '../../../services/console/page/time/series.ts';
+import type { StateView } from '../../../services/console/protocol/live-frames.ts';
+import { Moments } from '../../../services/web/history/moments.ts';
+import { packed } from '../../../services/web/history/packed.ts';
+import { Series } from '../../../services/web/history/series.ts';
 
 const awkward = [
   0,

@@ -1,6 +1,6 @@
 /** Which links the stage draws as cut or worse, for deeds as they are written. */
 import { expect, it } from 'vitest';
-import { shapedLinks } from '../../../services/console/page/stage/shaped.ts';
+import { shapedLinks } from '../../../services/web/topology/shaped.ts';
 
 const nodes = ['kmc', 'mit', 'tapmi', 'sols'].map((name, i) => ({ id: i + 1, name, role: 'member' as const }));
 const shaped = (verb: string, ...args: string[]) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { moodOf } from '../../../services/console/page/spread.ts';
+import { moodOf } from '../../../services/web/analysis/spread.ts';
 import { nodeView } from './frames.ts';
 
 const members = (...bounds: (number | null)[]) => bounds.map((boundUs, i) => nodeView(`n${i}`, { boundUs }));

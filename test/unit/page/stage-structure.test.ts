@@ -1,9 +1,9 @@
 /** What the stage draws of a lock's structure: who is asked, and along which edges. */
 
 import { describe, expect, it } from 'vitest';
-import { learn } from '../../../services/console/page/algorithms.ts';
-import { hullOf, outline } from '../../../services/console/page/stage/hull.ts';
-import { quorumOf, treeOf } from '../../../services/console/page/stage/structure.ts';
+import { learn } from '../../../services/web/text/algorithms.ts';
+import { hullOf, outline } from '../../../services/web/topology/hull.ts';
+import { quorumOf, treeOf } from '../../../services/web/topology/structure.ts';
 import { mutexDefaults } from '../../../shared/locks/config.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 import { nodeId } from '../../../shared/protocol.ts';

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { window } from '../../../services/console/page/ring.ts';
-import { createStore, type Store } from '../../../services/console/page/store.ts';
+import { window } from '../../../services/web/history/ring.ts';
+import { createStore, type Store } from '../../../services/web/state/store.ts';
 import { event, hello, nodeView, stateView, tick } from './frames.ts';
 
 let store: Store;

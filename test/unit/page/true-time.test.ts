@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { trueTime } from '../../../services/console/page/true-time.ts';
+import { trueTime } from '../../../services/web/playback/true-time.ts';
 
 describe('true time, as a browser can tell it', () => {
   it('goes on between ticks', () => {

@@ -1,7 +1,7 @@
 /** Who waits for whom, and when that is a circle out of which nobody comes. */
 import { expect, it } from 'vitest';
-import type { MutexView } from '../../../services/console/live-frames.ts';
-import { stuckOf, waitingOf, waitsOf } from '../../../services/console/page/stage/waits.ts';
+import type { MutexView } from '../../../services/console/protocol/live-frames.ts';
+import { stuckOf, waitingOf, waitsOf } from '../../../services/web/analysis/waits.ts';
 import { nodeView } from './frames.ts';
 
 const wants = (...waitingFor: readonly string[]): MutexView => ({ state: 'wanted', entries: 0, waitingFor, token: null });

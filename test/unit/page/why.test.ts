@@ -1,9 +1,9 @@
 /** Every kind of event has a reason, or none on purpose; and the papers named are those that the algorithms themselves name. */
 
 import { describe, expect, it } from 'vitest';
-import { learn } from '../../../services/console/page/algorithms.ts';
-import type { Message } from '../../../services/console/page/time/messages.ts';
-import { reasons, why } from '../../../services/console/page/why.ts';
+import { reasons, why } from '../../../services/web/analysis/why.ts';
+import type { Message } from '../../../services/web/history/messages.ts';
+import { learn } from '../../../services/web/text/algorithms.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 import { events } from '../../../shared/wire/events.ts';
 import { event } from './frames.ts';

@@ -5,7 +5,7 @@ import { disciplines } from '../../../shared/clocks/disciplines/index.ts';
 import { mutants as ofKalman } from '../../../shared/clocks/disciplines/kalman/mutants.ts';
 import { mutants as ofRegression } from '../../../shared/clocks/disciplines/regression/mutants.ts';
 import { mutants as ofStrip } from '../../../shared/clocks/disciplines/strip/mutants.ts';
-import type { Exchange } from '../../../shared/clocks/exchange.ts';
+import type { Exchange } from '../../../shared/clocks/estimation/exchange.ts';
 import { type Random, stream } from '../../../shared/random.ts';
 import { type Duration, ppm, type RawTime } from '../../../shared/time.ts';
 

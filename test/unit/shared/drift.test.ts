@@ -1,6 +1,6 @@
 /** How fast a raw clock drifts against the leader's: an estimate is made only where one could say more than that it does not know. */
 import { expect, it } from 'vitest';
-import { type DriftSample, estimateDrift, isWithin } from '../../../shared/clocks/drift.ts';
+import { type DriftSample, estimateDrift, isWithin } from '../../../shared/clocks/estimation/drift.ts';
 import { between, type Random, stream } from '../../../shared/random.ts';
 import { microseconds, ppm, type RawTime, seconds } from '../../../shared/time.ts';
 

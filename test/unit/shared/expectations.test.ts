@@ -1,11 +1,11 @@
 /** Histories in which what a scenario expects did not happen: an expectation that is met all the same has proven nothing. */
 import { describe, expect, it } from 'vitest';
 import type { HistoryEvent } from '../../../shared/history.ts';
-import type { Run, Scenario } from '../../../shared/scenario.ts';
-import { berkeleyFour } from '../../../shared/scenarios/berkeley-four.ts';
-import { bully9Crashed } from '../../../shared/scenarios/election/lab-sheet.ts';
-import { splitClassic, splitSafe } from '../../../shared/scenarios/election/split.ts';
-import { memberReturns } from '../../../shared/scenarios/member-returns.ts';
+import { berkeleyFour } from '../../../shared/scenario/catalog/berkeley-four.ts';
+import { bully9Crashed } from '../../../shared/scenario/catalog/election/lab-sheet.ts';
+import { splitClassic, splitSafe } from '../../../shared/scenario/catalog/election/split.ts';
+import { memberReturns } from '../../../shared/scenario/catalog/member-returns.ts';
+import type { Run, Scenario } from '../../../shared/scenario/scenario.ts';
 import { play } from '../../../shared/sim/play.ts';
 import { milliseconds, seconds } from '../../../shared/time.ts';
 

@@ -1,10 +1,10 @@
 /** The figures by which runs are laid side by side. */
 import { expect, it } from 'vitest';
 import { constant } from '../../../shared/faults/delay.ts';
-import { judge } from '../../../shared/scenario.ts';
-import { scenarioOf } from '../../../shared/scenario-file.ts';
-import { scenarios } from '../../../shared/scenarios/index.ts';
-import { figuresOf } from '../../../shared/sim/figures.ts';
+import { figuresOf } from '../../../shared/report/figures.ts';
+import { scenarios } from '../../../shared/scenario/catalog/index.ts';
+import { scenarioOf } from '../../../shared/scenario/file/reader.ts';
+import { judge } from '../../../shared/scenario/scenario.ts';
 import { measureMutex } from '../../../shared/sim/measure-mutex.ts';
 import { play } from '../../../shared/sim/play.ts';
 import { milliseconds } from '../../../shared/time.ts';

@@ -1,8 +1,8 @@
 /** How holdover weighs a measured line against what the clock knew before. */
 import { expect, it } from 'vitest';
 import { disciplines } from '../../../shared/clocks/disciplines/index.ts';
+import { begun } from '../../../shared/clocks/estimation/track.ts';
 import { medianEstimate, withHoldover } from '../../../shared/clocks/holdover.ts';
-import { begun } from '../../../shared/clocks/track.ts';
 
 /** The prediction is that the remote clock shows our own time. `count` exchanges, four a second, measure it `ahead` and gaining by `rate`. */
 function combine(count, ahead, rate, before = 256) {

@@ -1,6 +1,6 @@
 /** The section `As on the lab sheet`: its numbers are those of the run, and add up as the sheet says. */
 import { describe, expect, it } from 'vitest';
-import { scenarios } from '../../../shared/scenarios/index.ts';
+import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { play } from '../../../shared/sim/play.ts';
 
 const sheetOf = (name: string, seed: number): readonly string[] => {

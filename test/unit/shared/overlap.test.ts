@@ -1,11 +1,11 @@
 /** Every pair of overlapping faults, in both orders. */
 import { expect, it } from 'vitest';
-import { scheduleSteps } from '../../../services/lab/stage/schedule.ts';
+import { scheduleSteps } from '../../../services/lab/runner/schedule.ts';
 import { renamed } from '../../../shared/faults/deeds.ts';
 import { Links } from '../../../shared/faults/links.ts';
 import { nodeId } from '../../../shared/protocol.ts';
-import type { Scenario } from '../../../shared/scenario.ts';
-import { scenarioOf } from '../../../shared/scenario-file.ts';
+import { scenarioOf } from '../../../shared/scenario/file/reader.ts';
+import type { Scenario } from '../../../shared/scenario/scenario.ts';
 import { play, staged } from '../../../shared/sim/play.ts';
 import { milliseconds, type TrueTime } from '../../../shared/time.ts';
 

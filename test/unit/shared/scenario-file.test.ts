@@ -4,15 +4,15 @@ import { misfortunes, nemesis } from '../../../shared/faults/nemesis.ts';
 import { lockNames } from '../../../shared/locks/index.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { judgeReplay, replayOf } from '../../../shared/replay/replay.ts';
-import { judge, type Scenario, spelledOut } from '../../../shared/scenario.ts';
-import { scenarioOf } from '../../../shared/scenario-file.ts';
-import { commandOf, fileOf } from '../../../shared/scenario-text.ts';
-import { scenarios } from '../../../shared/scenarios/index.ts';
+import { scenarios } from '../../../shared/scenario/catalog/index.ts';
+import { scenarioOf } from '../../../shared/scenario/file/reader.ts';
+import { judge, type Scenario, spelledOut } from '../../../shared/scenario/scenario.ts';
+import { commandOf, fileOf } from '../../../shared/scenario/text.ts';
+import { parseTimelineLine } from '../../../shared/scenario/timeline.ts';
 import { anyCluster } from '../../../shared/sim/any-cluster.ts';
 import { digestOf } from '../../../shared/sim/digest.ts';
 import { play } from '../../../shared/sim/play.ts';
 import { none, seconds } from '../../../shared/time.ts';
-import { parseTimelineLine } from '../../../shared/timeline.ts';
 
 const read = (value: object): Scenario => {
   const found = scenarioOf({ lockstep: 1, name: 'mine', ...value });

@@ -1,12 +1,12 @@
 /** What ShiViz takes: its own expression for a line, its rules for vectors, and the order of events that the lab's vectors tell. */
 import { describe, expect, it } from 'vitest';
+import { shiviz } from '../../../shared/exports/shiviz.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import * as vector from '../../../shared/logical/vector.ts';
 import { nodeId } from '../../../shared/protocol.ts';
-import { namesOf } from '../../../shared/scenario.ts';
-import { scenarios } from '../../../shared/scenarios/index.ts';
+import { scenarios } from '../../../shared/scenario/catalog/index.ts';
+import { namesOf } from '../../../shared/scenario/scenario.ts';
 import { play } from '../../../shared/sim/play.ts';
-import { shiviz } from '../../../shared/sim/shiviz.ts';
 
 /** What ShiViz reads a file by whose first line is empty. */
 const usual = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;

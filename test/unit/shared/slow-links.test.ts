@@ -1,10 +1,10 @@
 /** Links by satellite: clocks wait for answers as long as these take, unless it is said how long. */
 import { expect, it } from 'vitest';
-import { protocolConfig } from '../../../services/node/protocol-config.ts';
+import { protocolConfig } from '../../../services/common/config/protocol-config.ts';
 import { constant, uniform, usualOf } from '../../../shared/faults/delay.ts';
 import { errorAt } from '../../../shared/oracle.ts';
 import { nodeId } from '../../../shared/protocol.ts';
-import { configOf, judge, type Scenario } from '../../../shared/scenario.ts';
+import { configOf, judge, type Scenario } from '../../../shared/scenario/scenario.ts';
 import { play } from '../../../shared/sim/play.ts';
 import { milliseconds, ppm, seconds, type TrueTime } from '../../../shared/time.ts';
 import { atPaceOf, delaysOf } from '../../../shared/tuning.ts';

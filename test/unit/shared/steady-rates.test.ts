@@ -1,10 +1,10 @@
 /** The narrower interval that rests on steady crystals: true while they are, and gone where they cannot be. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Exchange } from '../../../shared/clocks/exchange.ts';
-import { steadily, steadilyAged } from '../../../shared/clocks/steady-rates.ts';
-import { aged } from '../../../shared/clocks/sure.ts';
-import { begun, heard } from '../../../shared/clocks/track.ts';
+import type { Exchange } from '../../../shared/clocks/estimation/exchange.ts';
+import { steadily, steadilyAged } from '../../../shared/clocks/estimation/steady-rates.ts';
+import { aged } from '../../../shared/clocks/estimation/sure.ts';
+import { begun, heard } from '../../../shared/clocks/estimation/track.ts';
 import { type Duration, ppm, type RawTime } from '../../../shared/time.ts';
 
 const rho = ppm(200);

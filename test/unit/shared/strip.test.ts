@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { edge, hull, type Point, peak } from '../../../shared/clocks/disciplines/edges.ts';
 import { widestStrip } from '../../../shared/clocks/disciplines/strip/strip.ts';
-import type { Exchange } from '../../../shared/clocks/exchange.ts';
+import type { Exchange } from '../../../shared/clocks/estimation/exchange.ts';
 import { type Random, stream } from '../../../shared/random.ts';
 import { type Duration, ppm, type RawTime } from '../../../shared/time.ts';
 

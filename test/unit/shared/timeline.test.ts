@@ -1,10 +1,10 @@
 /** The parser of commands, as timelines use it. */
 import { describe, expect, it } from 'vitest';
-import { commandNames, parseClusterCommand } from '../../../shared/command-parser.ts';
 import { nemesis } from '../../../shared/faults/nemesis.ts';
-import { commandOf } from '../../../shared/scenario-text.ts';
+import { commandNames, parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
+import { commandOf } from '../../../shared/scenario/text.ts';
+import { parseLinkLine, parseTimelineLine } from '../../../shared/scenario/timeline.ts';
 import { seconds } from '../../../shared/time.ts';
-import { parseLinkLine, parseTimelineLine } from '../../../shared/timeline.ts';
 import { messageKinds } from '../../../shared/wire.ts';
 
 const nodes = ['kmc', 'mit', 'sols', 'P4', 'h', 'mobile'].map((name, i) => ({ id: i + 1, name, role: name === 'mobile' ? 'device' : 'member' }));

@@ -1,8 +1,8 @@
 /** What is sure of another clock: that it contains the truth whatever happens within rho, and what a contradiction leaves of it. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { aged } from '../../../shared/clocks/sure.ts';
-import { begun, heard, type Track } from '../../../shared/clocks/track.ts';
+import { aged } from '../../../shared/clocks/estimation/sure.ts';
+import { begun, heard, type Track } from '../../../shared/clocks/estimation/track.ts';
 import { type Duration, ppm, type RawTime } from '../../../shared/time.ts';
 
 const rho = 200;

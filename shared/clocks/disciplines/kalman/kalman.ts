@@ -6,7 +6,7 @@
  */
 import { square } from '../../../maths.ts';
 import { elapsed, type Ppm, ppm } from '../../../time.ts';
-import { type Exchange, middle, width } from '../../exchange.ts';
+import { type Exchange, middle, width } from '../../estimation/exchange.ts';
 import type { Line } from '../descriptor.ts';
 
 interface State {

@@ -6,8 +6,8 @@
  */
 import { square } from '../../../maths.ts';
 import { elapsed, type Ppm, ppm } from '../../../time.ts';
-import { type Exchange, middle, width } from '../../exchange.ts';
-import { isStraight, regress, sumOf } from '../../regression.ts';
+import { type Exchange, middle, width } from '../../estimation/exchange.ts';
+import { isStraight, regress, sumOf } from '../../estimation/regression.ts';
 import type { Line } from '../descriptor.ts';
 
 /** Of chrony: as many samples are kept, and a line needs so many. */

@@ -1,6 +1,6 @@
 /** Bugs planted into the widest strip. */
 import { microseconds } from '../../../time.ts';
-import { middle } from '../../exchange.ts';
+import { middle } from '../../estimation/exchange.ts';
 import { hearing, type Mutant } from '../mutant.ts';
 
 export const mutants: readonly Mutant[] = [

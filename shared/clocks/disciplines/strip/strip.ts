@@ -7,7 +7,7 @@
  * where delays beyond the least one are exponential. It errs by 1/n of their mean, where an average of n errs by 1/sqrt(n).
  */
 import { elapsed, type Ppm, ppm } from '../../../time.ts';
-import type { Exchange } from '../../exchange.ts';
+import type { Exchange } from '../../estimation/exchange.ts';
 import type { Line } from '../descriptor.ts';
 import { edge, hull, type Point, peak } from '../edges.ts';
 import { between, largest, likelihood, mean, type Strip } from './likelihood.ts';

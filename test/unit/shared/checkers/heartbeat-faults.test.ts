@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { heartbeatFaults } from '../../../../shared/checkers/election/heartbeat-faults.ts';
 import { ElectionJudge } from '../../../../shared/checkers/election.ts';
 import { detectorDefaults } from '../../../../shared/detector/heartbeat.ts';
-import { scenarioOf } from '../../../../shared/scenario-file.ts';
+import { scenarioOf } from '../../../../shared/scenario/file/reader.ts';
 import { play } from '../../../../shared/sim/play.ts';
 import type { TrueTime } from '../../../../shared/time.ts';
 

@@ -1,7 +1,7 @@
 /** docs/reference/invariants.md lists every verdict, invariant and assumption. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { rules } from '../../../../services/console/page/rules.ts';
+import { rules } from '../../../../services/web/text/rules.ts';
 import { invariants } from '../../../../shared/checkers/invariants.ts';
 import { clocks, detectors } from '../../../../shared/checkers/rests.ts';
 import { locks } from '../../../../shared/locks/index.ts';

@@ -2,12 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
 import { lockMutants, planting } from '../../../../shared/locks/mutants.ts';
+import { searchElection } from '../../../../shared/model-check/elections.ts';
+import { searchLock } from '../../../../shared/model-check/locks.ts';
+import { searchRegister } from '../../../../shared/model-check/register.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
-import { judge } from '../../../../shared/scenario.ts';
-import { scenarioOf } from '../../../../shared/scenario-file.ts';
-import { searchElection } from '../../../../shared/search/elections.ts';
-import { searchLock } from '../../../../shared/search/locks.ts';
-import { searchRegister } from '../../../../shared/search/register.ts';
+import { scenarioOf } from '../../../../shared/scenario/file/reader.ts';
+import { judge } from '../../../../shared/scenario/scenario.ts';
 import { play } from '../../../../shared/sim/play.ts';
 
 const bounds = { nodes: 3, crashes: 0, losses: 0, timers: 0, mostStates: 30_000 };

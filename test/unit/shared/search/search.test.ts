@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { MutexAlgorithm } from '../../../../shared/locks/config.ts';
 import { lockMutants, planting } from '../../../../shared/locks/mutants.ts';
-import { searchLock } from '../../../../shared/search/locks.ts';
+import { searchLock } from '../../../../shared/model-check/locks.ts';
 
 const bounds = { nodes: 3, entries: 1, crashes: 0, losses: 0, mostStates: 30_000 };
 const sound = { complete: true, violation: null };

@@ -1,0 +1,46 @@
+/** The configured link delays and faults, from the environment. Time-outs are derived from the delays. */
+
+import { type Names, type Parsed, parseDeed } from '../../../shared/faults/deed-text.ts';
+import { isLinkVerb, type LinkDeed, linkVerbs, renamed, rulesOfDeed } from '../../../shared/faults/deeds.ts';
+import type { Rule } from '../../../shared/faults/rules.ts';
+import type { NodeId } from '../../../shared/protocol.ts';
+import { findNode, namesIn } from '../../../shared/scenario/command-parser.ts';
+import type { Network } from '../../../shared/tuning.ts';
+import { messageKinds } from '../../../shared/wire.ts';
+import type { Cluster } from '../cluster.ts';
+import type { Values } from './variables.ts';
+
+export type NetworkValues = Pick<Values, 'LINK_DELAY' | 'LINKS'>;
+
+export type LinkFault = Exclude<LinkDeed<string>, { verb: 'heal' | 'break' }>;
+
+function parseLinks(text: string, names: Names): readonly Parsed<LinkDeed<string>>[] {
+  const entries = text.split(';').filter((entry) => entry.trim() !== '');
+  return entries.map((entry) => {
+    const [verb = '', ...args] = entry.trim().split(/\s+/);
+    return isLinkVerb(verb) ? parseDeed(verb, args, names) : { ok: false, error: `there is no ${verb}: use ${linkVerbs.join(', ')}` };
+  });
+}
+
+/** Node names are not checked here, and malformed entries are skipped: `readConfig` reports both. */
+export function networkOf({ LINK_DELAY, LINKS = '' }: NetworkValues): Network {
+  const links = parseLinks(LINKS, { node: (name) => name }).flatMap((entry) => (entry.ok && entry.deed.verb === 'delay' ? [entry.deed] : []));
+  return { delay: LINK_DELAY ?? undefined, links };
+}
+
+/** The faults of LINKS, or an error message. */
+export function linkFaultsOf({ LINKS = '' }: NetworkValues, cluster: Cluster): readonly LinkFault[] | string {
+  const entries = parseLinks(LINKS, namesIn({ nodes: cluster, messages: messageKinds }));
+  const refused = entries.find((entry) => !entry.ok);
+  return refused === undefined
+    ? entries.flatMap((entry) => (entry.ok && entry.deed.verb !== 'heal' && entry.deed.verb !== 'break' ? [entry.deed] : []))
+    : `LINKS=${LINKS} is refused: ${refused.error}`;
+}
+
+/** The rules of LINKS, or an error message. */
+export function linkRulesOf(values: NetworkValues, cluster: Cluster): readonly Rule[] | string {
+  const faults = linkFaultsOf(values, cluster);
+  return typeof faults === 'string'
+    ? faults
+    : faults.flatMap((fault) => rulesOfDeed(renamed(fault, (name) => findNode(cluster, name)?.id as NodeId)));
+}

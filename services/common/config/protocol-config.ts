@@ -1,0 +1,46 @@
+/** The algorithms and their settings, from the environment. The nodes run them; the console checks against them and records them. */
+import type { NodeConfig, Role } from '../../../shared/node.ts';
+import { atPaceOf, delaysOf, nodeConfig } from '../../../shared/tuning.ts';
+import type { Cluster } from '../cluster.ts';
+import { electionConfig } from './elections.ts';
+import { mutexConfig } from './mutexes.ts';
+import { networkOf } from './network.ts';
+import type { Values } from './variables.ts';
+
+export function protocolConfig(values: Values, role: Role, cluster: Cluster): NodeConfig {
+  const { cristian, berkeley, marzullo } = nodeConfig(role, 'berkeley', atPaceOf(delaysOf(networkOf(values))));
+  const mutex = mutexConfig(values, cluster);
+  const { CLOCK = 'berkeley', CLOCK_PERIOD_MS: period, RHO_PPM: rho, SETTLE_MS: settle } = values;
+  return {
+    role,
+    election: electionConfig(values),
+    clock: CLOCK,
+    servers: values.SERVERS ?? 'leader',
+    cristian: {
+      ...cristian,
+      period: period ?? cristian.period,
+      settle: settle ?? cristian.settle,
+      rho: rho ?? cristian.rho,
+      samples: values.CRISTIAN_SAMPLES ?? cristian.samples,
+      attempts: values.CRISTIAN_SAMPLES ?? cristian.attempts,
+      estimator: values.ESTIMATOR ?? cristian.estimator,
+      discipline: values.DISCIPLINE ?? cristian.discipline,
+      ...values.TUNING?.cristian,
+    },
+    berkeley: {
+      ...berkeley,
+      period: period ?? berkeley.period,
+      settle: settle ?? berkeley.settle,
+      rho: rho ?? berkeley.rho,
+      probes: values.BERKELEY_PROBES ?? berkeley.probes,
+      discipline: values.DISCIPLINE ?? berkeley.discipline,
+      gather: values.BERKELEY_GATHER_MS ?? berkeley.gather,
+      gamma: values.BERKELEY_GAMMA_MS ?? berkeley.gamma,
+      average: values.AVERAGE ?? berkeley.average,
+      ...values.TUNING?.berkeley,
+    },
+    ...(marzullo && { marzullo }),
+    ...(mutex === undefined ? {} : { mutex }),
+    ledger: { fencing: values.FENCING ?? true },
+  };
+}

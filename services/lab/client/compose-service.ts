@@ -1,0 +1,42 @@
+/**
+ * The cluster as seen from the Compose service `lockstep`. That container has no access to the Docker engine, so every command goes through
+ * the console, which kills and pauses nodes as it does for the web UI.
+ */
+import { randomUUID } from 'node:crypto';
+import { consoleId, parseCluster } from '../../common/cluster.ts';
+import type { Act } from '../../console/control/outside.ts';
+import { readTokenFile } from '../../console/server/token-file.ts';
+import { Failure, misused } from '../failure.ts';
+import { type Place, sendCommand } from './console-client.ts';
+
+interface ServiceCluster {
+  readonly world: 'docker';
+  readonly name: string;
+  readonly console: Place;
+  nameOf(asked: string): string;
+  readonly act: Act;
+}
+
+/** Returns `undefined` unless LOCKSTEP_CONSOLE is set, which only that service does. */
+export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undefined {
+  const { LOCKSTEP_CONSOLE: consoleUrl, CLUSTER = '' } = env;
+  if (!consoleUrl) return undefined;
+  const parsed = parseCluster(CLUSTER);
+  if (!parsed.ok) throw misused(`CLUSTER ${parsed.errors.join('; ')}`);
+  const token = readTokenFile(env);
+  if (token === undefined) throw new Failure('no cluster is running: start one with docker compose up');
+  const nodes = [...parsed.cluster, { id: consoleId, name: 'console' }];
+  // The console accepts only the host names that a browser may use for it.
+  const place = { consoleUrl, token, host: 'localhost' };
+  return {
+    world: 'docker',
+    name: 'this Compose project',
+    console: place,
+    nameOf(asked) {
+      const found = nodes.find(({ id, name }) => name === asked.toLowerCase() || `${id}` === asked);
+      if (found === undefined) throw misused(`there is no node ${asked}: use one of ${nodes.map(({ name }) => name).join(', ')}`);
+      return found.name;
+    },
+    act: (verb, node, lasts) => sendCommand(place, { id: randomUUID(), verb, args: lasts === undefined ? [node] : [node, `${lasts}us`] }),
+  };
+}

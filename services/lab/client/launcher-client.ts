@@ -1,0 +1,34 @@
+/** Asks the launcher of a cluster of processes to do something to one of them. */
+import { parseJson } from '../../../shared/formats/json.ts';
+import { type OutsideVerb, undone } from '../../console/control/outside.ts';
+import { Failure } from '../failure.ts';
+import type { LauncherRequest } from '../launcher/line.ts';
+import type { Expired, Passing } from './passing.ts';
+import { ask } from './request.ts';
+import type { RunFile } from './run-file.ts';
+
+/** A restart is answered when the node listens again. */
+const withinMs = 30_000;
+
+/** The launcher times the faults, because only it knows those of the web UI too. */
+export function launcherClient(run: Pick<RunFile, 'line' | 'token'>): Pick<Passing, 'act' | 'over'> {
+  const timed = new Map<string, { readonly verb: OutsideVerb; readonly deadline: number }>();
+  return {
+    async act(verb, node, lasts) {
+      const result = await send(run, { verb, node, lasts });
+      const undo = undone[verb];
+      if (result.ok && undo !== undefined && lasts !== undefined)
+        timed.set(node, { verb: undo, deadline: Math.max(Date.now() + lasts / 1_000, timed.get(node)?.deadline ?? 0) });
+      return result;
+    },
+    over: () => Promise.all([...timed].map(([node, end]) => send(run, { ...end, node }))),
+  };
+}
+
+async function send({ line, token }: Pick<RunFile, 'line' | 'token'>, request: LauncherRequest): Promise<Expired> {
+  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
+  const answer = await ask(line, { method: 'POST', headers, body: JSON.stringify(request), withinMs }).catch(() => {
+    throw new Failure(`the launcher of the cluster does not answer at ${line}`);
+  });
+  return (parseJson(answer.body) ?? { ok: false, error: `the launcher answered with status ${answer.status}` }) as Expired;
+}

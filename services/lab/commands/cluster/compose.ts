@@ -1,0 +1,52 @@
+/** `lockstep compose`: the Compose file for as many members as one likes. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Command, Option } from 'commander';
+import { dockerFolder, isInstalled } from '../../../common/package.ts';
+import { clusterText, composeFile, withAbsolutePaths } from '../../compose/compose-file.ts';
+import { stackFile } from '../../compose/stack-file.ts';
+import { Failure } from '../../failure.ts';
+import { clusterOf, mostMembers } from '../../launcher/cluster.ts';
+import { whole } from '../../options.ts';
+
+const examples = `
+Examples:
+  npx lockstep compose > compose.yml                   from the installed package; then: docker compose up
+  npx lockstep compose --nodes 9 > compose.nine.yml
+  docker compose -f compose.nine.yml up
+  npx lockstep compose --nodes 10 --env                the CLUSTER of ten members, as in ten.env
+  npx lockstep compose --for swarm --nodes 9 --hosts 3 > stack.yml
+`;
+
+interface Flags {
+  readonly nodes: number;
+  readonly for: 'compose' | 'swarm';
+  readonly hosts: number;
+  readonly env?: boolean;
+}
+
+export function registerCompose(program: Command): void {
+  program
+    .command('compose')
+    .description('print a Compose file, for any number of members')
+    .addHelpText('before', examples)
+    .addOption(new Option('--nodes <n>', 'members, of whom the highest leads').argParser(whole(1, mostMembers)).default(5))
+    .addOption(
+      new Option('--for <engine>', 'one host with Docker Compose, or several with Docker Swarm').choices(['compose', 'swarm']).default('compose'),
+    )
+    .addOption(new Option('--hosts <n>', 'hosts of the swarm, labelled lockstep=1 and so on').argParser(whole(1, mostMembers)).default(2))
+    .option('--env', 'print only CLUSTER, by which all know each other, as an env file has it')
+    .action(({ nodes: members, for: engine, hosts, env }: Flags) => {
+      const made = (): string =>
+        engine === 'swarm' ? stackFile(read('docker-stack.yml'), { members, hosts }) : composeFile(read('docker-compose.yml'), { members });
+      process.stdout.write(env === true ? `CLUSTER=${clusterText(clusterOf(members))}\n` : made());
+    });
+}
+
+/** An installed package has its build context under node_modules, and the printed file is saved somewhere else. */
+function read(file: string): string {
+  const path = join(dockerFolder, file);
+  if (!existsSync(path)) throw new Failure(`${path} is missing: run this command from a checkout or from the installed package`);
+  const text = readFileSync(path, 'utf8');
+  return isInstalled ? withAbsolutePaths(text, dockerFolder) : text;
+}

@@ -1,0 +1,110 @@
+/** `lockstep export`: writes a history for another program, from a history file or from the running cluster. */
+import { type Command, Option } from 'commander';
+import { type Excerpt, type Exported, type ExportedNode, eventsInSpan, nodeEvents } from '../../../../shared/exports/excerpt.ts';
+import { type ExportFormatName, exportFormatNames, exportFormats } from '../../../../shared/exports/formats.ts';
+import { headerOf, inTimeOrder, writeHistorySpan } from '../../../../shared/formats/history.ts';
+import { type HistoryEvent, isNote } from '../../../../shared/history.ts';
+import { nodesIn } from '../../../../shared/replay/guess.ts';
+import type { Duration } from '../../../../shared/time.ts';
+import { fetchHistory, fetchRunInfo, fetchState } from '../../client/console-client.ts';
+import { findCluster } from '../../client/find.ts';
+import { Failure, misused } from '../../failure.ts';
+import { duration } from '../../options.ts';
+import { openOutput, refuseToOverwrite } from '../../output.ts';
+import { commonSpan } from '../../runner/course.ts';
+import { loadHistory } from '../../runner/history-file.ts';
+
+type FormatName = ExportFormatName | 'jsonl';
+const formatNames: readonly FormatName[] = ['jsonl', ...exportFormatNames];
+
+interface Flags extends Readonly<Partial<Record<FormatName, boolean>>> {
+  readonly from?: Duration;
+  readonly until?: Duration;
+  readonly to?: string;
+  readonly project?: string;
+}
+
+interface Source {
+  /** In the order of true time; at least one. */
+  readonly events: readonly HistoryEvent[];
+  readonly nodes: readonly ExportedNode[];
+  /** The end of the run, which can be later than its last event. */
+  readonly endUs: number | undefined;
+  readonly jsonl: () => string;
+}
+
+const examples = `
+Examples:
+  npx lockstep export --shiviz > run.log                  the running cluster
+  npx lockstep export --jsonl > history.jsonl
+  npx lockstep run member-returns --history history.jsonl
+  npx lockstep export history.jsonl --csv --to events.csv
+  npx lockstep export history.jsonl --svg --from 2s --until 4s --to diagram.svg
+
+To view a ShiViz log, open https://bestchai.bitbucket.io/shiviz/ and upload it.
+`;
+
+export function registerExport(program: Command): void {
+  const exportCommand = program
+    .command('export')
+    .description('write a history as JSONL, CSV, a ShiViz or TSViz log, or a diagram')
+    .addHelpText('before', examples)
+    .argument('[history]', 'a history file, or - for standard input (default: the events that the console of the running cluster retains)');
+  for (const name of formatNames) {
+    const description = name === 'jsonl' ? 'the history itself, one JSON object a line' : exportFormats[name].description;
+    exportCommand.addOption(new Option(`--${name}`, description).conflicts(formatNames.filter((other) => other !== name)));
+  }
+  exportCommand
+    .addOption(new Option('--from <time>', 'start this long after the first event (default: 0s)').argParser(duration).conflicts('jsonl'))
+    .addOption(new Option('--until <time>', 'end this long after the first event (default: at the end)').argParser(duration).conflicts('jsonl'))
+    .option('--project <name>', 'the running cluster is this Compose project, whichever folder started it')
+    .option('--to <file>', 'write to this file (default: standard output)')
+    .action(async (path: string | undefined, flags: Flags, command: Command) => {
+      const format = formatNames.find((name) => flags[name] === true);
+      if (format === undefined) return command.error(`choose a format: ${formatNames.map((name) => `--${name}`).join(', ')}`);
+      if (path !== undefined) refuseToOverwrite(path === '-' ? 0 : path, flags.to ?? 1);
+      const source = path === undefined ? await fromConsole(flags.project) : fromFile(path);
+      const { text, warning }: Exported = format === 'jsonl' ? { text: source.jsonl() } : exportFormats[format].write(excerptOf(source, flags));
+      if (flags.to === undefined) process.stdout.write(`${text}\n`);
+      else {
+        const error = openOutput(flags.to).write(`${text}\n`);
+        if (error !== undefined) throw new Failure(error);
+      }
+      if (warning !== undefined) console.error(`${warning} Use --from and --until.`);
+    });
+}
+
+function excerptOf({ events, nodes, endUs = 0 }: Source, { from, until }: Flags): Excerpt {
+  const firstUs = events[0]?.trueUs ?? 0;
+  const lengthUs = Math.max(endUs, events.at(-1)?.trueUs ?? 0) - firstUs;
+  if (from !== undefined && until !== undefined && from >= until) throw misused('--from must be earlier than --until');
+  const excerpt = { events, nodes, fromUs: firstUs + (from ?? 0), untilUs: firstUs + Math.min(until ?? lengthUs, lengthUs) };
+  if (eventsInSpan(excerpt).length === 0) throw misused(`there is no event between --from and --until. The history is ${lengthUs / 1e6}s long.`);
+  return excerpt;
+}
+
+async function fromConsole(project: string | undefined): Promise<Source> {
+  const { console: place } = findCluster(project);
+  const { nodes } = await fetchState(place);
+  // A console of release 0.1.0 reports neither of these.
+  const { run, completeUntilUs } = await fetchRunInfo(place);
+  const untilUs = completeUntilUs ?? Number.POSITIVE_INFINITY;
+  // Later events have arrived from some nodes only: an entry without the exit before it would look like an overlap.
+  const events = inTimeOrder((await fetchHistory(place)).filter(({ trueUs }) => trueUs <= untilUs));
+  if (events.every(({ kind }) => isNote(kind))) throw new Failure('the console has not received any event yet. Try again in a moment.');
+  const jsonl = (): string =>
+    writeHistorySpan({ header: headerOf(run), events: commonSpan(nodeEvents(events), nodes, run?.switches), untilUs }).trimEnd();
+  return { events, nodes, endUs: completeUntilUs, jsonl };
+}
+
+/** As JSONL a file keeps its version and its lines: an older one lacks facts that a newer version must have. */
+function fromFile(path: string): Source {
+  const { file, text } = loadHistory(path);
+  const events = inTimeOrder(file.events);
+  const jsonl = (): string =>
+    text
+      .split('\n')
+      .flatMap((line) => line.trim() || [])
+      .join('\n');
+  return { events, nodes: file.run?.config.nodes ?? nodesIn(events), endUs: file.run?.untilUs, jsonl };
+}

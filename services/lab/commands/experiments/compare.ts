@@ -1,0 +1,97 @@
+/** `lockstep compare`: the same cluster through the same misfortunes, under one election or lock after the other. */
+import { type Command, Option } from 'commander';
+import type { Algorithm } from '../../../../shared/elections/config.ts';
+import { uniform } from '../../../../shared/faults/delay.ts';
+import { type Misfortune, misfortunes, nemesis } from '../../../../shared/faults/nemesis.ts';
+import type { MutexAlgorithm } from '../../../../shared/locks/config.ts';
+import { nodeId } from '../../../../shared/protocol.ts';
+import { type Figures, figuresOf } from '../../../../shared/report/figures.ts';
+import { sideBySide } from '../../../../shared/report/side-by-side.ts';
+import { judge, type Scenario } from '../../../../shared/scenario/scenario.ts';
+import { type Duration, milliseconds, minus, ppm, seconds } from '../../../../shared/time.ts';
+import { choices } from '../../../../shared/wire.ts';
+import { exitCodes, misused } from '../../failure.ts';
+import { clusterOf } from '../../launcher/cluster.ts';
+import { listOf, seed, span, whole } from '../../options.ts';
+import { playWithinLimits } from '../../runner/simulated.ts';
+
+interface Flags {
+  readonly election?: readonly Algorithm[];
+  readonly mutex?: readonly MutexAlgorithm[];
+  readonly kinds?: readonly Misfortune[];
+  readonly nodes: number;
+  readonly for: Duration;
+  readonly seed: number;
+  readonly json?: boolean;
+}
+
+const examples = `
+Examples:
+  npx lockstep compare --election bully,ring,chang-roberts,hirschberg-sinclair
+  npx lockstep compare --mutex maekawa,raymond --kinds crash,pause --seed 7
+  npx lockstep compare --election bully,ring --nodes 9 --for 2min --json
+`;
+/** Before the first misfortune everybody has met, and after the last one there is time to get over it. */
+const calm = seconds(4);
+const aftermath = seconds(12);
+
+export function registerCompare(program: Command): void {
+  program
+    .command('compare')
+    .description('race elections, or locks, under the same misfortunes')
+    .addHelpText('before', examples)
+    .addOption(new Option('--election <names>', 'elections, by commas').argParser(listOf(choices.election)).conflicts('mutex'))
+    .addOption(new Option('--mutex <names>', 'locks, by commas').argParser(listOf(choices.mutex)))
+    .option('--kinds <names>', `misfortunes, by commas, of ${misfortunes.join(', ')}`, listOf(misfortunes))
+    .option('--nodes <n>', 'members', whole(2, 20), 5)
+    .addOption(new Option('--for <time>', 'how long each run lasts').argParser(span).default(seconds(60), '60s'))
+    .option('--seed <n>', 'same seed, same misfortunes', seed, 1)
+    .option('--json', 'print one JSON object')
+    .action((flags: Flags) => {
+      const { election, mutex, json } = flags;
+      if (flags.for <= calm + aftermath) throw misused(`--for: give more than ${(calm + aftermath) / 1e6}s, so that there is time for faults`);
+      const names = election ?? mutex;
+      if (names === undefined) throw misused('say what to compare: --election bully,ring or --mutex maekawa,raymond');
+      const base = scenarioOf(flags);
+      if (base.timeline.length === 0)
+        throw misused(
+          `seed ${flags.seed} draws no fault in a run of ${flags.for / 1e6}s, whose first ${calm / 1e6}s and last ${aftermath / 1e6}s are kept free of faults: give a longer --for or another --seed`,
+        );
+      const runs = names.map((name): readonly [string, Figures] => {
+        const run = playWithinLimits(
+          {
+            ...base,
+            ...(election === undefined
+              ? { mutex: { ...base.mutex, algorithm: name as MutexAlgorithm } }
+              : { election: { algorithm: name as Algorithm } }),
+          },
+          base.seed,
+        );
+        return [name, figuresOf(run, judge(run))];
+      });
+      const told = [`${base.timeline.length} misfortunes in ${flags.for / 1e6} s, seed ${flags.seed}, the same for all`, '', ...sideBySide(runs)];
+      console.log(json === true ? JSON.stringify({ seed: flags.seed, runs: Object.fromEntries(runs) }) : told.join('\n'));
+      process.exitCode = runs.some(([, { verdicts }]) => Object.values(verdicts).includes('bug')) ? exitCodes.failed : exitCodes.held;
+    });
+}
+
+function scenarioOf({ nodes: count, for: length, seed: used, kinds }: Flags): Scenario {
+  const nodes = clusterOf(count)
+    .filter(({ role }) => role !== 'device')
+    .map(({ id, name, role, offsetMs, driftPpm }) => ({ id: nodeId(id), name, role, offset: milliseconds(offsetMs), drift: ppm(driftPpm) }));
+  const names = nodes.map(({ name }) => name);
+  return {
+    name: 'compare',
+    title: 'One after the other, through the same misfortunes.',
+    seed: used,
+    nodes,
+    clock: 'berkeley',
+    election: {},
+    mutex: { workload: { think: milliseconds(500), shortest: milliseconds(20), longest: milliseconds(100) } },
+    delay: uniform(milliseconds(2), milliseconds(8)),
+    loss: 0,
+    span: length,
+    timeline: nemesis({ seed: used, nodes: names, from: calm, until: minus(length, aftermath), kinds }),
+    expectations: [],
+  };
+}

@@ -1,0 +1,63 @@
+/** `lockstep replay` judges a recorded history again; `lockstep diff` lays two of them side by side. */
+import { type Command, Option } from 'commander';
+import type { HistoryFile } from '../../../../shared/formats/history.ts';
+import { isNote } from '../../../../shared/history.ts';
+import { judgeReplay, type Replay, replayOf } from '../../../../shared/replay/replay.ts';
+import { type Figures, figuresOf } from '../../../../shared/report/figures.ts';
+import { report } from '../../../../shared/report/report.ts';
+import { sideBySide } from '../../../../shared/report/side-by-side.ts';
+import type { Run } from '../../../../shared/scenario/scenario.ts';
+import { exitCodes } from '../../failure.ts';
+import { loadHistory } from '../../runner/history-file.ts';
+import { scenarioArgument, scenarioNamed } from '../../runner/named.ts';
+
+interface Flags {
+  readonly of?: string;
+  readonly transcript?: boolean;
+  readonly json?: boolean;
+}
+
+const ofScenario = (): Option =>
+  new Option('--of <scenario>', 'check it against this scenario (default: the configuration recorded in the history)').argParser(scenarioArgument);
+
+export function registerReplay(program: Command): void {
+  program
+    .command('replay <history>')
+    .description('judge what run --history or export --jsonl wrote, again')
+    .addHelpText(
+      'before',
+      '\nExamples:\n  npx lockstep run split-classic --history run.jsonl\n  npx lockstep replay run.jsonl\n  npx lockstep replay run.jsonl --of split-classic --transcript\n',
+    )
+    .addOption(ofScenario())
+    .option('--transcript', 'print everything that happened, not only the findings')
+    .option('--json', 'print one JSON object')
+    .action((path: string, { of, transcript = false, json }: Flags) => {
+      const { file } = loadHistory(path);
+      const replay = replayAs(file, of);
+      const judgement = judgeReplay(replay);
+      if (json === true) console.log(JSON.stringify({ events: file.events.length, ...judgement }));
+      else console.log(report(withNotes(replay.run, file), judgement, { course: transcript }).join('\n'));
+      process.exitCode = judgement.held ? exitCodes.held : exitCodes.failed;
+    });
+  program
+    .command('diff <history> <other>')
+    .description('lay two recorded runs side by side: messages, time without a leader, waits, verdicts')
+    .addHelpText('before', '\nExamples:\n  npx lockstep diff before.jsonl after.jsonl\n')
+    .addOption(ofScenario())
+    .option('--json', 'print one JSON object')
+    .action((path: string, other: string, { of, json }: Flags) => {
+      const runs = [path, other].map((each): readonly [string, Figures] => {
+        const replay = replayAs(loadHistory(each).file, of);
+        return [each, figuresOf(replay.run, judgeReplay(replay))];
+      });
+      console.log(json === true ? JSON.stringify(Object.fromEntries(runs)) : sideBySide(runs).join('\n'));
+    });
+}
+
+const replayAs = (file: HistoryFile, of: string | undefined): Replay => replayOf(file, of === undefined ? undefined : scenarioNamed(of));
+
+/** The transcript shows the console's notes too, which the checkers do not read. */
+function withNotes(run: Run, { events }: HistoryFile): Run {
+  const notes = events.filter(({ kind }) => isNote(kind));
+  return { ...run, history: [...run.history, ...notes].sort((a, b) => a.trueUs - b.trueUs) };
+}

@@ -1,0 +1,26 @@
+/** `lockstep scramble`: sets the clocks of the running cluster apart again. */
+import type { Command } from 'commander';
+import { type LiveFlags, live, onCluster, order } from '../live.ts';
+import { typedCommand } from '../typed-command.ts';
+
+const examples = `
+Examples:
+  npx lockstep scramble
+  npx lockstep scramble --json
+  npx lockstep status --watch    watch the clocks come together
+`;
+
+const note = 'These steps are clock faults, so clock.bound shows expected-violation';
+
+export function registerScramble(program: Command): void {
+  live(program.command('scramble').description('set the clocks apart again, to watch them synchronise').addHelpText('before', examples)).action(
+    (flags: LiveFlags, command: Command) => {
+      const { verb } = typedCommand<'scramble'>(command);
+      return onCluster(flags, async ({ console }) => {
+        const { steps = [] } = await order(console, verb, []);
+        const lines = steps.map(({ node, byUs }) => `${node}: clock stepped by ${byUs > 0 ? '+' : ''}${byUs / 1_000} ms`);
+        return { said: { verb, steps }, text: [...lines, note].join('\n') };
+      });
+    },
+  );
+}

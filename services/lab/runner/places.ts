@@ -1,0 +1,80 @@
+/** Where a scenario can be played for real: by processes on loopback, or in containers. */
+import { randomBytes } from 'node:crypto';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Scenario } from '../../../shared/scenario/scenario.ts';
+import type { Duration } from '../../../shared/time.ts';
+import type { OutsideVerb, Result } from '../../console/control/outside.ts';
+import type { Place } from '../client/console-client.ts';
+import { actOn, containers } from '../client/containers.ts';
+import { composeProject } from '../client/docker.ts';
+import { cannotStart } from '../failure.ts';
+import type { LabNode } from '../launcher/cluster.ts';
+import { launch } from '../launcher/launcher.ts';
+import { anyFree, loopback } from '../launcher/ports.ts';
+import { everyonesEnvironment, nodesEnvironment } from './environment.ts';
+
+export type StageName = 'processes' | 'docker';
+
+export interface Stage {
+  readonly console: Place;
+  act(verb: OutsideVerb, node: string): Promise<Result>;
+  stop(): Promise<void>;
+}
+
+/** Starts the scenario's cluster. Its clocks begin to be corrected `settle` after the start of their nodes. */
+export const begin = (scenario: Scenario, on: StageName, seed: number, settle: Duration): Promise<Stage> =>
+  on === 'processes' ? asProcesses(scenario, seed, settle) : asContainers(scenario, seed, settle);
+
+const labNodes = ({ nodes }: Scenario): readonly LabNode[] =>
+  nodes.map(({ id, name, role, offset, drift }) => ({ id, name, role, offsetMs: offset / 1_000, driftPpm: drift }));
+
+async function asProcesses(scenario: Scenario, seed: number, settle: Duration): Promise<Stage> {
+  const launcher = await launch({ nodes: labNodes(scenario), env: nodesEnvironment(scenario, seed, settle), ports: { base: 0, console: 0 } });
+  return {
+    console: { consoleUrl: launcher.consoleUrl, token: launcher.place.token },
+    act: (verb, node) => launcher.act(verb, node),
+    stop: () => launcher.stop(),
+  };
+}
+
+/** Compose names are in lower case, and a scenario may write KMC. */
+const serviceOf = (node: string): string => node.toLowerCase();
+
+/** Containers of the project's own Compose file, under another project name, told what the scenario says. */
+async function asContainers(scenario: Scenario, seed: number, settle: Duration): Promise<Stage> {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-scenario-'));
+  const override = join(folder, 'override.json');
+  const token = randomBytes(16).toString('hex');
+  const port = await anyFree();
+  const cluster = scenario.nodes.map(({ id, name, role }) => `${id}=${name}:${role}@${serviceOf(name)}:4100`).join(',');
+  const told = labNodes(scenario).map(({ name, offsetMs, driftPpm }) => {
+    const environment = { CLUSTER: cluster, ...nodesEnvironment(scenario, seed, settle), OFFSET_MS: `${offsetMs}`, DRIFT_PPM: `${driftPpm}` };
+    return [serviceOf(name), { environment }] as const;
+  });
+  const console = { environment: { CLUSTER: cluster, ...everyonesEnvironment(scenario), OPERATOR_TOKEN: token } };
+  writeFileSync(override, JSON.stringify({ services: { ...Object.fromEntries(told), console } }));
+  const project = `lockstep-${scenario.name.toLowerCase()}`;
+  const compose = composeProject(project, override, { CONSOLE_PORT: `${port}`, WAIT_FOR_PROMETHEUS: 'off' });
+  const leaveNothing = (): void => {
+    compose('down', '--volumes');
+    rmSync(folder, { recursive: true, force: true });
+  };
+  process.once('exit', leaveNothing);
+  const stop = async (): Promise<void> => {
+    process.off('exit', leaveNothing);
+    leaveNothing();
+  };
+  const { ok, error } = compose('up', '--detach', '--build', 'console', ...scenario.nodes.map(({ name }) => serviceOf(name)));
+  if (!ok) {
+    await stop();
+    throw cannotStart(`docker compose up failed: ${error ?? 'no reason given'}`);
+  }
+  const nodes = containers().filter((container) => container.project === project);
+  const act = async (verb: OutsideVerb, name: string): Promise<Result> => {
+    const node = nodes.find(({ service }) => service === serviceOf(name));
+    return node === undefined ? { ok: false, error: `there is no container of ${name}` } : actOn(node, verb);
+  };
+  return { console: { consoleUrl: `http://${loopback}:${port}`, token }, act, stop };
+}

@@ -1,0 +1,54 @@
+/**
+ * Logs a node's events. Algorithms never log: every line about them is derived here from an event, so the log and the history
+ * cannot disagree.
+ *
+ * An election message that goes to several nodes in one step is one line, which keeps a Bully election linear in the number of nodes.
+ */
+import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
+import type { Logger } from '../../common/log.ts';
+import { describeMessage, isCorrection, isElectionMessage, lineOf } from './log-lines.ts';
+import type { NameOf } from './log-reasons.ts';
+
+interface Broadcast {
+  readonly kind: string;
+  readonly description: string;
+  readonly to: string[];
+}
+
+/** Returns the function to call with each event. `average` is the one that Berkeley is configured to use. */
+export function eventLogger(log: Logger, nameOf: NameOf, average: string): (event: HistoryEvent) => void {
+  let wasCorrected = false;
+  const suspects = new Set<number>();
+  let pending: Broadcast | undefined;
+
+  function flush(): void {
+    if (pending === undefined) return;
+    const { kind, description, to } = pending;
+    pending = undefined;
+    log.info({ event: 'message.sent', message: kind, to }, `sends ${description} to ${to.join(', ')}`);
+  }
+
+  function addRecipient({ message, to }: EventOf<'message.sent'>): void {
+    const description = describeMessage(message, nameOf);
+    if (pending?.description !== description) {
+      flush();
+      pending = { kind: message.kind, description, to: [] };
+      queueMicrotask(flush);
+    }
+    pending.to.push(nameOf(to));
+  }
+
+  return (event) => {
+    if (event.kind === 'message.sent' && isElectionMessage(event.message)) addRecipient(event);
+    const { level, text } = lineOf(event, { nameOf, average, wasCorrected, suspects });
+    wasCorrected ||= isCorrection(event);
+    if (event.kind === 'heartbeat.suspected') suspects.add(event.peer);
+    if (event.kind === 'heartbeat.trusted') suspects.delete(event.peer);
+    if (level === 'debug') {
+      log.debug({ event }, text);
+      return;
+    }
+    flush();
+    log[level]({ event: event.kind }, text);
+  };
+}

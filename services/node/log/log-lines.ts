@@ -1,0 +1,176 @@
+/**
+ * The log level and sentence of each event. The subject of a sentence is the node that logs it.
+ *
+ * Level info is what a student needs to follow the lab. Whatever happens in every round or critical section is debug.
+ */
+import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
+import { catalogue } from '../../../shared/node/catalogue.ts';
+import type { FencingToken } from '../../../shared/protocol.ts';
+import { inMilliseconds } from '../../common/log-text.ts';
+import { isLeaderChange, type NameOf, wordReason } from './log-reasons.ts';
+
+export interface LogLine {
+  readonly level: 'debug' | 'info' | 'warn';
+  readonly text: string;
+}
+
+/** What a sentence depends on besides its event. */
+export interface LineContext {
+  readonly nameOf: NameOf;
+  /** The average that Berkeley is configured to use. */
+  readonly average: string;
+  /** Whether the clock has been corrected since this process started. */
+  readonly wasCorrected: boolean;
+  /** The peers that this node suspected before the event. */
+  readonly suspects: ReadonlySet<number>;
+}
+
+type Message = EventOf<'message.sent'>['message'];
+type Correction = EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected'>;
+
+const debug = (text: string): LogLine => ({ level: 'debug', text });
+const info = (text: string): LogLine => ({ level: 'info', text });
+const warn = (text: string): LogLine => ({ level: 'warn', text });
+
+export const lineOf = (event: HistoryEvent, context: LineContext): LogLine =>
+  nodeLine(event) ?? electionLine(event, context) ?? clockLine(event, context) ?? lockLine(event, context.nameOf) ?? debug(event.kind);
+
+export const isCorrection = (event: HistoryEvent): event is Correction =>
+  event.kind === 'berkeley.adjusted' || event.kind === 'cristian.read' || event.kind === 'marzullo.selected';
+
+/** The textbook name of each kind of election message: its last part, in capitals. */
+const messageNames: ReadonlyMap<string, string> = new Map(
+  Object.entries(catalogue)
+    .filter(([, { family }]) => family === 'election')
+    .flatMap(([algorithm, { purposes }]) => Object.keys(purposes).map((full) => [full, full.slice(algorithm.length + 1).toUpperCase()] as const)),
+);
+
+export const isElectionMessage = ({ kind }: Message): boolean => messageNames.has(kind);
+
+/** An election message under its textbook name, with the nodes that it names: `PROBE (candidate mit, phase 1)`. */
+export function describeMessage(message: Message, nameOf: NameOf): string {
+  const name = messageNames.get(message.kind) ?? message.kind;
+  // An announcement that travels around a ring comes from a neighbour, not from the winner.
+  if ('hops' in message && 'term' in message) return `${name} (winner ${nameOf(message.term.node)})`;
+  if ('list' in message) return `${name} (list: ${message.list.map(nameOf).join(', ')})`;
+  if ('candidate' in message) return `${name} (candidate ${nameOf(message.candidate)}${'phase' in message ? `, phase ${message.phase}` : ''})`;
+  return name;
+}
+
+function nodeLine(event: HistoryEvent): LogLine | undefined {
+  switch (event.kind) {
+    case 'node.started':
+      return info(`started as ${event.role === 'ledger' ? 'the' : 'a'} ${event.role}, id ${event.node}`);
+    case 'node.stopped':
+      return info(event.how === 'left' ? 'stopped' : 'crashed');
+    default:
+      return undefined;
+  }
+}
+
+const dropCauses = { lost: 'was lost on the link', cut: 'was lost: the link is cut', corrupted: 'was corrupted on the link' } as const;
+
+function electionLine(event: HistoryEvent, { nameOf, suspects }: LineContext): LogLine | undefined {
+  switch (event.kind) {
+    case 'heartbeat.suspected': {
+      const evidence = event.why === 'unreachable' ? 'it refuses connections' : `no heartbeat for ${inMilliseconds(event.silent)}`;
+      return warn(`suspects that ${nameOf(event.peer)} is down: ${evidence}`);
+    }
+    case 'heartbeat.trusted':
+      return suspects.has(event.peer) ? info(`no longer suspects ${nameOf(event.peer)}`) : undefined;
+    case 'election.started':
+      return info(`starts an election: ${wordReason(event.why, nameOf)}`);
+    case 'election.elected':
+      return info(
+        `${event.leader === event.node ? 'is now the leader' : `accepts ${nameOf(event.leader)} as the leader`} (term ${event.term.number})`,
+      );
+    case 'election.stepped-down':
+      return info(`is no longer the leader: ${wordReason(event.why, nameOf)}`);
+    case 'election.skipped':
+      return info(`skips ${nameOf(event.past)} in the ring, because it cannot be reached`);
+    case 'message.dropped':
+      if (!isElectionMessage(event.message)) return undefined;
+      return info(`${describeMessage(event.message, nameOf)} to ${nameOf(event.to)} ${dropCauses[event.why]}`);
+    default:
+      return undefined;
+  }
+}
+
+const readingFailures = {
+  timeout: 'no answer arrived in time',
+  contradiction: 'the samples contradict each other',
+  panic: 'the correction would be too large',
+  'server-not-synchronized': 'that clock is not synchronized yet',
+} as const;
+
+function clockLine(event: HistoryEvent, { nameOf, average, wasCorrected }: LineContext): LogLine | undefined {
+  if (isCorrection(event)) return correctionLine(event, wasCorrected);
+  switch (event.kind) {
+    case 'clock.status': {
+      if (event.status === 'synchronized') return info('clock is synchronized');
+      const text = `clock is ${event.status === 'unknown' ? 'not synchronized' : event.status}: ${wordReason(event.why, nameOf)}`;
+      return isLeaderChange(event.why) ? debug(text) : info(text);
+    }
+    case 'berkeley.round-finished':
+      if (event.rule === average) return undefined;
+      return info(`Berkeley round ${event.round} used the ${event.rule} instead of AVERAGE=${average}, because too few clocks are known to agree`);
+    case 'berkeley.round-refused':
+      return warn(`Berkeley round ${event.round} corrected no clock: ${event.reason}`);
+    case 'berkeley.excluded': {
+      const cause = event.why === 'frozen' ? 'its clock has stopped' : 'its clock is too far from the others';
+      return warn(`leaves ${nameOf(event.of)} out of the average: ${cause}`);
+    }
+    case 'berkeley.readmitted':
+      return info(`includes ${nameOf(event.of)} in the average again`);
+    case 'cristian.failed':
+      return warn(`could not read the clock of ${nameOf(event.of)}: ${readingFailures[event.reason]}`);
+    case 'cristian.disproved':
+      return warn(`measured a round trip of ${inMilliseconds(event.roundTrip)}, which is shorter than the configured minimum delay allows`);
+    default:
+      return undefined;
+  }
+}
+
+const algorithmOf = { 'berkeley.adjusted': 'Berkeley', 'cristian.read': 'Cristian', 'marzullo.selected': 'Marzullo' } as const;
+
+function correctionLine({ kind, by, how }: Correction, wasCorrected: boolean): LogLine {
+  const manner = how === 'step' ? 'in one step' : 'gradually';
+  const change = by === 0 ? 'no change is needed' : `moves its clock ${by < 0 ? 'back' : 'forward'} by ${inMilliseconds(by)}, ${manner}`;
+  const text = `${wasCorrected ? '' : 'first '}clock correction (${algorithmOf[kind]}): ${change}`;
+  return wasCorrected && how === 'slew' ? debug(text) : info(text);
+}
+
+/** The term's number and the count, as the web UI shows a token. */
+const tokenOf = (token: FencingToken | null): string => (token === null ? 'no token' : `token ${token.term.number}/${token.count}`);
+
+function lockLine(event: HistoryEvent, nameOf: NameOf): LogLine | undefined {
+  switch (event.kind) {
+    case 'mutex.entered':
+      return debug(`entered the critical section with ${tokenOf(event.token)}, after waiting ${inMilliseconds(event.waited)}`);
+    case 'mutex.exited':
+      return debug(`left the critical section after ${inMilliseconds(event.held)}`);
+    case 'mutex.blocked':
+      if (event.on.length === 0) return info('is no longer waiting for a suspected node');
+      return warn(`cannot enter the critical section: no answer from ${event.on.map(nameOf).join(', ')}`);
+    case 'mutex.recovered':
+      return debug(`received ${event.message.kind} from ${nameOf(event.from)} after it was resent`);
+    case 'mutex.skipped':
+      return warn(`continues without the permission of ${nameOf(event.past)}, which seems to be down`);
+    case 'mutex.lapsed':
+      return warn(`its lease expired while it was in the critical section (${tokenOf(event.token)})`);
+    case 'mutex.reclaimed':
+      return info(`takes the lock back from ${nameOf(event.from)}: ${event.why === 'crashed' ? 'it seems to be down' : 'its lease expired'}`);
+    case 'mutex.regenerated':
+      return info(`creates a new token for the lock (term ${event.term.number})`);
+    case 'mutex.fenced':
+      return warn(`the ledger rejected its write with ${tokenOf(event.token)}: the ledger has already seen ${tokenOf(event.highest)}`);
+    case 'mutex.unwritten':
+      return warn('leaves the critical section without writing: the ledger does not answer');
+    case 'ledger.accepted':
+      return event.stale ? warn(`accepted a stale write from ${nameOf(event.from)} with ${tokenOf(event.token)}, because fencing is off`) : undefined;
+    case 'ledger.refused':
+      return warn(`rejected a stale write from ${nameOf(event.from)} with ${tokenOf(event.token)}: it has already seen ${tokenOf(event.highest)}`);
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,64 @@
+/**
+ * When and at which address to dial one peer again, and whether a failed attempt shows that the peer is gone.
+ *
+ * Only a refused connection shows that. A live peer can close a connection too, and a name server can fail while the peer is well.
+ *
+ * A killed container refuses connections only until the engine removes its network, some tens of milliseconds later. After that its
+ * address is silent and its name does not resolve. So the first attempt after a close is made at once, at the address of the closed
+ * connection. Later attempts resolve the name, because a recreated container has another address.
+ */
+import { connect, type Socket } from 'node:net';
+import { backoffMs, clusterBackoff } from '../../../shared/backoff.ts';
+import type { Random } from '../../../shared/random.ts';
+
+export interface NextDial {
+  readonly delayMs: number;
+  /** The IP address to dial; `undefined` to resolve the peer's name. */
+  readonly address: string | undefined;
+  /** True at most once for each closed connection. */
+  readonly isPeerGone: boolean;
+}
+
+/** A dying process can accept a connection just before its listening socket closes, and the kernel then resets that connection. */
+const resetCodes: ReadonlySet<string | undefined> = new Set(['ECONNRESET', 'EPIPE']);
+
+export class Redial {
+  readonly #random: Random;
+  #failures = 0;
+  /** The address of the closed connection, until the first attempt at it has ended. */
+  #address: string | undefined;
+  /** A connection closed, and no attempt has been refused since. */
+  #mayBeAlive = false;
+
+  constructor(random: Random) {
+    this.#random = random;
+  }
+
+  /** An authenticated connection to `address` closed after `openMs`. */
+  afterClose(address: string | undefined, openMs: number): NextDial {
+    this.#failures = 0;
+    this.#address = address;
+    this.#mayBeAlive = true;
+    // A peer that closes every connection at once must not be dialled in a tight loop.
+    return { delayMs: Math.max(0, backoffMs(0, this.#random, clusterBackoff) - openMs), address, isPeerGone: false };
+  }
+
+  /** An attempt failed; `code` is the system's error code, if there was one. */
+  afterFailure(code: string | undefined): NextDial {
+    const address = this.#address;
+    this.#address = undefined;
+    if (address !== undefined && resetCodes.has(code)) return { delayMs: 0, address, isPeerGone: false };
+    const isPeerGone = this.#mayBeAlive && code === 'ECONNREFUSED';
+    if (isPeerGone) this.#mayBeAlive = false;
+    this.#failures += 1;
+    return { delayMs: backoffMs(this.#failures, this.#random, clusterBackoff), address: undefined, isPeerGone };
+  }
+}
+
+/** Opens a TCP connection, and gives up after `withinMs`: a silent old address must not delay the attempt by name for long. */
+export function connectWithin(address: string, port: number, withinMs: number): Socket {
+  const socket = connect({ host: address, port });
+  const timer = setTimeout(() => socket.destroy(new Error(`${address} did not answer within ${withinMs} ms`)), withinMs);
+  const clear = (): void => clearTimeout(timer);
+  return socket.once('connect', clear).once('close', clear);
+}

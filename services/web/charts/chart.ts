@@ -1,0 +1,233 @@
+/**
+ * Curves over the last seconds: fixed labels below, a range that glides, marks for events, and the values under the pointer.
+ *
+ * The time axis is the view's, not the data's: "10 s ago" stays where it is and the curves move past it, which is
+ * calmer than labels on the run. The vertical range glides to its goal in a third of a second, or jumps where the
+ * viewer prefers stillness.
+ */
+
+import { lastUpTo } from '../history/series.ts';
+import { prefersStillness } from '../state/model.ts';
+import type { Marker } from '../state/store.ts';
+import { colour } from '../styles/colours.ts';
+import { extent, follow, niceStep, type Range } from './scale.ts';
+
+export type Curve = readonly (number | null)[];
+
+export interface Series {
+  /** The name of its colour. */
+  readonly colour: string;
+  readonly width: number;
+  readonly isDashed?: boolean;
+}
+
+export interface ChartOptions {
+  readonly series: readonly Series[];
+  /** The room between the first two curves is filled with this colour. */
+  readonly band?: string;
+  /** The range before there is anything to show, in milliseconds. */
+  readonly initial: Range;
+  /** No range is narrower: noise must not look like a storm. */
+  readonly narrowest: number;
+  /** Told the value of each curve under the pointer, and nothing once it has gone. */
+  readonly onPoint?: (values: Curve | undefined) => void;
+}
+
+export interface Scene {
+  /** Seconds of true time, and one curve for each series. */
+  readonly times: readonly number[];
+  readonly curves: readonly Curve[];
+  readonly now: number;
+  /** How many seconds are shown. */
+  readonly span: number;
+  /** How many of the newest seconds the vertical range is made for. */
+  readonly fit: number;
+  readonly markers: readonly Marker[];
+  /** Which curve is drawn stronger. */
+  readonly chosen?: number;
+}
+
+export interface Chart {
+  show(scene: Scene): void;
+  /** Whether the vertical range is where it is to be: if so, nothing changes until the next sample. */
+  settled(): boolean;
+  destroy(): void;
+}
+
+const glide = 0.22;
+/** One frame's way from a range to its goal; the last bit is a jump that nobody sees. */
+function towards(range: Range, goal: Range): Range {
+  const near = (goal[1] - goal[0]) / 500;
+  if (Math.abs(range[0] - goal[0]) < near && Math.abs(range[1] - goal[1]) < near) return goal;
+  return [range[0] + (goal[0] - range[0]) * glide, range[1] + (goal[1] - range[1]) * glide];
+}
+
+/** Around the curves, in pixels. */
+const margin = { left: 66, right: 12, top: 10, bottom: 26 } as const;
+
+export function createChart(host: HTMLElement, { series, band, initial, narrowest, onPoint }: ChartOptions): Chart {
+  const canvas = host.appendChild(document.createElement('canvas'));
+  const ctx = canvas.getContext('2d') as CanvasRenderingContext2D;
+  let goal = initial;
+  let range = initial;
+  let scene: Scene | undefined;
+  let pointedX: number | undefined;
+
+  function paint(): void {
+    if (scene === undefined) return;
+    const { times, curves, now, span, markers, chosen } = scene;
+    const [width, height] = [host.clientWidth - margin.left - margin.right, host.clientHeight - margin.top - margin.bottom];
+    const x = (s: number): number => width * (1 + (s - now) / span);
+    const y = (ms: number): number => (height * (range[1] - ms)) / (range[1] - range[0]);
+    ctx.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
+    ctx.clearRect(0, 0, host.clientWidth, host.clientHeight);
+    ctx.translate(margin.left, margin.top);
+    ctx.font = '12px system-ui, sans-serif';
+    paintAxes(ctx, width, height, range, span);
+    ctx.save();
+    ctx.beginPath();
+    ctx.rect(0, 0, width, height);
+    ctx.clip();
+    paintMarkers(ctx, markers, x, width, height);
+    if (band !== undefined) paintBand(ctx, times.map(x), curves[0] ?? [], curves[1] ?? [], y, colour(band));
+    for (const [i, { colour: name, width: wide, isDashed }] of series.entries()) {
+      ctx.strokeStyle = colour(name);
+      ctx.lineWidth = i === chosen ? 3 : wide;
+      ctx.setLineDash(isDashed ? [6, 4] : []);
+      ctx.beginPath();
+      let isGap = true;
+      for (const [k, value] of (curves[i] ?? []).entries()) {
+        if (value !== null) ctx[isGap ? 'moveTo' : 'lineTo'](x(times[k] ?? 0), y(value));
+        isGap = value === null;
+      }
+      ctx.stroke();
+    }
+    ctx.setLineDash([]);
+    if (pointedX !== undefined) point(pointedX, x, y, height);
+    ctx.restore();
+  }
+
+  /** Marks the sample next to the pointer, and tells its values. */
+  function point(at: number, x: (s: number) => number, y: (ms: number) => number, height: number): void {
+    const { times, curves } = scene as Scene;
+    const before = lastUpTo(times, at, x);
+    const nearest = at - x(times[before] ?? Number.NEGATIVE_INFINITY) <= x(times[before + 1] ?? Number.POSITIVE_INFINITY) - at ? before : before + 1;
+    const values = curves.map((curve) => curve[nearest] ?? null);
+    const middle = x(times[nearest] ?? 0);
+    ctx.fillStyle = colour('soft');
+    ctx.fillRect(Math.round(middle), 0, 1, height);
+    for (const [i, value] of values.entries()) {
+      if (value === null) continue;
+      ctx.fillStyle = colour(series[i]?.colour ?? 'text');
+      ctx.beginPath();
+      ctx.arc(middle, y(value), 3, 0, 2 * Math.PI);
+      ctx.fill();
+    }
+    onPoint?.(values);
+  }
+
+  const resized = new ResizeObserver(() => {
+    [canvas.width, canvas.height] = [host.clientWidth * devicePixelRatio, host.clientHeight * devicePixelRatio];
+    paint();
+  });
+  resized.observe(host);
+  canvas.addEventListener('pointermove', ({ offsetX }) => {
+    pointedX = offsetX - margin.left;
+    paint();
+  });
+  canvas.addEventListener('pointerleave', () => {
+    pointedX = undefined;
+    onPoint?.(undefined);
+    paint();
+  });
+
+  return {
+    show(next) {
+      scene = next;
+      const from = next.times.findIndex((t) => t >= next.now - next.fit);
+      const values = from === -1 ? undefined : extent(next.curves, from);
+      goal = values === undefined ? goal : follow(goal, values, narrowest);
+      range = prefersStillness() ? goal : towards(range, goal);
+      paint();
+    },
+    settled: () => range === goal,
+    destroy() {
+      resized.disconnect();
+      canvas.remove();
+    },
+  };
+}
+
+/** Labels of values need this much room, in pixels. */
+const apart = 34;
+
+function paintAxes(ctx: CanvasRenderingContext2D, width: number, height: number, [low, high]: Range, span: number): void {
+  const line = (x: number, y: number, wide: number, high: number): void => {
+    ctx.fillStyle = colour('grid');
+    ctx.fillRect(Math.round(x), Math.round(y), wide, high);
+    ctx.fillStyle = colour('soft');
+  };
+  const step = niceStep((apart * (high - low)) / height);
+  ctx.textAlign = 'right';
+  ctx.textBaseline = 'middle';
+  for (let value = Math.ceil(low / step) * step; value <= high; value += step) {
+    const y = (height * (high - value)) / (high - low);
+    line(0, y, width, 1);
+    ctx.fillText(valueText(value, step), -6, y);
+  }
+  const parts = width > 340 ? 6 : 3;
+  ctx.textAlign = 'center';
+  ctx.textBaseline = 'top';
+  for (let i = 0; i <= parts; i += 1) {
+    const x = (i * width) / parts;
+    line(x, 0, 1, height);
+    const seconds = span * (1 - i / parts);
+    if (i > 0) ctx.fillText(i === parts ? 'now' : `−${seconds.toFixed(seconds < 9.95 && seconds % 1 > 0.01 ? 1 : 0)} s`, x, height + 6);
+  }
+}
+
+/** A clock that stands still is minutes off before long, and there is no room for so many digits. */
+function valueText(ms: number, step: number): string {
+  const [unit, inMs] = step >= 1_000 ? ['s', 1_000] : ['ms', 1];
+  const decimals = Math.max(0, -Math.floor(Math.log10(step / inMs) + 1e-9));
+  return Math.abs(ms) < step / 2 ? `0 ${unit}` : `${ms < 0 ? '−' : '+'}${Math.abs(ms / inMs).toFixed(decimals)} ${unit}`;
+}
+
+/** Between each two samples of which all four corners are known. */
+function paintBand(ctx: CanvasRenderingContext2D, xs: readonly number[], low: Curve, high: Curve, y: (ms: number) => number, fill: string): void {
+  ctx.fillStyle = fill;
+  ctx.beginPath();
+  for (let i = 1; i < xs.length; i += 1) {
+    const corners = [low[i - 1], low[i], high[i], high[i - 1]].flatMap((value) => value ?? []);
+    if (corners.length < 4) continue;
+    for (const [k, value] of corners.entries()) ctx[k === 0 ? 'moveTo' : 'lineTo'](xs[k === 0 || k === 3 ? i - 1 : i] ?? 0, y(value));
+  }
+  ctx.fill();
+}
+
+const markColours = { leader: 'soft', down: 'bad', up: 'good', fault: 'warn' } as const;
+
+/** A line at each event. Labels stand in the first row where they cover no other. */
+function paintMarkers(ctx: CanvasRenderingContext2D, markers: readonly Marker[], xOf: (s: number) => number, width: number, height: number): void {
+  const rows: number[] = [];
+  ctx.font = '11px system-ui, sans-serif';
+  ctx.lineWidth = 1;
+  ctx.setLineDash([3, 3]);
+  ctx.textAlign = 'left';
+  ctx.textBaseline = 'alphabetic';
+  for (const { atUs, label, tone } of markers) {
+    const x = Math.round(xOf(atUs / 1e6)) + 0.5;
+    if (x < 0) continue;
+    ctx.strokeStyle = ctx.fillStyle = colour(markColours[tone]);
+    ctx.beginPath();
+    ctx.moveTo(x, 0);
+    ctx.lineTo(x, height);
+    ctx.stroke();
+    const wide = ctx.measureText(label).width;
+    const start = Math.min(x + 4, width - wide - 4);
+    const free = rows.findIndex((end) => end < start);
+    const row = free === -1 ? rows.length : free;
+    rows[row] = start + wide + 8;
+    ctx.fillText(label, start, 12 + row * 14);
+  }
+}

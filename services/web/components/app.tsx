@@ -1,0 +1,49 @@
+/** The control room: one header, one of its views, and the playhead that rules them all. */
+
+import { useEffect, useRef } from 'preact/hooks';
+import { listenToKeys } from '../input/keys.ts';
+import { clocks, isLecture, store, view } from '../state/model.ts';
+import { Header } from './header.tsx';
+import { Help } from './help.tsx';
+import { Operate } from './operate/operate.tsx';
+import { Caveats } from './panels/caveats.tsx';
+import { LabErrors } from './panels/lab-errors.tsx';
+import { Predict } from './panels/predict.tsx';
+import { Strip } from './panels/strip.tsx';
+import { Transport } from './panels/transport.tsx';
+import { contents, Story, waitingText } from './views.tsx';
+import { lazy } from './widgets/lazy.tsx';
+
+const StoryChoice = lazy(async () => (await import('./soon.tsx')).StoryChoice, true);
+
+export function App() {
+  const help = useRef<HTMLDialogElement>(null);
+  const openHelp = (): void => {
+    help.current?.showModal();
+    // The focus is on the button that closes it, at its end.
+    help.current?.scrollTo(0, 0);
+  };
+  useEffect(() => listenToKeys(openHelp), []);
+
+  const { Content } = contents[view.value];
+  return (
+    <div class={`room view-${view.value} ${store.connection.value.is === 'live' ? '' : 'stale'} ${isLecture.value ? 'lecture' : ''}`}>
+      <Header openHelp={openHelp} />
+      <LabErrors />
+      <Operate />
+      {view.value !== 'room' && <Story />}
+      <Caveats />
+      <main>{clocks.value.length === 0 ? <p class="waiting">{waitingText()}</p> : <Content />}</main>
+      <footer>
+        <Predict />
+        <Transport />
+      </footer>
+      {(view.value === 'room' || view.value === 'lab') && clocks.value.length > 0 && <Strip />}
+      <p class="unseen" role="status">
+        {store.announcement}
+      </p>
+      <Help dialog={help} />
+      <StoryChoice />
+    </div>
+  );
+}

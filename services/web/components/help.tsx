@@ -1,0 +1,15 @@
+/** The dialog that says how to read this page. What it says is fetched right after the page itself. */
+import type { RefObject } from 'preact';
+import { lazy } from './widgets/lazy.tsx';
+
+const Legend = lazy(async () => (await import('./soon.tsx')).Legend, true);
+
+export const Help = ({ dialog }: { readonly dialog: RefObject<HTMLDialogElement | null> }) => (
+  <dialog ref={dialog} class="help" aria-labelledby="help-title">
+    <form method="dialog">
+      <h2 id="help-title">How to read this page</h2>
+      <Legend />
+      <button type="submit">Close</button>
+    </form>
+  </dialog>
+);

@@ -1,0 +1,20 @@
+/** What is to be known of all that the page shows, where there is such a thing. */
+import { caveatsOf } from '../../../console/protocol/caveats.ts';
+import { store } from '../../state/model.ts';
+import { shapes } from '../widgets/icons.tsx';
+
+export function Caveats() {
+  const state = store.shown.value;
+  const caveats = state === undefined ? [] : caveatsOf(state);
+  if (caveats.length === 0) return null;
+  return (
+    <div class="caveats">
+      {caveats.map((text) => (
+        <p key={text} class="caveat">
+          <shapes.warn />
+          {text}
+        </p>
+      ))}
+    </div>
+  );
+}

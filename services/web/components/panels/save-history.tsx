@@ -1,0 +1,91 @@
+/** The buttons that save a span of the history. The events are fetched from the console, which retains more of each than the page does. */
+import { useSignal } from '@preact/signals';
+import type { Exported } from '../../../../shared/exports/excerpt.ts';
+import { type ExportFormat, type ExportFormatName, exportFormatNames, exportFormats } from '../../../../shared/exports/formats.ts';
+import { plotWidth, type SvgStyle } from '../../../../shared/exports/svg.ts';
+import { writeHistorySpan } from '../../../../shared/formats/history.ts';
+import type { HistoryEvent } from '../../../../shared/history.ts';
+import { historyOf } from '../../connection/api.ts';
+import { marksOf } from '../../spacetime/axis.ts';
+import { east, everybody, store } from '../../state/model.ts';
+import { isSimulated } from '../../state/simulated.ts';
+import { colour } from '../../styles/colours.ts';
+import { timeOfDay } from '../../text/format.ts';
+import { Choice } from '../widgets/choice.tsx';
+
+type FormatName = ExportFormatName | 'jsonl';
+const formatNames: readonly FormatName[] = ['jsonl', ...exportFormatNames];
+const formats = { jsonl: { title: 'JSONL', extension: 'jsonl', mediaType: 'application/jsonl' }, ...exportFormats };
+
+/** In seconds. */
+const spans = [
+  { value: 1, text: '1 s' },
+  { value: 10, text: '10 s' },
+  { value: 60, text: '60 s' },
+  // A run in the page is retained from its start, so all of it can be opened in the Lab view again.
+  ...(isSimulated ? [{ value: Number.POSITIVE_INFINITY, text: 'all' }] : []),
+];
+
+export function SaveHistory() {
+  const seconds = useSignal<number>(10);
+  const problem = useSignal('');
+
+  async function save(name: FormatName): Promise<void> {
+    const toUs = store.playback.at(performance.now());
+    try {
+      const { text, warning = '' } = await exportSpan(name, Math.max(0, Math.floor(toUs - seconds.peek() * 1e6)), Math.ceil(toUs));
+      const stamp = timeOfDay(wallUs() + toUs, east())
+        .replaceAll(':', '-')
+        .slice(0, 8);
+      download(`${text}\n`, `lockstep-${stamp}.${formats[name].extension}`, formats[name].mediaType);
+      problem.value = warning;
+    } catch (error) {
+      problem.value = (error as Error).message;
+    }
+  }
+
+  return (
+    <fieldset class="save">
+      <legend class="unseen">Save</legend>
+      save the last
+      <Choice label="How much is saved" options={spans} chosen={seconds.value} choose={(value) => (seconds.value = value)} />
+      as
+      {formatNames.map((name) => (
+        <button key={name} type="button" onClick={() => void save(name)}>
+          {formats[name].title}
+        </button>
+      ))}
+      {problem.value !== '' && (
+        <p class="error-box warn" role="alert">
+          {problem.value}
+        </p>
+      )}
+    </fieldset>
+  );
+}
+
+const wallUs = (): number => store.hello.peek()?.wallUs ?? 0;
+
+async function exportSpan(name: FormatName, fromUs: number, toUs: number): Promise<Exported> {
+  // The diagram needs earlier events too: they tell who leads and who holds the lock when the span starts.
+  const { events: fetched, header, completeUntilUs = toUs } = await historyOf(name === 'svg' ? 0 : fromUs, toUs);
+  // The playhead runs ahead of a stalled node for a moment.
+  const untilUs = Math.min(toUs, completeUntilUs);
+  const events = fetched.filter(({ trueUs }) => trueUs <= untilUs) as HistoryEvent[];
+  if (!events.some(({ trueUs }) => trueUs >= fromUs)) throw new Error('Nothing happened in that time. Choose a longer one.');
+  if (name === 'jsonl') return { text: writeHistorySpan({ header, events, untilUs }).trimEnd() };
+  const nodes = everybody.peek();
+  const style: SvgStyle = {
+    colour,
+    hues: new Map(nodes.map(({ id, hue }) => [id, hue])),
+    ticks: marksOf({ fromUs, usPerPx: Math.max(1, untilUs - fromUs) / plotWidth, width: plotWidth }, wallUs(), east()),
+  };
+  const format: ExportFormat = exportFormats[name];
+  return format.write({ events, nodes, fromUs, untilUs }, style);
+}
+
+function download(text: string, name: string, type: string): void {
+  const url = URL.createObjectURL(new Blob([text], { type }));
+  Object.assign(document.createElement('a'), { href: url, download: name }).click();
+  URL.revokeObjectURL(url);
+}

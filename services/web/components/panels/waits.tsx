@@ -1,0 +1,94 @@
+/** Who waits for whom: without a circle somebody can always go on. Beneath it lies the structure by which the lock asks, if it has one. */
+
+import { stuckOf, waitingOf, waitsOf } from '../../analysis/waits.ts';
+import { onCircle } from '../../charts/scale.ts';
+import { store } from '../../state/model.ts';
+import { outline } from '../../topology/hull.ts';
+import type { Point } from '../../topology/layout.ts';
+import { quorumOf, treeOf } from '../../topology/structure.ts';
+
+/** Members on a circle, and an arrow from each who waits to those whose word is missing. */
+export function Waits() {
+  const nodes = (store.shown.value?.nodes ?? []).filter(({ role }) => role === 'member');
+  const waits = waitsOf(nodes);
+  const atUs = store.shownUs();
+  const circle = stuckOf(nodes, (id) => store.lanes.at(id, 'wanted', atUs)?.fromUs, atUs);
+  const state = store.shown.value;
+  const hello = store.hello.value;
+  const place = (name: string): readonly [number, number] => onCircle((360 * nodes.findIndex((node) => node.name === name)) / nodes.length, 68);
+  const point = (id: number): Point => {
+    const [x, y] = place(nodes.find((node) => node.id === id)?.name ?? '');
+    return { x, y };
+  };
+  const asking = nodes.find(({ name }) => name === store.selected.value)?.id;
+  const quorum = state === undefined ? [] : quorumOf(state, hello, asking);
+  return (
+    <section class="panel" aria-labelledby="waits-title">
+      <div class="panel-head">
+        <h2 id="waits-title">
+          Who waits for whom{' '}
+          <span class="soft">
+            {circle.size > 0 ? `${[...circle].join(', ')} wait in a circle` : waitingOf(nodes).length === 0 ? 'nobody waits' : 'no circle'}
+          </span>
+        </h2>
+      </div>
+      <svg class="waits" viewBox="-130 -92 260 184" aria-hidden="true" focusable="false">
+        <defs>
+          {['waits', 'circle'].map((name) => (
+            <marker
+              key={name}
+              id={`${name}-head`}
+              class={name}
+              viewBox="0 0 8 8"
+              refX="7"
+              refY="4"
+              markerUnits="userSpaceOnUse"
+              markerWidth="10"
+              markerHeight="10"
+              orient="auto"
+            >
+              <path d="M0 0L8 4L0 8Z" />
+            </marker>
+          ))}
+        </defs>
+        {quorum.length > 0 && <path class="quorum" d={outline(quorum.map(point))} stroke-width="38" />}
+        {state !== undefined &&
+          treeOf(state, hello).map(([a, b]) => (
+            <line key={`${a} ${b}`} class="tree" x1={point(a).x} y1={point(a).y} x2={point(b).x} y2={point(b).y} />
+          ))}
+        {waits.map(([from, to]) => {
+          const [[x1, y1], [x2, y2]] = [place(from), place(to)];
+          const length = Math.hypot(x2 - x1, y2 - y1) || 1;
+          const [dx, dy] = [(16 * (x2 - x1)) / length, (16 * (y2 - y1)) / length];
+          const isStuck = circle.has(from) && circle.has(to);
+          return (
+            <line
+              key={`${from} ${to}`}
+              class={isStuck ? 'circle' : ''}
+              x1={x1 + dx}
+              y1={y1 + dy}
+              x2={x2 - dx}
+              y2={y2 - dy}
+              marker-end={`url(#${isStuck ? 'circle' : 'waits'}-head)`}
+            />
+          );
+        })}
+        {nodes.map(({ name, mutex, up }) => {
+          const [x, y] = place(name);
+          return (
+            <g key={name} class={`${mutex?.state ?? ''} ${up ? '' : 'gone'}`} transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`}>
+              <circle r="11" />
+              <text
+                x={x < -1 ? -16 : x > 1 ? 16 : 0}
+                y={Math.abs(x) > 1 ? 4 : y < 0 ? -16 : 26}
+                text-anchor={x < -1 ? 'end' : x > 1 ? 'start' : 'middle'}
+              >
+                {name}
+              </text>
+            </g>
+          );
+        })}
+      </svg>
+    </section>
+  );
+}

@@ -1,0 +1,45 @@
+/** The views of one cluster, all at the instant of the playhead. */
+import type { ComponentType } from 'preact';
+import { store } from '../state/model.ts';
+import type { View } from '../state/place.ts';
+import { isSimulated } from '../state/simulated.ts';
+import { telling } from '../stories/telling.ts';
+import { Inspector } from './panels/inspector.tsx';
+import { Now } from './panels/now.tsx';
+import { Stage } from './topology/stage.tsx';
+import { lazy } from './widgets/lazy.tsx';
+
+export const Story = lazy(async () => (await import('./soon.tsx')).Story, true);
+
+const Room = () => (
+  <div class="with-stage">
+    <Stage />
+    <aside>
+      <Story />
+      {telling.value === undefined && <Now />}
+      <Inspector />
+    </aside>
+  </div>
+);
+
+/** Its name, and what is in it. */
+export const contents: Readonly<Record<View, { readonly title: string; readonly Content: ComponentType }>> = {
+  room: { title: 'Room', Content: Room },
+  clocks: { title: 'Clocks', Content: lazy(async () => (await import('./further.tsx')).Clocks) },
+  elections: { title: 'Elections', Content: lazy(async () => (await import('./further.tsx')).Elections) },
+  lock: { title: 'Lock', Content: lazy(async () => (await import('./further.tsx')).Lock) },
+  verdicts: { title: 'Verdicts', Content: lazy(async () => (await import('./further.tsx')).Verdicts) },
+  history: { title: 'History', Content: lazy(async () => (await import('./further.tsx')).History) },
+  lab: {
+    title: 'Lab',
+    // The mode is asked here as well, for the site to leave out what it never shows.
+    Content: lazy(async () =>
+      import.meta.env.MODE === 'site' || isSimulated ? (await import('./lab/lab.tsx')).Lab : (await import('./lab/otherwise.tsx')).Otherwise,
+    ),
+  },
+};
+
+export const waitingText = (): string =>
+  store.connection.value.is === 'refused'
+    ? 'Not admitted. Open the address that the control room printed when it started.'
+    : 'Waiting for the control room…';

@@ -1,0 +1,25 @@
+/** Every clock, how wrong it truly was, and what it claimed. */
+import { clocks } from '../../state/model.ts';
+import { ClaimPanel } from '../panels/claim-panel.tsx';
+import { ErrorPanel } from '../panels/error-panel.tsx';
+import { EventLog } from '../panels/event-log.tsx';
+import { Following } from '../panels/following.tsx';
+import { ClockCard } from '../widgets/clock-card.tsx';
+import { NumbersTable } from '../widgets/numbers-table.tsx';
+
+export const Clocks = () => (
+  <>
+    <section class={`clocks ${clocks.value.length > 8 ? 'dense' : ''}`} aria-label="Clocks">
+      {clocks.value.map((node, i) => (
+        <ClockCard key={node.name} node={node} digit={i < 9 ? i + 1 : undefined} />
+      ))}
+    </section>
+    <div class="course">
+      <ErrorPanel />
+      <ClaimPanel />
+      <EventLog />
+    </div>
+    <Following />
+    <NumbersTable />
+  </>
+);

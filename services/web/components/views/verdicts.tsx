@@ -1,0 +1,71 @@
+/** What the checkers say of the history so far. */
+import type { EvidenceView } from '../../../console/protocol/live-frames.ts';
+import { east, nameOf, store } from '../../state/model.ts';
+import { shortTerms, timeOfDay } from '../../text/format.ts';
+import { rules } from '../../text/rules.ts';
+import { shapes } from '../widgets/icons.tsx';
+
+/** The gravest first. */
+export const words = {
+  bug: { shape: shapes.bad, tone: 'bad', text: 'bug' },
+  'expected-violation': { shape: shapes.warn, tone: 'warn', text: 'violated, as expected' },
+  'at-risk': { shape: shapes.warn, tone: 'warn', text: 'at risk' },
+  inconclusive: { shape: shapes.plain, tone: 'plain', text: 'inconclusive' },
+  holds: { shape: shapes.good, tone: 'good', text: 'holds' },
+} as const;
+
+/** All of them in a few words. */
+function summed(verdicts: readonly (keyof typeof words)[]): string {
+  const holding = verdicts.filter((verdict) => verdict === 'holds').length;
+  if (holding < verdicts.length) return `${holding} of ${verdicts.length} rules hold, checked against the truth`;
+  return holding === 0 ? 'checked against the truth' : `all ${holding} rules hold, checked against the truth`;
+}
+
+const order = Object.keys(words);
+
+/** The playhead goes to what proves it, and the node concerned is selected. */
+function show({ node, trueUs }: EvidenceView): void {
+  store.chosen.value = nameOf(node);
+  store.playback.seek(trueUs);
+}
+
+export function Verdicts() {
+  const wallUs = store.hello.value?.wallUs ?? 0;
+  const verdicts = (store.shown.value?.verdicts ?? []).toSorted((a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict));
+  return (
+    <section class="panel verdicts" aria-labelledby="verdicts-title">
+      <div class="panel-head">
+        <h2 id="verdicts-title">
+          Verdicts <span class="soft">{summed(verdicts.map(({ verdict }) => verdict))}</span>
+        </h2>
+      </div>
+      <ul>
+        {verdicts.map(({ rule, verdict, detail, evidence = [] }) => {
+          const { shape: Shape, tone, text } = words[verdict];
+          return (
+            <li key={rule} class={tone}>
+              <Shape />
+              <strong>{rule}</strong> <span class="word">{text}</span>
+              {Object.hasOwn(rules, rule) && (
+                <span class="demands">
+                  {rules[rule]?.demands} <span class="soft">{rules[rule]?.source}</span>
+                </span>
+              )}
+              {detail !== '' && <span class="detail">{shortTerms(detail)}</span>}
+              {evidence.length > 0 && (
+                <span class="evidence">
+                  {evidence.map((proof) => (
+                    <button key={`${proof.node} ${proof.incarnation} ${proof.seq} ${proof.kind}`} type="button" onClick={() => show(proof)}>
+                      {nameOf(proof.node)}: {proof.kind} <span class="soft">{timeOfDay(wallUs + proof.trueUs, east())}</span>
+                    </button>
+                  ))}
+                </span>
+              )}
+            </li>
+          );
+        })}
+        {verdicts.length === 0 && <li class="plain">Nothing has been judged yet.</li>}
+      </ul>
+    </section>
+  );
+}

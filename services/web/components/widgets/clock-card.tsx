@@ -1,0 +1,86 @@
+/** One node: its clock, how wrong it truly is, and what it claims. */
+import type { NodeView } from '../../../console/protocol/live-frames.ts';
+import { isLeading } from '../../analysis/standing.ts';
+import { east, store } from '../../state/model.ts';
+import * as format from '../../text/format.ts';
+import { ClockFace } from './clock-face.tsx';
+import { ClockFacts } from './clock-facts.tsx';
+import { Crown, Padlock, shapes } from './icons.tsx';
+
+interface Known {
+  readonly id: number;
+  readonly name: string;
+  readonly role: string;
+  readonly hue: number;
+}
+
+const statuses = {
+  synchronized: { shape: shapes.good, tone: 'good' },
+  'catching-up': { shape: shapes.warn, tone: 'warn' },
+  'free-running': { shape: shapes.warn, tone: 'warn' },
+  disrupted: { shape: shapes.bad, tone: 'bad' },
+  unknown: { shape: shapes.plain, tone: 'plain' },
+} as const;
+
+export function ClockCard({ node, digit }: { readonly node: Known; readonly digit: number | undefined }) {
+  const view = store.shown.value?.nodes.find((n) => n.name === node.name);
+  const up = view?.up ?? false;
+  const leads = isLeading(view);
+  const inside = up && view?.mutex?.state === 'held';
+  const selected = store.selected.value === node.name;
+  return (
+    <article class={`card hue-${node.hue} ${up ? '' : 'down'} ${leads ? 'leads' : ''}`}>
+      <h2>
+        <button
+          type="button"
+          aria-pressed={selected}
+          onClick={() => (store.chosen.value = node.name)}
+          title={digit === undefined ? '' : `Select: key ${digit}`}
+        >
+          <span class="dot" aria-hidden="true" />
+          {node.name}
+          {leads && <Crown />}
+          {leads && <span class="unseen">, the leader</span>}
+          {inside && <Padlock />}
+          {inside && <span class="unseen">, inside the critical section</span>}
+        </button>
+        {node.role === 'device' && <span class="role">device</span>}
+      </h2>
+      <div class="face-box">
+        <ClockFace name={node.name} />
+        {up && view?.clock.slewing && (
+          <p class="slewing" title="The clock is being corrected: it runs a little fast or slow for a while">
+            slewing
+          </p>
+        )}
+      </div>
+      <p class="reading">{view === undefined || !up ? '–' : reading(view)}</p>
+      <ClockFacts view={view} />
+      <SyncBadge view={view} up={up} />
+    </article>
+  );
+}
+
+/** Every reading of one moment belongs to the same instant, so that the clocks can be compared. */
+function reading({ clock }: NodeView): string {
+  const wallUs = store.hello.peek()?.wallUs;
+  return clock.clockUs === null || wallUs === undefined ? '–' : format.timeOfDay(wallUs + clock.clockUs, east());
+}
+
+function SyncBadge({ view, up }: { readonly view: NodeView | undefined; readonly up: boolean }) {
+  if (view !== undefined && !up)
+    return (
+      <p class="standing gone">
+        <shapes.gone />
+        down
+      </p>
+    );
+  const status = view?.clock.status ?? 'unknown';
+  const { shape: Shape, tone } = statuses[status];
+  return (
+    <p class={`standing ${tone}`} title={status === 'synchronized' ? undefined : (view?.clock.why ?? undefined)}>
+      <Shape />
+      {status}
+    </p>
+  );
+}

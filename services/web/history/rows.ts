@@ -1,0 +1,43 @@
+/** The history as rows of a table, the newest first: what nodes told, and single messages beside it. */
+import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
+import type { Message } from './messages.ts';
+import type { Series } from './series.ts';
+
+export interface Row {
+  readonly atUs: number;
+  readonly node: number;
+  readonly kind: string;
+  readonly text: string;
+  readonly event?: ConsoleEvent;
+  readonly message?: Message;
+}
+
+/** More rows than this nobody reads; a viewer who looks for something filters. */
+const most = 2_000;
+
+/** What was sent after `toUs`, or is not wanted, is left out. */
+export function rowsOf(
+  events: Series<ConsoleEvent>,
+  messages: Series<Message> | undefined,
+  toUs: number,
+  wordsOf: { event(event: ConsoleEvent): string; message(message: Message): string },
+  isWanted: (row: Row) => boolean,
+): readonly Row[] {
+  const rows: Row[] = [];
+  let e = events.countUpTo(toUs) - 1;
+  let m = (messages?.countUpTo(toUs) ?? 0) - 1;
+  while (rows.length < most && (e >= 0 || m >= 0)) {
+    const [event, message] = [events.get(e), messages?.get(m)];
+    let row: Row;
+    if (message === undefined || (event !== undefined && event.trueUs >= message.sentUs)) {
+      if (event === undefined) break;
+      e -= 1;
+      row = { atUs: event.trueUs, node: event.node, kind: event.kind, text: wordsOf.event(event), event };
+    } else {
+      m -= 1;
+      row = { atUs: message.sentUs, node: message.from, kind: message.kind, text: wordsOf.message(message), message };
+    }
+    if (isWanted(row)) rows.push(row);
+  }
+  return rows;
+}

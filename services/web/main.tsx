@@ -1,0 +1,24 @@
+/** Starts the page: the socket, or a cluster in the page itself, fills the store, and the views show it. */
+import { render } from 'preact';
+import './styles/all.css';
+import { App } from './components/app.tsx';
+import { keepLive } from './connection/live.ts';
+import { packedLine } from './connection/packed-line.ts';
+import { takeToken } from './connection/token.ts';
+import { followAddress, store } from './state/model.ts';
+import { isSimulated } from './state/simulated.ts';
+import './simulation/workers.ts';
+
+const app = document.getElementById('app') as HTMLElement;
+
+if (isSimulated) void import('./start-simulation.tsx').then(({ start }) => start(app));
+else {
+  keepLive(store, takeToken(), {
+    dial: () => packedLine(new URL(new URL('live', location.href).href.replace(/^http/, 'ws'))),
+    nowMs: () => performance.now(),
+    chance: Math.random,
+    after: (ms, run) => void setTimeout(run, ms),
+  });
+  followAddress();
+  render(<App />, app);
+}

@@ -1,0 +1,120 @@
+/**
+ * The shared URL and the saved run: two encodings of what was run and what was done to it. docs/reference/formats.md describes both. The
+ * run is in the URL's fragment, which no server sees.
+ */
+import { parseJson } from '../../../../shared/formats/json.ts';
+import { groupDigits, isNestedTooDeeply, maxNesting, maxRunEdits, maxRunLength, maxRunNodes } from '../../../../shared/formats/limits.ts';
+import { savedRunFormat, versionError } from '../../../../shared/formats/version.ts';
+import { release } from '../../../../shared/release.ts';
+import type { Experiment } from './experiment.ts';
+
+/** Which version played the run when it was shared, and with what result. */
+export interface Provenance {
+  readonly release: string;
+  readonly digest?: string | undefined;
+}
+
+export interface Shared extends Experiment {
+  readonly recorded?: Provenance | undefined;
+}
+
+export type SharedRead = { readonly ok: true; readonly shared: Shared } | { readonly ok: false; readonly error: string };
+
+/** Some messengers cut off longer URLs, so a longer run is shared as a file. */
+export const longestAddress = 2_000;
+/** The only release that wrote format version 1. */
+const releaseOfVersion1 = '0.1.0';
+
+const damaged: SharedRead = { ok: false, error: 'This URL holds no run that Lockstep can read. It may have been cut off: copy all of it.' };
+
+const tooLong = `this run is longer than ${groupDigits(maxRunLength)} characters, the limit for a run.`;
+const refuseUrl = (error: string): SharedRead => ({ ok: false, error: `Cannot open this URL: ${error}` });
+
+/** The value of `run=` in a URL. */
+export async function packed(shared: Shared): Promise<string> {
+  const compressed = new Blob([JSON.stringify(shared)]).stream().pipeThrough(new CompressionStream('deflate-raw'));
+  const bytes = new Uint8Array(await new Response(compressed).arrayBuffer());
+  const text = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+  return `${savedRunFormat.version}.${text.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')}`;
+}
+
+export async function unpacked(text: string): Promise<SharedRead> {
+  const [, digits, body = ''] = /^(\d+)\.(.*)$/s.exec(text) ?? [];
+  if (digits === undefined) return damaged;
+  const error = versionError(savedRunFormat, Number(digits));
+  if (error !== undefined) return refuseUrl(error);
+  if (body.length > maxRunLength) return refuseUrl(tooLong);
+  try {
+    const json = await inflate(Uint8Array.from(atob(body.replaceAll('-', '+').replaceAll('_', '/')), (c) => c.charCodeAt(0)));
+    if (json === undefined) return refuseUrl(tooLong);
+    const shared = migrate(JSON.parse(json), Number(digits));
+    if (shared === undefined) return damaged;
+    const excess = limitError(shared);
+    return excess === undefined ? { ok: true, shared } : refuseUrl(excess);
+  } catch {
+    return damaged;
+  }
+}
+
+/** Returns `undefined` for more than `maxRunLength` characters. A short URL can expand a thousandfold, so decompression stops there. */
+async function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<string | undefined> {
+  const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw')).pipeThrough(new TextDecoderStream()).getReader();
+  for (let text = ''; text.length <= maxRunLength; ) {
+    const { done, value } = await reader.read();
+    if (done) return text;
+    text += value;
+  }
+  await reader.cancel();
+  return undefined;
+}
+
+function limitError(shared: Shared): string | undefined {
+  const { scenario, edits } = shared;
+  const nodes = typeof scenario === 'object' && Array.isArray(scenario.nodes) ? scenario.nodes.length : 0;
+  if (nodes > maxRunNodes) return `this run has ${groupDigits(nodes)} nodes, and the limit is ${maxRunNodes}.`;
+  if (edits.length > maxRunEdits) return `this run has ${groupDigits(edits.length)} edits, and the limit is ${groupDigits(maxRunEdits)}.`;
+  return isNestedTooDeeply(shared) ? `this run is nested more than ${maxNesting} levels deep.` : undefined;
+}
+
+export const writeSavedRun = (shared: Shared): string => JSON.stringify({ format: savedRunFormat.id, version: savedRunFormat.version, ...shared });
+
+/** Tells a saved run that is too long to parse from a history. */
+const startOfSavedRun = /^\s*\{\s*"(?:format"\s*:\s*"lockstep-run|scenario|edits)"/;
+
+/** `undefined` if the text is not a saved run at all: it may be a history. */
+export function readSavedRun(text: string, source: string): SharedRead | undefined {
+  if (text.length > maxRunLength) return startOfSavedRun.test(text.slice(0, 200)) ? { ok: false, error: `${source}: ${tooLong}` } : undefined;
+  const value = parseJson(text) as { readonly format?: unknown; readonly version?: unknown } | null | undefined;
+  const isMarked = value?.format === savedRunFormat.id;
+  const version = isMarked ? value?.version : 1;
+  const error = versionError(savedRunFormat, version);
+  if (error !== undefined) return { ok: false, error: `${source}: ${error}` };
+  const shared = migrate(value, version as number);
+  const excess = shared && limitError(shared);
+  if (excess !== undefined) return { ok: false, error: `${source}: ${excess}` };
+  if (shared !== undefined) return { ok: true, shared };
+  return isMarked ? { ok: false, error: `${source}: a saved run needs a "scenario" and a list of "edits".` } : undefined;
+}
+
+/** A version 1 digest also covered the English text of events, so it cannot be compared with today's and is dropped. */
+function migrate(value: unknown, version: number): Shared | undefined {
+  if (!isExperiment(value)) return undefined;
+  const { scenario, seed, instead, edits, recorded } = value;
+  const provenance = version === 1 ? { release: releaseOfVersion1 } : typeof recorded?.release === 'string' ? recorded : undefined;
+  return { scenario, ...(seed === undefined ? {} : { seed }), ...(instead && { instead }), edits, ...(provenance && { recorded: provenance }) };
+}
+
+function isExperiment(value: unknown): value is Shared {
+  const { scenario, edits } = (value ?? {}) as Partial<Shared>;
+  const hasScenario = typeof scenario === 'string' || (typeof scenario === 'object' && scenario !== null);
+  return hasScenario && Array.isArray(edits) && edits.every((line) => typeof line === 'string');
+}
+
+export const provenanceOf = (digest: string): Provenance => ({ release, digest });
+
+/** How the run that was just played relates to the shared one. Another version may play it differently, which is not an error. */
+export function compareWithRecorded(recorded: Provenance, digest: string): { readonly text: string; readonly isWarning: boolean } {
+  if (recorded.digest === digest) return { text: 'the same run', isWarning: false };
+  if (recorded.release !== release) return { text: `recorded with ${recorded.release}, played with this version`, isWarning: false };
+  return { text: 'not the same run as the one that was shared', isWarning: true };
+}

@@ -1,0 +1,52 @@
+/** Every interleaving of two or three processes, and the shortest way to a violation as a run that can be played. */
+import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
+
+import type { MutexAlgorithm } from '../../../../shared/locks/config.ts';
+import { searchElection } from '../../../../shared/model-check/elections.ts';
+import type { Searched } from '../../../../shared/model-check/explore.ts';
+import { searchLock } from '../../../../shared/model-check/locks.ts';
+import type { Timeline } from '../../../../shared/model-check/replay.ts';
+import { reproduce } from '../../../../shared/model-check/reproduce.ts';
+import { choices } from '../../../../shared/node/switching.ts';
+import type { Scenario } from '../../../../shared/scenario/scenario.ts';
+import { type Experiment, prepared } from './experiment.ts';
+
+export interface Wanted {
+  readonly name: Algorithm | MutexAlgorithm;
+  readonly mode: Mode;
+  readonly nodes: number;
+  /** So many time-outs run out earlier than they should. */
+  readonly timers: number;
+  /** Whether Maekawa's arbiters ask grants back. */
+  readonly yields: boolean;
+}
+export type Found = Searched & { readonly run?: Experiment | undefined };
+
+/** More than this a viewer does not wait for. */
+const mostStates = 200_000;
+const isElection = (name: string): name is Algorithm => (choices.election as readonly string[]).includes(name);
+
+function scenarioOf(experiment: Experiment): Scenario {
+  const found = prepared(experiment, []);
+  if (!found.ok) throw new Error(found.errors.join('\n'));
+  return { ...found.scenario, timeline: found.edits.flatMap((edit) => ('deeds' in edit ? edit.deeds : [])) };
+}
+
+export function search({ name, mode, nodes, timers, yields }: Wanted): Found {
+  const bounds = { nodes, timers, crashes: 0, losses: 0, mostStates };
+  const elects = isElection(name);
+  const { states, complete, violation, timelines } = elects
+    ? searchElection(name, mode, bounds)
+    : searchLock(name, { ...bounds, entries: 1, yields });
+  const members = Array.from({ length: nodes }, (_, i) => [`p${i + 1}`, 'member', 0, 0] as const);
+  const experimentOf = (timeline: Timeline): Experiment => ({
+    scenario: { nodes: members, delay: 'constant:1ms', spanS: elects ? 12 : 20, searched: true, yields },
+    instead: elects ? { election: name, mode, mutex: null } : { mutex: name },
+    edits: [...(elects ? [`2s kill p${nodes}`] : []), ...timeline],
+  });
+  const found = violation === null ? undefined : reproduce(violation.rule, timelines, (timeline) => scenarioOf(experimentOf(timeline)));
+  const run = typeof found === 'object' ? { ...experimentOf(found.timeline), seed: found.seed } : undefined;
+  // By the names that they have in the run.
+  const steps = violation?.steps.map((step) => step.replaceAll(/(?<![\w.-])\d+(?![\w.-])/g, 'p$&')) ?? [];
+  return { states, complete, violation: violation && { ...violation, steps }, run };
+}

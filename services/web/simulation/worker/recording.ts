@@ -1,0 +1,116 @@
+/** A history that was recorded, of a real cluster or of a simulated one, played to a control room again. */
+
+import type { HistoryFile } from '../../../../shared/formats/history.ts';
+import { addSwitch, type Switch, switchesIn } from '../../../../shared/formats/run-record.ts';
+import type { HistoryEvent, MessageCount } from '../../../../shared/history.ts';
+import { judgeReplay, qualifyVerdicts, type Replay, replayOf } from '../../../../shared/replay/replay.ts';
+import { configOf, type Judgement, type Run } from '../../../../shared/scenario/scenario.ts';
+import { type Duration, elapsed, later, type TrueTime } from '../../../../shared/time.ts';
+import { electionOf } from '../../../../shared/tuning.ts';
+import type { ServerFrame, SetupView } from '../../../console/protocol/live-frames.ts';
+import type { Played } from '../experiment/played.ts';
+import { isTurn, Listener, tickAfter } from './listener.ts';
+
+export class Recording implements Played {
+  readonly run: Run;
+  readonly #file: HistoryFile;
+  readonly #replay: Replay;
+  readonly #switches: readonly Switch[];
+  readonly #events: readonly HistoryEvent[];
+  readonly #endUs: number;
+  /** What a member runs when it starts. */
+  readonly #setup: SetupView;
+  readonly #listener: Listener;
+  readonly #counts = new Map<string, { -readonly [K in keyof MessageCount]: number }>();
+  readonly #running = new Set<number>();
+  #heard = 0;
+  #now = 0 as TrueTime;
+
+  constructor(file: HistoryFile) {
+    const replay = replayOf(file);
+    const { scenario, history, from } = replay.run;
+    // The page's time starts at zero; a real cluster's starts at the uptime of its host.
+    const originUs = Math.min(from, history[0]?.trueUs ?? from) as TrueTime;
+    const shiftTime = (trueUs: TrueTime): TrueTime => elapsed(originUs, trueUs) as number as TrueTime;
+    const shift = (event: HistoryEvent): HistoryEvent => ({ ...event, trueUs: shiftTime(event.trueUs) });
+    this.run = { ...replay.run, history: history.map(shift), from: shiftTime(from) };
+    this.#replay = { ...replay, run: this.run };
+    this.#file = file;
+    // A switch before the first event gets time 0, because a stored time cannot be negative.
+    const recorded = (file.run?.switches ?? []).map((one) => ({ ...one, trueUs: Math.max(0, shiftTime(one.trueUs)) as TrueTime }));
+    this.#switches = switchesIn(this.run.history).reduce(addSwitch, recorded);
+    const { algorithm: election, mode } = electionOf(scenario);
+    const { clock, mutex, ...settings } = configOf(scenario, 'member');
+    const discipline = file.version === 1 ? 'offset' : settings[clock].discipline;
+    this.#setup = { number: 0, election, mode, clock, discipline, mutex: mutex?.algorithm ?? null };
+    // The console notes by itself that a node is silent or heard again.
+    const commands = file.events.filter(({ kind }) => (kind as string) === 'command.result');
+    this.#events = [...this.run.history, ...commands.map(shift)].sort((a, b) => a.trueUs - b.trueUs);
+    this.#endUs = Math.max(later(this.run.from, scenario.span), this.#events.at(-1)?.trueUs ?? 0);
+    this.#listener = new Listener({ ...scenario, span: this.#endUs as Duration }, (verdicts) => qualifyVerdicts(verdicts, replay));
+  }
+
+  get header(): Played['header'] {
+    const { version, run } = this.#file;
+    if (run === undefined) return { version };
+    const { release, runtime, config } = run;
+    return { version, run: { release, runtime, config, switches: this.#switches, caveats: this.#replay.caveats } };
+  }
+
+  judge(): Judgement {
+    return judgeReplay(this.#replay);
+  }
+
+  get uptoUs(): number {
+    return this.#now;
+  }
+
+  get isOver(): boolean {
+    return this.#now >= this.#endUs;
+  }
+
+  /** Nothing can be done to what is over. */
+  hello(epoch: number, eastMinutes: number): ServerFrame {
+    return this.#listener.hello(epoch, eastMinutes, null);
+  }
+
+  between(fromUs: number, toUs: number): ReturnType<Played['between']> {
+    // The console numbers all events. An inferred start gets its 0 back, so that a saved copy does not claim to have the real start.
+    const inferred = new Set(
+      this.run.history.flatMap(({ kind, seq, node, trueUs }) => (kind === 'node.started' && seq === 0 ? [`${node} ${trueUs}`] : [])),
+    );
+    const events = this.#listener.between(fromUs, toUs);
+    return events.map((event) => (event.kind === 'node.started' && inferred.has(`${event.node} ${event.trueUs}`) ? { ...event, seq: 0 } : event));
+  }
+
+  tick(): readonly ServerFrame[] {
+    this.#now = tickAfter(this.#now);
+    const history = this.#events;
+    for (; (history[this.#heard]?.trueUs ?? Number.POSITIVE_INFINITY) <= this.#now; this.#heard += 1) {
+      const event = history[this.#heard] as HistoryEvent;
+      if (isTurn(event)) this.#now = event.trueUs;
+      this.#listener.hear(event, event.kind === 'node.started' && event.role === 'member' ? this.#setup : undefined);
+      this.#count(event);
+      if (event.kind === 'node.started') this.#running.add(event.node);
+      if (event.kind === 'node.stopped') this.#running.delete(event.node);
+    }
+    for (const node of this.#listener.room.nodes) if (this.#running.has(node.id)) this.#listener.vouch(node, this.#now);
+    return this.#listener.frames(this.#now, this.#counts);
+  }
+
+  #count(event: HistoryEvent): void {
+    const outcome = outcomes[event.kind as keyof typeof outcomes];
+    if (outcome === undefined || !('message' in event) || typeof event.message !== 'object') return;
+    const { kind } = event.message;
+    const counted = this.#counts.get(kind) ?? { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };
+    counted[outcome] += 1;
+    this.#counts.set(kind, counted);
+  }
+}
+
+const outcomes = {
+  'message.sent': 'attempted',
+  'message.received': 'delivered',
+  'message.dropped': 'dropped',
+  'message.unanswered': 'unanswered',
+} as const;

@@ -1,0 +1,26 @@
+/** The history of a run that ends: all of it, as objects, where a control room that runs for weeks keeps text within a budget. */
+
+import type { HistoryPage, Kept } from '../../../console/monitor/history-ring.ts';
+import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+
+export class WholeHistory implements Kept {
+  readonly #events: ConsoleEvent[] = [];
+
+  get newest(): number {
+    return this.#events.length;
+  }
+
+  append(event: ConsoleEvent): void {
+    this.#events.push({ ...event, seq: this.newest + 1 });
+  }
+
+  after(seq: number, limit: number): HistoryPage {
+    const events = this.#events.slice(seq, seq + limit);
+    return { events, next: seq + events.length };
+  }
+
+  between(from: number, to: number, seq: number, limit: number): HistoryPage {
+    const events = this.#events.filter((event) => event.seq > seq && event.trueUs >= from && event.trueUs <= to).slice(0, limit);
+    return { events, next: events.at(-1)?.seq ?? seq };
+  }
+}

@@ -1,0 +1,28 @@
+/** Plays the candidate timelines of a counterexample until one violates the same invariant. */
+import type { Verdict } from '../checkers/verdict.ts';
+import { judge, type Scenario } from '../scenario/scenario.ts';
+import { play } from '../sim/play.ts';
+import type { Timeline } from './replay.ts';
+
+/** The timed election draws its waits at random, and the seed decides them. */
+const seeds = 20;
+
+export interface Reproduction {
+  readonly timeline: Timeline;
+  readonly seed: number;
+  readonly verdicts: readonly Verdict[];
+}
+
+/** Returns the first run that violates `rule`, or a sentence that says why there is none. */
+export function reproduce(rule: string, timelines: readonly Timeline[], build: (timeline: Timeline) => Scenario): Reproduction | string {
+  if (timelines.length === 0) return 'the search lets timers expire in any order, and with their real lengths they cannot expire in this one';
+  for (const timeline of timelines) {
+    const scenario = build(timeline);
+    for (let seed = 1; seed <= (scenario.election?.algorithm === 'timed' ? seeds : 1); seed++) {
+      const { verdicts } = judge(play({ ...scenario, seed }));
+      const found = verdicts.find((verdict) => verdict.rule === rule)?.verdict;
+      if (found === 'expected-violation' || found === 'bug') return { timeline, seed, verdicts };
+    }
+  }
+  return `the search runs the algorithm alone, and whole nodes, which also detect failures and recover from them, did not violate ${rule} in these steps`;
+}

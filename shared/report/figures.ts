@@ -1,0 +1,84 @@
+/**
+ * What a run comes to in a few numbers, so that two of them can be laid side by side: what was said, how long nobody led whom all followed,
+ * how long processes waited for the critical section, how far clocks were apart, and what the checkers found.
+ */
+import { Cluster } from '../checkers/cluster.ts';
+import type { Verdict } from '../checkers/verdict.ts';
+import type { HistoryEvent } from '../history.ts';
+import { formatTerm } from '../protocol.ts';
+import type { Judgement, Run } from '../scenario/scenario.ts';
+import { elapsed, later, type TrueTime } from '../time.ts';
+import { Waits } from './waits.ts';
+
+export interface Figures {
+  /** Delivered, by kind. */
+  readonly messages: Readonly<Record<string, number>>;
+  readonly delivered: number;
+  readonly lost: number;
+  readonly elections: number;
+  /** In milliseconds: how long live members did not all follow one leader who lives, at most and in all. */
+  readonly leaderless: { readonly longestMs: number; readonly totalMs: number };
+  readonly entries: number;
+  /** Of all requests. Those that are `pending` count with their wait until the end of the run. */
+  readonly waits: { readonly meanMs: number; readonly longestMs: number; readonly pending: number };
+  readonly verdicts: Readonly<Record<string, Verdict['verdict']>>;
+}
+
+export function figuresOf(
+  { history, from, scenario }: Pick<Run, 'history' | 'from' | 'scenario'>,
+  { verdicts }: Pick<Judgement, 'verdicts'>,
+): Figures {
+  const received = history.filter((event) => event.kind === 'message.received');
+  const messages = Object.fromEntries(
+    [...Map.groupBy(received, ({ message }) => message.kind)].map(([kind, events]) => [kind, events.length]).sort(),
+  );
+  // A cluster that is stuck records no events, so the last event can be long before the end.
+  const end = Math.max(later(from, scenario.span), history.at(-1)?.trueUs ?? from) as TrueTime;
+  return {
+    messages,
+    delivered: received.length,
+    lost: history.filter(({ kind }) => kind === 'message.dropped').length,
+    // Told by those who lead: a process that is appointed in a configuration is followed before it is known which start of it leads.
+    elections: new Set(history.flatMap((event) => (event.kind === 'election.elected' && event.leader === event.node ? [formatTerm(event.term)] : [])))
+      .size,
+    leaderless: leaderless(history, from, end),
+    entries: history.filter(({ kind }) => kind === 'mutex.entered').length,
+    waits: waitsOf(history, end),
+    verdicts: Object.fromEntries(verdicts.map(({ rule, verdict }) => [rule, verdict])),
+  };
+}
+
+function waitsOf(history: readonly HistoryEvent[], end: TrueTime): Figures['waits'] {
+  const waits = new Waits();
+  for (const event of history) waits.observe(event);
+  const ms = waits.durations(end).map((us) => us / 1e3);
+  return {
+    meanMs: ms.length === 0 ? 0 : ms.reduce((a, b) => a + b, 0) / ms.length,
+    longestMs: ms.reduce((a, b) => Math.max(a, b), 0),
+    pending: waits.pending,
+  };
+}
+
+function leaderless(history: readonly HistoryEvent[], from: TrueTime, end: TrueTime): Figures['leaderless'] {
+  const cluster = new Cluster();
+  let since: TrueTime | undefined = from;
+  let longestMs = 0;
+  let totalMs = 0;
+  const over = (at: TrueTime): void => {
+    if (since === undefined || at < since) return;
+    const ms = elapsed(since, at) / 1e3;
+    longestMs = Math.max(longestMs, ms);
+    totalMs += ms;
+  };
+  for (const event of history) {
+    cluster.observe(event);
+    const { live } = cluster;
+    const leaders = new Set(live.map((id) => cluster.follows.get(id)?.leader));
+    const [leader] = leaders;
+    const isLed = leaders.size === 1 && leader !== undefined && live.includes(leader);
+    if (isLed) over(event.trueUs);
+    since = isLed ? undefined : (since ?? event.trueUs);
+  }
+  over(end);
+  return { longestMs, totalMs };
+}

@@ -1,0 +1,80 @@
+/** The lab sheet's third program: a master and four named slaves, KMC, MIT, TAPMI and SOLS. */
+import { defaults } from '../../clocks/berkeley/berkeley.ts';
+import { noPeerAnswered } from '../../clocks/berkeley/vocabulary.ts';
+import { uniform } from '../../faults/delay.ts';
+import { nodeId } from '../../protocol.ts';
+import { milliseconds, ppm, seconds } from '../../time.ts';
+import type { Run, Scenario } from '../scenario.ts';
+import { apartAtFirst, happened, inStep } from './expectations.ts';
+import { berkeleySheet } from './lab-sheet.ts';
+
+/** Rounds that ended in vain since a busy machine took longer for a message than they wait for the way there and back. */
+const overtaken = (run: Run): number => (2 * run.jitter > defaults.gather ? happened(run, 'berkeley.round-refused') : 0);
+
+export const berkeleyFour: Scenario = {
+  name: 'berkeley-four',
+  title: "Berkeley's algorithm: the master averages KMC, MIT, TAPMI, SOLS and itself.",
+  seed: 1,
+  nodes: [
+    { id: nodeId(1), name: 'kmc', role: 'member', offset: milliseconds(350), drift: ppm(80) },
+    { id: nodeId(2), name: 'mit', role: 'member', offset: milliseconds(-420), drift: ppm(-60) },
+    { id: nodeId(3), name: 'tapmi', role: 'member', offset: milliseconds(120), drift: ppm(100) },
+    { id: nodeId(4), name: 'sols', role: 'member', offset: milliseconds(-200), drift: ppm(-100) },
+    { id: nodeId(5), name: 'master', role: 'member', offset: milliseconds(40), drift: ppm(20) },
+  ],
+  clock: 'berkeley',
+  delay: uniform(milliseconds(5), milliseconds(25)),
+  loss: 0,
+  // As on the sheet each cycle asks everybody at once, and knows nothing of the one before.
+  tuning: { berkeley: { discipline: 'offset' } },
+  span: seconds(7),
+  timeline: [],
+  expectations: [
+    apartAtFirst,
+    {
+      says: 'three rounds are completed, apart from those that a busy machine answers too late',
+      met: (run) => happened(run, 'berkeley.round-finished') + overtaken(run) >= 3,
+    },
+    {
+      says: 'all four slaves are adjusted',
+      met: (run) => ['kmc', 'mit', 'tapmi', 'sols'].every((name) => happened(run, 'berkeley.adjusted', name) > 0),
+    },
+    inStep,
+  ],
+  labSheet: berkeleySheet,
+};
+
+/** The lab sheet's second program: one client. */
+export const berkeleyClient: Scenario = {
+  ...berkeleyFour,
+  name: 'berkeley-client',
+  title: "Berkeley's algorithm with a single client: the master averages KMC and itself.",
+  nodes: berkeleyFour.nodes.filter(({ name }) => name === 'kmc' || name === 'master'),
+  expectations: [apartAtFirst, { says: 'kmc is adjusted', met: (run) => happened(run, 'berkeley.adjusted', 'kmc') > 0 }, inStep],
+};
+
+const clients = ['kmc', 'mit', 'tapmi', 'sols'];
+
+/** How the sheet's second and third program begin: the server has no client data yet, and clients connect one after the other. */
+export const berkeleyJoining: Scenario = {
+  ...berkeleyFour,
+  name: 'berkeley-joining',
+  title: 'The master is alone at first; KMC, MIT, TAPMI and SOLS join it one after the other.',
+  span: seconds(24),
+  timeline: [
+    ...clients.map((node) => ({ at: seconds(0), verb: 'kill', node }) as const),
+    ...clients.map((node, i) => ({ at: seconds(5 + 4 * i), verb: 'restart', node }) as const),
+  ],
+  expectations: [
+    { says: 'a round has nobody to ask', met: (run) => heardIn(run).includes(0) },
+    { says: 'each client that joins is in the next rounds', met: (run) => [1, 2, 3, 4].every((count) => heardIn(run).includes(count)) },
+    inStep,
+  ],
+};
+
+/** How many clients each round heard. */
+const heardIn = ({ history }: Run): readonly number[] =>
+  history.flatMap((e) => {
+    if (e.kind === 'berkeley.round-finished') return [e.heard - 1];
+    return e.kind === 'berkeley.round-refused' && e.reason === noPeerAnswered ? [0] : [];
+  });

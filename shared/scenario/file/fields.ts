@@ -1,0 +1,164 @@
+/** The schema of a scenario file. docs/reference/scenario.schema.json is generated from it, descriptions included. */
+import { z } from 'zod';
+import type { Finding } from '../../checkers/verdict.ts';
+import { didYouMean, listChoices, matchName } from '../../names.ts';
+import { parseElectionStart, type Tuning } from '../../tuning.ts';
+import { choices } from '../../wire.ts';
+import { nodesField } from './nodes.ts';
+import {
+  anyForm,
+  choice,
+  delay,
+  duration,
+  durationRange,
+  integer,
+  isOff,
+  line,
+  list,
+  mapping,
+  mismatch,
+  nodeReference,
+  onOrOff,
+  positiveDuration,
+  probability,
+  rate,
+  scalar,
+  signedDuration,
+  thinkTime,
+} from './values.ts';
+
+/** A file of a later version is refused. */
+export const fileVersion = 1;
+
+/** A section that may be shortened to the name of its algorithm, or be `off`, which reads as `null`. */
+const algorithmSection = <T>(names: readonly string[], section: z.ZodType<T>): z.ZodType<T | null> =>
+  anyForm<T | null>({
+    scalar: scalar(
+      `${listChoices([...names, 'off'])}, or a mapping with the key algorithm`,
+      { enum: [...names, 'off'] },
+      (text) => (isOff(text) ? null : matchName(text, names) && section.parse({ algorithm: text })) as T | null | undefined,
+      (text) => didYouMean(text, names),
+    ),
+    mapping: section,
+  });
+
+const splitNodes = (text: string): readonly string[] => text.split(',').map((name) => name.trim());
+const nodeList = anyForm({
+  scalar: scalar('a list of nodes, such as [c, b, a]', { type: 'string' }, splitNodes),
+  list: list(nodeReference, 'a list of nodes'),
+});
+
+const election = mapping({
+  algorithm: choice(choices.election).prefault('bully'),
+  mode: choice(choices.mode).prefault('classic').describe('safe: a leader needs the votes of a majority. Only for bully.'),
+  begins: scalar('auto or manual', { enum: ['auto', 'manual', 'by-itself', 'when-told'] }, parseElectionStart, (text) =>
+    didYouMean(text, ['auto', 'manual']),
+  )
+    .prefault('auto')
+    .describe('manual: the highest member leads, and only `elect` starts an election. by-itself and when-told are old names.'),
+  ring: nodeList.optional().describe('Every member once, in the direction of the ring. Default: ascending ids.'),
+  detector: mapping({
+    every: positiveDuration.prefault('250ms').describe('The time between heartbeats.'),
+    missed: integer(1).prefault(3).describe('A node is suspected after this many missed heartbeats.'),
+  }).optional(),
+  listen: positiveDuration.optional().describe('How long a starting node listens for a leader.'),
+  answerWithin: positiveDuration.optional().describe('The time-out for an answer.'),
+  coordinatorWithin: positiveDuration.optional().describe('The time-out for the announcement of the winner.'),
+  lease: positiveDuration.optional().describe('The lease of a leader in safe mode.'),
+});
+
+const shapes = ['grid', 'plane'] as const;
+const quorums = anyForm<(typeof shapes)[number] | readonly (readonly string[])[]>({
+  scalar: scalar(
+    'grid, plane, or one quorum for each member, such as [[1, 2], [2, 3], [3, 1]]',
+    { anyOf: [{ enum: shapes }, { type: 'string', pattern: '/' }] },
+    (text) => (text.includes('/') ? text.split('/').map(splitNodes) : matchName(text, shapes)),
+    (text) => didYouMean(text, shapes),
+  ),
+  list: list(list(nodeReference, 'a quorum: a list of nodes'), 'a list of quorums'),
+});
+
+const mutex = mapping({
+  algorithm: choice(choices.mutex),
+  think: thinkTime.optional().describe('The mean time from leaving to the next request. Default: 2s, or off if the timeline has an `enter`.'),
+  hold: durationRange.prefault('50ms:200ms').describe('The time inside the critical section.'),
+  lease: signedDuration.optional().describe('How long a grant of central-lease lasts.'),
+  idlePause: positiveDuration.optional().describe('How long an unused token of token-ring rests at a node.'),
+  onCrash: choice(['block', 'suspect']).optional().describe('Whether to wait for a suspected node or to go on without it.'),
+  quorums: quorums.optional().describe('The quorums of maekawa.'),
+  yields: onOrOff.optional().describe('Whether maekawa takes back grants to avoid deadlock.'),
+  tree: choice(['star', 'binary', 'line']).optional().describe('The tree of raymond.'),
+  links: choice(['perfect', 'fair-loss']).optional().describe('perfect: messages of the lock are resent and ordered.'),
+});
+
+const count = integer(1, 10_000);
+const rho = rate(0, 100_000);
+const average = choice(['mean', 'gamma', 'median', 'trimmed', 'historical']);
+const discipline = choice(choices.discipline);
+const estimator = choice(['single', 'min-rtt', 'intersection']);
+
+type Fields<C> = Partial<Record<keyof NonNullable<C>, z.ZodType>>;
+const optionalFields = (shape: Readonly<Record<string, z.ZodType>>): z.ZodType<object | undefined> =>
+  mapping(Object.fromEntries(Object.entries(shape).map(([key, type]) => [key, type.optional()]))).optional();
+
+/** The settings of the clock algorithms. `time` is the type of a duration, which differs between a file and the variable TUNING. */
+export function clockRules(time: z.ZodType<number>, period: z.ZodType<number> = time.refine((us) => us > 0)) {
+  const cristian = {
+    ...{ period, settle: time, answerWithin: time, acceptWithin: time, leastDelay: time, voidAfter: time },
+    ...{ samples: count, attempts: count, rho, estimator, discipline },
+  } satisfies Fields<Tuning['cristian']>;
+  const berkeley = {
+    ...{ period, settle: time, gather: time, gamma: time, voidAfter: time },
+    ...{ probes: count, rho, average, discipline },
+  } satisfies Fields<Tuning['berkeley']>;
+  return { cristian: optionalFields(cristian), berkeley: optionalFields(berkeley) };
+}
+
+const findings = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'] as const satisfies readonly Finding[];
+const expectations = mapping({
+  leader: nodeReference.optional().describe('The node that every running member follows at the end, or nobody.'),
+  leaders: integer(0).optional().describe('The highest number of leaders at one time.'),
+  entries: integer(0).optional().describe('The least number of entries into the critical section.'),
+  verdicts: z
+    .record(z.string(), choice(findings), { error: ({ input }) => mismatch(input, 'a mapping such as { election.one-leader: expected-violation }') })
+    .default({})
+    .describe('By invariant, the verdict that is expected instead of holds.'),
+});
+
+const namePattern = /^[A-Za-z0-9][\w-]{0,63}$/;
+const lines = list(line, 'a list of lines, each after a dash and a space').default([]);
+
+const fields = {
+  lockstep: scalar(`the format version ${fileVersion}`, { const: fileVersion }, (text) => (/^-?\d+$/.test(text) ? Number(text) : undefined)),
+  name: scalar('a name of up to 64 ASCII letters, digits, - and _, such as my-split', { type: 'string', pattern: namePattern.source }, (text) =>
+    namePattern.test(text) ? text : undefined,
+  ),
+  title: scalar('text of up to 256 characters', { type: 'string', maxLength: 256 }, (text) => (text.length <= 256 ? text : undefined)).optional(),
+  seed: integer(0, 0xffff_ffff).prefault(1).describe('The same seed gives the same run in the simulator.'),
+  nodes: nodesField.prefault(5).describe('A number of members, a list of nodes, or a mapping from names to settings.'),
+  clock: choice(choices.clock).prefault('berkeley').describe('The clock synchronisation algorithm.'),
+  tuning: mapping({ ...clockRules(signedDuration, positiveDuration), servers: choice(['leader', 'all']).optional() })
+    .optional()
+    .describe('Settings of the clock algorithms.'),
+  election: algorithmSection(choices.election, election).optional().describe('Without an election, the highest member leads for the whole run.'),
+  mutex: algorithmSection(choices.mutex, mutex).optional().describe('The mutual exclusion algorithm. Default: off.'),
+  fencing: onOrOff.optional().describe('Whether the ledger refuses writes with a stale fencing token. Default: on.'),
+  delay: delay.prefault('uniform:2ms:8ms').describe('The one-way delay of every link.'),
+  loss: probability.prefault(0).describe('The share of messages that every link loses.'),
+  links: lines.describe('Link faults that last for the whole run, such as: delay kmc:mit constant:50ms'),
+  span: duration.prefault('30s').describe('The length of the run.'),
+  timeline: lines.describe('A time and a command on each line, such as: 3s kill master'),
+  expect: expectations.prefault({}).describe('What must be true for the run to pass.'),
+};
+
+export const file = mapping(fields);
+export type File = z.output<typeof file>;
+
+/** Reads the valid fields of a file that has mistakes, so that these can be checked against each other too. The others are `undefined`. */
+export function validFields(value: Readonly<Record<string, unknown>>): Partial<File> {
+  const known = Object.entries(fields).map(([key, type]: [string, z.ZodType]) => {
+    const typed = matchName(key, Object.keys(value));
+    return [key, type.safeParse((typed && value[typed]) ?? undefined).data];
+  });
+  return Object.fromEntries(known);
+}

@@ -1,0 +1,137 @@
+/**
+ * Reads a scenario from the value of a YAML or JSON file, and reports all its mistakes at once. docs/reference/scenarios.md describes the format.
+ */
+import { elections } from '../../elections/index.ts';
+import { locksOn } from '../../locks/index.ts';
+import { listChoices, matchName } from '../../names.ts';
+import { mutexOf } from '../../tuning.ts';
+import { choices, isVariant, messageKinds, whichIsSafe } from '../../wire.ts';
+import type { Deed, Scenario, ScenarioNode } from '../scenario.ts';
+import { parseLinkLine, parseTimelineLine } from '../timeline.ts';
+import { expectationsOf, resolveVerdicts } from './expectations.ts';
+import { type File, file, fileVersion, validFields } from './fields.ts';
+import { resolveNodes } from './nodes.ts';
+import { type Report, resolveLeader, resolveQuorums, resolveRing } from './references.ts';
+import { isMapping, type Mistake, mistakesOf, type Path, quote } from './values.ts';
+
+export type Read =
+  | { readonly ok: true; readonly scenario: Scenario }
+  /** `paths[i]` leads to the value that `errors[i]` is about. */
+  | { readonly ok: false; readonly errors: readonly string[]; readonly paths: readonly Path[] };
+
+export function scenarioOf(value: unknown): Read {
+  const versionKey = isMapping(value) ? matchName('lockstep', Object.keys(value)) : undefined;
+  if (!isMapping(value) || versionKey === undefined) {
+    const found = isMapping(value) ? 'no key lockstep' : quote(value);
+    return refuse([{ path: [], message: `this is no scenario: found ${found}, expected "lockstep: ${fileVersion}" as the first line` }]);
+  }
+  const version = Number(quote(value[versionKey]).replaceAll('"', ''));
+  if (version > fileVersion) {
+    const message = `this scenario is of version ${version}, and this Lockstep reads version ${fileVersion}: use a later one`;
+    return refuse([{ path: ['lockstep'], message }]);
+  }
+  const { data, error } = file.safeParse(value);
+  const mistakes = [...mistakesOf(error)];
+  const fields = data ?? validFields(value);
+  if (fields.nodes === undefined) return refuse(mistakes);
+  const { nodes, mistakes: ofNodes } = resolveNodes(fields.nodes);
+  if (ofNodes.length > 0) return refuse([...mistakes, ...ofNodes]);
+  const report: Report = (path, message) => void mistakes.push({ path, message });
+  const links = readLinks(fields, nodes, report);
+  const timeline = readTimeline(fields, nodes, data !== undefined, report);
+  const election = readElection(fields, nodes, timeline, report);
+  const mutex = readMutex(fields, nodes, timeline, report);
+  const leader = fields.expect?.leader === undefined ? undefined : resolveLeader(fields.expect.leader, nodes, report);
+  const lessons = resolveVerdicts(fields.expect?.verdicts ?? {}, report);
+  if (data === undefined || mistakes.length > 0) return refuse(mistakes);
+  const { name, title, seed, clock, tuning, fencing, delay, loss, span, expect } = data;
+  const scenario: Scenario = {
+    name,
+    title: title || 'A scenario of your own.',
+    seed,
+    nodes,
+    clock,
+    ...(election && { election }),
+    ...(tuning && { tuning: tuning as NonNullable<Scenario['tuning']> }),
+    ...(mutex && { mutex }),
+    ...(fencing === undefined ? {} : { fencing }),
+    delay,
+    loss,
+    ...(links.length > 0 && { links }),
+    span,
+    timeline,
+    expectations: expectationsOf({ ...expect, leader }),
+    lessons,
+  };
+  return { ok: true, scenario };
+}
+
+function refuse(mistakes: readonly Mistake[]): Read {
+  const errors = mistakes.map(({ path, message }) => {
+    const field = path.filter((key) => typeof key === 'string' && /^[\w.-]{1,64}$/.test(key)).join('.');
+    return field === '' ? message : `${field}: ${message}`;
+  });
+  return { ok: false, errors, paths: mistakes.map(({ path }) => path) };
+}
+
+type Fields = Partial<File>;
+
+const readLinks = ({ links = [], seed = 1 }: Fields, nodes: readonly ScenarioNode[], report: Report): NonNullable<Scenario['links']> =>
+  links.flatMap((line, i) => {
+    const parsed = parseLinkLine(line, { nodes, seed, messages: messageKinds });
+    if (!parsed.ok) report(['links', i], `${quote(line)}: ${parsed.error}`);
+    return parsed.ok ? [parsed.deed] : [];
+  });
+
+/** `isComplete` is false if some field was refused. A section may then seem absent although it is there. */
+function readTimeline(fields: Fields, nodes: readonly ScenarioNode[], isComplete: boolean, report: Report): readonly Deed[] {
+  const { timeline = [], seed = 1, span } = fields;
+  const context = { nodes, seed, messages: messageKinds, ...(span !== undefined && { span }) };
+  const parsed = timeline.map((line) => parseTimelineLine(line, context));
+  const deeds = parsed.flatMap((each) => (each.ok ? each.deeds : []));
+  const lockFrom = deeds.reduce((min, deed) => (deed.verb === 'switch' && deed.choice.mutex ? Math.min(min, deed.at) : min), Infinity);
+  const conflictOf = (deed: Deed): string | undefined => {
+    if (span !== undefined && deed.at > span)
+      return `it comes ${deed.at / 1e6} s after the start, and the span is ${span / 1e6} s: use an earlier time or a longer span`;
+    if (!isComplete) return undefined;
+    if (deed.verb === 'enter' && !fields.mutex && deed.at < lockFrom) return 'there is no mutex: add a line such as "mutex: central"';
+    const needsElection = deed.verb === 'elect' || (deed.verb === 'switch' && (deed.choice.election ?? deed.choice.mode) !== undefined);
+    return needsElection && !fields.election ? 'there is no election: add a line such as "election: bully"' : undefined;
+  };
+  for (const [i, each] of parsed.entries()) {
+    const error = each.ok ? each.deeds.map(conflictOf).find(Boolean) : each.error;
+    if (error !== undefined) report(['timeline', i], `${quote(timeline[i])}: ${error}`);
+  }
+  return deeds;
+}
+
+const ringAlgorithms: readonly string[] = choices.election.filter((name) => elections[name].forwards);
+
+/** The algorithm that the run starts with, and those that the timeline switches to. */
+const algorithmsOf = (first: string, part: 'election' | 'mutex', timeline: readonly Deed[]): readonly string[] => [
+  first,
+  ...timeline.flatMap((deed) => (deed.verb === 'switch' ? (deed.choice[part] ?? []) : [])),
+];
+
+function readElection({ election }: Fields, nodes: readonly ScenarioNode[], timeline: readonly Deed[], report: Report): Scenario['election'] {
+  if (!election) return undefined;
+  const { ring, ...settings } = election;
+  const { algorithm, mode } = settings;
+  if (!isVariant(algorithm, mode)) report(['election', 'mode'], `found safe with ${algorithm}, expected classic: ${whichIsSafe}`);
+  if (ring !== undefined && !algorithmsOf(algorithm, 'election', timeline).some((name) => ringAlgorithms.includes(name)))
+    report(['election', 'ring'], `found a ring with the algorithm ${algorithm}, which uses none: set algorithm to ${listChoices(ringAlgorithms)}`);
+  return { ...settings, ...(ring && { ring: resolveRing(ring, nodes, report) }) } as Scenario['election'];
+}
+
+/** Members request the critical section by themselves, as in the live lab, unless the timeline has an `enter`. */
+function readMutex({ mutex }: Fields, nodes: readonly ScenarioNode[], timeline: readonly Deed[], report: Report): Scenario['mutex'] {
+  if (!mutex) return undefined;
+  const { think, hold, quorums, ...settings } = mutex;
+  const defaultThink = timeline.some(({ verb }) => verb === 'enter') ? 'off' : mutexOf({}).workload.think;
+  const usesQuorums = locksOn('quorums').some((name) => algorithmsOf(mutex.algorithm, 'mutex', timeline).includes(name));
+  return {
+    ...Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined)),
+    ...(quorums && { quorums: resolveQuorums(quorums, nodes, usesQuorums, report) }),
+    workload: { think: think ?? defaultThink, shortest: hold[0], longest: hold[1] },
+  };
+}

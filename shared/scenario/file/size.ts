@@ -1,0 +1,58 @@
+/**
+ * Estimates the size of a simulated run before it starts. The estimate is meant to be low, so that a run that fits is not refused: it counts only
+ * the clock rounds, heartbeats and critical sections of the nodes that stay up.
+ */
+import { usualOf } from '../../faults/delay.ts';
+import { configOf, type Scenario } from '../scenario.ts';
+
+export interface RunSize {
+  /** The events that the history records. */
+  readonly events: number;
+  readonly bytes: number;
+  /** Heartbeats cost time but no memory, because the history does not record them. */
+  readonly heartbeats: number;
+}
+
+/** Heap sizes measured on Node 24, rounded down. An event holds a vector clock with an entry for each node. */
+const bytesPerEvent = 500;
+const bytesPerVectorEntry = 8;
+
+export function estimateRunSize(scenario: Scenario): RunSize {
+  const { span, nodes, delay, loss } = scenario;
+  const { clock, berkeley, cristian, election, mutex } = configOf(scenario, 'member');
+  const gone = nodesThatStayDown(scenario);
+  const members = nodes.filter(({ role }) => role === 'member');
+  const running = members.filter(({ name }) => !gone.has(name)).length;
+  const highest = members.toSorted((a, b) => a.id - b.id).at(-1);
+  const hasLeader = highest !== undefined && (election?.begins === 'by-itself' ? running > 0 : !gone.has(highest.name));
+  const { period, settle } = clock === 'berkeley' ? berkeley : cristian;
+  const oneWay = usualOf(delay) / 2;
+  // An exchange is a request and a reply, each sent and received. A round that is shorter than its exchanges ends early.
+  const exchanges = Math.max(
+    1,
+    Math.min(clock === 'berkeley' ? berkeley.probes : Math.min(cristian.samples, cristian.attempts), period / (4 * oneWay + 1)),
+  );
+  const rounds = hasLeader ? Math.max(0, Math.floor((span - settle) / period)) : 0;
+  const clockEvents = rounds * (running - 1) * exchanges * (1 + 3 * (1 - loss) * (1 - loss)) + (clock === 'berkeley' ? rounds : 0);
+  const isLockUndisturbed = loss === 0 && scenario.timeline.length === 0;
+  let entries = 0;
+  if (mutex !== undefined && mutex.workload.think !== 'off' && isLockUndisturbed) {
+    const { think, shortest, longest } = mutex.workload;
+    const cycle = Math.max(0, (shortest + longest) / 2) + 8 * oneWay + (think === 'saturated' ? 0 : Math.max(0, think) / running);
+    entries = cycle > 0 ? span / cycle : 0;
+  }
+  const pairs = running * Math.max(0, running - 1);
+  const beats = election === undefined ? 0 : Math.floor(span / election.detector.every);
+  // Each member records once that it trusts each other member.
+  const events = 2 * nodes.length + clockEvents + 3 * entries + (beats > 0 && loss < 1 ? pairs : 0);
+  return { events, bytes: events * (bytesPerEvent + bytesPerVectorEntry * running), heartbeats: beats * pairs };
+}
+
+function nodesThatStayDown({ timeline }: Scenario): ReadonlySet<string> {
+  const down = new Set<string>();
+  for (const deed of timeline.toSorted((a, b) => a.at - b.at)) {
+    if (deed.verb === 'restart' || deed.verb === 'resume') down.delete(deed.node);
+    if ((deed.verb === 'kill' || deed.verb === 'stop' || deed.verb === 'pause') && !('lasts' in deed)) down.add(deed.node);
+  }
+  return down;
+}

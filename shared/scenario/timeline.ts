@@ -1,0 +1,58 @@
+/** Parses the lines of a scenario's `timeline` and `links`: commands as on the command line, after a time in the case of a timeline. */
+
+import { no, type Parsed } from '../faults/deed-text.ts';
+import { isLinkDeed } from '../faults/deeds.ts';
+import { type Misfortunes, nemesis } from '../faults/nemesis.ts';
+import { livingAs } from '../faults/profiles.ts';
+import { joinWords } from '../faults/words.ts';
+import { type Duration, explainDuration, minus, none, parseDuration, seconds, shortest, sum } from '../time.ts';
+import { type ClusterCommand, type CommandContext, type FaultPlan, parseClusterCommand } from './command-parser.ts';
+import type { Deed, Scenario } from './scenario.ts';
+
+export interface TimelineContext extends CommandContext {
+  /** The length of the run. `nemesis` and `profile` inject nothing after it. */
+  readonly span?: Duration;
+}
+
+export type ParsedLine = { readonly ok: true; readonly deeds: readonly Deed[] } | { readonly ok: false; readonly error: string };
+
+export const defaultPlanDuration = seconds(60);
+
+/** Parses a line such as `3s kill master --for 2s`. Most lines give one deed; `nemesis` and `profile` give any number. */
+export function parseTimelineLine(line: string, context: TimelineContext): ParsedLine {
+  const [, time = '', text = ''] = /^\s*([^\s\d]*[\d.,]+\s*[^\s\d:]*|\S*):?(.*)$/s.exec(line) ?? [];
+  const at = parseDuration(time);
+  if (at === undefined || at < 0) {
+    const [first = 'nothing'] = joinWords([line]);
+    const cause = explainDuration(first);
+    return no(`a line begins with when it happens, as in "3s kill master", found ${first}${cause === undefined ? '' : `: ${cause}`}`);
+  }
+  const parsed = parseClusterCommand([text.replace(/^\s*(?:npx\s+)?lockstep\s/, '')], context);
+  return parsed.ok ? { ok: true, deeds: scheduleCommand(parsed.command, at, context) } : parsed;
+}
+
+function scheduleCommand(command: ClusterCommand, at: Duration, { nodes, span }: TimelineContext): readonly Deed[] {
+  if (command.verb !== 'nemesis' && command.verb !== 'profile') return [{ at, ...command }];
+  const isInRun = span !== undefined && at < span;
+  const lasts = command.lasts ?? (isInRun ? shortest(defaultPlanDuration, minus(span, at)) : defaultPlanDuration);
+  const deeds = planFaults({ ...command, lasts }, nodes).map((deed) => ({ ...deed, at: sum(at, deed.at) }));
+  return isInRun ? deeds.filter((deed) => deed.at <= span) : deeds;
+}
+
+/** The faults of a `nemesis` or a `profile`, timed from its start. */
+export function planFaults(plan: FaultPlan, nodes: CommandContext['nodes']): Misfortunes {
+  const { seed, lasts = defaultPlanDuration } = plan;
+  if (plan.verb === 'profile') return livingAs(plan.profile, plan.node, lasts, seed);
+  return nemesis({ seed, nodes: nodes.map(({ name }) => name), from: none, until: lasts, kinds: plan.kinds });
+}
+
+/** Parses a line of `links`, such as `delay kmc:mit constant:50ms`: a link fault that is part of the configuration, which `heal` leaves in place. */
+export function parseLinkLine(line: string, context: CommandContext): Parsed<NonNullable<Scenario['links']>[number]> {
+  const allowed = 'use delay, lose, drop, burst, duplicate, reorder, corrupt or partition';
+  const parsed = parseClusterCommand([line], context);
+  if (!parsed.ok) return no(parsed.error.replace(/^((?:there is no verb|the command is missing).*): use one of .*/s, `$1: ${allowed}`));
+  const { command } = parsed;
+  if (isLinkDeed<string>(command) && command.verb !== 'heal' && command.verb !== 'break' && command.verb !== 'hold')
+    return { ok: true, deed: command };
+  return no(`${command.verb} does not describe a link: ${allowed}`);
+}

@@ -1,0 +1,37 @@
+/** The agent reaches a console of this version, and one of version 0.1.0, which has only the route /hands. */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { WebSocketServer } from 'ws';
+import { runLab } from '../../../services/lab/program.ts';
+
+const place = vi.hoisted(() => ({ consoleUrl: '', token: 'operator' }));
+vi.mock('../../../services/lab/client/find.ts', () => ({
+  findCluster: () => ({ world: 'docker', name: 'fake', console: place, act: async () => ({ ok: true }) }),
+}));
+vi.mock('../../../services/lab/interrupts.ts', () => ({ interruption: () => new AbortController().signal }));
+
+it.each([
+  ['agent', '/agent', ['/agent'], 'another agent replaced this one'],
+  ['hands', '/hands', ['/agent', '/hands'], 'another agent replaced this one'],
+  ['agent', 'no route', ['/agent', '/hands'], 'the console refused the agent (status 404)'],
+])('lockstep %s, with a console that has %s', async (command, route, expectedRoutes, expectedError) => {
+  vi.spyOn(console, 'log').mockReturnValue();
+  const routes = [];
+  const sockets = new WebSocketServer({ noServer: true });
+  const server = createServer().on('upgrade', (request, socket, head) => {
+    routes.push(request.url);
+    socket.on('error', () => undefined);
+    if (request.url !== route) return void socket.end('HTTP/1.1 404 Not Found\r\nConnection: close\r\nContent-Length: 0\r\n\r\n');
+    sockets.handleUpgrade(request, socket, head, (agent) => {
+      agent.send(JSON.stringify({ type: 'act', id: 1, verb: 'kill', node: 'kmc' }));
+      agent.once('message', () => agent.close(1001, 'another agent'));
+    });
+  });
+  onTestFinished(() => void server.close());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  place.consoleUrl = `http://127.0.0.1:${server.address().port}`;
+  const err = vi.fn();
+  await runLab([command], { out: vi.fn(), err }, {});
+  expect([routes, err.mock.calls]).toEqual([expectedRoutes, [[`${expectedError}\n`]]]);
+});

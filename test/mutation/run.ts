@@ -1,0 +1,164 @@
+/**
+ * Asks the tests whether they notice small bugs, one at a time: `npm run test:mutation -- checkers`, or `checkers:order.ts` for those of one file;
+ * with `--close` only the closest tests, which takes a second or two for each. `--sample 30 --seed 7` takes a random sample.
+ *
+ * Each list beside this file is an area. In a copy of the project one fragment of a source is replaced, and the tests are run that are closest;
+ * where these notice nothing, all that load this source. A bug that none of them notices is told as missed: a test is missing, or the code is
+ * not needed.
+ */
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { createVitest } from 'vitest/node';
+import { areas, drawSample, findStale, type Mutation, readMutations } from './list.ts';
+
+const root = join(import.meta.dirname, '..', '..');
+/** The suites of `npm test` that start no processes. */
+const suites = ['unit', 'golden', 'sim'];
+const shared = (...names: readonly string[]): readonly string[] => names.map((name) => `unit/shared/${name}`);
+/** Which tests are close to an area: parts of their paths. */
+const close: Readonly<Record<string, readonly string[]>> = {
+  checkers: shared('checkers', 'glossary'),
+  clocks: [
+    ...shared(
+      'agreement',
+      'berkeley',
+      'cristian',
+      'disciplin',
+      'estimators',
+      'marzullo',
+      'oscillator',
+      'strip',
+      'sync-state',
+      'track',
+      'virtual-clock',
+    ),
+    'unit/paper/cristian',
+  ],
+  elections: [...shared('leadership', 'ring', 'votes', 'hirschberg', 'election-', 'member', 'search'), 'unit/paper/elections', 'sim/timed'],
+  locks: [...shared('locks', 'links', 'register', 'search'), 'unit/paper/locks'],
+  cluster: shared(
+    'links',
+    'heartbeat',
+    'device',
+    'host',
+    'driver',
+    'rules',
+    'link-rules',
+    'hybrid',
+    'logical',
+    'oracle',
+    'plausible',
+    'wire',
+    'switch',
+  ),
+  services: ['unit/node', 'unit/console', 'unit/lab'],
+};
+
+function copied(): string {
+  const copy = mkdtempSync(join(tmpdir(), 'planted-'));
+  const left: readonly string[] = ['node_modules', '.git', 'dist'];
+  for (const name of readdirSync(root)) if (!left.includes(name)) cpSync(join(root, name), join(copy, name), { recursive: true });
+  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
+  return copy;
+}
+
+const usage = 'usage: npm run test:mutation -- [AREA | AREA:FILE]... [--close] [--sample N [--seed N]]';
+function reject(message: string): never {
+  console.error(`${message}\n${usage}`);
+  process.exit(2);
+}
+
+function parseOptions() {
+  try {
+    const options = { close: { type: 'boolean' }, sample: { type: 'string' }, seed: { type: 'string' } } as const;
+    return parseArgs({ options, allowPositionals: true });
+  } catch (error) {
+    return reject((error as Error).message);
+  }
+}
+
+const told = ({ file, original, replacement }: Mutation): string => `${file}: ${original} -> ${replacement === '' ? 'nothing' : replacement}`;
+const { values, positionals } = parseOptions();
+const { close: isQuick = false, sample, seed = '1' } = values;
+if (sample !== undefined && !/^[1-9]\d*$/.test(sample)) reject(`--sample ${sample}: expected a positive whole number`);
+if (!/^\d{1,9}$/.test(seed)) reject(`--seed ${seed}: expected a whole number of at most nine digits`);
+
+const selected = (positionals.length > 0 ? positionals : areas).map((word) => {
+  const [area = '', name = ''] = word.split(':');
+  if (!areas.includes(area)) reject(`there is no area ${area}: name one of ${areas.join(', ')}, or one of its files, such as checkers:verdict.ts`);
+  const bugs = readMutations(area).filter(({ file }) => file.includes(name));
+  if (bugs.length === 0) reject(`the area ${area} has no mutation in a file ${name}`);
+  return { area, bugs };
+});
+const all = selected.flatMap(({ bugs }) => bugs);
+const stale = findStale(root, all);
+if (stale.length > 0) {
+  console.error(['These fragments do not occur exactly once in their file:', ...stale].join('\n  '));
+  process.exit(2);
+}
+const chosen = new Set(sample === undefined ? all : drawSample(all, Number(sample), Number(seed)));
+if (sample !== undefined) console.log(`${chosen.size} of ${all.length} mutations, --seed ${seed}`);
+const planted = selected.map(({ area, bugs }) => ({ area, bugs: bugs.filter((bug) => chosen.has(bug)) })).filter(({ bugs }) => bugs.length > 0);
+
+const copy = copied();
+process.on('exit', () => rmSync(copy, { recursive: true, force: true }));
+const vitest = await createVitest({ root: copy, project: suites, watch: false, bail: 1, testTimeout: 300_000, reporters: [{}] });
+await vitest.standalone();
+
+async function passes(area: string): Promise<boolean> {
+  const tests = await vitest.globTestSpecifications([...(close[area] ?? [])]);
+  const { unhandledErrors } = await vitest.runTestSpecifications(tests);
+  // The result itself also lists the files of earlier areas, as their last bug left them.
+  return unhandledErrors.length === 0 && tests.every(({ testModule }) => testModule?.state() === 'passed');
+}
+
+/** Whether all tests pass that load any of these sources. */
+function passesWherever(files: readonly string[]): boolean {
+  const options = [...suites.flatMap((name) => ['--project', name]), '--bail', '1', '--reporter', 'dot', '--passWithNoTests'];
+  const program = join(copy, 'node_modules', 'vitest', 'vitest.mjs');
+  return spawnSync(process.execPath, [program, 'related', '--run', ...files, ...options], { cwd: copy, stdio: 'ignore' }).status === 0;
+}
+
+async function isNoticed(area: string, { file, original, replacement }: Mutation): Promise<boolean> {
+  const path = join(copy, file);
+  const source = readFileSync(path, 'utf8');
+  const write = (text: string): void => {
+    writeFileSync(path, text);
+    vitest.invalidateFile(path);
+  };
+  write(source.replace(original, () => replacement));
+  const noticed = !(await passes(area)) || (!isQuick && !passesWherever([file]));
+  write(source);
+  return noticed;
+}
+
+/** Before and after the bugs of an area: tests that fail anyway would seem to notice all of them. */
+async function control(area: string): Promise<void> {
+  if (await passes(area)) return;
+  console.error(`the tests of ${area} fail without any bug: mend them first`);
+  process.exit(1);
+}
+
+if (!isQuick && !passesWherever([...new Set(planted.flatMap(({ bugs }) => bugs.map(({ file }) => file)))])) {
+  console.error('tests that load these sources fail without any bug: `npm test` names them');
+  process.exit(1);
+}
+
+let missed = 0;
+for (const { area, bugs } of planted) {
+  await control(area);
+  let noticed = 0;
+  for (const bug of bugs) {
+    const found = await isNoticed(area, bug);
+    console.log(`${found ? 'noticed' : 'MISSED '}  ${told(bug)}`);
+    if (found) noticed += 1;
+  }
+  await control(area);
+  missed += bugs.length - noticed;
+  console.log(`${area}: ${noticed} of ${bugs.length} noticed`);
+}
+await vitest.close();
+process.exit(missed === 0 ? 0 : 1);
