@@ -1,4 +1,4 @@
-/** How long a link takes, drawn anew for each frame and direction. */
+/** Distributions of one-way link delay. A delay is sampled for each frame and direction. */
 import { log, power } from '../maths.ts';
 import { between, normal, type Random } from '../random.ts';
 import { type Duration, microseconds, none, parseDuration, seconds } from '../time.ts';
@@ -8,24 +8,24 @@ export type Delay =
   | { readonly distribution: 'uniform'; readonly least: Duration; readonly most: Duration }
   | { readonly distribution: 'normal'; readonly mean: Duration; readonly deviation: Duration }
   | { readonly distribution: 'exponential'; readonly mean: Duration }
-  /** An exponential delay on top of the least one: `mean` is that of the former. */
+  /** The minimum delay `least`, plus an exponential delay with the mean `mean`. */
   | { readonly distribution: 'shifted'; readonly least: Duration; readonly mean: Duration }
-  /** A heavy tail: P(delay > d) = (least / d) ** shape. Below a shape of 2 its variance has no bound, and below 1 its mean has none. */
+  /** A heavy tail: P(delay > d) = (least / d) ** shape. The variance is infinite below a shape of 2, and the mean below a shape of 1. */
   | { readonly distribution: 'pareto'; readonly least: Duration; readonly shape: number }
-  /** What was recorded of a real link, one delay a frame, and from the start again at its end. */
+  /** Delays recorded on a real link, one per frame. The trace repeats when it ends. */
   | { readonly distribution: 'trace'; readonly delays: readonly Duration[] };
 
-/** Every distribution, as people write it. */
+/** One example of each distribution, for help and error messages. */
 export const delayExamples =
   'constant:10ms, uniform:5ms:25ms, normal:20ms:5ms, exponential:10ms, shifted:10ms:10ms, pareto:5ms:2.5 or trace:5ms:7ms:30ms';
 
-/** No frame of a heavy tail takes longer. */
-const heaviest = seconds(60);
+/** The cap on a Pareto delay. */
+const maxParetoDelay = seconds(60);
 
 export const constant = (value: Duration): Delay => ({ distribution: 'constant', value });
 export const uniform = (least: Duration, most: Duration): Delay => ({ distribution: 'uniform', least, most });
 
-/** Never negative: a normal delay that would be is drawn as none at all. `frame` counts those that the link has carried, for a trace. */
+/** A negative sample of a normal distribution becomes zero. `frame` is the number of frames sent on the link so far, which indexes a trace. */
 export function draw(delay: Delay, random: Random, frame = 0): Duration {
   switch (delay.distribution) {
     case 'constant':
@@ -39,13 +39,13 @@ export function draw(delay: Delay, random: Random, frame = 0): Duration {
     case 'shifted':
       return microseconds(delay.least - delay.mean * log(1 - random()));
     case 'pareto':
-      return microseconds(Math.min(heaviest, delay.least / power(1 - random(), 1 / delay.shape)));
+      return microseconds(Math.min(maxParetoDelay, delay.least / power(1 - random(), 1 / delay.shape)));
     case 'trace':
       return delay.delays[frame % delay.delays.length] ?? (0 as Duration);
   }
 }
 
-/** The text that `parseDelay` reads. */
+/** Formats a delay as the text that `parseDelay` reads. */
 export function formatDelay(delay: Delay): string {
   switch (delay.distribution) {
     case 'constant':
@@ -65,15 +65,15 @@ export function formatDelay(delay: Delay): string {
   }
 }
 
-/** How far into the tail of a distribution to reckon: the share of a range, deviations, means, and one frame in so many. */
-interface Tail {
+/** One quantile, expressed for each distribution: as a fraction of the range, in standard deviations, in means, and as one frame in `oneIn`. */
+interface Quantile {
   readonly share: number;
   readonly deviations: number;
   readonly means: number;
   readonly oneIn: number;
 }
 
-function reaching(delay: Delay, { share, deviations, means, oneIn }: Tail): Duration {
+function delayAtQuantile(delay: Delay, { share, deviations, means, oneIn }: Quantile): Duration {
   switch (delay.distribution) {
     case 'constant':
       return delay.value;
@@ -86,7 +86,7 @@ function reaching(delay: Delay, { share, deviations, means, oneIn }: Tail): Dura
     case 'shifted':
       return microseconds(delay.least + means * delay.mean);
     case 'pareto':
-      return microseconds(Math.min(heaviest, delay.least * power(oneIn, 1 / delay.shape)));
+      return microseconds(Math.min(maxParetoDelay, delay.least * power(oneIn, 1 / delay.shape)));
     case 'trace': {
       const sorted = delay.delays.toSorted((a, b) => a - b);
       return sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? none;
@@ -94,16 +94,16 @@ function reaching(delay: Delay, { share, deviations, means, oneIn }: Tail): Dura
   }
 }
 
-/** The longest delay to reckon with; for those that have no bound, one that hardly any frame exceeds. */
-export const longestOf = (delay: Delay): Duration => reaching(delay, { share: 1, deviations: 4, means: 7, oneIn: 1_000 });
+/** The maximum delay. For an unbounded distribution, a delay that about one frame in 1,000 or fewer exceeds. */
+export const longestOf = (delay: Delay): Duration => delayAtQuantile(delay, { share: 1, deviations: 4, means: 7, oneIn: 1_000 });
 
-/** What nine of ten frames do not exceed. */
-export const usualOf = (delay: Delay): Duration => reaching(delay, { share: 0.9, deviations: 1.28, means: 2.3, oneIn: 10 });
+/** The 90th percentile. */
+export const usualOf = (delay: Delay): Duration => delayAtQuantile(delay, { share: 0.9, deviations: 1.28, means: 2.3, oneIn: 10 });
 
-/** Reads what `delayExamples` shows: a normal delay has a mean and a deviation, a Pareto one the least delay and its shape. */
+/** Parses the forms in `delayExamples`. `normal` takes a mean and a standard deviation; `pareto` takes the minimum delay and the shape. */
 export function parseDelay(text: string): Delay | undefined {
   const [distribution, ...texts] = text.toLowerCase().split(':');
-  if (distribution === 'pareto') return pareto(texts);
+  if (distribution === 'pareto') return parsePareto(texts);
   const values = texts.map(parseDuration);
   const [a, b] = values;
   if (values.some((v) => v === undefined || v < 0) || a === undefined) return undefined;
@@ -117,7 +117,7 @@ export function parseDelay(text: string): Delay | undefined {
   return undefined;
 }
 
-function pareto([least = '', shape = '', ...rest]: readonly string[]): Delay | undefined {
+function parsePareto([least = '', shape = '', ...rest]: readonly string[]): Delay | undefined {
   const value = parseDuration(least);
   const exponent = /^\d*\.?\d+$/.test(shape) ? Number(shape) : 0;
   return value === undefined || value <= 0 || exponent < 0.1 || exponent > 100 || rest.length > 0

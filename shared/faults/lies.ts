@@ -1,19 +1,19 @@
 /**
- * Liars: nodes whose frames tell another time than their clocks show. The lie is told between driver and link, so the node
- * itself knows nothing of it, and a two-faced one can tell each peer something else.
+ * Byzantine clock faults: a lying node sends a time that differs from its clock. The lie is applied between the driver and the link, so the node's
+ * algorithms do not see it, and a two-faced node can send each peer a different time.
  */
 import type { NodeId } from '../protocol.ts';
 import { type Duration, none, sum } from '../time.ts';
 
 export interface Lie {
   readonly from: NodeId;
-  /** To whom it is told; to everyone, if nobody is named. */
+  /** The receivers of the lie. Default: all nodes. */
   readonly to?: readonly NodeId[];
-  /** How far the told clock is ahead of the true answer. */
+  /** The amount added to the clock reading. */
   readonly by: Duration;
 }
 
-/** The message as `from` tells it to `to`: any clock in it is shifted by the lies in force. */
+/** Shifts the message's `clock` field, if it has one, by the active lies from `from` to `to`. */
 export function applyLies<M extends object>(lies: readonly Lie[], from: NodeId, to: NodeId, message: M): M {
   const by = sum(none, ...lies.filter((l) => l.from === from && (l.to?.includes(to) ?? true)).map((l) => l.by));
   return by === 0 || !('clock' in message) || typeof message.clock !== 'number' ? message : { ...message, clock: message.clock + by };

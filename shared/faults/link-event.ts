@@ -1,4 +1,4 @@
-/** What a deed does to the links of one node, as its history tells it: each node shapes what it says itself. */
+/** Describes a link fault as one node records it in its history. Each node applies link faults to its own outgoing messages. */
 import type { NodeId } from '../protocol.ts';
 import type { Duration } from '../time.ts';
 import { valuesOf } from './deed-text.ts';
@@ -6,21 +6,21 @@ import { directions, type LinkDeed, type LinkVerb, rulesOfDeed } from './deeds.t
 
 export interface Shaped {
   readonly verb: LinkVerb;
-  /** To whom; to everybody, if nobody is named. */
+  /** The affected receivers. Empty means all nodes. */
   readonly to: readonly NodeId[];
   readonly how: string;
   readonly lasts: Duration | null;
 }
 
-/** `undefined` where nothing is done to what `self` says. */
-export function shapedBy(deed: LinkDeed<NodeId>, self: NodeId): Shaped | undefined {
-  if (deed.verb === 'heal') return { verb: deed.verb, to: [], how: '', lasts: null };
-  const ways = deed.verb === 'break' ? directions(deed.links) : rulesOfDeed(deed);
-  const own = ways.filter(({ from }) => from?.includes(self) ?? true);
-  const heard = own.map(({ to }) => to?.filter((id) => id !== self));
-  if (own.length === 0 || heard.every((to) => to?.length === 0)) return undefined;
-  const to = heard.some((ids) => ids === undefined) ? [] : [...new Set(heard.flatMap((ids) => ids ?? []))];
-  const { message, nth } = 'message' in deed ? deed : {};
-  const how = [...valuesOf(deed), ...(message === undefined ? [] : [message]), ...(nth === undefined ? [] : [`number ${nth}`])].join(' ');
-  return { verb: deed.verb, to, how: how.slice(0, 256), lasts: 'lasts' in deed ? (deed.lasts ?? null) : null };
+/** Returns `undefined` if the fault affects no message that `self` sends. */
+export function shapedBy(fault: LinkDeed<NodeId>, self: NodeId): Shaped | undefined {
+  if (fault.verb === 'heal') return { verb: fault.verb, to: [], how: '', lasts: null };
+  const affected = fault.verb === 'break' ? directions(fault.links) : rulesOfDeed(fault);
+  const outgoing = affected.filter(({ from }) => from?.includes(self) ?? true);
+  const receivers = outgoing.map(({ to }) => to?.filter((id) => id !== self));
+  if (outgoing.length === 0 || receivers.every((to) => to?.length === 0)) return undefined;
+  const to = receivers.some((ids) => ids === undefined) ? [] : [...new Set(receivers.flatMap((ids) => ids ?? []))];
+  const { message, nth } = 'message' in fault ? fault : {};
+  const how = [...valuesOf(fault), ...(message === undefined ? [] : [message]), ...(nth === undefined ? [] : [`number ${nth}`])].join(' ');
+  return { verb: fault.verb, to, how: how.slice(0, 256), lasts: 'lasts' in fault ? (fault.lasts ?? null) : null };
 }

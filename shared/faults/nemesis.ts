@@ -1,7 +1,4 @@
-/**
- * A nemesis: misfortunes drawn from a seed, so that the number is all one needs to see them again, in any world. Every one of them has an
- * end, and all is healed by the end of the plan.
- */
+/** The nemesis generates random faults from a seed. The same seed gives the same faults in every runtime. Every fault ends by the end of the plan. */
 
 import type { ClockFault } from '../clocks/oscillator.ts';
 import { log } from '../maths.ts';
@@ -11,34 +8,34 @@ import type { Deed } from './deeds.ts';
 
 export interface Plan {
   readonly seed: number;
-  /** Whom it may befall; devices and ledgers too. */
+  /** The possible targets, including devices and ledgers. */
   readonly nodes: readonly string[];
   readonly from: Duration;
   readonly until: Duration;
-  /** All of them, where nothing is said. */
+  /** Default: all kinds. */
   readonly kinds?: readonly Misfortune[] | undefined;
 }
 
 export type Misfortunes = readonly ({ readonly at: Duration } & Deed<string>)[];
 
-/** Chance, and what it is told of the cluster. */
-interface Draw {
+/** The inputs for generating one fault. `one` and `other` are randomly chosen nodes. */
+interface GeneratorInput {
   readonly random: Random;
   readonly nodes: readonly string[];
   readonly one: string;
   readonly other: string;
-  /** A time for it to last: half of them are short, and may go unnoticed. */
+  /** The fault's duration. Half of the durations are short, so that the fault may go undetected. */
   readonly lasts: Duration;
-  /** Long enough for several rounds of Berkeley's, where the plan has so much time. */
+  /** A duration that covers several Berkeley rounds, if the plan has that much time left. */
   readonly rounds: Duration;
 }
 
-function sides({ random, nodes, one, other }: Draw): readonly (readonly string[])[] {
+function randomSides({ random, nodes, one, other }: GeneratorInput): readonly (readonly string[])[] {
   const first = nodes.filter((name) => name === one || (name !== other && random() < 0.5));
   return [first, nodes.filter((name) => !first.includes(name))];
 }
 
-function clockFault(random: Random): ClockFault {
+function randomClockFault(random: Random): ClockFault {
   const by = microseconds(between(random, -500_000, 500_000));
   return pick<ClockFault>(random, [
     { fault: 'step', by },
@@ -51,19 +48,25 @@ function clockFault(random: Random): ClockFault {
   ]);
 }
 
-const hundredth = (random: Random, least: number, most: number): number => Math.round(100 * between(random, least, most)) / 100;
+const randomProbability = (random: Random, min: number, max: number): number => Math.round(100 * between(random, min, max)) / 100;
 
-const drawn = {
+const generators = {
   crash: ({ one, lasts }) => ({ verb: 'kill', node: one, lasts }),
   amnesia: ({ one, lasts }) => ({ verb: 'wipe', node: one, lasts }),
   pause: ({ one, lasts }) => ({ verb: 'pause', node: one, lasts }),
   stall: ({ one, lasts }) => ({ verb: 'stall', node: one, lasts }),
   slow: ({ one, lasts, random }) => ({ verb: 'slow', node: one, factor: Math.round(between(random, 2, 10)), lasts }),
-  partition: (draw) => ({ verb: 'partition', sides: sides(draw), lasts: draw.lasts }),
-  'one-way': (draw) => ({ verb: 'partition', sides: sides(draw), oneWay: true, lasts: draw.lasts }),
+  partition: (input) => ({ verb: 'partition', sides: randomSides(input), lasts: input.lasts }),
+  'one-way': (input) => ({ verb: 'partition', sides: randomSides(input), oneWay: true, lasts: input.lasts }),
   link: ({ one, other, lasts }) => ({ verb: 'partition', sides: [[one], [other]], lasts }),
-  loss: ({ random, lasts }) => ({ verb: 'lose', links: {}, probability: hundredth(random, 0.01, 0.3), lasts }),
-  burst: ({ random, lasts }) => ({ verb: 'burst', links: {}, begins: hundredth(random, 0.01, 0.1), ends: hundredth(random, 0.1, 0.5), lasts }),
+  loss: ({ random, lasts }) => ({ verb: 'lose', links: {}, probability: randomProbability(random, 0.01, 0.3), lasts }),
+  burst: ({ random, lasts }) => ({
+    verb: 'burst',
+    links: {},
+    begins: randomProbability(random, 0.01, 0.1),
+    ends: randomProbability(random, 0.1, 0.5),
+    lasts,
+  }),
   delay: ({ one, lasts, random }) => ({
     verb: 'delay',
     links: { from: [one], both: true },
@@ -74,42 +77,42 @@ const drawn = {
     ] as const),
     lasts,
   }),
-  duplicate: ({ random, lasts }) => ({ verb: 'duplicate', links: {}, probability: hundredth(random, 0.05, 0.5), lasts }),
-  reorder: ({ random, lasts }) => ({ verb: 'reorder', links: {}, probability: hundredth(random, 0.05, 0.5), lasts }),
-  corrupt: ({ random, lasts, one }) => ({ verb: 'corrupt', links: { from: [one] }, probability: hundredth(random, 0.01, 0.2), lasts }),
+  duplicate: ({ random, lasts }) => ({ verb: 'duplicate', links: {}, probability: randomProbability(random, 0.05, 0.5), lasts }),
+  reorder: ({ random, lasts }) => ({ verb: 'reorder', links: {}, probability: randomProbability(random, 0.05, 0.5), lasts }),
+  corrupt: ({ random, lasts, one }) => ({ verb: 'corrupt', links: { from: [one] }, probability: randomProbability(random, 0.01, 0.2), lasts }),
   hold: ({ one, lasts }) => ({ verb: 'hold', links: { from: [one], both: true }, lasts }),
   break: ({ one }) => ({ verb: 'break', links: { from: [one], both: true } }),
   clock: ({ one, lasts, random }) => {
-    const fault = clockFault(random);
-    // A clock that has jumped stays where it is.
+    const fault = randomClockFault(random);
+    // A step or a bit flip is permanent, so it has no duration.
     return { verb: 'clock', node: one, fault, ...(fault.fault === 'step' || fault.fault === 'flip' ? {} : { lasts }) };
   },
   lie: ({ one, other, rounds, random }) => {
     const lie = { verb: 'lie', node: one, by: milliseconds(Math.round(between(random, -900, 900))), lasts: rounds } as const;
     return random() < 0.5 ? lie : { ...lie, to: [other] };
   },
-} as const satisfies Readonly<Record<string, (draw: Draw) => Deed<string>>>;
+} as const satisfies Readonly<Record<string, (input: GeneratorInput) => Deed<string>>>;
 
-export type Misfortune = keyof typeof drawn;
-export const misfortunes = Object.keys(drawn) as readonly Misfortune[];
+export type Misfortune = keyof typeof generators;
+export const misfortunes = Object.keys(generators) as readonly Misfortune[];
 
-/** From one to the next, in the mean. */
-const gap = seconds(2.5);
-const longest = seconds(4);
+/** The mean time between two faults. */
+const meanGap = seconds(2.5);
+const maxDuration = seconds(4);
 
 export function nemesis({ seed, nodes, from, until, kinds = misfortunes }: Plan): Misfortunes {
   const random = stream(seed, 'nemesis');
   const plan: ({ readonly at: Duration } & Deed<string>)[] = [];
-  for (let at = sum(from, waited(random)); at < until; at = sum(at, waited(random))) {
+  for (let at = sum(from, randomGap(random)); at < until; at = sum(at, randomGap(random))) {
     const one = pick(random, nodes);
     const other = pick(random, nodes.length > 1 ? nodes.filter((name) => name !== one) : nodes);
-    const most = shortest(random() < 0.5 ? seconds(1.2) : longest, minus(until, at));
-    const lasts = milliseconds(Math.max(1, Math.round(between(random, 0, most / 1_000))));
+    const max = shortest(random() < 0.5 ? seconds(1.2) : maxDuration, minus(until, at));
+    const lasts = milliseconds(Math.max(1, Math.round(between(random, 0, max / 1_000))));
     const rounds = milliseconds(Math.max(1, Math.round(shortest(seconds(9), minus(until, at)) / 1_000)));
-    const deed: Deed<string> = drawn[pick(random, kinds)]({ random, nodes, one, other, lasts, rounds });
-    plan.push({ at: milliseconds(Math.round(at / 1_000)), ...deed });
+    const fault: Deed<string> = generators[pick(random, kinds)]({ random, nodes, one, other, lasts, rounds });
+    plan.push({ at: milliseconds(Math.round(at / 1_000)), ...fault });
   }
   return plan;
 }
 
-const waited = (random: Random): Duration => microseconds(-gap * log(1 - random()));
+const randomGap = (random: Random): Duration => microseconds(-meanGap * log(1 - random()));

@@ -1,7 +1,6 @@
 /**
- * Deeds to nodes and to their raw clocks in writing: the verb, the node, values, and how long where that can be said:
- * `pause kmc 3s`, `slow mit 4 30s`, `step kmc -20ms`, `freeze sols 5s`, `lie kmc 500ms mobile 30s`. A clock that wanders does so in the same way
- * again where its chance is told as well: `wander kmc 5ppm 10s seed=7`.
+ * Parses and formats faults of nodes and their raw clocks: a command, the node, values and, for some commands, a duration. Examples: `pause kmc 3s`,
+ * `slow mit 4 30s`, `step kmc -20ms`, `freeze sols 5s`, `lie kmc 500ms mobile 30s`. A seed makes `wander` reproducible: `wander kmc 5ppm 10s seed=7`.
  */
 import type { ClockFault } from '../clocks/oscillator.ts';
 import { type Duration, type Ppm, parseDuration, ppm, seconds } from '../time.ts';
@@ -36,38 +35,39 @@ export type NodeVerb = keyof typeof syntax;
 export const nodeVerbs = Object.keys(syntax) as readonly NodeVerb[];
 export const isNodeVerb = (verb: string): verb is NodeVerb => Object.hasOwn(syntax, verb);
 
-/** A clock that is off by more than this is no lesson any more. */
-const furthest = seconds(3_600);
-const fastest = 100_000;
-const slowest = 100;
+/** A larger clock offset would teach nothing new. */
+const maxOffset = seconds(3_600);
+const maxRatePpm = 100_000;
+const maxSlowFactor = 100;
 /** 2 ** 31 microseconds are more than half an hour. */
-const highestBit = 31;
-const longestStall = seconds(60);
+const maxBit = 31;
+const maxStall = seconds(60);
 
-interface Doer<N> {
+interface TargetContext<N> {
   readonly node: N;
-  /** Who is meant by a name or an id. */
+  /** Resolves a node name or id. */
   readonly known: (text: string) => N | undefined;
-  /** From which chance a clock wanders that tells of none. */
+  /** The seed of a `wander` that gives none. */
   readonly seed: number;
 }
 
 const seedOf = (arg: string): string | undefined => /^seed=(\d{1,10})$/.exec(arg)?.[1];
 
-export function parseNodeDeed<N>(verb: NodeVerb, given: readonly string[], { node, known, seed }: Doer<N>): Parsed<NodeDeed<N>> {
-  const told = verb === 'wander' ? given.find((arg) => seedOf(arg) !== undefined) : undefined;
-  const args = given.filter((arg) => arg !== told);
+export function parseNodeDeed<N>(verb: NodeVerb, rawArgs: readonly string[], { node, known, seed }: TargetContext<N>): Parsed<NodeDeed<N>> {
+  const seedArgument = verb === 'wander' ? rawArgs.find((arg) => seedOf(arg) !== undefined) : undefined;
+  const args = rawArgs.filter((arg) => arg !== seedArgument);
   const surplus = verb === 'lie' ? undefined : args[syntax[verb].match(/\S+/g)?.length ?? 0];
-  if (surplus !== undefined) return no(`${verb} does not know what to do with "${surplus}": write ${verb} NODE ${syntax[verb]}`.trim());
+  if (surplus !== undefined) return no(`${verb} has an unexpected argument "${surplus}": write ${verb} NODE ${syntax[verb]}`.trim());
   const [first, ...rest] = args;
-  const needs = (wanted: string, cause = ''): Parsed<never> => no(`${verb} needs ${wanted}; found ${first ?? 'nothing'}${cause}`);
-  const needsOffset = (): Parsed<never> => needs('a duration such as 500ms or -2s, at most an hour', causeOf(first ?? ''));
-  const lasting = (text: string | undefined, deed: (spell: { readonly lasts?: Duration }) => NodeDeed<N>): Parsed<NodeDeed<N>> => {
+  const argumentError = (wanted: string, cause = ''): Parsed<never> => no(`${verb} needs ${wanted}; found ${first ?? 'nothing'}${cause}`);
+  const offsetError = (): Parsed<never> => argumentError('a duration such as 500ms or -2s, at most an hour', causeOf(first ?? ''));
+  const withDuration = (text: string | undefined, action: (duration: { readonly lasts?: Duration }) => NodeDeed<N>): Parsed<NodeDeed<N>> => {
     const lasts = text === undefined ? undefined : parseDuration(text);
     if (text !== undefined && !isSpell(lasts)) return no(durationError(verb, text));
-    return { ok: true, deed: deed(lasts === undefined ? {} : { lasts }) };
+    return { ok: true, deed: action(lasts === undefined ? {} : { lasts }) };
   };
-  const clock = (fault: ClockFault, lasts?: string): Parsed<NodeDeed<N>> => lasting(lasts, (spell) => ({ verb: 'clock', node, fault, ...spell }));
+  const clockAction = (fault: ClockFault, lasts?: string): Parsed<NodeDeed<N>> =>
+    withDuration(lasts, (duration) => ({ verb: 'clock', node, fault, ...duration }));
   switch (verb) {
     case 'restart':
     case 'resume':
@@ -77,82 +77,87 @@ export function parseNodeDeed<N>(verb: NodeVerb, given: readonly string[], { nod
     case 'kill':
     case 'wipe':
     case 'pause':
-      return lasting(first, (spell) => ({ verb, node, ...spell }));
+      return withDuration(first, (duration) => ({ verb, node, ...duration }));
     case 'stall': {
       const lasts = first === undefined ? undefined : parseDuration(first);
-      return lasts === undefined || lasts <= 0 || lasts > longestStall
-        ? needs('a time such as 3s, at most a minute', causeOf(first ?? ''))
+      return lasts === undefined || lasts <= 0 || lasts > maxStall
+        ? argumentError('a duration such as 3s, at most a minute', causeOf(first ?? ''))
         : { ok: true, deed: { verb, node, lasts } };
     }
     case 'slow': {
       const factor = /^\d+(?:\.\d+)?$/.test(first ?? '') ? Number(first) : 0;
-      if (factor < 1 || factor > slowest) return needs(`a factor from 1, which is the usual speed, to ${slowest}, such as 4`);
-      return lasting(rest[0], (spell) => ({ verb, node, factor, ...spell }));
+      if (factor < 1 || factor > maxSlowFactor) return argumentError(`a factor from 1 (normal speed) to ${maxSlowFactor}, such as 4`);
+      return withDuration(rest[0], (duration) => ({ verb, node, factor, ...duration }));
     }
     case 'leap':
-      return clock({ fault: 'step', by: seconds(-1) });
+      return clockAction({ fault: 'step', by: seconds(-1) });
     case 'flip': {
       const bit = /^\d{1,2}$/.test(first ?? '') ? Number(first) : Number.NaN;
-      return bit <= highestBit ? clock({ fault: 'flip', bit }) : needs(`a bit of the clock's microseconds, 0 to ${highestBit}, such as 17`);
+      return bit <= maxBit ? clockAction({ fault: 'flip', bit }) : argumentError(`a bit of the clock's microseconds, 0 to ${maxBit}, such as 17`);
     }
     case 'freeze':
-      return clock({ fault: verb }, first);
+      return clockAction({ fault: verb }, first);
     case 'thaw':
     case 'steady':
-      return clock({ fault: verb });
+      return clockAction({ fault: verb });
     case 'step':
     case 'strobe': {
-      const by = offsetOf(first);
-      return by === undefined ? needsOffset() : clock({ fault: verb, by }, rest[0]);
+      const by = parseOffset(first);
+      return by === undefined ? offsetError() : clockAction({ fault: verb, by }, rest[0]);
     }
     case 'drift':
     case 'wander':
     case 'sine': {
-      const rate = rateOf(first);
-      if (rate === undefined) return needs(`a rate such as 200ppm or -50ppm, at most ${fastest}ppm`);
-      if (verb === 'drift') return clock({ fault: verb, rate });
-      if (verb === 'wander') return clock({ fault: verb, deviation: rate, seed: Number(seedOf(told ?? '') ?? seed) }, rest[0]);
+      const rate = parseRate(first);
+      if (rate === undefined) return argumentError(`a rate such as 200ppm or -50ppm, at most ${maxRatePpm}ppm`);
+      if (verb === 'drift') return clockAction({ fault: verb, rate });
+      if (verb === 'wander') return clockAction({ fault: verb, deviation: rate, seed: Number(seedOf(seedArgument ?? '') ?? seed) }, rest[0]);
       const period = parseDuration(rest[0] ?? '10min');
       return period === undefined || period < seconds(2)
-        ? no(`${rest[0]} is no period${causeOf(rest[0] ?? '')}: give at least 2s, such as 10min`)
-        : clock({ fault: verb, amplitude: rate, period }, rest[1]);
+        ? no(`${rest[0]} is not a valid period${causeOf(rest[0] ?? '')}: give at least 2s, such as 10min`)
+        : clockAction({ fault: verb, amplitude: rate, period }, rest[1]);
     }
     case 'lie': {
       const last = rest.at(-1);
       const lasts = last !== undefined && known(last) === undefined && parseDuration(last) !== undefined ? last : undefined;
       const named = (lasts === undefined ? rest : rest.slice(0, -1)).flatMap((names) => names.split(','));
       const unknown = named.find((name) => known(name) === undefined);
-      if (unknown !== undefined) return no(`lie can name nodes as listeners, and there is no ${unknown}`);
-      const by = offsetOf(first);
-      if (by === undefined) return needsOffset();
+      if (unknown !== undefined) return no(`the listeners of lie must be nodes, and there is no node ${unknown}`);
+      const by = parseOffset(first);
+      if (by === undefined) return offsetError();
       const to = named.map((name) => known(name) as N);
-      return lasting(lasts, (spell) => ({ verb, node, by, ...(to.length === 0 ? {} : { to }), ...spell }));
+      return withDuration(lasts, (duration) => ({ verb, node, by, ...(to.length === 0 ? {} : { to }), ...duration }));
     }
   }
 }
 
-function offsetOf(text: string | undefined): Duration | undefined {
+function parseOffset(text: string | undefined): Duration | undefined {
   const by = text === undefined ? undefined : parseDuration(text);
-  return by === undefined || Math.abs(by) > furthest ? undefined : by;
+  return by === undefined || Math.abs(by) > maxOffset ? undefined : by;
 }
 
-function rateOf(text: string | undefined): Ppm | undefined {
+function parseRate(text: string | undefined): Ppm | undefined {
   const [, number] = /^([+-]?\d+(?:\.\d+)?)(?:ppm)?$/i.exec(text ?? '') ?? [];
-  return number === undefined || Math.abs(Number(number)) > fastest ? undefined : ppm(Number(number));
+  return number === undefined || Math.abs(Number(number)) > maxRatePpm ? undefined : ppm(Number(number));
 }
 
-/** The verb and the arguments behind the node that `parseNodeDeed` reads. */
-export function nodeDeedText(deed: NodeDeed<string>): readonly [verb: NodeVerb, ...args: string[]] {
-  const spell = 'lasts' in deed && deed.lasts !== undefined ? [`${deed.lasts}us`] : [];
-  switch (deed.verb) {
+/** Formats a fault as the command name and the arguments after the node, which `parseNodeFaultArguments` reads. */
+export function nodeDeedText(action: NodeDeed<string>): readonly [verb: NodeVerb, ...args: string[]] {
+  const duration = 'lasts' in action && action.lasts !== undefined ? [`${action.lasts}us`] : [];
+  switch (action.verb) {
     case 'clock':
-      return [deed.fault.fault, ...faultArguments(deed.fault), ...spell, ...(deed.fault.fault === 'wander' ? [`seed=${deed.fault.seed}`] : [])];
+      return [
+        action.fault.fault,
+        ...faultArguments(action.fault),
+        ...duration,
+        ...(action.fault.fault === 'wander' ? [`seed=${action.fault.seed}`] : []),
+      ];
     case 'lie':
-      return [deed.verb, `${deed.by}us`, ...(deed.to ?? []), ...spell];
+      return [action.verb, `${action.by}us`, ...(action.to ?? []), ...duration];
     case 'slow':
-      return [deed.verb, `${deed.factor}`, ...spell];
+      return [action.verb, `${action.factor}`, ...duration];
     default:
-      return [deed.verb, ...spell];
+      return [action.verb, ...duration];
   }
 }
 

@@ -4,7 +4,7 @@
  */
 import { type Deed, type Ends, isLinkDeed, type LinkDeed, type NodeDeed } from './deeds.ts';
 
-/** The faults of a node that last. One command, such as `resume`, undoes all faults of a group. */
+/** The groups of node faults that have a duration. One command, such as `resume`, undoes all faults of a group. */
 export type FaultGroup = 'down' | 'pause' | 'slow' | 'freeze' | 'wobble' | 'lie';
 
 export interface Overlap {
@@ -14,11 +14,11 @@ export interface Overlap {
   readonly overrides: boolean;
 }
 
-/** The group that a deed starts a fault of, or undoes. Deeds that are over at once, such as `step`, have none. */
-export function groupOf(deed: NodeDeed<unknown>): { readonly group: FaultGroup; readonly undoes: boolean } | undefined {
-  const name = deed.verb === 'clock' ? deed.fault.fault : deed.verb;
-  if (deed.verb === 'slow') return { group: 'slow', undoes: deed.factor === 1 };
-  if (deed.verb === 'lie') return { group: 'lie', undoes: deed.by === 0 };
+/** The group of the fault that an action starts or undoes. Instantaneous faults, such as `step`, have no group. */
+export function groupOf(action: NodeDeed<unknown>): { readonly group: FaultGroup; readonly undoes: boolean } | undefined {
+  const name = action.verb === 'clock' ? action.fault.fault : action.verb;
+  if (action.verb === 'slow') return { group: 'slow', undoes: action.factor === 1 };
+  if (action.verb === 'lie') return { group: 'lie', undoes: action.by === 0 };
   const found = groups.find(([, starts, undo]) => starts.includes(name) || name === undo);
   return found && { group: found[0], undoes: name === found[2] };
 }
@@ -30,19 +30,19 @@ const groups: readonly (readonly [group: FaultGroup, starts: readonly string[], 
   ['wobble', ['strobe', 'wander', 'sine'], 'steady'],
 ];
 
-export function overlapOf<N>(deed: Deed<N>): Overlap {
-  if (isLinkDeed<N>(deed)) return linkOverlap(deed);
-  const group = groupOf(deed)?.group;
-  return { key: group === undefined || group === 'lie' ? undefined : `${group} ${deed.node}`, overrides: group === 'slow' || group === 'wobble' };
+export function overlapOf<N>(action: Deed<N>): Overlap {
+  if (isLinkDeed<N>(action)) return linkOverlap(action);
+  const group = groupOf(action)?.group;
+  return { key: group === undefined || group === 'lie' ? undefined : `${group} ${action.node}`, overrides: group === 'slow' || group === 'wobble' };
 }
 
-function linkOverlap<N>(deed: LinkDeed<N>): Overlap {
-  if (deed.verb === 'partition') {
-    const sides = deed.sides.map(sideKey);
-    return { key: `partition ${deed.oneWay === true ? sides.join(':') : sides.toSorted().join('/')}`, overrides: false };
+function linkOverlap<N>(action: LinkDeed<N>): Overlap {
+  if (action.verb === 'partition') {
+    const sides = action.sides.map(sideKey);
+    return { key: `partition ${action.oneWay === true ? sides.join(':') : sides.toSorted().join('/')}`, overrides: false };
   }
-  if (deed.verb === 'heal' || deed.verb === 'break' || deed.nth !== undefined) return { key: undefined, overrides: false };
-  return { key: `${deed.verb} ${linksKey(deed.links)} ${deed.message ?? ''}`, overrides: deed.verb !== 'hold' };
+  if (action.verb === 'heal' || action.verb === 'break' || action.nth !== undefined) return { key: undefined, overrides: false };
+  return { key: `${action.verb} ${linksKey(action.links)} ${action.message ?? ''}`, overrides: action.verb !== 'hold' };
 }
 
 const sideKey = (side: readonly unknown[] | undefined): string => side?.map(String).toSorted().join() ?? '*';
@@ -67,6 +67,6 @@ export const overriderOf = <F extends ActiveFault>(faults: readonly F[], fault: 
   return newest === fault ? undefined : newest;
 };
 
-/** When a deed that begins at `now` ends. */
-export const endTime = (deed: Deed<unknown>, now: number): number =>
-  'lasts' in deed && deed.lasts !== undefined ? now + deed.lasts : Number.POSITIVE_INFINITY;
+/** The end time of a fault that starts at `now`. */
+export const endTime = (action: Deed<unknown>, now: number): number =>
+  'lasts' in action && action.lasts !== undefined ? now + action.lasts : Number.POSITIVE_INFINITY;

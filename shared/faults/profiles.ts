@@ -1,9 +1,8 @@
 /**
- * What it is like to be a phone or a laptop: the links of a node, and how it sleeps and wakes, as a plan that can be loosed on any node.
+ * Device profiles: fault schedules that give any node the links and the sleep pattern of a phone or a laptop.
  *
- * A phone on 3G has round trips of 100 to 300 ms with a heavy tail, and bursts of losses where it goes from cell to cell; its screen is off
- * most of the time, and then its processes stand still. A laptop has WiFi: quick, now and then retried, and lost for a moment on its way from
- * one access point to the next.
+ * A phone on 3G has round trips of 100 to 300 ms with a heavy tail, and loss bursts when it changes cell. Its processes are paused while its screen
+ * is off. A laptop on WiFi has fast links with occasional retries, and loses its connection briefly when it changes access point.
  */
 import { between, stream } from '../random.ts';
 import { type Duration, milliseconds, minus, seconds, shortest, sum } from '../time.ts';
@@ -19,24 +18,26 @@ export function livingAs(profile: Profile, node: string, lasts: Duration, seed: 
     return [
       { ...always, verb: 'delay', delay: { distribution: 'pareto', least: milliseconds(1), shape: 1.5 } },
       { ...always, verb: 'burst', begins: 0.005, ends: 0.2 },
-      ...moments(seed, lasts, seconds(20)).map((at) => ({ at, verb: 'hold', links, lasts: shortest(milliseconds(800), minus(lasts, at)) }) as const),
+      ...randomTimes(seed, lasts, seconds(20)).map(
+        (at) => ({ at, verb: 'hold', links, lasts: shortest(milliseconds(800), minus(lasts, at)) }) as const,
+      ),
     ];
   return [
     { ...always, verb: 'delay', delay: { distribution: 'pareto', least: milliseconds(50), shape: 2.5 } },
     { ...always, verb: 'burst', begins: 0.01, ends: 0.1 },
-    ...moments(seed, lasts, seconds(15)).map((at) => ({ at, verb: 'pause', node, lasts: shortest(seconds(6), minus(lasts, at)) }) as const),
+    ...randomTimes(seed, lasts, seconds(15)).map((at) => ({ at, verb: 'pause', node, lasts: shortest(seconds(6), minus(lasts, at)) }) as const),
   ];
 }
 
-/** Apart by `every`, more or less, and none in the last second. */
-function moments(seed: number, lasts: Duration, every: Duration): readonly Duration[] {
+/** Random times, `every` plus up to 5 s apart, and none in the last second. */
+function randomTimes(seed: number, lasts: Duration, every: Duration): readonly Duration[] {
   const random = stream(seed, 'moments');
-  const found: Duration[] = [];
+  const times: Duration[] = [];
   for (
     let at = milliseconds(Math.round(between(random, 2_000, 6_000)));
     at < lasts - seconds(1);
     at = sum(at, every, milliseconds(Math.round(between(random, 0, 5_000))))
   )
-    found.push(at);
-  return found;
+    times.push(at);
+  return times;
 }

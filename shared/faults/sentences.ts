@@ -1,102 +1,102 @@
-/** What a deed comes to, in a sentence, with the unit of every number. */
+/** Describes a fault in a sentence for the user, with the unit of every number. */
 import type { ClockFault } from '../clocks/oscillator.ts';
 import { type Duration, format } from '../time.ts';
 import type { Ends, LinkDeed, NodeDeed, Partition, Shaping } from './deeds.ts';
 import { formatDelay } from './delay.ts';
 
-export function linkSentence(deed: LinkDeed<string>): string {
-  switch (deed.verb) {
+export function linkSentence(fault: LinkDeed<string>): string {
+  switch (fault.verb) {
     case 'heal':
-      return 'every link is as it was configured';
+      return 'all links are back to their configuration';
     case 'partition':
-      return `${apart(deed)}${lasting(deed.lasts)}`;
+      return `${describePartition(fault)}${describeDuration(fault.lasts)}`;
     case 'break':
-      return `the connections ${between(deed.links)} broke: what was on its way is lost`;
+      return `the connections ${describeLinks(fault.links)} broke: messages in flight are lost`;
     case 'hold':
-      return `${what(deed)} is held back for ${span(deed.lasts)}, and then arrives at once`;
+      return `${describeTraffic(fault)} is held back for ${formatSeconds(fault.lasts)}, and then delivered at once`;
     default:
-      return `${shaped(deed)}${deed.nth === undefined ? lasting(deed.lasts) : ''}`;
+      return `${describeShaping(fault)}${fault.nth === undefined ? describeDuration(fault.lasts) : ''}`;
   }
 }
 
-function apart({ sides: [first = [], ...others], oneWay = false }: Partition<string>): string {
-  const rest = others.map(spoken).join(', and from ');
+function describePartition({ sides: [first = [], ...others], oneWay = false }: Partition<string>): string {
+  const rest = others.map(listNodes).join(', and from ');
   return oneWay
-    ? `what is said from ${spoken(first)} to ${rest} is cut`
-    : `${spoken(first)} ${first.length === 1 ? 'is' : 'are'} cut off from ${rest}`;
+    ? `traffic from ${listNodes(first)} to ${rest} is cut`
+    : `${listNodes(first)} ${first.length === 1 ? 'is' : 'are'} cut off from ${rest}`;
 }
 
-function shaped(deed: Exclude<Shaping<string>, { verb: 'hold' }>): string {
-  const those = what(deed);
-  switch (deed.verb) {
+function describeShaping(fault: Exclude<Shaping<string>, { verb: 'hold' }>): string {
+  const traffic = describeTraffic(fault);
+  switch (fault.verb) {
     case 'delay':
-      return `${those} takes ${formatDelay(deed.delay)}`;
+      return `${traffic} is delayed by ${formatDelay(fault.delay)}`;
     case 'burst':
-      return `${those} is lost in bursts: one message in ${one(deed.begins)} begins one, which lasts for ${one(deed.ends)}`;
+      return `${traffic} is lost in bursts: one message in ${formatReciprocal(fault.begins)} starts a burst, and the mean burst length is ${formatReciprocal(fault.ends)}`;
     default:
-      return `${deed.probability === 1 && deed.nth !== undefined ? '' : `${percent(deed.probability)} of `}${those} ${fate[deed.verb]}`;
+      return `${fault.probability === 1 && fault.nth !== undefined ? '' : `${formatPercent(fault.probability)} of `}${traffic} ${effects[fault.verb]}`;
   }
 }
 
-const fate = {
+const effects = {
   lose: 'is lost',
   duplicate: 'arrives twice',
-  reorder: 'takes up to 100 ms longer, and is overtaken',
-  corrupt: 'is corrupted on its way, and refused',
+  reorder: 'is reordered by an extra delay of up to 100 ms',
+  corrupt: 'is corrupted, and the receiver rejects it',
 } as const;
 
-function what({ links, message, nth }: Pick<Shaping<string>, 'links' | 'message' | 'nth'>): string {
-  if (message === undefined) return `what is said ${between(links)}`;
+function describeTraffic({ links, message, nth }: Pick<Shaping<string>, 'links' | 'message' | 'nth'>): string {
+  if (message === undefined) return `traffic ${describeLinks(links)}`;
   return nth === undefined
-    ? `every ${message} ${between(links)}`
-    : `${nth === 1 ? 'the next' : `number ${nth} of the next`} ${message} ${between(links)}`;
+    ? `every ${message} ${describeLinks(links)}`
+    : `${nth === 1 ? 'the next' : `number ${nth} of the next`} ${message} ${describeLinks(links)}`;
 }
 
-function between({ from, to, both = false }: Ends<string>): string {
+function describeLinks({ from, to, both = false }: Ends<string>): string {
   if (from === undefined && to === undefined) return 'between all nodes';
-  return `${both ? 'between' : 'from'} ${spoken(from)} ${both ? 'and' : 'to'} ${spoken(to)}`;
+  return `${both ? 'between' : 'from'} ${listNodes(from)} ${both ? 'and' : 'to'} ${listNodes(to)}`;
 }
 
-const lasting = (lasts: Duration | undefined): string => `, for ${lasts === undefined ? 'ten minutes at most' : span(lasts)}`;
-const span = (lasts: Duration): string => `${lasts / 1e6} s`;
-const percent = (share: number): string => `${Math.round(share * 1e4) / 100} %`;
+const describeDuration = (lasts: Duration | undefined): string => `, for ${lasts === undefined ? 'ten minutes at most' : formatSeconds(lasts)}`;
+const formatSeconds = (lasts: Duration): string => `${lasts / 1e6} s`;
+const formatPercent = (share: number): string => `${Math.round(share * 1e4) / 100} %`;
 /** `50` for a probability of 0.02. */
-const one = (probability: number): string => (probability === 0 ? 'infinitely many' : `${Math.round(10 / probability) / 10}`);
-const spoken = (side: readonly string[] | undefined): string =>
-  side === undefined ? 'everybody' : [side.slice(0, -1).join(', '), side.at(-1)].filter((part) => part !== '').join(' and ');
+const formatReciprocal = (probability: number): string => (probability === 0 ? 'infinitely many' : `${Math.round(10 / probability) / 10}`);
+const listNodes = (side: readonly string[] | undefined): string =>
+  side === undefined ? 'all nodes' : [side.slice(0, -1).join(', '), side.at(-1)].filter((part) => part !== '').join(' and ');
 
-/** What is done to a node, without its name. */
-export function nodeSentence(deed: NodeDeed<string>): string {
-  const spell = 'lasts' in deed && deed.lasts !== undefined && deed.verb !== 'stall' ? `, for ${span(deed.lasts)}` : '';
-  switch (deed.verb) {
+/** Describes a node fault. The caller puts the node's name in front. */
+export function nodeSentence(fault: NodeDeed<string>): string {
+  const duration = 'lasts' in fault && fault.lasts !== undefined && fault.verb !== 'stall' ? `, for ${formatSeconds(fault.lasts)}` : '';
+  switch (fault.verb) {
     case 'kill':
-      return `is killed${spell}`;
+      return `is killed${duration}`;
     case 'wipe':
-      return `is killed, and its disk is lost${spell}`;
+      return `is killed, and its disk is lost${duration}`;
     case 'restart':
       return 'runs again';
     case 'pause':
-      return `is paused${spell}`;
+      return `is paused${duration}`;
     case 'resume':
-      return 'goes on';
+      return 'resumes';
     case 'crash':
-      return 'ends itself';
+      return 'crashes';
     case 'stop':
-      return 'left in good order';
+      return 'stopped gracefully';
     case 'stall':
-      return `stands still for ${span(deed.lasts)}`;
+      return `stalls for ${formatSeconds(fault.lasts)}`;
     case 'slow':
-      return deed.factor === 1 ? 'runs at its usual speed' : `runs ${deed.factor} times slower${spell || ', for ten minutes at most'}`;
+      return fault.factor === 1 ? 'runs at normal speed' : `runs ${fault.factor} times slower${duration || ', for ten minutes at most'}`;
     case 'lie':
-      return deed.by === 0 ? 'tells the truth' : `tells ${spokenTo(deed.to)}a clock that is ahead by ${format(deed.by)}`;
+      return fault.by === 0 ? 'reports its real clock' : `sends ${listReceivers(fault.to)}a clock reading that is ahead by ${format(fault.by)}`;
     case 'clock':
-      return `${clockSentence(deed.fault)}${spell}`;
+      return `${describeClockFault(fault.fault)}${duration}`;
   }
 }
 
-const spokenTo = (to: readonly string[] | undefined): string => (to === undefined ? '' : `${spoken(to)} `);
+const listReceivers = (to: readonly string[] | undefined): string => (to === undefined ? '' : `${listNodes(to)} `);
 
-function clockSentence(fault: ClockFault): string {
+function describeClockFault(fault: ClockFault): string {
   switch (fault.fault) {
     case 'step':
       return `its raw clock jumped by ${format(fault.by)}`;
@@ -105,13 +105,13 @@ function clockSentence(fault: ClockFault): string {
     case 'drift':
       return `its raw clock drifts by ${fault.rate} ppm`;
     case 'wander':
-      return `the rate of its raw clock wanders by ${fault.deviation} ppm a second`;
+      return `the rate of its raw clock wanders by ${fault.deviation} ppm per second`;
     case 'sine':
-      return `the rate of its raw clock swings by ${fault.amplitude} ppm, once in ${span(fault.period)}`;
+      return `the rate of its raw clock oscillates by ${fault.amplitude} ppm, with a period of ${formatSeconds(fault.period)}`;
     case 'flip':
-      return `bit ${fault.bit} of its raw clock was turned over, a jump of ${format((2 ** fault.bit) as Duration).slice(1)}`;
+      return `bit ${fault.bit} of its raw clock was flipped, a jump of ${format((2 ** fault.bit) as Duration).slice(1)}`;
     case 'freeze':
-      return 'its raw clock stands still';
+      return 'its raw clock is frozen';
     case 'thaw':
       return 'its raw clock runs again';
     case 'steady':

@@ -1,16 +1,16 @@
-/** Splits a command into words. Spaces that people put inside one value, as in `6 s` or `kmc, mit / sols`, do not split it. */
+/** Splits a command into words. A space inside one value, as in `6 s` or `kmc, mit / sols`, does not split the value. */
 import { isTimeUnit } from '../time.ts';
 
 const endsInNumber = /(?:^|[:=])[+\-−–]?[\d.,]*\d$/;
 const startsWithUnit = (word: string): boolean => isTimeUnit(word.split(':')[0] ?? '') || /^ppm$/i.test(word);
 
-/** `isNode` keeps a node that is named like a unit, such as `h`, apart from an id before it in the listeners of `lie`. */
+/** `isNode` is for the receivers of `lie`: it prevents a node id and a node named like a unit, such as `1 h`, from being joined into a duration. */
 export function joinWords(parts: readonly string[], isNode: (word: string) => boolean = () => false): readonly string[] {
   const words: string[] = [];
   for (const part of parts.flatMap((text) => text.split(/\s+/)).filter((text) => text !== '')) {
     const last = words.at(-1) ?? '';
-    const isListener = words.length > 3 && words[0]?.toLowerCase() === 'lie' && isNode(last) && isNode(part);
-    const continues = /[,/:>=]$/.test(last) || /^[,/:>=]/.test(part) || (endsInNumber.test(last) && startsWithUnit(part) && !isListener);
+    const isReceiver = words.length > 3 && words[0]?.toLowerCase() === 'lie' && isNode(last) && isNode(part);
+    const continues = /[,/:>=]$/.test(last) || /^[,/:>=]/.test(part) || (endsInNumber.test(last) && startsWithUnit(part) && !isReceiver);
     if (continues && words.length > 0 && !part.startsWith('--')) words[words.length - 1] = last + part;
     else words.push(part);
   }
@@ -19,12 +19,12 @@ export function joinWords(parts: readonly string[], isNode: (word: string) => bo
 
 export interface SplitWords {
   readonly args: readonly string[];
-  /** By name without the dashes. An option that takes no value has the empty string. */
+  /** Keyed by name without the dashes. The value of a flag is the empty string. */
   readonly options: ReadonlyMap<string, string>;
 }
 
 /** Separates `--name value` and `--name=value` from the arguments, or returns an error message. */
-export function splitOptions(verb: string, words: readonly string[], allowed: readonly string[]): SplitWords | string {
+export function splitOptions(commandName: string, words: readonly string[], allowed: readonly string[]): SplitWords | string {
   const args: string[] = [];
   const options = new Map<string, string>();
   for (let i = 0; i < words.length; i++) {
@@ -36,7 +36,7 @@ export function splitOptions(verb: string, words: readonly string[], allowed: re
     }
     const name = typed.toLowerCase();
     if (!allowed.includes(name))
-      return `${verb} has no option --${typed}: it takes ${allowed.length === 0 ? 'none' : allowed.map((one) => `--${one}`).join(', ')}`;
+      return `${commandName} has no option --${typed}: it takes ${allowed.length === 0 ? 'none' : allowed.map((one) => `--${one}`).join(', ')}`;
     if (options.has(name)) return `--${name} is given twice`;
     if (name === 'one-way' && inline !== undefined) return `--one-way takes no value, found ${inline}`;
     const value = name === 'one-way' ? '' : (inline ?? words[++i]);

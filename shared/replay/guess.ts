@@ -7,7 +7,7 @@ import type { NodeId } from '../protocol.ts';
 import type { Scenario, ScenarioNode } from '../scenario/scenario.ts';
 import { none, ppm } from '../time.ts';
 
-/** `history` is in the order of true time. */
+/** `history` must be ordered by true time. */
 export function guessScenario(history: readonly HistoryEvent[]): Scenario {
   const firstSwitch = history.findIndex(({ kind }) => kind === 'node.switched');
   const kinds = kindsIn(firstSwitch === -1 ? history : history.slice(0, firstSwitch));
@@ -15,12 +15,12 @@ export function guessScenario(history: readonly HistoryEvent[]): Scenario {
   const isVote = (kind: string): boolean => isElectionKind(kind) && aboutKind(kind)?.purposes[kind] === undefined;
   const mode = kinds.has('election.lease') || [...kinds].some(isVote) ? 'safe' : 'classic';
   const lock = lockNames.find((name) => kindsOf(name).some((kind) => kinds.has(kind)));
-  const elects = history.some(({ kind }) => kind === 'election.elected');
+  const hasElection = history.some(({ kind }) => kind === 'election.elected');
   return {
     ...unnamedScenario,
     nodes: nodesIn(history),
     clock: kinds.has('berkeley.poll') ? 'berkeley' : 'cristian',
-    ...(elects ? { election: { mode, ...(algorithm && { algorithm }) } } : {}),
+    ...(hasElection ? { election: { mode, ...(algorithm && { algorithm }) } } : {}),
     ...(lock === undefined ? {} : { mutex: { algorithm: lock } }),
     fencing: !history.some((event) => event.kind === 'ledger.accepted' && event.stale === true),
   };
@@ -28,7 +28,7 @@ export function guessScenario(history: readonly HistoryEvent[]): Scenario {
 
 export const unnamedScenario: Scenario = {
   name: 'history',
-  title: 'A history that was recorded.',
+  title: 'A recorded history.',
   seed: 0,
   nodes: [],
   clock: 'berkeley',
@@ -43,7 +43,7 @@ export const unnamedScenario: Scenario = {
 const kindsIn = (history: readonly HistoryEvent[]): ReadonlySet<string> =>
   new Set(history.map((event) => ('message' in event && typeof event.message === 'object' ? event.message.kind : event.kind)));
 
-/** Devices and the ledger have ids from here on, unless a scenario says otherwise. */
+/** By default, the ids of devices and the ledger start here. */
 const firstDeviceId = 101;
 
 /** A node whose start is not in the history is named after its id. */

@@ -1,6 +1,6 @@
 /**
- * Events that the checkers need and that a recorded history may lack. A killed process cannot record its own stop, and a history that begins
- * in the middle of a run has no starts. All histories here are in the order of true time.
+ * Infers events that the checkers need and that a recorded history may lack. A killed process cannot record its own stop, and a history that begins
+ * in the middle of a run has no starts. All histories here are ordered by true time.
  */
 import type { Switch } from '../formats/run-record.ts';
 import type { Happening, HistoryEvent } from '../history.ts';
@@ -13,12 +13,12 @@ interface NamedNode {
   readonly role: string;
 }
 
-/** An event with the stamps of another one. */
-function beside({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid }: HistoryEvent, happening: Happening): HistoryEvent {
-  return { seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, ...happening };
+/** Creates an event with the node and timestamps of another event. */
+function withStampsOf({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid }: HistoryEvent, payload: Happening): HistoryEvent {
+  return { seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, ...payload };
 }
 
-/** The nodes that the console had stopped hearing by the end of the history. */
+/** The nodes from which the console no longer received frames at the end of the history. */
 export function silentNodes(history: readonly HistoryEvent[]): ReadonlySet<number> {
   const silent = new Set<number>();
   for (const { node, kind } of history as readonly { readonly node: number; readonly kind: string }[]) {
@@ -28,13 +28,13 @@ export function silentNodes(history: readonly HistoryEvent[]): ReadonlySet<numbe
   return silent;
 }
 
-/** Adds a crash after the last event of each incarnation that a later one follows, and of each node that is `down` in the end. */
+/** Adds a crash after the last event of each incarnation that has a successor, and of each node in `down`. */
 export function addStops(history: readonly HistoryEvent[], down: ReadonlySet<number>): readonly HistoryEvent[] {
   const newest = new Map(history.map(({ node, incarnation }) => [node, incarnation]));
   const last = new Set(new Map(history.map((event) => [`${event.node}/${event.incarnation}`, event])).values());
   return history.flatMap((event) => {
     const isOver = last.has(event) && event.kind !== 'node.stopped' && (newest.get(event.node) !== event.incarnation || down.has(event.node));
-    return isOver ? [event, beside(event, { kind: 'node.stopped', how: 'crashed' })] : [event];
+    return isOver ? [event, withStampsOf(event, { kind: 'node.stopped', how: 'crashed' })] : [event];
   });
 }
 
@@ -49,22 +49,22 @@ export function beginsAtStart(history: readonly HistoryEvent[], nodes: readonly 
 }
 
 /**
- * Adds, at the time of the first event, the state of each node that was already running: its start, the algorithms of the last of
- * `switches` before that time, and the leader that its first clock line names.
+ * Adds, at the time of the first event, the state of each node that was already running: its start, the algorithms of the last of `switches` before
+ * that time, and the leader named in its first clock segment.
  */
 export function addStarts(history: readonly HistoryEvent[], nodes: readonly NamedNode[], switches: readonly Switch[] = []): readonly HistoryEvent[] {
   const trueUs = history[0]?.trueUs ?? (0 as TrueTime);
   const first = firstEvents(history);
   const switched = switches.findLast((one) => one.trueUs < trueUs);
   const added = nodes.flatMap(({ id, name, role }) => {
-    const own = first.get(id);
-    if (own === undefined || own.kind === 'node.started') return [];
-    const happenings: readonly Happening[] = [
+    const firstEvent = first.get(id);
+    if (firstEvent === undefined || firstEvent.kind === 'node.started') return [];
+    const payloads: readonly Happening[] = [
       { kind: 'node.started', name, role },
       ...(switched !== undefined && role === 'member' ? switchEvents(switched) : []),
-      ...firstLeader(history, own.node),
+      ...firstLeader(history, firstEvent.node),
     ];
-    return happenings.map((happening) => ({ ...beside(own, happening), seq: 0, trueUs }));
+    return payloads.map((payload) => ({ ...withStampsOf(firstEvent, payload), seq: 0, trueUs }));
   });
   return added.length === 0 ? history : [...added, ...history];
 }

@@ -17,36 +17,36 @@ export interface Replay {
   readonly run: Run;
   /** Whether the run has a scenario's expectations. Without them, only `bug` and `inconclusive` fail it. */
   readonly hasExpectations: boolean;
-  /** Why events may be missing or out of order. This concerns every invariant. */
+  /** Reasons why events may be missing or out of order. They affect every invariant. */
   readonly caveats: readonly string[];
-  /** Why the settings are not known. This concerns the invariants that depend on them. */
+  /** The reason why the settings are unknown. It affects the invariants that depend on them. */
   readonly unknownSettings: string | undefined;
 }
 
 /** These invariants read no setting and no field that version 1 lacks. */
 const independentOfSettings: readonly string[] = ['clock.monotonic', 'election.one-per-term', 'election.term-order', 'election.no-stale-command'];
 
-const beginsLate = 'the history does not include the start of every node';
+const missingStartCaveat = 'the history does not include the start of every node';
 
 /** `given` replaces the scenario that the file records. */
 export function replayOf(file: HistoryFile, given?: Scenario): Replay {
   const { run: record } = file;
   const sorted = inTimeOrder(file.events);
   const recorded = sorted.filter(({ kind }) => !isNote(kind));
-  const own = record === undefined ? guessScenario(sorted) : recordedScenario(record);
-  const history = addStarts(addStops(recorded, silentNodes(sorted)), own.nodes, record?.switches);
+  const fileScenario = record === undefined ? guessScenario(sorted) : recordedScenario(record);
+  const history = addStarts(addStops(recorded, silentNodes(sorted)), fileScenario.nodes, record?.switches);
   const from = (record?.fromUs ?? sorted[0]?.trueUs ?? 0) as TrueTime;
   const span = elapsed(from, (record?.untilUs ?? sorted.at(-1)?.trueUs ?? from) as TrueTime);
   const jitter = (record?.scenario?.jitterUs ?? none) as Duration;
   return {
-    run: { scenario: { ...(given ?? own), span }, history, from, epoch: 0, jitter },
+    run: { scenario: { ...(given ?? fileScenario), span }, history, from, epoch: 0, jitter },
     hasExpectations: given !== undefined || record?.scenario !== undefined,
-    caveats: [...new Set([...(record?.caveats ?? []), ...(beginsAtStart(recorded, own.nodes) ? [] : [beginsLate])])],
-    unknownSettings: whySettingsAreUnknown(file, given),
+    caveats: [...new Set([...(record?.caveats ?? []), ...(beginsAtStart(recorded, fileScenario.nodes) ? [] : [missingStartCaveat])])],
+    unknownSettings: explainUnknownSettings(file, given),
   };
 }
 
-function whySettingsAreUnknown({ version }: HistoryFile, given: Scenario | undefined): string | undefined {
+function explainUnknownSettings({ version }: HistoryFile, given: Scenario | undefined): string | undefined {
   if (version === 1) return 'a version 1 history records neither its configuration nor every field that this check reads';
   if (version === 2 && given === undefined) return 'a version 2 history does not record its configuration (replay --of SCENARIO supplies it)';
   return undefined;

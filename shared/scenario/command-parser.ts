@@ -36,7 +36,7 @@ export type FaultPlan = { readonly seed: number; readonly lasts?: Duration } & (
   | { readonly verb: 'profile'; readonly profile: Profile; readonly node: string }
 );
 
-/** Nodes are given by their own names, however the text spelled them. */
+/** Nodes are given by their configured names, even if the text used an id or another letter case. */
 export type ClusterCommand = Action | FaultPlan;
 
 export type ParsedCommand = { readonly ok: true; readonly command: ClusterCommand } | { readonly ok: false; readonly error: string };
@@ -85,12 +85,12 @@ export const namesIn = ({ nodes, messages }: Omit<CommandContext, 'seed'>): Name
   ...(messages && { messages }),
 });
 
-/** `parts` is the text of one command, whole or split anywhere between words. An error says what was found and what is allowed. */
+/** `parts` is the text of one command, whole or split anywhere between words. An error states what was found and what is allowed. */
 export function parseClusterCommand(parts: readonly string[], context: CommandContext): ParsedCommand {
   const [typed = '', ...words] = joinWords(parts, (word) => findNode(context.nodes, word) !== undefined);
   const verb = matchName(typed, commandNames);
   if (verb === undefined) {
-    const found = typed === '' ? 'the command is missing' : `there is no verb ${typed}${didYouMean(typed, commandNames)}`;
+    const found = typed === '' ? 'the command is missing' : `there is no command ${typed}${didYouMean(typed, commandNames)}`;
     return no(`${found}: use one of ${commandNames.join(', ')}`);
   }
   const split = splitOptions(verb, words, optionsOf(verb));
@@ -127,7 +127,8 @@ function requireNode(verb: string, text: string | undefined, { nodes }: CommandC
   return allowed.includes(node) ? node : `${node.name} is a ${node.role}: ${verb} is for members; ${choices}`;
 }
 
-const tooMany = (verb: string, found: string, usage: string): string => `${verb} does not know what to do with "${found}": write ${verb} ${usage}`;
+const extraArgumentError = (verb: string, found: string, usage: string): string =>
+  `${verb} has an unexpected argument "${found}": write ${verb} ${usage}`;
 
 function parseLinkFault(verb: LinkVerb, { args: [link, ...values], options }: SplitWords, context: CommandContext): Result {
   const ends = link === undefined ? [] : [options.has('one-way') ? link.replace('/', ':') : link];
@@ -138,7 +139,7 @@ function parseLinkFault(verb: LinkVerb, { args: [link, ...values], options }: Sp
 
 function parseDrop({ args: [message, link = 'all', surplus], options }: SplitWords, context: CommandContext): Result {
   if (message === undefined) return 'drop needs a kind of message and optionally a link, such as bully.ok kmc:mit';
-  if (surplus !== undefined) return tooMany('drop', surplus, 'MESSAGE [LINK] [--nth N] [--for TIME]');
+  if (surplus !== undefined) return extraArgumentError('drop', surplus, 'MESSAGE [LINK] [--nth N] [--for TIME]');
   return parseLinkFault('lose', { args: [link, '1'], options: new Map([['message', message], ['nth', '1'], ...options]) }, context);
 }
 
@@ -152,7 +153,7 @@ function parseNodeFault(verb: NodeVerb, [target, ...values]: readonly string[], 
 function parseRequest(verb: 'elect' | 'enter' | 'commit', { args, options }: SplitWords, context: CommandContext): Result {
   const from = options.get('from');
   const [target, surplus] = from === undefined ? args : [from, ...args];
-  if (surplus !== undefined) return tooMany(verb, surplus, verb === 'elect' ? '[--from NODE]' : 'NODE');
+  if (surplus !== undefined) return extraArgumentError(verb, surplus, verb === 'elect' ? '[--from NODE]' : 'NODE');
   // `--within` limits how long the command line waits for the outcome, and changes nothing in the cluster.
   const within = options.get('within');
   if (within !== undefined && !((parseDuration(within) ?? -1) >= 0)) return `--within needs a duration such as 10s, found ${within}`;
@@ -177,7 +178,7 @@ function parseSeed(verb: string, text = '1'): number | string {
 
 function parseNemesis({ args: [first, time, surplus], options }: SplitWords): Result {
   const extra = options.has('seed') ? first : surplus;
-  if (extra !== undefined) return tooMany('nemesis', extra, '[--seed N] [--for TIME] [--kinds NAMES]');
+  if (extra !== undefined) return extraArgumentError('nemesis', extra, '[--seed N] [--for TIME] [--kinds NAMES]');
   const seed = parseSeed('nemesis', first ?? options.get('seed'));
   if (typeof seed === 'string') return seed;
   const typed = options.get('kinds')?.split(',');
@@ -190,7 +191,7 @@ function parseNemesis({ args: [first, time, surplus], options }: SplitWords): Re
 function parseProfile({ args: [typed, target, surplus], options }: SplitWords, context: CommandContext): Result {
   const profile = matchName(typed ?? '', profiles);
   if (profile === undefined) return `profile needs ${listChoices(profiles)} and a node, found ${typed ?? 'nothing'}`;
-  if (surplus !== undefined) return tooMany('profile', surplus, 'PROFILE NODE [--seed N] [--for TIME]');
+  if (surplus !== undefined) return extraArgumentError('profile', surplus, 'PROFILE NODE [--seed N] [--for TIME]');
   const node = requireNode('profile', target, context);
   const seed = parseSeed('profile', options.get('seed'));
   if (typeof node === 'string') return node;

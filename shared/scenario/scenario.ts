@@ -1,8 +1,8 @@
 /**
- * A scenario: nodes, clocks, links, algorithms, a timeline of faults, and what is expected of the run.
+ * A scenario: nodes, clocks, links, algorithms, a timeline of faults, and expectations of the run.
  *
- * The same scenario runs in the simulator, as local processes and in containers. Whatever the world, the run leaves a
- * history, and the same checkers and expectations judge it here.
+ * The same scenario runs in the simulator, as local processes and in containers. Every runtime produces a history, which this file checks with the
+ * same checkers and expectations.
  */
 
 import { progressLimitsOf } from '../checkers/clock/progress.ts';
@@ -31,36 +31,36 @@ export interface ScenarioNode {
   readonly drift: Ppm;
 }
 
-/** Something that is done to the cluster, `at` after the start, by somebody who disturbs it or who uses it. */
+/** A fault or a request, scheduled `at` after the start of the run. */
 export type Deed = { readonly at: Duration } & Action;
 
 export type Action = FaultDeed<string> | Use;
 
 export type Use =
-  /** The node calls for an election. Without a node, the lowest member that is up does. */
+  /** The node starts an election. Default: the lowest member that is up. */
   | { readonly verb: 'elect'; readonly node?: string }
-  /** The node wants to enter the critical section. */
+  /** The node requests the critical section. */
   | { readonly verb: 'enter'; readonly node: string }
-  /** The node switches the cluster to other algorithms, if it leads. Without a node, the leader at that time does. */
+  /** The node switches the cluster to other algorithms, if it is the leader. Default: the leader at that time. */
   | { readonly verb: 'switch'; readonly node?: string; readonly choice: Partial<Choice> }
   /** Steps the clocks that `scrambleSteps` chooses, which depends on the leader at that time. */
   | { readonly verb: 'scramble'; readonly node?: never }
-  /** A transaction begins there, and commits once its timestamp is surely past. */
+  /** The node starts a transaction, and commits it once its timestamp is guaranteed to be in the past. */
   | { readonly verb: 'commit'; readonly node: string };
 
-/** The end of a timed fault of a node. What happens then depends on the node's other faults (`NodeFaults`). */
+/** The end of a timed node fault. Its effect depends on the node's other faults (`ActiveNodeFaults`). */
 export interface Expiry {
   readonly at: Duration;
   readonly verb: 'expire';
   readonly node: string;
 }
 
-/** A timeline with an expiry after each timed fault of a node. Links end their faults by themselves. */
+/** Adds an expiry after each timed node fault. Links expire their own faults. */
 export const spelledOut = (timeline: readonly Deed[]): readonly (Deed | Expiry)[] =>
-  timeline.flatMap((deed): readonly (Deed | Expiry)[] =>
-    'node' in deed && 'lasts' in deed && deed.lasts !== undefined
-      ? [deed, { at: sum(deed.at, deed.lasts), verb: 'expire', node: deed.node }]
-      : [deed],
+  timeline.flatMap((entry): readonly (Deed | Expiry)[] =>
+    'node' in entry && 'lasts' in entry && entry.lasts !== undefined
+      ? [entry, { at: sum(entry.at, entry.lasts), verb: 'expire', node: entry.node }]
+      : [entry],
   );
 
 export const isUse = <A extends Action>(action: A): action is Extract<A, Use> =>
@@ -73,16 +73,16 @@ export interface Scenario {
   readonly seed: number;
   readonly nodes: readonly ScenarioNode[];
   readonly clock: ClockRule;
-  /** How the leader is elected, as it departs from the live defaults; without it the highest leads, and nobody is elected. */
+  /** Election settings that differ from the live defaults. If omitted, the highest node is the leader and no election runs. */
   readonly election?: Partial<ElectionConfig>;
-  /** How the critical section is guarded, as it departs from the live defaults; without it nobody wants to enter. */
+  /** Mutual exclusion settings that differ from the live defaults. If omitted, no node requests the critical section. */
   readonly mutex?: Partial<MutexConfig>;
-  /** Whether the ledger refuses stale writes, as it does unless this says otherwise. */
+  /** Whether the ledger rejects stale writes. Default: true. */
   readonly fencing?: boolean;
-  /** One-way delay of every link, drawn for each frame, and the share of frames that is lost. */
+  /** The one-way delay of every link, sampled for each frame. `loss` is the fraction of frames that is lost. */
   readonly delay: Delay;
   readonly loss: number;
-  /** What is other about some links from the start, such as another delay in one direction. */
+  /** Link faults that apply from the start, such as a different delay in one direction. */
   readonly links?: readonly Exclude<LinkDeed<string>, { verb: 'heal' | 'break' }>[];
   readonly tuning?: Tuning;
   /** Only for a recorded live cluster: see `ClusterConfig`. */
@@ -90,32 +90,36 @@ export interface Scenario {
   readonly span: Duration;
   readonly timeline: readonly Deed[];
   readonly expectations: readonly Expectation[];
-  /** Findings other than `holds` that a rule is expected to end in: the lesson of the scenario. */
+  /** Expected verdicts other than `holds`, by invariant. They are the lesson of the scenario. */
   readonly lessons?: Readonly<Record<string, Finding>>;
-  /** What happened, worded as on the lab sheet; none for a scenario that the sheet does not have. */
+  /** Formats the run in the lab sheet's wording. Only for scenarios from the lab sheet. */
   readonly labSheet?: (run: Run) => readonly string[];
 }
 
 export interface Expectation {
+  /** The expectation as a sentence. */
   readonly says: string;
   readonly met: (run: Run) => boolean;
 }
 
-/** What a world made of a scenario. The history is in the order of true time. */
+/** The result of running a scenario. The history is ordered by true time. */
 export interface Run {
   readonly scenario: Scenario;
   readonly history: readonly HistoryEvent[];
   readonly from: TrueTime;
   /** Wall-clock microseconds since 1970 at true time zero, to print clocks as times of day. */
   readonly epoch: number;
-  /** How much longer than its link a message took at most: nothing in the simulator. Numbers worked out by hand may be off by it. */
+  /**
+   * The maximum delay that the runtime added to a message beyond its link delay; zero in the simulator. Results may differ from hand-calculated
+   * values by this much.
+   */
   readonly jitter: Duration;
 }
 
 export interface Judgement {
   readonly verdicts: readonly Verdict[];
   readonly expectations: readonly { readonly says: string; readonly met: boolean }[];
-  /** Each verdict that is not as it should be: `holds`, or `at-risk`, where the scenario does not teach otherwise. */
+  /** One message for each verdict that differs from the expected one. Without a lesson, `holds` and `at-risk` are expected. */
   readonly unexpected: readonly string[];
   readonly held: boolean;
 }
@@ -127,7 +131,7 @@ export const rulesOf = ({ delay, loss }: Pick<Scenario, 'delay' | 'loss'>): read
   { does: 'delay', delay },
 ];
 
-/** What one node of the scenario runs. */
+/** The configuration of one node in the scenario. */
 export const configOf = (scenario: Scenario, role: Role): NodeConfig => ({
   ...nodeConfig(
     role,
@@ -135,19 +139,19 @@ export const configOf = (scenario: Scenario, role: Role): NodeConfig => ({
     atPaceOf(delaysOf(scenario), scenario.tuning),
     scenario.election === undefined ? undefined : electionOf(scenario),
   ),
-  ...(scenario.mutex === undefined ? {} : { mutex: mutexOf({ ...ledgerIn(scenario), ...scenario.mutex }, delaysOf(scenario)) }),
+  ...(scenario.mutex === undefined ? {} : { mutex: mutexOf({ ...ledgerConfigOf(scenario), ...scenario.mutex }, delaysOf(scenario)) }),
   ledger: { fencing: scenario.fencing ?? true },
 });
 
-function ledgerIn({ nodes }: Scenario): Pick<MutexConfig, 'ledger'> {
+function ledgerConfigOf({ nodes }: Scenario): Pick<MutexConfig, 'ledger'> {
   const ledger = nodes.find(({ role }) => role === 'ledger')?.id;
   return ledger === undefined ? {} : { ledger };
 }
 
-/** What the algorithms assume, as the scenario has tuned them. */
+/** The assumptions of the clock algorithms, with the scenario's tuning. */
 export const assumedBy = (scenario: Scenario): Assumed => assumedByNode(configOf(scenario, 'member'), scenario.prometheusWait);
 
-/** `heldFor`: the runtime may hold back a node's first reading until so long after its start. */
+/** `heldFor`: how long after its start the runtime may delay a node's first reading. */
 export function assumedByNode(config: Pick<NodeConfig, 'clock' | 'cristian' | 'berkeley' | 'marzullo'>, heldFor: Duration = none): Assumed {
   const progress = progressLimitsOf(config);
   const { rho, period } = config[config.clock];
@@ -161,11 +165,11 @@ export function assumedByNode(config: Pick<NodeConfig, 'clock' | 'cristian' | 'b
   };
 }
 
-/** Every checker that has something to say of a scenario, told of its events one by one, in the order of true time. */
+/** All checkers that apply to a scenario. Pass them its events one by one, ordered by true time. */
 export class Judges {
   readonly clocks: ClockJudge;
   readonly #elections: ElectionJudge | undefined;
-  readonly #sections: MutexJudge | undefined;
+  readonly #mutex: MutexJudge | undefined;
 
   /** `switchesLockOn`: the cluster starts without a lock and gets one by a switch. `from`: when the timeline starts. */
   constructor(scenario: Scenario, switchesLockOn = false, from: TrueTime = 0 as TrueTime) {
@@ -174,19 +178,19 @@ export class Judges {
     const config = electionOf(scenario);
     this.#elections = election && new ElectionJudge(config, undefined, heartbeatFaults(scenario, config.detector, from));
     const lock = mutex && { ...mutexOf(mutex, delaysOf(scenario)), fencing };
-    this.#sections = lock !== undefined || switchesLockOn ? new MutexJudge(lock, config.detector.every) : undefined;
+    this.#mutex = lock !== undefined || switchesLockOn ? new MutexJudge(lock, config.detector.every) : undefined;
   }
 
   observe(event: HistoryEvent): void {
     this.clocks.observe(event);
     this.#elections?.observe(event);
-    this.#sections?.observe(event);
+    this.#mutex?.observe(event);
   }
 
-  /** As of `at`. Lines of clocks are judged where they bend, and the last ones end with the history. */
+  /** The verdicts as of `at`. Clocks are checked at the ends of their segments, and the last segments end at `last`, the end of the history. */
   verdicts(at: TrueTime, last: TrueTime = at): readonly Verdict[] {
     this.clocks.bound.judge(last);
-    return [...this.clocks.verdicts(at), ...(this.#elections?.verdicts(at) ?? []), ...(this.#sections?.verdicts(at) ?? [])];
+    return [...this.clocks.verdicts(at), ...(this.#elections?.verdicts(at) ?? []), ...(this.#mutex?.verdicts(at) ?? [])];
   }
 }
 
@@ -194,44 +198,46 @@ export const judge = (run: Run): Judgement => judgementOf(run, verdictsOf(run));
 
 export function verdictsOf(run: Run): readonly Verdict[] {
   const { history, scenario, from } = run;
-  return [...judged(run).verdicts(later(from, scenario.span), history.at(-1)?.trueUs), ...costOfCall(run)];
+  return [...runCheckers(run).verdicts(later(from, scenario.span), history.at(-1)?.trueUs), ...electionCostVerdicts(run)];
 }
 
 /** Compares the verdicts and the run with what the scenario expects. */
 export function judgementOf(run: Run, verdicts: readonly Verdict[]): Judgement {
   const { scenario } = run;
   const { lessons = {} } = scenario;
-  // On a busy machine a frame may take longer than was assumed: what held all the same, held.
-  const surprises = verdicts.filter(({ rule, verdict }) => !(lessons[rule] === undefined ? ['holds', 'at-risk'] : [lessons[rule]]).includes(verdict));
-  const unjudged = Object.keys(lessons).filter((lesson) => !verdicts.some(({ rule }) => rule === lesson));
+  // On a busy machine a frame may take longer than assumed. `at-risk` means that the invariant still held, so it passes.
+  const mismatches = verdicts.filter(
+    ({ rule, verdict }) => !(lessons[rule] === undefined ? ['holds', 'at-risk'] : [lessons[rule]]).includes(verdict),
+  );
+  const unchecked = Object.keys(lessons).filter((lesson) => !verdicts.some(({ rule }) => rule === lesson));
   const unexpected = [
-    ...surprises.map(({ rule, verdict }) => `${rule} was to end as ${lessons[rule] ?? 'holds'}, and is ${verdict}`),
-    ...unjudged.map((rule) => `there is no verdict on ${rule}`),
+    ...mismatches.map(({ rule, verdict }) => `${rule} was expected to end as ${lessons[rule] ?? 'holds'}, but its verdict is ${verdict}`),
+    ...unchecked.map((rule) => `there is no verdict on ${rule}`),
   ];
   const expectations = scenario.expectations.map(({ says, met }) => ({ says, met: met(run) }));
   return { verdicts, expectations, unexpected, held: unexpected.length === 0 && expectations.every(({ met }) => met) };
 }
 
-/** What the election that was called by command cost. */
-function costOfCall({ history, scenario }: Run): readonly Verdict[] {
+/** The verdict on the message cost of a manually started election. */
+function electionCostVerdicts({ history, scenario }: Run): readonly Verdict[] {
   if (scenario.election === undefined) return [];
   const config = electionOf(scenario);
   const counted = config.begins === 'when-told' ? called(history, config, scenario.delay.distribution === 'constant') : undefined;
   return counted === undefined ? [] : [counted.verdict];
 }
 
-function judged({ history, scenario, from }: Run): Judges {
+function runCheckers({ history, scenario, from }: Run): Judges {
   const switchesLockOn = scenario.mutex === undefined && history.some((event) => event.kind === 'node.switched' && event.mutex !== null);
-  const judges = new Judges(scenario, switchesLockOn, from);
-  for (const event of history) judges.observe(event);
-  return judges;
+  const checkers = new Judges(scenario, switchesLockOn, from);
+  for (const event of history) checkers.observe(event);
+  return checkers;
 }
 
-/** Every clock that runs at the end of the history. */
+/** The clock of every node that is running at the end of the history. */
 export function finalClocks(run: Run): ReadonlyMap<NodeId, ClockAt> {
   const end = run.history.at(-1)?.trueUs;
   if (end === undefined) return new Map();
-  const { bound } = judged(run).clocks;
+  const { bound } = runCheckers(run).clocks;
   bound.judge(end);
   const clocks = run.scenario.nodes.map((n) => [n.id, bound.at(n.id, end)] as const);
   return new Map(clocks.filter((entry): entry is readonly [NodeId, ClockAt] => entry[1] !== undefined));

@@ -18,14 +18,14 @@ export type ParsedLine = { readonly ok: true; readonly deeds: readonly Deed[] } 
 
 export const defaultPlanDuration = seconds(60);
 
-/** Parses a line such as `3s kill master --for 2s`. Most lines give one deed; `nemesis` and `profile` give any number. */
+/** Parses a line such as `3s kill master --for 2s`. Most lines give one entry; `nemesis` and `profile` give any number. */
 export function parseTimelineLine(line: string, context: TimelineContext): ParsedLine {
   const [, time = '', text = ''] = /^\s*([^\s\d]*[\d.,]+\s*[^\s\d:]*|\S*):?(.*)$/s.exec(line) ?? [];
   const at = parseDuration(time);
   if (at === undefined || at < 0) {
     const [first = 'nothing'] = joinWords([line]);
     const cause = explainDuration(first);
-    return no(`a line begins with when it happens, as in "3s kill master", found ${first}${cause === undefined ? '' : `: ${cause}`}`);
+    return no(`a line must begin with a time, as in "3s kill master", found ${first}${cause === undefined ? '' : `: ${cause}`}`);
   }
   const parsed = parseClusterCommand([text.replace(/^\s*(?:npx\s+)?lockstep\s/, '')], context);
   return parsed.ok ? { ok: true, deeds: scheduleCommand(parsed.command, at, context) } : parsed;
@@ -35,8 +35,8 @@ function scheduleCommand(command: ClusterCommand, at: Duration, { nodes, span }:
   if (command.verb !== 'nemesis' && command.verb !== 'profile') return [{ at, ...command }];
   const isInRun = span !== undefined && at < span;
   const lasts = command.lasts ?? (isInRun ? shortest(defaultPlanDuration, minus(span, at)) : defaultPlanDuration);
-  const deeds = planFaults({ ...command, lasts }, nodes).map((deed) => ({ ...deed, at: sum(at, deed.at) }));
-  return isInRun ? deeds.filter((deed) => deed.at <= span) : deeds;
+  const entries = planFaults({ ...command, lasts }, nodes).map((fault) => ({ ...fault, at: sum(at, fault.at) }));
+  return isInRun ? entries.filter((entry) => entry.at <= span) : entries;
 }
 
 /** The faults of a `nemesis` or a `profile`, timed from its start. */
@@ -50,7 +50,7 @@ export function planFaults(plan: FaultPlan, nodes: CommandContext['nodes']): Mis
 export function parseLinkLine(line: string, context: CommandContext): Parsed<NonNullable<Scenario['links']>[number]> {
   const allowed = 'use delay, lose, drop, burst, duplicate, reorder, corrupt or partition';
   const parsed = parseClusterCommand([line], context);
-  if (!parsed.ok) return no(parsed.error.replace(/^((?:there is no verb|the command is missing).*): use one of .*/s, `$1: ${allowed}`));
+  if (!parsed.ok) return no(parsed.error.replace(/^((?:there is no command|the command is missing).*): use one of .*/s, `$1: ${allowed}`));
   const { command } = parsed;
   if (isLinkDeed<string>(command) && command.verb !== 'heal' && command.verb !== 'break' && command.verb !== 'hold')
     return { ok: true, deed: command };

@@ -1,10 +1,10 @@
 /**
- * The digest of a history: eight hex digits (FNV-1a) that tell whether two runs were the same, event by event. It covers structured fields
- * only, in the order of their names, so that rewording a message or reordering fields does not change it.
+ * The digest of a history: eight hex digits (FNV-1a) that show whether two runs were the same, event by event. It covers only structured fields,
+ * sorted by name, so rewording a message or reordering fields does not change it.
  */
 import type { EventOf, HistoryEvent } from '../history.ts';
 
-/** By kind of event, the field that holds text for people. */
+/** For each event kind, the field that holds human-readable text. */
 export const proseFields: { readonly [K in HistoryEvent['kind']]?: keyof EventOf<K> } = {
   'berkeley.round-refused': 'reason',
   'clock.status': 'why',

@@ -8,12 +8,12 @@ import type { Run, Scenario } from '../scenario.ts';
 import { apartAtFirst, happened, inStep } from './expectations.ts';
 import { berkeleySheet } from './lab-sheet.ts';
 
-/** Rounds that ended in vain since a busy machine took longer for a message than they wait for the way there and back. */
-const overtaken = (run: Run): number => (2 * run.jitter > defaults.gather ? happened(run, 'berkeley.round-refused') : 0);
+/** The number of rounds that failed because a busy machine delayed the round trip beyond the round's timeout. */
+const timedOutRounds = (run: Run): number => (2 * run.jitter > defaults.gather ? happened(run, 'berkeley.round-refused') : 0);
 
 export const berkeleyFour: Scenario = {
   name: 'berkeley-four',
-  title: "Berkeley's algorithm: the master averages KMC, MIT, TAPMI, SOLS and itself.",
+  title: "Berkeley's algorithm: the master averages its clock with those of KMC, MIT, TAPMI and SOLS.",
   seed: 1,
   nodes: [
     { id: nodeId(1), name: 'kmc', role: 'member', offset: milliseconds(350), drift: ppm(80) },
@@ -25,15 +25,15 @@ export const berkeleyFour: Scenario = {
   clock: 'berkeley',
   delay: uniform(milliseconds(5), milliseconds(25)),
   loss: 0,
-  // As on the sheet each cycle asks everybody at once, and knows nothing of the one before.
+  // As on the lab sheet, each round polls all clients at once and uses nothing from earlier rounds.
   tuning: { berkeley: { discipline: 'offset' } },
   span: seconds(7),
   timeline: [],
   expectations: [
     apartAtFirst,
     {
-      says: 'three rounds are completed, apart from those that a busy machine answers too late',
-      met: (run) => happened(run, 'berkeley.round-finished') + overtaken(run) >= 3,
+      says: 'three rounds complete, except for rounds that time out on a busy machine',
+      met: (run) => happened(run, 'berkeley.round-finished') + timedOutRounds(run) >= 3,
     },
     {
       says: 'all four slaves are adjusted',
@@ -48,32 +48,35 @@ export const berkeleyFour: Scenario = {
 export const berkeleyClient: Scenario = {
   ...berkeleyFour,
   name: 'berkeley-client',
-  title: "Berkeley's algorithm with a single client: the master averages KMC and itself.",
+  title: "Berkeley's algorithm with a single client: the master averages its clock with that of KMC.",
   nodes: berkeleyFour.nodes.filter(({ name }) => name === 'kmc' || name === 'master'),
   expectations: [apartAtFirst, { says: 'kmc is adjusted', met: (run) => happened(run, 'berkeley.adjusted', 'kmc') > 0 }, inStep],
 };
 
 const clients = ['kmc', 'mit', 'tapmi', 'sols'];
 
-/** How the sheet's second and third program begin: the server has no client data yet, and clients connect one after the other. */
+/** The start of the lab sheet's second and third programs: the server has no client data yet, and clients connect one by one. */
 export const berkeleyJoining: Scenario = {
   ...berkeleyFour,
   name: 'berkeley-joining',
-  title: 'The master is alone at first; KMC, MIT, TAPMI and SOLS join it one after the other.',
+  title: 'The master is alone at first; KMC, MIT, TAPMI and SOLS join it one by one.',
   span: seconds(24),
   timeline: [
     ...clients.map((node) => ({ at: seconds(0), verb: 'kill', node }) as const),
     ...clients.map((node, i) => ({ at: seconds(5 + 4 * i), verb: 'restart', node }) as const),
   ],
   expectations: [
-    { says: 'a round has nobody to ask', met: (run) => heardIn(run).includes(0) },
-    { says: 'each client that joins is in the next rounds', met: (run) => [1, 2, 3, 4].every((count) => heardIn(run).includes(count)) },
+    { says: 'a round runs without clients', met: (run) => repliesPerRound(run).includes(0) },
+    {
+      says: 'each client that joins takes part in the next rounds',
+      met: (run) => [1, 2, 3, 4].every((count) => repliesPerRound(run).includes(count)),
+    },
     inStep,
   ],
 };
 
-/** How many clients each round heard. */
-const heardIn = ({ history }: Run): readonly number[] =>
+/** The number of clients that replied in each round. */
+const repliesPerRound = ({ history }: Run): readonly number[] =>
   history.flatMap((e) => {
     if (e.kind === 'berkeley.round-finished') return [e.heard - 1];
     return e.kind === 'berkeley.round-refused' && e.reason === noPeerAnswered ? [0] : [];

@@ -8,7 +8,7 @@ import { cristianSheet } from './lab-sheet.ts';
 
 export const cristianDevices: Scenario = {
   name: 'cristian-devices',
-  title: "Cristian's algorithm: MOBILE and LAPTOP set their clocks by the master's.",
+  title: "Cristian's algorithm: MOBILE and LAPTOP synchronise their clocks with the master.",
   seed: 1,
   nodes: [
     { id: nodeId(5), name: 'master', role: 'member', offset: milliseconds(0), drift: ppm(20) },

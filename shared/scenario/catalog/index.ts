@@ -1,4 +1,4 @@
-/** Every named scenario, the lab sheet's first. */
+/** All built-in scenarios. Those from the lab sheet come first. */
 import type { Scenario } from '../scenario.ts';
 import { berkeleyClient, berkeleyFour, berkeleyJoining } from './berkeley-four.ts';
 import { convergence, labSheetAverage, majorityGate, majorityGateOff, outlier, outlierByMean } from './clock/averaging.ts';

@@ -1,4 +1,4 @@
-/** What containers and processes do to a cluster all day: one is killed, the others keep time, and it comes back. */
+/** A crash and a recovery: one member is killed, the others stay synchronised, and the member restarts. */
 
 import { seconds } from '../../time.ts';
 import type { Run, Scenario } from '../scenario.ts';
@@ -7,15 +7,15 @@ import { apartAtFirst, happened, inStep } from './expectations.ts';
 
 const { labSheet, ...four } = berkeleyFour;
 
-/** What happened between the end of the named node and its next start. */
-function duringAbsence({ history, scenario }: Run, name: string): Run['history'] {
+/** The events between the stop of the named node and its next start. */
+function eventsWhileDown({ history, scenario }: Run, name: string): Run['history'] {
   const node = scenario.nodes.find((n) => n.name === name)?.id;
-  const gone = history.slice(history.findIndex((e) => e.kind === 'node.stopped' && e.node === node) + 1);
-  return gone.slice(
+  const afterStop = history.slice(history.findIndex((e) => e.kind === 'node.stopped' && e.node === node) + 1);
+  return afterStop.slice(
     0,
     Math.max(
       0,
-      gone.findIndex((e) => e.kind === 'node.started' && e.node === node),
+      afterStop.findIndex((e) => e.kind === 'node.started' && e.node === node),
     ),
   );
 }
@@ -23,7 +23,7 @@ function duringAbsence({ history, scenario }: Run, name: string): Run['history']
 export const memberReturns: Scenario = {
   ...four,
   name: 'member-returns',
-  title: 'MIT is killed, the others keep their clocks in step, and MIT comes back into step.',
+  title: 'MIT is killed, the other clocks stay synchronised, and MIT restarts and synchronises again.',
   span: seconds(16),
   timeline: [
     { at: seconds(6), verb: 'kill', node: 'mit' },
@@ -32,7 +32,7 @@ export const memberReturns: Scenario = {
   expectations: [
     apartAtFirst,
     { says: 'mit starts twice', met: (run) => happened(run, 'node.started', 'mit') === 2 },
-    { says: 'rounds go on without mit', met: (run) => happened({ ...run, history: duringAbsence(run, 'mit') }, 'berkeley.round-finished') > 0 },
+    { says: 'rounds continue without mit', met: (run) => happened({ ...run, history: eventsWhileDown(run, 'mit') }, 'berkeley.round-finished') > 0 },
     inStep,
   ],
 };

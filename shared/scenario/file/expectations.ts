@@ -15,14 +15,16 @@ interface Expected {
 }
 
 export const expectationsOf = ({ leader, leaders, entries }: Expected): readonly Expectation[] => [
-  ...(leaders === undefined ? [] : [{ says: `at most ${leaders} lead at once, and so many do`, met: ledAtOnce(leaders) }]),
+  ...(leaders === undefined ? [] : [{ says: `the maximum number of simultaneous leaders is ${leaders}`, met: peaksAtLeaderCount(leaders) }]),
   ...(leader === undefined
     ? []
-    : [{ says: leader === null ? 'nobody leads in the end' : `all follow ${leader.name} in the end`, met: led(leader?.id) }]),
-  ...(entries === undefined ? [] : [{ says: `the critical section is entered at least ${entries} times`, met: entered(entries) }]),
+    : [
+        { says: leader === null ? 'there is no leader at the end' : `all members follow ${leader.name} at the end`, met: endsWithLeader(leader?.id) },
+      ]),
+  ...(entries === undefined ? [] : [{ says: `the critical section is entered at least ${entries} times`, met: hasMinEntries(entries) }]),
 ];
 
-/** The expected verdicts by the exact name of their invariant. Reports each name that is no invariant. */
+/** Keys the expected verdicts by the exact name of their invariant. Reports each unknown invariant. */
 export function resolveVerdicts(verdicts: Readonly<Record<string, Finding>>, report: Report): Readonly<Record<string, Finding>> {
   const resolved: Record<string, Finding> = {};
   for (const [text, verdict] of Object.entries(verdicts)) {
@@ -33,34 +35,34 @@ export function resolveVerdicts(verdicts: Readonly<Record<string, Finding>>, rep
   return resolved;
 }
 
-const led =
-  (wanted: number | undefined) =>
+const endsWithLeader =
+  (expected: number | undefined) =>
   ({ history, scenario }: Run): boolean => {
-    const follows = new Map<number, number | undefined>();
+    const leaderByNode = new Map<number, number | undefined>();
     for (const event of history) {
-      if (event.kind === 'election.elected') follows.set(event.node, event.leader);
+      if (event.kind === 'election.elected') leaderByNode.set(event.node, event.leader);
       if (event.kind === 'election.stepped-down' || event.kind === 'node.stopped' || event.kind === 'node.started')
-        follows.set(event.node, undefined);
-      if (event.kind === 'node.stopped') follows.delete(event.node);
+        leaderByNode.set(event.node, undefined);
+      if (event.kind === 'node.stopped') leaderByNode.delete(event.node);
     }
     const members = scenario.nodes.filter(({ role }) => role === 'member');
-    const leaders = members.flatMap(({ id }) => (follows.has(id) ? [follows.get(id)] : []));
-    return leaders.length > 0 && leaders.every((id) => id === wanted);
+    const leaders = members.flatMap(({ id }) => (leaderByNode.has(id) ? [leaderByNode.get(id)] : []));
+    return leaders.length > 0 && leaders.every((id) => id === expected);
   };
 
-const ledAtOnce =
-  (wanted: number) =>
+const peaksAtLeaderCount =
+  (expected: number) =>
   ({ history }: Run): boolean => {
     const cluster = new Cluster();
-    let most = 0;
+    let max = 0;
     for (const event of history) {
       cluster.observe(event);
-      most = Math.max(most, cluster.leaders.length);
+      max = Math.max(max, cluster.leaders.length);
     }
-    return most === wanted;
+    return max === expected;
   };
 
-const entered =
-  (least: number) =>
+const hasMinEntries =
+  (min: number) =>
   ({ history }: Run): boolean =>
-    history.filter(({ kind }) => kind === 'mutex.entered').length >= least;
+    history.filter(({ kind }) => kind === 'mutex.entered').length >= min;

@@ -27,7 +27,7 @@ import {
   thinkTime,
 } from './values.ts';
 
-/** A file of a later version is refused. */
+/** A file of a later version is rejected. */
 export const fileVersion = 1;
 
 /** A section that may be shortened to the name of its algorithm, or be `off`, which reads as `null`. */
@@ -62,8 +62,8 @@ const election = mapping({
     missed: integer(1).prefault(3).describe('A node is suspected after this many missed heartbeats.'),
   }).optional(),
   listen: positiveDuration.optional().describe('How long a starting node listens for a leader.'),
-  answerWithin: positiveDuration.optional().describe('The time-out for an answer.'),
-  coordinatorWithin: positiveDuration.optional().describe('The time-out for the announcement of the winner.'),
+  answerWithin: positiveDuration.optional().describe('The timeout for an answer.'),
+  coordinatorWithin: positiveDuration.optional().describe('The timeout for the announcement of the winner.'),
   lease: positiveDuration.optional().describe('The lease of a leader in safe mode.'),
 });
 
@@ -83,12 +83,12 @@ const mutex = mapping({
   think: thinkTime.optional().describe('The mean time from leaving to the next request. Default: 2s, or off if the timeline has an `enter`.'),
   hold: durationRange.prefault('50ms:200ms').describe('The time inside the critical section.'),
   lease: signedDuration.optional().describe('How long a grant of central-lease lasts.'),
-  idlePause: positiveDuration.optional().describe('How long an unused token of token-ring rests at a node.'),
-  onCrash: choice(['block', 'suspect']).optional().describe('Whether to wait for a suspected node or to go on without it.'),
+  idlePause: positiveDuration.optional().describe('How long an unused token of token-ring stays at a node.'),
+  onCrash: choice(['block', 'suspect']).optional().describe('Whether to wait for a suspected node or to continue without it.'),
   quorums: quorums.optional().describe('The quorums of maekawa.'),
-  yields: onOrOff.optional().describe('Whether maekawa takes back grants to avoid deadlock.'),
+  yields: onOrOff.optional().describe('Whether maekawa revokes grants to avoid deadlock.'),
   tree: choice(['star', 'binary', 'line']).optional().describe('The tree of raymond.'),
-  links: choice(['perfect', 'fair-loss']).optional().describe('perfect: messages of the lock are resent and ordered.'),
+  links: choice(['perfect', 'fair-loss']).optional().describe('perfect: lock messages are resent and delivered in order.'),
 });
 
 const count = integer(1, 10_000);
@@ -117,12 +117,12 @@ export function clockRules(time: z.ZodType<number>, period: z.ZodType<number> = 
 const findings = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'] as const satisfies readonly Finding[];
 const expectations = mapping({
   leader: nodeReference.optional().describe('The node that every running member follows at the end, or nobody.'),
-  leaders: integer(0).optional().describe('The highest number of leaders at one time.'),
-  entries: integer(0).optional().describe('The least number of entries into the critical section.'),
+  leaders: integer(0).optional().describe('The maximum number of simultaneous leaders.'),
+  entries: integer(0).optional().describe('The minimum number of entries into the critical section.'),
   verdicts: z
     .record(z.string(), choice(findings), { error: ({ input }) => mismatch(input, 'a mapping such as { election.one-leader: expected-violation }') })
     .default({})
-    .describe('By invariant, the verdict that is expected instead of holds.'),
+    .describe('For each invariant, the expected verdict if it is not holds.'),
 });
 
 const namePattern = /^[A-Za-z0-9][\w-]{0,63}$/;
@@ -142,9 +142,9 @@ const fields = {
     .describe('Settings of the clock algorithms.'),
   election: algorithmSection(choices.election, election).optional().describe('Without an election, the highest member leads for the whole run.'),
   mutex: algorithmSection(choices.mutex, mutex).optional().describe('The mutual exclusion algorithm. Default: off.'),
-  fencing: onOrOff.optional().describe('Whether the ledger refuses writes with a stale fencing token. Default: on.'),
+  fencing: onOrOff.optional().describe('Whether the ledger rejects writes with a stale fencing token. Default: on.'),
   delay: delay.prefault('uniform:2ms:8ms').describe('The one-way delay of every link.'),
-  loss: probability.prefault(0).describe('The share of messages that every link loses.'),
+  loss: probability.prefault(0).describe('The fraction of messages that every link loses.'),
   links: lines.describe('Link faults that last for the whole run, such as: delay kmc:mit constant:50ms'),
   span: duration.prefault('30s').describe('The length of the run.'),
   timeline: lines.describe('A time and a command on each line, such as: 3s kill master'),
@@ -154,7 +154,7 @@ const fields = {
 export const file = mapping(fields);
 export type File = z.output<typeof file>;
 
-/** Reads the valid fields of a file that has mistakes, so that these can be checked against each other too. The others are `undefined`. */
+/** Reads the valid fields of a file that has mistakes, so that they can still be checked against each other. Invalid fields are `undefined`. */
 export function validFields(value: Readonly<Record<string, unknown>>): Partial<File> {
   const known = Object.entries(fields).map(([key, type]: [string, z.ZodType]) => {
     const typed = matchName(key, Object.keys(value));

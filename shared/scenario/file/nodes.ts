@@ -22,7 +22,7 @@ const settings = {
 };
 const nodeSettings = mapping(settings);
 
-/** A node as it is written, and its place under `nodes`. */
+/** A node as the file gives it, with its key or index under `nodes`. */
 type Entry = z.output<typeof nodeSettings> & { readonly name: string; readonly key: string | number };
 export type NodeEntries = readonly Entry[];
 
@@ -63,12 +63,12 @@ export function resolveNodes(entries: NodeEntries): { readonly nodes: readonly S
     const isId = /^\d{1,4}$/.test(typed);
     const name = isId ? `p${typed}` : typed;
     const id = entry.id ?? (isId ? Number(typed) : nextId[role]++);
-    const twin = nameByLowerCase.get(name.toLowerCase());
+    const duplicate = nameByLowerCase.get(name.toLowerCase());
     if (!namePattern.test(name)) mistakes.push({ path, message: mismatch(name, nameRule) });
-    else if (twin !== undefined && !areDistinctInFirstRelease(name, twin))
-      mistakes.push({ path, message: `found ${name} after ${twin}, expected each name once, in any letter case` });
+    else if (duplicate !== undefined && !areDistinctInFirstRelease(name, duplicate))
+      mistakes.push({ path, message: `found ${name} after ${duplicate}, expected each name once, in any letter case` });
     else if (nameById.has(id))
-      mistakes.push({ path, message: `${id} is the id of another node too (${nameById.get(id)}): give each node an id of its own` });
+      mistakes.push({ path, message: `${id} is the id of another node too (${nameById.get(id)}): give each node a unique id` });
     else if (id > maxId) mistakes.push({ path, message: `its default id would be ${id}: give it an id from 0 to ${maxId}` });
     nameById.set(id, name);
     nameByLowerCase.set(name.toLowerCase(), name);
@@ -77,5 +77,5 @@ export function resolveNodes(entries: NodeEntries): { readonly nodes: readonly S
   return { nodes, mistakes };
 }
 
-/** Version 0.1.0 took nodeA and nodea for two nodes, and its files must still play. It refused a capital as the first letter. */
+/** Version 0.1.0 treated nodeA and nodea as two nodes, and its files must still run. It rejected a capital as the first letter. */
 const areDistinctInFirstRelease = (a: string, b: string): boolean => a !== b && /^[a-z]/.test(a) && /^[a-z]/.test(b);

@@ -23,19 +23,19 @@ export function scenarioOf(value: unknown): Read {
   const versionKey = isMapping(value) ? matchName('lockstep', Object.keys(value)) : undefined;
   if (!isMapping(value) || versionKey === undefined) {
     const found = isMapping(value) ? 'no key lockstep' : quote(value);
-    return refuse([{ path: [], message: `this is no scenario: found ${found}, expected "lockstep: ${fileVersion}" as the first line` }]);
+    return reject([{ path: [], message: `this is not a scenario: found ${found}, expected "lockstep: ${fileVersion}" as the first line` }]);
   }
   const version = Number(quote(value[versionKey]).replaceAll('"', ''));
   if (version > fileVersion) {
-    const message = `this scenario is of version ${version}, and this Lockstep reads version ${fileVersion}: use a later one`;
-    return refuse([{ path: ['lockstep'], message }]);
+    const message = `this scenario has format version ${version}, but this Lockstep reads version ${fileVersion}: upgrade Lockstep`;
+    return reject([{ path: ['lockstep'], message }]);
   }
   const { data, error } = file.safeParse(value);
   const mistakes = [...mistakesOf(error)];
   const fields = data ?? validFields(value);
-  if (fields.nodes === undefined) return refuse(mistakes);
-  const { nodes, mistakes: ofNodes } = resolveNodes(fields.nodes);
-  if (ofNodes.length > 0) return refuse([...mistakes, ...ofNodes]);
+  if (fields.nodes === undefined) return reject(mistakes);
+  const { nodes, mistakes: nodeMistakes } = resolveNodes(fields.nodes);
+  if (nodeMistakes.length > 0) return reject([...mistakes, ...nodeMistakes]);
   const report: Report = (path, message) => void mistakes.push({ path, message });
   const links = readLinks(fields, nodes, report);
   const timeline = readTimeline(fields, nodes, data !== undefined, report);
@@ -43,11 +43,11 @@ export function scenarioOf(value: unknown): Read {
   const mutex = readMutex(fields, nodes, timeline, report);
   const leader = fields.expect?.leader === undefined ? undefined : resolveLeader(fields.expect.leader, nodes, report);
   const lessons = resolveVerdicts(fields.expect?.verdicts ?? {}, report);
-  if (data === undefined || mistakes.length > 0) return refuse(mistakes);
+  if (data === undefined || mistakes.length > 0) return reject(mistakes);
   const { name, title, seed, clock, tuning, fencing, delay, loss, span, expect } = data;
   const scenario: Scenario = {
     name,
-    title: title || 'A scenario of your own.',
+    title: title || 'A custom scenario.',
     seed,
     nodes,
     clock,
@@ -66,7 +66,7 @@ export function scenarioOf(value: unknown): Read {
   return { ok: true, scenario };
 }
 
-function refuse(mistakes: readonly Mistake[]): Read {
+function reject(mistakes: readonly Mistake[]): Read {
   const errors = mistakes.map(({ path, message }) => {
     const field = path.filter((key) => typeof key === 'string' && /^[\w.-]{1,64}$/.test(key)).join('.');
     return field === '' ? message : `${field}: ${message}`;
@@ -83,26 +83,26 @@ const readLinks = ({ links = [], seed = 1 }: Fields, nodes: readonly ScenarioNod
     return parsed.ok ? [parsed.deed] : [];
   });
 
-/** `isComplete` is false if some field was refused. A section may then seem absent although it is there. */
+/** `isComplete` is false if some field was rejected. A section may then seem absent although it is there. */
 function readTimeline(fields: Fields, nodes: readonly ScenarioNode[], isComplete: boolean, report: Report): readonly Deed[] {
   const { timeline = [], seed = 1, span } = fields;
   const context = { nodes, seed, messages: messageKinds, ...(span !== undefined && { span }) };
   const parsed = timeline.map((line) => parseTimelineLine(line, context));
-  const deeds = parsed.flatMap((each) => (each.ok ? each.deeds : []));
-  const lockFrom = deeds.reduce((min, deed) => (deed.verb === 'switch' && deed.choice.mutex ? Math.min(min, deed.at) : min), Infinity);
-  const conflictOf = (deed: Deed): string | undefined => {
-    if (span !== undefined && deed.at > span)
-      return `it comes ${deed.at / 1e6} s after the start, and the span is ${span / 1e6} s: use an earlier time or a longer span`;
+  const entries = parsed.flatMap((result) => (result.ok ? result.deeds : []));
+  const lockFrom = entries.reduce((min, entry) => (entry.verb === 'switch' && entry.choice.mutex ? Math.min(min, entry.at) : min), Infinity);
+  const conflictOf = (entry: Deed): string | undefined => {
+    if (span !== undefined && entry.at > span)
+      return `this line runs ${entry.at / 1e6} s after the start, but the span is ${span / 1e6} s: use an earlier time or a longer span`;
     if (!isComplete) return undefined;
-    if (deed.verb === 'enter' && !fields.mutex && deed.at < lockFrom) return 'there is no mutex: add a line such as "mutex: central"';
-    const needsElection = deed.verb === 'elect' || (deed.verb === 'switch' && (deed.choice.election ?? deed.choice.mode) !== undefined);
+    if (entry.verb === 'enter' && !fields.mutex && entry.at < lockFrom) return 'there is no mutex: add a line such as "mutex: central"';
+    const needsElection = entry.verb === 'elect' || (entry.verb === 'switch' && (entry.choice.election ?? entry.choice.mode) !== undefined);
     return needsElection && !fields.election ? 'there is no election: add a line such as "election: bully"' : undefined;
   };
-  for (const [i, each] of parsed.entries()) {
-    const error = each.ok ? each.deeds.map(conflictOf).find(Boolean) : each.error;
+  for (const [i, result] of parsed.entries()) {
+    const error = result.ok ? result.deeds.map(conflictOf).find(Boolean) : result.error;
     if (error !== undefined) report(['timeline', i], `${quote(timeline[i])}: ${error}`);
   }
-  return deeds;
+  return entries;
 }
 
 const ringAlgorithms: readonly string[] = choices.election.filter((name) => elections[name].forwards);
@@ -110,7 +110,7 @@ const ringAlgorithms: readonly string[] = choices.election.filter((name) => elec
 /** The algorithm that the run starts with, and those that the timeline switches to. */
 const algorithmsOf = (first: string, part: 'election' | 'mutex', timeline: readonly Deed[]): readonly string[] => [
   first,
-  ...timeline.flatMap((deed) => (deed.verb === 'switch' ? (deed.choice[part] ?? []) : [])),
+  ...timeline.flatMap((entry) => (entry.verb === 'switch' ? (entry.choice[part] ?? []) : [])),
 ];
 
 function readElection({ election }: Fields, nodes: readonly ScenarioNode[], timeline: readonly Deed[], report: Report): Scenario['election'] {
@@ -123,7 +123,7 @@ function readElection({ election }: Fields, nodes: readonly ScenarioNode[], time
   return { ...settings, ...(ring && { ring: resolveRing(ring, nodes, report) }) } as Scenario['election'];
 }
 
-/** Members request the critical section by themselves, as in the live lab, unless the timeline has an `enter`. */
+/** Members request the critical section automatically, as in a live cluster, unless the timeline has an `enter`. */
 function readMutex({ mutex }: Fields, nodes: readonly ScenarioNode[], timeline: readonly Deed[], report: Report): Scenario['mutex'] {
   if (!mutex) return undefined;
   const { think, hold, quorums, ...settings } = mutex;

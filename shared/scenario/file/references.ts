@@ -25,8 +25,8 @@ function requireNode(text: string, nodes: readonly ScenarioNode[], path: Path, r
 
 /** `null` stands for no leader. */
 export function resolveLeader(text: string, nodes: readonly ScenarioNode[], report: Report): ScenarioNode | null | undefined {
-  const isNobody = findNode(nodes, text) === undefined && matchName(text, ['nobody', 'none']) !== undefined;
-  return isNobody ? null : requireNode(text, nodes, ['expect', 'leader'], report);
+  const isNoLeader = findNode(nodes, text) === undefined && matchName(text, ['nobody', 'none']) !== undefined;
+  return isNoLeader ? null : requireNode(text, nodes, ['expect', 'leader'], report);
 }
 
 export function resolveRing(ring: readonly string[], nodes: readonly ScenarioNode[], report: Report): readonly NodeId[] {
@@ -49,7 +49,7 @@ export function resolveRing(ring: readonly string[], nodes: readonly ScenarioNod
 
 const planeSizes = [7, 13];
 
-/** Quorums that no lock uses (`isUsed`) need not fit the members: version 0.1.0 played such files. */
+/** Quorums that no lock uses (`isUsed` is false) need not match the members, because version 0.1.0 accepted such files. */
 export function resolveQuorums(
   quorums: 'grid' | 'plane' | readonly (readonly string[])[],
   nodes: readonly ScenarioNode[],

@@ -1,12 +1,12 @@
 /**
- * Estimates the size of a simulated run before it starts. The estimate is meant to be low, so that a run that fits is not refused: it counts only
+ * Estimates the size of a simulated run before it starts. The estimate is deliberately low, so that a run that fits is not rejected: it counts only
  * the clock rounds, heartbeats and critical sections of the nodes that stay up.
  */
 import { usualOf } from '../../faults/delay.ts';
 import { configOf, type Scenario } from '../scenario.ts';
 
 export interface RunSize {
-  /** The events that the history records. */
+  /** The number of events in the history. */
   readonly events: number;
   readonly bytes: number;
   /** Heartbeats cost time but no memory, because the history does not record them. */
@@ -20,11 +20,11 @@ const bytesPerVectorEntry = 8;
 export function estimateRunSize(scenario: Scenario): RunSize {
   const { span, nodes, delay, loss } = scenario;
   const { clock, berkeley, cristian, election, mutex } = configOf(scenario, 'member');
-  const gone = nodesThatStayDown(scenario);
+  const down = nodesThatStayDown(scenario);
   const members = nodes.filter(({ role }) => role === 'member');
-  const running = members.filter(({ name }) => !gone.has(name)).length;
+  const running = members.filter(({ name }) => !down.has(name)).length;
   const highest = members.toSorted((a, b) => a.id - b.id).at(-1);
-  const hasLeader = highest !== undefined && (election?.begins === 'by-itself' ? running > 0 : !gone.has(highest.name));
+  const hasLeader = highest !== undefined && (election?.begins === 'by-itself' ? running > 0 : !down.has(highest.name));
   const { period, settle } = clock === 'berkeley' ? berkeley : cristian;
   const oneWay = usualOf(delay) / 2;
   // An exchange is a request and a reply, each sent and received. A round that is shorter than its exchanges ends early.
@@ -50,9 +50,9 @@ export function estimateRunSize(scenario: Scenario): RunSize {
 
 function nodesThatStayDown({ timeline }: Scenario): ReadonlySet<string> {
   const down = new Set<string>();
-  for (const deed of timeline.toSorted((a, b) => a.at - b.at)) {
-    if (deed.verb === 'restart' || deed.verb === 'resume') down.delete(deed.node);
-    if ((deed.verb === 'kill' || deed.verb === 'stop' || deed.verb === 'pause') && !('lasts' in deed)) down.add(deed.node);
+  for (const entry of timeline.toSorted((a, b) => a.at - b.at)) {
+    if (entry.verb === 'restart' || entry.verb === 'resume') down.delete(entry.node);
+    if ((entry.verb === 'kill' || entry.verb === 'stop' || entry.verb === 'pause') && !('lasts' in entry)) down.add(entry.node);
   }
   return down;
 }

@@ -17,7 +17,7 @@ export interface Mistake {
 export const isMapping = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && [Object.prototype, null].includes(Object.getPrototypeOf(value));
 
-/** A value in a message: on one line, and shortened if it is long. */
+/** Formats a value for an error message: on one line, and shortened if it is long. */
 export function quote(value: unknown): string {
   if (value === undefined || value === null) return 'nothing';
   if (Array.isArray(value)) return value.length === 0 ? 'an empty list' : 'a list';
@@ -27,7 +27,7 @@ export function quote(value: unknown): string {
 
 export const mismatch = (found: unknown, expected: string, hint = ''): string => `found ${quote(found)}${hint}, expected ${expected}`;
 
-/** A type whose `read` returns `undefined` for a value that it refuses. `hint` may add the cause. */
+/** A scalar type. `read` returns `undefined` for an invalid value, and `hint` may add the cause to the error message. */
 export function scalar<T>(
   expected: string,
   jsonSchema: Readonly<Record<string, unknown>>,
@@ -122,7 +122,7 @@ export const thinkTime = scalar<Duration | 'saturated' | 'off'>(
   durationHint,
 );
 
-/** Version 0.1.0 played a negative time in the critical section as zero, and its files must still play. */
+/** Version 0.1.0 treated a negative time in the critical section as zero, and its files must still run. */
 const atLeastZero = (time: Duration): Duration => (time < 0 ? none : time);
 
 export const durationRange = scalar<readonly [Duration, Duration]>(
@@ -163,14 +163,14 @@ export const list = <T>(item: z.ZodType<T>, expected: string): z.ZodType<readonl
 /** The form in which keys are compared, so that `answerWithin`, `answer-within` and `ANSWER_WITHIN` are one key. */
 export const foldKey = (key: string): string => foldName(key).replaceAll('-', '');
 
-/** A mapping with these keys. A key without a value counts as absent. An issue about unknown keys has one line of message for each of them. */
+/** A mapping with these keys. A key without a value counts as absent. The message about unknown keys has one line for each of them. */
 export function mapping<S extends z.core.$ZodLooseShape>(shape: S) {
   const keys = Object.keys(shape);
   const keyFor = (typed: string): string | undefined => keys.find((key) => foldKey(key) === foldKey(typed));
   const unknownKey = (typed: string): string =>
     keyFor(typed) === undefined
       ? `found the key ${quote(typed)}${didYouMean(typed, keys)}, expected ${listChoices(keys)}`
-      : `found the key ${quote(typed)} beside ${keyFor(typed)}, expected each key once`;
+      : `found the key ${quote(typed)} in addition to ${keyFor(typed)}, expected each key once`;
   const object = z.strictObject(shape, {
     error: (issue) =>
       issue.code === 'unrecognized_keys'
@@ -194,7 +194,7 @@ interface Forms<T> {
   readonly list?: z.ZodType<T>;
   readonly mapping?: z.ZodType<T>;
 }
-/** The alternatives of each type that `anyForm` made, for the JSON Schema. */
+/** The alternatives of each type created by `anyForm`, for the JSON Schema. */
 export const formsOf = new WeakMap<object, readonly z.ZodType[]>();
 
 /** A value that may be written in several forms. Unlike a union, it reports only the mistakes of the form that was used. */

@@ -1,4 +1,4 @@
-/** How a correction reaches a clock: slowly, never backwards. */
+/** Scenarios of slewing: a correction is applied gradually, so the clock never runs backwards. */
 import { constant } from '../../../faults/delay.ts';
 import { type Duration, elapsed, milliseconds, none, seconds } from '../../../time.ts';
 import type { Run, Scenario } from '../../scenario.ts';
@@ -15,35 +15,35 @@ const base = {
   tuning: { cristian: { discipline: 'offset' } },
 } as const;
 
-/** How long the device's clock was being slewed, from the bend that began it to the one that ended it. */
-function slewed(run: Run): Duration {
-  const lines = linesOf(run, 'mobile');
-  const begin = lines.findIndex((l) => l.slewing);
-  const end = lines.slice(begin).find((l) => !l.slewing);
-  const first = lines[begin];
+/** The duration of the first slew of the device's clock. */
+function slewDuration(run: Run): Duration {
+  const segments = linesOf(run, 'mobile');
+  const begin = segments.findIndex((segment) => segment.slewing);
+  const end = segments.slice(begin).find((segment) => !segment.slewing);
+  const first = segments[begin];
   return first === undefined || end === undefined ? none : elapsed(first.trueUs, end.trueUs);
 }
 
-/** Well below the 100 ms from which on a first correction is a step: a reading over real links is off to either side. */
-const offMs = 80;
-/** A reading is off by half of what a busy machine adds to a delay, and that takes twenty times as long to slew in. */
-const takesItsTime = {
+/** Well below 100 ms, where a first correction becomes a step, because a reading over real links has an error in either direction. */
+const offsetMs = 80;
+/** A reading's error is half the delay that a busy machine adds, and slewing an error takes twenty times its size. */
+const expectedSlew = {
   says: 'the slew takes 1.6 seconds',
-  met: (run: Run) => Math.abs(slewed(run) - seconds(1.6)) < milliseconds(80) + 10 * run.jitter,
+  met: (run: Run) => Math.abs(slewDuration(run) - seconds(1.6)) < milliseconds(80) + 10 * run.jitter,
 };
 
 export const slewForward: Scenario = {
   ...base,
   name: 'slew-forward',
   title: 'A clock that is 80 ms behind runs 5 % fast for 1.6 seconds.',
-  nodes: pair(-offMs, 0),
-  expectations: [takesItsTime],
+  nodes: pair(-offsetMs, 0),
+  expectations: [expectedSlew],
 };
 
 export const slewBackward: Scenario = {
   ...base,
   name: 'slew-backward',
   title: 'A clock that is 80 ms ahead runs 5 % slow for 1.6 seconds, and never backwards.',
-  nodes: pair(offMs, 0),
-  expectations: [takesItsTime],
+  nodes: pair(offsetMs, 0),
+  expectations: [expectedSlew],
 };

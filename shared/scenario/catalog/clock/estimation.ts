@@ -1,4 +1,4 @@
-/** What can be known of a server's clock, and how surely: the scenarios of Cristian's algorithm. */
+/** Scenarios of Cristian's algorithm: estimating a server's clock, and bounding the error of the estimate. */
 import { uniform } from '../../../faults/delay.ts';
 import type { HistoryEvent } from '../../../history.ts';
 import { milliseconds, ppm, seconds } from '../../../time.ts';
@@ -8,7 +8,7 @@ import { pair } from './nodes.ts';
 import { apart, mean } from './rates.ts';
 
 const base = { seed: 1, clock: 'cristian', delay: uniform(milliseconds(5), milliseconds(25)), loss: 0, timeline: [] } as const;
-/** What is made of one reading alone. */
+/** Each correction uses one reading only, without rate correction. */
 const discipline = 'offset';
 const rho = ppm(50);
 const leastDelay = milliseconds(5);
@@ -19,7 +19,7 @@ type Reading = Extract<HistoryEvent, { kind: 'cristian.read' }>;
 export const containment: Scenario = {
   ...base,
   name: 'containment',
-  title: 'Every reading of a server contains the truth: the smallest round trip of eight.',
+  title: "Each reading uses the shortest of eight round trips, and its error bound contains the server's true time.",
   nodes: pair(0, 50),
   tuning: { cristian: { discipline, rho } },
   span: seconds(9),
@@ -29,26 +29,26 @@ export const containment: Scenario = {
 export const threshold: Scenario = {
   ...base,
   name: 'threshold',
-  title: 'A precision is asked for, and exchanges are tried until a round trip is short enough.',
+  title: 'The client requires a precision, and repeats the exchange until a round trip is short enough.',
   nodes: pair(0, 50),
   tuning: { cristian: { discipline, rho, leastDelay, samples: 1, attempts: 60, acceptWithin: milliseconds(20), period: seconds(3) } },
   span: seconds(12),
   expectations: [
     { says: 'some exchanges are too slow to be used', met: (run) => happened(run, 'cristian.ignored') > 0 },
-    { says: 'every reading is good to 5 ms', met: (run) => readings(run).length > 0 && readings(run).every((r) => r.error <= 5_002) },
+    { says: 'every reading is accurate to 5 ms', met: (run) => readings(run).length > 0 && readings(run).every((r) => r.error <= 5_002) },
   ],
 };
 
 export const intersections: Scenario = {
   ...base,
   name: 'intersection',
-  title: 'All samples together know more than the best of them.',
+  title: 'The intersection of all samples gives a tighter error bound than the best single sample.',
   nodes: pair(0, 50, -50),
   tuning: { cristian: { discipline, rho, leastDelay, estimator: 'intersection', period: milliseconds(500) } },
   span: seconds(6),
   expectations: [
     {
-      says: 'the intersection is surer than the smallest round trip, on the same frames',
+      says: 'the intersection gives a tighter bound than the shortest round trip, on the same exchanges',
       met: (run) => {
         const pairs = run.history.filter((e) => e.kind === 'cristian.compared');
         return pairs.length > 5 && mean(pairs.map((e) => e.intersectionError)) < mean(pairs.map((e) => e.minRttError));
@@ -60,8 +60,8 @@ export const intersections: Scenario = {
 export const noWidening: Scenario = {
   ...intersections,
   name: 'no-widening',
-  title: 'Drift is assumed away: samples are not widened as they age, and the claims become false.',
-  // Fast enough for some claim to be false in every world, whatever its delays.
+  title: 'The client assumes zero drift: it does not widen samples as they age, and its error bounds become wrong.',
+  // The drift is large enough to violate some error bound in every runtime, whatever its delays.
   nodes: pair(0, 500, -500),
   tuning: { cristian: { discipline, rho: ppm(0), leastDelay, estimator: 'intersection', period: seconds(4) } },
   span: seconds(40),
@@ -69,27 +69,30 @@ export const noWidening: Scenario = {
   lessons: { 'clock.bound': 'expected-violation' },
 };
 
-/** Twenty milliseconds longer on the way back than on the way out. */
+/** The reply takes 20 ms longer than the request. */
 const slowReturn = { verb: 'delay', links: { from: ['master'] }, delay: uniform(milliseconds(25), milliseconds(45)) } as const;
 
 export const asymmetry: Scenario = {
   ...base,
   name: 'asymmetry',
-  title: 'A path that is slower one way biases every estimate, and no filter sees it; the bound still holds.',
+  title: 'A path that is slower in one direction biases every estimate. No filter can detect this, but the error bound still holds.',
   nodes: pair(0, 0),
   links: [slowReturn],
   tuning: { cristian: { discipline, rho } },
   span: seconds(11),
   expectations: [
     // A single reading scatters by 2.7 ms around the bias.
-    { says: 'the device is about 10 ms off in the mean', met: (run) => Math.abs(mean(apart(run, 'master', 'mobile', seconds(2))) - 10_000) < 6_000 },
+    {
+      says: 'the mean error of the device is about 10 ms',
+      met: (run) => Math.abs(mean(apart(run, 'master', 'mobile', seconds(2))) - 10_000) < 6_000,
+    },
   ],
 };
 
 export const asymmetryAssumed: Scenario = {
   ...asymmetry,
   name: 'asymmetry-assumed',
-  title: 'Half of the smallest round trip is taken for the smallest delay, and the claims become false.',
+  title: 'The client assumes that the minimum delay is half the shortest round trip, and its error bounds become wrong.',
   tuning: { cristian: { discipline, rho, leastDelay: milliseconds(15) } },
   lessons: { 'clock.bound': 'expected-violation' },
 };
@@ -97,14 +100,14 @@ export const asymmetryAssumed: Scenario = {
 export const holdover: Scenario = {
   ...base,
   name: 'holdover',
-  title: 'Cut off from its server, a clock runs free: its bound grows, stays true, and in the end nothing is claimed.',
+  title: 'A clock that is cut off from its server runs free: its error bound grows, stays correct, and finally expires.',
   nodes: pair(0, 45),
   tuning: { cristian: { discipline, rho, period: seconds(5), voidAfter: seconds(50) } },
   span: seconds(80),
   timeline: [{ at: seconds(4), verb: 'partition', sides: [['master'], ['mobile']] }],
   expectations: [
     {
-      says: 'synchronized, then free-running, then unknown',
+      says: 'the clock status is synchronized, then free-running, then unknown',
       met: (run) => statuses(run).join() === 'synchronized,free-running,unknown',
     },
   ],

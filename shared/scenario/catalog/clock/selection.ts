@@ -1,11 +1,11 @@
-/** Whom to believe: a device that asks five members, some of whom lie to it. */
+/** Scenarios of Marzullo's algorithm: a device polls five servers, and some of them lie to it. */
 import { uniform } from '../../../faults/delay.ts';
 import { milliseconds, seconds } from '../../../time.ts';
 import type { Deed, Run, Scenario } from '../../scenario.ts';
 import { happened } from '../expectations.ts';
 import { group, mobile } from './nodes.ts';
 
-const lies = (node: string, byMs: number): Deed => ({ at: seconds(5), verb: 'lie', node, by: milliseconds(byMs), to: ['mobile'] });
+const lieToMobile = (node: string, byMs: number): Deed => ({ at: seconds(5), verb: 'lie', node, by: milliseconds(byMs), to: ['mobile'] });
 
 const base = {
   seed: 1,
@@ -14,12 +14,12 @@ const base = {
   delay: uniform(milliseconds(5), milliseconds(25)),
   loss: 0,
   tuning: { servers: 'all' },
-  // A server whose word is false breaks what every claim rests on, although none turns out false here.
+  // A lying server breaks an assumption of every error bound, although no bound is violated here.
   lessons: { 'clock.bound': 'at-risk' },
   span: seconds(9),
 } as const;
 
-const found =
+const hasFalsetickers =
   (names: readonly string[]) =>
   ({ history, scenario }: Run): boolean =>
     history.some(
@@ -29,15 +29,15 @@ const found =
 export const falsetickers: Scenario = {
   ...base,
   name: 'falsetickers',
-  title: 'Two of five servers lie, and are found out by the other three.',
-  timeline: [lies('kmc', 1_000), lies('mit', 1_000)],
-  expectations: [{ says: 'kmc and mit are called falsetickers', met: found(['kmc', 'mit']) }],
+  title: 'Two of five servers lie, and the device detects them because the other three agree.',
+  timeline: [lieToMobile('kmc', 1_000), lieToMobile('mit', 1_000)],
+  expectations: [{ says: 'kmc and mit are identified as falsetickers', met: hasFalsetickers(['kmc', 'mit']) }],
 };
 
 export const noMajority: Scenario = {
   ...base,
   name: 'no-majority',
-  title: 'Three of five servers lie, each in its own way, and nobody is believed.',
-  timeline: [lies('kmc', 1_000), lies('mit', 2_000), lies('tapmi', 3_000)],
-  expectations: [{ says: 'the device refuses to choose', met: (run) => happened(run, 'marzullo.refused', 'mobile') > 0 }],
+  title: 'Three of five servers lie, each by a different amount, so the device finds no majority.',
+  timeline: [lieToMobile('kmc', 1_000), lieToMobile('mit', 2_000), lieToMobile('tapmi', 3_000)],
+  expectations: [{ says: 'the device selects no time', met: (run) => happened(run, 'marzullo.refused', 'mobile') > 0 }],
 };

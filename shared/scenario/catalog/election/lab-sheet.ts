@@ -1,6 +1,6 @@
 /**
- * The lab sheet's elections. Some processes have crashed, process 5 notices, and nobody else does: elections begin only
- * when told. The sheet's Bully stops early by a special case, and its ring at the seam; ours go on as they should.
+ * The lab sheet's elections. Some processes have crashed, and only process 5 notices: elections start manually. The sheet's Bully stops early because
+ * of a special case, and its ring stops where the ids wrap around. These scenarios run the complete algorithms.
  */
 
 import { delivered } from '../../../checkers/election/counts.ts';
@@ -14,10 +14,10 @@ import type { Expectation, Run, Scenario } from '../../scenario.ts';
 import { lastFollowed } from './followed.ts';
 import { bullySheet, ringSheet } from './sheet.ts';
 
-/** The five members of every day, and five more. */
+/** The five default members, and five more. */
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'p6', 'p7', 'p8', 'p9', 'p10'];
 
-const election = (
+const electionScenario = (
   algorithm: Algorithm,
   name: string,
   title: string,
@@ -39,45 +39,69 @@ const election = (
     ...crashed.map((id) => ({ at: milliseconds(100), verb: 'kill', node: names[id - 1] ?? '' }) as const),
     { at: milliseconds(150), verb: 'elect', node: 'master' },
   ],
-  expectations: [followed(leader), costing(cost)],
+  expectations: [expectLeader(leader), expectMessageCost(cost)],
   labSheet: algorithm === 'bully' ? bullySheet : ringSheet,
 });
 
-/** Whom they followed before the call does not count: where 9 has crashed, that was 10 as well. */
-const followed = (leader: number): Expectation => ({
-  says: `every process that lives follows ${leader}`,
+/** Only a leader accepted after the election started counts: if 9 has crashed, 10 was also the leader before. */
+const expectLeader = (leader: number): Expectation => ({
+  says: `every running process follows ${leader}`,
   met: ({ history, scenario }) => {
-    const call = history.find((e) => e.kind === 'election.started')?.trueUs ?? Number.POSITIVE_INFINITY;
+    const startedAt = history.find((e) => e.kind === 'election.started')?.trueUs ?? Number.POSITIVE_INFINITY;
     return scenario.nodes
       .filter(({ id }) => !history.some((e) => e.kind === 'node.stopped' && e.node === id))
       .every(({ id }) => {
         const last = lastFollowed(history, id);
-        return last?.leader === leader && last.trueUs >= call;
+        return last?.leader === leader && last.trueUs >= startedAt;
       });
   },
 });
 
-const costing = (messages: number): Expectation => ({
-  says: `${messages} messages are delivered, as the closed form says`,
+const expectMessageCost = (messages: number): Expectation => ({
+  says: `${messages} messages are delivered, as the formula predicts`,
   met: ({ history, scenario, jitter }: Run) => {
     const config = electionOf(scenario);
-    const held = called(history, config, true);
-    if (held === undefined) return false;
-    const { messages: counted, expected, verdict } = held;
+    const result = called(history, config, true);
+    if (result === undefined) return false;
+    const { messages: counted, expected, verdict } = result;
     const sum = Object.values(counted).reduce((n, count) => n + count.delivered, 0);
-    // On a machine so busy that an answer comes after its time-out, somebody calls again.
+    // On a busy machine an answer may arrive after its timeout, and a node then starts another election.
     const isExact = sum === messages || jitter > half(config.answerWithin);
     return isExact && delivered(expected).most === messages && (verdict.verdict === 'holds' || verdict.verdict === 'at-risk');
   },
 });
 
-export const bully10Crashed = election('bully', 'bully-10-crashed', 'Bully: of ten processes 10 has crashed, and 5 notices.', 10, [10], 9, 28);
-export const bully9Crashed = election('bully', 'bully-9-crashed', 'Bully: of ten processes 9 has crashed, 10 lives, and 5 notices.', 10, [9], 10, 28);
-export const ring8Crashed = election('ring', 'ring-8-crashed', 'Ring: of eight processes 8 has crashed, and 5 notices.', 8, [8], 7, 14);
-export const ring678Crashed = election(
+export const bully10Crashed = electionScenario(
+  'bully',
+  'bully-10-crashed',
+  'Bully with ten processes: process 10 has crashed, and process 5 notices.',
+  10,
+  [10],
+  9,
+  28,
+);
+export const bully9Crashed = electionScenario(
+  'bully',
+  'bully-9-crashed',
+  'Bully with ten processes: process 9 has crashed, 10 is running, and 5 notices.',
+  10,
+  [9],
+  10,
+  28,
+);
+export const ring8Crashed = electionScenario(
+  'ring',
+  'ring-8-crashed',
+  'Ring with eight processes: process 8 has crashed, and process 5 notices.',
+  8,
+  [8],
+  7,
+  14,
+);
+export const ring678Crashed = electionScenario(
   'ring',
   'ring-678-crashed',
-  'Ring: of eight processes 6, 7 and 8 have crashed, and 5 notices.',
+  'Ring with eight processes: processes 6, 7 and 8 have crashed, and process 5 notices.',
   8,
   [6, 7, 8],
   5,

@@ -1,6 +1,6 @@
 /**
- * A network in two halves of unequal size. The textbook's Bully elects a leader in each, which is what it does and no
- * fault of the code; the safe variant has one at most, where the majority is. When the network heals, all agree again.
+ * A network partition into a majority and a minority. Classic Bully elects a leader on each side; this is a limit of the algorithm, not a bug. Safe
+ * Bully has at most one leader, on the majority side. After the partition heals, all nodes agree again.
  */
 import type { Mode } from '../../../elections/config.ts';
 import { uniform } from '../../../faults/delay.ts';
@@ -12,7 +12,7 @@ import { lastFollowed } from './followed.ts';
 const majority = ['kmc', 'mit', 'tapmi'];
 const minority = ['sols', 'master'];
 
-const split = (mode: Mode, name: string, title: string): Pick<Scenario, Exclude<keyof Scenario, 'expectations'>> => ({
+const partitionScenario = (mode: Mode, name: string, title: string): Pick<Scenario, Exclude<keyof Scenario, 'expectations'>> => ({
   name,
   title,
   seed: 1,
@@ -28,43 +28,45 @@ const split = (mode: Mode, name: string, title: string): Pick<Scenario, Exclude<
   ],
 });
 
-/** What happened while the network was split. */
-const meanwhile = ({ history, from }: Run): Run['history'] =>
+/** The events during the partition. */
+const partitionEvents = ({ history, from }: Run): Run['history'] =>
   history.filter(({ trueUs }) => trueUs > later(from, seconds(3)) && trueUs < later(from, seconds(9)));
 
-/** Who was elected meanwhile, each side having had the time to notice. */
-const elected = (run: Run): readonly number[] => [
-  ...new Set(meanwhile(run).flatMap((e) => (e.kind === 'election.elected' && e.leader === e.node ? [e.node] : []))),
+/** The nodes elected during the partition, which is long enough for each side to detect it. */
+const electedDuringPartition = (run: Run): readonly number[] => [
+  ...new Set(partitionEvents(run).flatMap((e) => (e.kind === 'election.elected' && e.leader === e.node ? [e.node] : []))),
 ];
 
-const turnedAway = (run: Run, leader: number): boolean =>
-  meanwhile(run).some((e) => e.node === leader && (e.kind === 'election.stepped-down' || (e.kind === 'election.elected' && e.leader !== leader)));
+const hasLostLeadership = (run: Run, leader: number): boolean =>
+  partitionEvents(run).some(
+    (e) => e.node === leader && (e.kind === 'election.stepped-down' || (e.kind === 'election.elected' && e.leader !== leader)),
+  );
 
-const healed = {
-  says: 'all follow master in the end',
+const agreesAfterHeal = {
+  says: 'all members follow master at the end',
   met: ({ history, scenario }: Run) => scenario.nodes.every(({ id }) => lastFollowed(history, id)?.leader === 5),
 };
 
 export const splitClassic: Scenario = {
-  ...split('classic', 'split-classic', 'Bully in a network that is split: a leader on either side.'),
+  ...partitionScenario('classic', 'split-classic', 'Bully in a partitioned network: each side has a leader.'),
   lessons: { 'election.one-leader': 'expected-violation' },
   expectations: [
     {
-      says: 'tapmi is elected on its side, and master goes on leading on the other',
-      met: (run) => elected(run).join() === '3' && !turnedAway(run, 5),
+      says: 'tapmi is elected on its side, and master remains the leader on the other side',
+      met: (run) => electedDuringPartition(run).join() === '3' && !hasLostLeadership(run, 5),
     },
-    healed,
+    agreesAfterHeal,
   ],
 };
 
 export const splitSafe: Scenario = {
-  ...split('safe', 'split-safe', 'Safe Bully in a network that is split: a leader only where the majority is.'),
+  ...partitionScenario('safe', 'split-safe', 'Safe Bully in a partitioned network: only the majority side has a leader.'),
   expectations: [
-    { says: 'tapmi is elected where the majority is', met: (run) => elected(run).join() === '3' },
+    { says: 'tapmi is elected on the majority side', met: (run) => electedDuringPartition(run).join() === '3' },
     {
-      says: 'master steps down before its lease is over, and leads nobody until the network heals',
-      met: (run) => meanwhile(run).some((e) => e.kind === 'election.stepped-down' && e.node === 5 && e.trueUs < later(run.from, seconds(5))),
+      says: 'master steps down before its lease expires, and is not a leader until the network heals',
+      met: (run) => partitionEvents(run).some((e) => e.kind === 'election.stepped-down' && e.node === 5 && e.trueUs < later(run.from, seconds(5))),
     },
-    healed,
+    agreesAfterHeal,
   ],
 };

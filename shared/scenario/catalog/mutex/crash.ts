@@ -1,7 +1,6 @@
 /**
- * What a crash does to those who need everyone, and to a token. A token disappears with its holder, and the leader makes
- * the next one. Where everyone's permission is needed, everyone waits for the one that is down, by design, or does
- * without it, and safety then rests on the failure detector.
+ * Crashes in token-based and permission-based mutual exclusion. A token is lost with its holder, and the leader regenerates it. If an algorithm needs
+ * the permission of all nodes, it either waits for a crashed node or skips it; if it skips, safety depends on the failure detector.
  */
 import { constant, uniform } from '../../../faults/delay.ts';
 import { nodeId } from '../../../protocol.ts';
@@ -14,7 +13,7 @@ const base = { seed: 1, clock: 'berkeley', election: {}, delay: uniform(millisec
 const holderKilled = (algorithm: 'token-ring' | 'suzuki-kasami' | 'raymond', how: string): Scenario => ({
   ...base,
   name: `holder-killed-${algorithm}`,
-  title: `The holder of the token is killed inside, and the leader makes another one: ${how}.`,
+  title: `The token holder is killed in the critical section, and the leader regenerates the token ${how}.`,
   nodes: cluster(),
   mutex: guarded(algorithm, 600),
   span: seconds(12),
@@ -28,20 +27,20 @@ const holderKilled = (algorithm: 'token-ring' | 'suzuki-kasami' | 'raymond', how
   expectations: [
     { says: 'kmc, mit and sols enter, and kmc again', met: (run) => [...entered(run)].toSorted().join() === 'kmc,kmc,mit,sols' },
     {
-      says: 'exactly one token is made instead of the one that was lost',
+      says: 'exactly one token is regenerated to replace the lost one',
       met: (run) => all(run, 'mutex.regenerated').filter(({ instead }) => instead !== null).length === 1,
     },
-    { says: 'three sections are told that they have written', met: (run) => all(run, 'mutex.written').length === 3 },
+    { says: 'the ledger acknowledges three writes', met: (run) => all(run, 'mutex.written').length === 3 },
   ],
 });
 
 export const tokensLost: readonly Scenario[] = [
   holderKilled('token-ring', 'on the ring'),
-  holderKilled('suzuki-kasami', 'with the queue as everyone remembers it'),
-  holderKilled('raymond', 'along the same tree'),
+  holderKilled('suzuki-kasami', 'with a queue rebuilt from the state of all nodes'),
+  holderKilled('raymond', 'on the same tree'),
 ];
 
-const oneDown = (onCrash: 'block' | 'suspect', name: string, title: string): Pick<Scenario, Exclude<keyof Scenario, 'expectations'>> => ({
+const oneNodeDown = (onCrash: 'block' | 'suspect', name: string, title: string): Pick<Scenario, Exclude<keyof Scenario, 'expectations'>> => ({
   ...base,
   name,
   title,
@@ -56,44 +55,47 @@ const oneDown = (onCrash: 'block' | 'suspect', name: string, title: string): Pic
   ],
 });
 
-/** Who has entered within so many seconds. */
+/** The nodes that entered in the first `atSeconds` seconds. */
 const enteredBy = (atSeconds: number, run: Run): readonly string[] =>
   entered({ ...run, history: run.history.filter(({ trueUs }) => trueUs - run.from < seconds(atSeconds)) });
 
 export const permissionMissing: Scenario = {
-  ...oneDown('block', 'permission-missing', 'Ricart and Agrawala with one process down: all wait until it is back.'),
+  ...oneNodeDown('block', 'permission-missing', 'Ricart-Agrawala with one node down: all requests wait until it restarts.'),
   expectations: [
     {
-      says: 'kmc and mit say for whom they wait',
+      says: 'kmc and mit report that they are waiting for sols',
       met: (run) => ['kmc', 'mit'].every((name) => all(run, 'mutex.blocked', name).some(({ on }) => on.join() === '4')),
     },
-    { says: 'nobody enters before sols is back, and then all three do', met: (run) => enteredBy(8, run).length === 0 && entered(run).length === 3 },
+    {
+      says: 'no node enters before sols restarts, and then all three enter',
+      met: (run) => enteredBy(8, run).length === 0 && entered(run).length === 3,
+    },
   ],
 };
 
 export const permissionSkipped: Scenario = {
-  ...oneDown('suspect', 'permission-skipped', 'Ricart and Agrawala do without a process that is suspected: safety rests on the failure detector.'),
+  ...oneNodeDown('suspect', 'permission-skipped', 'Ricart-Agrawala skips a suspected node: safety depends on the failure detector.'),
   expectations: [
     {
-      says: 'kmc and mit do without sols',
+      says: 'kmc and mit skip the permission of sols',
       met: (run) => ['kmc', 'mit'].every((name) => all(run, 'mutex.skipped', name).some(({ past }) => past === 4)),
     },
     {
-      says: 'they enter before it is back, and tapmi afterwards',
+      says: 'kmc and mit enter before sols restarts, and tapmi enters afterwards',
       met: (run) => enteredBy(8, run).toSorted().join() === 'kmc,mit' && entered(run).slice(2).join() === 'tapmi',
     },
   ],
 };
 
-/** Three processes, any two of which share an arbiter: each gets its own grant first, and lacks the next one's. */
-const circle = (yields: boolean, name: string, title: string): Pick<Scenario, Exclude<keyof Scenario, 'expectations'>> => ({
+/** Three nodes whose quorums form a cycle: each gets its own grant first, and then waits for the next node's grant. */
+const cyclicQuorums = (yields: boolean, name: string, title: string): Pick<Scenario, Exclude<keyof Scenario, 'expectations'>> => ({
   ...base,
   name,
   title,
   nodes: cluster(3),
-  // Nothing is drawn: the highest leads from the start, without having listened for a while.
+  // The highest node is the leader from the start, so there is no random listening period.
   election: { begins: 'when-told' },
-  // Longer than three processes are told one after the other: each has its own grant before it hears of anybody's request.
+  // Longer than it takes to send `enter` to three nodes in turn, so each node has its own grant before another request arrives.
   delay: constant(milliseconds(100)),
   mutex: {
     ...guarded('maekawa'),
@@ -109,13 +111,17 @@ const circle = (yields: boolean, name: string, title: string): Pick<Scenario, Ex
 });
 
 export const deadlock: Scenario = {
-  ...circle(false, 'maekawa-deadlock', "Maekawa's arbiters that do not ask their grants back: three processes wait in a circle."),
+  ...cyclicQuorums(false, 'maekawa-deadlock', "Maekawa's algorithm deadlocks if arbiters never revoke a grant: three nodes wait in a cycle."),
   lessons: { 'mutex.votes': 'expected-violation' },
-  expectations: [{ says: 'nobody ever enters', met: (run) => all(run, 'mutex.requested').length === 3 && entered(run).length === 0 }],
+  expectations: [{ says: 'no node ever enters', met: (run) => all(run, 'mutex.requested').length === 3 && entered(run).length === 0 }],
 };
 
 export const yielding: Scenario = {
-  ...circle(true, 'maekawa-yields', "Maekawa's arbiters ask a grant back where a better request came later: all three enter."),
+  ...cyclicQuorums(
+    true,
+    'maekawa-yields',
+    "Maekawa's arbiters revoke a grant if a request with higher priority arrives later: all three nodes enter.",
+  ),
   expectations: [
     {
       says: 'all three enter',

@@ -1,7 +1,7 @@
 /**
- * What a lease is worth. A holder that is paused past its end does not know that it is over: the next one enters beside
- * it, and it is the ledger that has to refuse its late write. And a coordinator that crashes takes its knowledge along:
- * the next one waits until every lease must be over, and its tokens are higher than all before.
+ * Scenarios of leases. A holder that is paused beyond its lease does not know that the lease has expired. The next node enters too, and the ledger
+ * must reject the first holder's late write. A coordinator that crashes loses its state: its successor waits until every lease must have expired, and
+ * issues higher fencing tokens than all earlier ones.
  */
 import { uniform } from '../../../faults/delay.ts';
 import { compareTokens } from '../../../protocol.ts';
@@ -9,7 +9,7 @@ import { milliseconds, seconds } from '../../../time.ts';
 import type { Run, Scenario } from '../../scenario.ts';
 import { all, cluster, counted, entered, entering, guarded, wanting } from './cluster.ts';
 
-const paused = (fencing: boolean, name: string, title: string): Pick<Scenario, Exclude<keyof Scenario, 'expectations'>> => ({
+const pausedHolderScenario = (fencing: boolean, name: string, title: string): Pick<Scenario, Exclude<keyof Scenario, 'expectations'>> => ({
   name,
   title,
   seed: 1,
@@ -29,29 +29,33 @@ const paused = (fencing: boolean, name: string, title: string): Pick<Scenario, E
   ],
 });
 
-const higher = {
-  says: 'mit enters with a higher token while kmc stands still',
+const entersWithHigherToken = {
+  says: 'mit enters with a higher fencing token while kmc is paused',
   met: (run: Run) => {
     const [first, second] = all(run, 'mutex.entered');
-    return entered(run).join() === 'kmc,mit' && compareTokens(second?.token ?? never, first?.token ?? never) > 0;
+    return entered(run).join() === 'kmc,mit' && compareTokens(second?.token ?? zeroToken, first?.token ?? zeroToken) > 0;
   },
 };
-const never = { term: { number: 0, node: 0, incarnation: 0 }, count: 0 } as Parameters<typeof compareTokens>[0];
+const zeroToken = { term: { number: 0, node: 0, incarnation: 0 }, count: 0 } as Parameters<typeof compareTokens>[0];
 
 export const holderPaused: Scenario = {
-  ...paused(true, 'holder-paused', 'A holder stands still for 5 s with a lease of 2 s: its late write is refused.'),
+  ...pausedHolderScenario(true, 'holder-paused', 'A holder is paused for 5 s with a lease of 2 s: the ledger rejects its late write.'),
   lessons: { 'mutex.exclusion': 'expected-violation' },
-  expectations: [higher, { says: "kmc's late write is refused", met: (run) => all(run, 'mutex.fenced', 'kmc').length === 1 }, counted(1)],
+  expectations: [
+    entersWithHigherToken,
+    { says: "kmc's late write is rejected", met: (run) => all(run, 'mutex.fenced', 'kmc').length === 1 },
+    counted(1),
+  ],
 };
 
 export const holderPausedUnfenced: Scenario = {
-  ...paused(false, 'holder-paused-unfenced', 'A holder stands still for 5 s with a lease of 2 s, and no fencing: an update is lost.'),
+  ...pausedHolderScenario(false, 'holder-paused-unfenced', 'A holder is paused for 5 s with a lease of 2 s, and no fencing: an update is lost.'),
   lessons: { 'mutex.exclusion': 'expected-violation', 'mutex.fencing': 'expected-violation', 'ledger.value': 'expected-violation' },
   expectations: [
-    higher,
+    entersWithHigherToken,
     { says: "kmc's late write is accepted", met: (run) => all(run, 'ledger.accepted').filter(({ stale }) => stale).length === 1 },
     {
-      says: 'two sections were told that they had written, and the register shows 1',
+      says: 'the ledger acknowledges two writes, but the register shows 1',
       met: (run) => all(run, 'mutex.written').length === 2 && all(run, 'ledger.accepted').at(-1)?.value === 1,
     },
   ],
@@ -59,7 +63,8 @@ export const holderPausedUnfenced: Scenario = {
 
 export const coordinatorKilled: Scenario = {
   name: 'coordinator-killed',
-  title: 'The coordinator is killed while mit is inside: the next one waits for its lease, and tokens rise across all three terms.',
+  title:
+    'The coordinator is killed while mit holds the lock. Its successor waits for the lease to expire, and fencing tokens increase across all three terms.',
   seed: 1,
   nodes: cluster(),
   clock: 'berkeley',
@@ -78,12 +83,12 @@ export const coordinatorKilled: Scenario = {
   expectations: [
     entering(5),
     {
-      says: 'tokens rise, under master, sols and master again',
+      says: 'fencing tokens increase under the leaders master, sols and master again',
       met: (run) => {
         const tokens = all(run, 'mutex.entered').flatMap(({ token }) => (token === null ? [] : [token]));
-        const rising = tokens.every((token, i) => i === 0 || compareTokens(token, tokens[i - 1] ?? token) > 0);
+        const isIncreasing = tokens.every((token, i) => i === 0 || compareTokens(token, tokens[i - 1] ?? token) > 0);
         const leaders = tokens.flatMap(({ term }, i) => (term.number === tokens[i - 1]?.term.number ? [] : [term.node]));
-        return rising && leaders.join() === '5,4,5';
+        return isIncreasing && leaders.join() === '5,4,5';
       },
     },
     counted(5),

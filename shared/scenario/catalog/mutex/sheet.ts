@@ -1,4 +1,4 @@
-/** How the lab sheet might have told of a critical section: its title promises one, and none of its programs has it. */
+/** Formats critical sections in the style of the lab sheet. The sheet's title mentions mutual exclusion, but the sheet has no program for it. */
 import type { Run } from '../../scenario.ts';
 
 export const turnsSheet = ({ history }: Run): readonly string[] =>

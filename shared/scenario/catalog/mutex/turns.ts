@@ -1,6 +1,6 @@
 /**
- * Mutual exclusion, which the lab sheet promises in its title and has no program for: five processes want to enter at
- * once, take turns, and later one of them enters alone. The same for each of the nine locks.
+ * The basic mutual exclusion scenario, for each of the nine locks: five nodes request the critical section at once and take turns, and later one node
+ * enters alone. The lab sheet mentions mutual exclusion in its title but has no program for it.
  */
 import { costOf } from '../../../checkers/mutex/cost.ts';
 import { MutexJudge } from '../../../checkers/mutex.ts';
@@ -12,9 +12,9 @@ import type { Expectation, Run, Scenario } from '../../scenario.ts';
 import { cluster, counted, entered, entering, everyone, guarded, wanting } from './cluster.ts';
 import { turnsSheet } from './sheet.ts';
 
-const turns = (algorithm: MutexAlgorithm, name: string): Scenario => ({
+const takingTurns = (algorithm: MutexAlgorithm, name: string): Scenario => ({
   name,
-  title: `Mutual exclusion among five: ${locks[algorithm].idea}.`,
+  title: `Mutual exclusion among five nodes: ${locks[algorithm].idea}.`,
   seed: 1,
   nodes: cluster(),
   clock: 'berkeley',
@@ -27,31 +27,31 @@ const turns = (algorithm: MutexAlgorithm, name: string): Scenario => ({
   expectations: [
     entering(6),
     {
-      says: 'each of the five takes its turn, and kmc one more',
+      says: 'each of the five nodes enters once, and then kmc enters again',
       met: (run) => entered(run).slice(0, 5).toSorted().join() === everyone.toSorted().join() && entered(run).slice(5).join() === 'kmc',
     },
     counted(6),
-    costing(algorithm),
+    expectMessageCost(algorithm),
   ],
   labSheet: turnsSheet,
 });
 
-/** As many messages as the closed form says, where there is one that holds for each entry. */
-function costing(algorithm: MutexAlgorithm): Expectation {
-  const form = costOf({ algorithm, n: everyone.length });
-  const exactly = form.each && form.exactly !== undefined;
+/** Expects the message cost from the algorithm's formula: exactly, if the formula holds for each entry, or else as an upper limit. */
+function expectMessageCost(algorithm: MutexAlgorithm): Expectation {
+  const formula = costOf({ algorithm, n: everyone.length });
+  const exactly = formula.each && formula.exactly !== undefined;
   return {
-    says: exactly ? `each entry costs ${form.exactly.join(' or ')} messages` : 'entries cost no more than the closed form allows',
+    says: exactly ? `each entry costs ${formula.exactly.join(' or ')} messages` : 'entries cost no more than the formula allows',
     met: ({ history, scenario }: Run) => {
-      const judge = new MutexJudge(scenario.mutex);
-      for (const event of history) judge.observe(event);
-      return judge.verdicts().some(({ rule, verdict }) => rule === 'mutex.counts' && verdict === 'holds');
+      const checker = new MutexJudge(scenario.mutex);
+      for (const event of history) checker.observe(event);
+      return checker.verdicts().some(({ rule, verdict }) => rule === 'mutex.counts' && verdict === 'holds');
     },
   };
 }
 
-/** The first is what the live cluster runs by default. */
-export const mutualExclusion = turns('central-lease', 'mutual-exclusion');
+/** `central-lease` is the default lock of a live cluster. */
+export const mutualExclusion = takingTurns('central-lease', 'mutual-exclusion');
 export const otherLocks: readonly Scenario[] = lockNames
   .filter((algorithm) => algorithm !== 'central-lease')
-  .map((algorithm) => turns(algorithm, `mutual-exclusion-${algorithm}`));
+  .map((algorithm) => takingTurns(algorithm, `mutual-exclusion-${algorithm}`));
