@@ -1,4 +1,4 @@
-/** Derives from a history the intervals in which a node ran, led, waited for the lock, and so on. */
+/** Derives from a history the intervals in which a node was running, was the leader, waited for the lock, and so on. */
 import type { HistoryEvent } from '../history.ts';
 
 /** In drawing order: a later kind covers an earlier one. */
@@ -18,7 +18,7 @@ interface Change {
   readonly starts?: ActivityKind;
 }
 
-function changeBy(event: HistoryEvent): Change {
+function changeOf(event: HistoryEvent): Change {
   switch (event.kind) {
     case 'node.started':
       return { ends: activityKinds, starts: 'up' };
@@ -48,7 +48,7 @@ function changeBy(event: HistoryEvent): Change {
   }
 }
 
-/** `history` is in the order of true time, and has a start and a stop for each incarnation. */
+/** `history` must be ordered by true time, and have a start and a stop for each incarnation. */
 export function activitiesIn(history: readonly HistoryEvent[]): readonly Activity[] {
   const activities: Activity[] = [];
   const latest = new Map<string, Activity>();
@@ -56,7 +56,7 @@ export function activitiesIn(history: readonly HistoryEvent[]): readonly Activit
     const { node, trueUs } = event;
     // A node reports a stall when it resumes.
     if (event.kind === 'heartbeat.stalled') activities.push({ kind: 'stalled', node, fromUs: trueUs - event.gap, untilUs: trueUs });
-    const { ends = [], starts } = changeBy(event);
+    const { ends = [], starts } = changeOf(event);
     for (const kind of ends) {
       const activity = latest.get(`${node} ${kind}`);
       if (activity !== undefined) activity.untilUs = Math.min(activity.untilUs, trueUs);

@@ -12,7 +12,7 @@ export interface ExportedNode {
 
 /** A history, and the span of true time to export. Both ends belong to the span. */
 export interface Excerpt {
-  /** In the order of true time, with the console's notes. Events outside the span tell the state at its ends. */
+  /** Ordered by true time, including the console's notes. Events outside the span determine the state at its ends. */
   readonly events: readonly HistoryEvent[];
   readonly nodes: readonly ExportedNode[];
   readonly fromUs: number;
@@ -22,7 +22,7 @@ export interface Excerpt {
 export interface Exported {
   /** Without a final newline. */
   readonly text: string;
-  /** For the user: the file is incomplete or hard to read. */
+  /** A warning for the user that the file is incomplete or hard to read. */
   readonly warning?: string;
 }
 

@@ -1,4 +1,4 @@
-/** The formats that a history can be exported to, beside its own JSONL. docs/reference/exports.md describes them. */
+/** The formats that a history can be exported to, in addition to its own JSONL. docs/reference/exports.md describes them. */
 
 import { csv } from './csv.ts';
 import { type Excerpt, type Exported, eventsInSpan, namesIn, nodeEvents } from './excerpt.ts';
@@ -15,11 +15,11 @@ export interface ExportFormat {
   write(excerpt: Excerpt, style?: SvgStyle): Exported;
 }
 
-const logBy =
+const logExporter =
   (write: typeof shiviz) =>
   (excerpt: Excerpt): Exported => ({ text: write(eventsInSpan({ ...excerpt, events: nodeEvents(excerpt.events) }), namesIn(excerpt)).join('\n') });
 
-/** By the name of the flag. */
+/** Keyed by the name of the command-line flag. */
 export const exportFormats = {
   csv: { title: 'CSV', description: 'a table with one row for each event', extension: 'csv', mediaType: 'text/csv', write: csv },
   shiviz: {
@@ -27,14 +27,14 @@ export const exportFormats = {
     description: 'a log for ShiViz, which draws the happened-before relation',
     extension: 'shiviz.log',
     mediaType: 'text/plain',
-    write: logBy(shiviz),
+    write: logExporter(shiviz),
   },
   tsviz: {
     title: 'TSViz',
     description: 'a log for TSViz, which adds a time axis',
     extension: 'tsviz.log',
     mediaType: 'text/plain',
-    write: logBy(tsviz),
+    write: logExporter(tsviz),
   },
   mermaid: { title: 'Mermaid', description: 'a Mermaid sequence diagram of the messages', extension: 'mmd', mediaType: 'text/plain', write: mermaid },
   svg: { title: 'SVG', description: 'a space-time diagram', extension: 'svg', mediaType: 'image/svg+xml', write: svg },

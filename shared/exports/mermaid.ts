@@ -5,20 +5,20 @@ import { type Excerpt, type Exported, eventsInSpan, inDisplayOrder } from './exc
 
 /** Mermaid's default `maxTextSize`: it shows an error instead of a longer diagram. */
 export const maxMermaidLength = 50_000;
-/** Room for the note about omitted messages. */
+/** The characters reserved for the note about omitted messages. */
 const noteLength = 200;
 const separator = '\n  ';
 
 export function mermaid(excerpt: Excerpt): Exported {
   const nodes = inDisplayOrder(excerpt.nodes);
   // A name can be a keyword such as `end`, or contain an arrow, so it appears only as a label.
-  const lines = ['sequenceDiagram', ...nodes.map(({ id, name }) => `participant n${id} as ${label(name.trim() === '' ? `node ${id}` : name)}`)];
+  const lines = ['sequenceDiagram', ...nodes.map(({ id, name }) => `participant n${id} as ${escapeLabel(name.trim() === '' ? `node ${id}` : name)}`)];
   const arrows = eventsInSpan(excerpt).flatMap(arrowOf);
-  let room = maxMermaidLength - noteLength - lines.join(separator).length;
+  let remaining = maxMermaidLength - noteLength - lines.join(separator).length;
   let shown = 0;
   for (const arrow of arrows) {
-    room -= separator.length + arrow.length;
-    if (room < 0) break;
+    remaining -= separator.length + arrow.length;
+    if (remaining < 0) break;
     lines.push(arrow);
     shown += 1;
   }
@@ -45,4 +45,4 @@ function arrowOf(event: HistoryEvent): readonly string[] {
 }
 
 /** Writes punctuation as Mermaid's entity codes, such as `#59;` for a semicolon. */
-const label = (name: string): string => printable(name).replaceAll(/[^\p{L}\p{M}\p{N} ._-]/gu, (character) => `#${character.codePointAt(0)};`);
+const escapeLabel = (name: string): string => printable(name).replaceAll(/[^\p{L}\p{M}\p{N} ._-]/gu, (character) => `#${character.codePointAt(0)};`);

@@ -1,16 +1,17 @@
 /**
- * A history as a log for ShiViz, which draws who could have caused what (Beschastnikh, Wang, Brun and Ernst 2016,
- * "Debugging distributed systems", Communications of the ACM 59), and for TSViz, which draws it over time (Nunes and others 2017).
+ * Exports a history as a log for ShiViz, which draws the happened-before relation (Beschastnikh, Wang, Brun and Ernst 2016, "Debugging distributed
+ * systems", Communications of the ACM 59), and for TSViz, which adds a time axis (Nunes and others 2017).
  *
- * Both want each host's own entry to start at 1 and to rise by one with each of its lines, as `causality.ts` counts.
+ * Both require a host's own vector entry to start at 1 and to increase by one with each of its events. `shared/sim/causality.ts` computes such
+ * vectors.
  */
 import type { HistoryEvent } from '../history.ts';
 import { describeEvent, type Names, nameOf, printable } from '../report/transcript.ts';
 import { counted, hosts } from '../sim/causality.ts';
 import { elapsed, type TrueTime } from '../time.ts';
 
-/** How a line is read: the tools take it from the first line of a file, and what separates several runs from the second. */
-const parser = (time: string): string => String.raw`(?<${time}>\S+) (?<event>.*)\n(?<host>\S+) (?<clock>\{.*\})`;
+/** The regular expression that parses an event. The tools read it from the first line of the file; the second line is the delimiter between runs. */
+const parserPattern = (time: string): string => String.raw`(?<${time}>\S+) (?<event>.*)\n(?<host>\S+) (?<clock>\{.*\})`;
 
 /** TSViz shows the text of an event as HTML, so a `<` that would open a tag is escaped too. */
 const plainText = (text: string): string => printable(text).replaceAll(/<(?=[a-z/!?])/gi, String.raw`\u003c`);
@@ -32,24 +33,25 @@ function hostNames(events: readonly HistoryEvent[], names: Names): Names {
   );
 }
 
-function log(history: readonly HistoryEvent[], names: Names, time: string, at: (sinceUs: number) => string): readonly string[] {
+function formatLog(history: readonly HistoryEvent[], names: Names, time: string, formatTime: (sinceUs: number) => string): readonly string[] {
   const from = history[0]?.trueUs ?? (0 as TrueTime);
   const events = history.filter(({ kind }) => kind !== 'clock.line');
   const hostOf = hosts(events, hostNames(events, names));
   const vectors = counted(events, hostOf);
   const lines = events.flatMap((event) => [
-    `${at(elapsed(from, event.trueUs))} ${plainText(describeEvent(event, names).trim())}`,
+    `${formatTime(elapsed(from, event.trueUs))} ${plainText(describeEvent(event, names).trim())}`,
     `${hostOf(event)} ${JSON.stringify(vectors.get(event))}`,
   ]);
-  return [parser(time), '', ...lines];
+  return [parserPattern(time), '', ...lines];
 }
 
 /** Times in seconds since the first event. */
-export const shiviz = (history: readonly HistoryEvent[], names: Names): readonly string[] => log(history, names, 'at', (us) => (us / 1e6).toFixed(6));
+export const shiviz = (history: readonly HistoryEvent[], names: Names): readonly string[] =>
+  formatLog(history, names, 'at', (us) => (us / 1e6).toFixed(6));
 
 /**
  * Times in nanoseconds since the first event, as a 1 and 18 digits. TSViz expects the 19 digits of a Unix time: it compares timestamps as
  * strings, and drops their first three characters before it subtracts them.
  */
 export const tsviz = (history: readonly HistoryEvent[], names: Names): readonly string[] =>
-  log(history, names, 'timestamp', (us) => `1${String(us).padStart(15, '0')}000`);
+  formatLog(history, names, 'timestamp', (us) => `1${String(us).padStart(15, '0')}000`);

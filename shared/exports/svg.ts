@@ -17,7 +17,7 @@ export interface Tick {
 export interface SvgStyle {
   /** Resolves the name of a CSS variable, such as `lock`. Default: the light theme. */
   readonly colour?: (name: string) => string;
-  /** By node id, the N of the colour `hue-N`. */
+  /** For each node id, the N of the colour `hue-N`. */
   readonly hues?: ReadonlyMap<number, number>;
   /** Default: seconds since the first event of the history. */
   readonly ticks?: readonly Tick[];
@@ -31,7 +31,7 @@ const margin = 24;
 const characterWidth = 7;
 const minTickDistance = 90;
 const maxLabelLength = 32;
-/** With more messages, the arrows merge into an area. */
+/** With more messages than this, the arrows overlap too much to be read. */
 const maxLegibleArrows = 2_500;
 
 const families = ['clock', 'election', 'lock', 'ledger'] as const;
@@ -144,7 +144,7 @@ export function svg(excerpt: Excerpt, style: SvgStyle = {}): Exported {
   const root = { xmlns: 'http://www.w3.org/2000/svg', viewBox: `${-left} 0 ${width} ${height}` };
   const drawing = element('svg', { ...root, 'font-family': 'system-ui, sans-serif', 'font-size': 11 }, `\n${content.join('\n')}\n`);
   if (arrows.length <= maxLegibleArrows) return { text: drawing };
-  return { text: drawing, warning: `The diagram has all ${arrows.length} messages, which is too many to tell apart. Choose a shorter span.` };
+  return { text: drawing, warning: `The diagram has all ${arrows.length} messages, which is too many to read. Choose a shorter span.` };
 }
 
 function arrowOf(event: HistoryEvent): readonly Arrow[] {

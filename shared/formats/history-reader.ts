@@ -1,4 +1,4 @@
-/** The one reader of history files, for the command line and the web UI. It reads every version and validates every line. */
+/** Reads history files, for both the command line and the web UI. It reads every version and validates every line. */
 
 import type { z } from 'zod';
 import { type HistoryEvent, noteKinds } from '../history.ts';
@@ -39,10 +39,10 @@ export function readHistory(text: string, source: string, { isForLabView = false
   if (tooLong !== undefined) return { ok: false, error: tooLong };
   try {
     const lines = parseLines(text);
-    if (lines.length === 0) return { ok: false, error: `${source} is empty: there is no event in it` };
+    if (lines.length === 0) return { ok: false, error: `${source} is empty: it contains no events` };
     const header = readHeader(lines);
-    // Before the events are validated, which takes most of the time.
-    const excess = isForLabView ? excessForLabView(header, lines) : undefined;
+    // Check the limits before validating the events, which takes most of the time.
+    const excess = isForLabView ? labViewLimitError(header, lines) : undefined;
     if (excess !== undefined) return { ok: false, error: `${source} ${excess}. Use lockstep replay or lockstep export instead.` };
     return { ok: true, file: { ...header, events: lines.map((line) => readEvent(line, header.version)) } };
   } catch (error) {
@@ -51,8 +51,8 @@ export function readHistory(text: string, source: string, { isForLabView = false
   }
 }
 
-const notAnEvent = (line: number, why: string): LineError =>
-  new LineError(line, `this is no event of a history, such as run --history writes (${why})`);
+const notAnEvent = (line: number, reason: string): LineError =>
+  new LineError(line, `this is not a history event as written by run --history (${reason})`);
 
 function parseLines(text: string): readonly Line[] {
   return text.split('\n').flatMap((line, i) => {
@@ -60,7 +60,7 @@ function parseLines(text: string): readonly Line[] {
     if (line.length > maxLineLength) throw notAnEvent(i + 1, `it is longer than ${groupDigits(maxLineLength)} characters`);
     const fields = parseJson(line);
     if (isNestedTooDeeply(fields)) throw notAnEvent(i + 1, `it is nested more than ${maxNesting} levels deep`);
-    if (!isObject(fields)) throw notAnEvent(i + 1, fields === undefined ? 'it is no JSON' : 'expected a JSON object');
+    if (!isObject(fields)) throw notAnEvent(i + 1, fields === undefined ? 'it is not JSON' : 'expected a JSON object');
     // The marker is checked at once: the lines after it may have any syntax in a later version.
     const error = markerError(fields);
     if (error !== undefined) throw new LineError(i + 1, error);
@@ -83,11 +83,11 @@ function readHeader(lines: readonly Line[]): HistoryHeader {
   const { version, eventCount, run } = marked.fields;
   if (version === 1 || version === 2) return { version };
   const parsed = runRecord.safeParse(run);
-  if (parsed.success) return { version: 3, run: eventCount === lines.length ? parsed.data : ofEditedFile(parsed.data, lines, eventCount) };
-  throw new LineError(marked.number, `the run record is not valid (${describe(parsed.error.issues[0], ['run'])})`);
+  if (parsed.success) return { version: 3, run: eventCount === lines.length ? parsed.data : adjustForEditedFile(parsed.data, lines, eventCount) };
+  throw new LineError(marked.number, `the run record is not valid (${describeIssue(parsed.error.issues[0], ['run'])})`);
 }
 
-function excessForLabView({ run }: HistoryHeader, lines: readonly Line[]): string | undefined {
+function labViewLimitError({ run }: HistoryHeader, lines: readonly Line[]): string | undefined {
   const nodes = run?.config.nodes.length ?? new Set(lines.map(({ fields }) => fields.node)).size;
   if (nodes > maxViewedNodes) return `has ${nodes} nodes, and the Lab view shows at most ${maxViewedNodes}`;
   const times = [...lines.map(({ fields }) => Number(fields.trueUs)), ...(run === undefined ? [] : [run.fromUs, run.untilUs])];
@@ -95,8 +95,8 @@ function excessForLabView({ run }: HistoryHeader, lines: readonly Line[]): strin
   return hours > maxViewedHours ? `covers more than ${maxViewedHours} hours, the limit of the Lab view` : undefined;
 }
 
-/** A file that was cut or filtered ends with its last event, and the results of its scenario are not about it. */
-function ofEditedFile({ scenario, ...run }: RunRecord, lines: readonly Line[], eventCount: unknown): RunRecord {
+/** A truncated or filtered file ends at its last event, and the stored results of its scenario no longer apply. */
+function adjustForEditedFile({ scenario, ...run }: RunRecord, lines: readonly Line[], eventCount: unknown): RunRecord {
   const untilUs = lines.reduce((latest, { fields }) => Math.max(latest, Number(fields.trueUs)), run.fromUs);
   return { ...run, untilUs, caveats: [`the file has ${lines.length} events, but was written with ${eventCount}`, ...run.caveats] };
 }
@@ -111,13 +111,16 @@ function readEvent({ number, fields }: Line, fileVersion: number): HistoryEvent 
       typeof event.kind === 'string' ? `unknown kind ${JSON.stringify(event.kind.slice(0, 64)).slice(1, -1)}` : 'it has no kind',
     );
   const issue = schema.safeParse(event).error?.issues.find((found) => !isWireLimit(found));
-  if (issue !== undefined) throw notAnEvent(number, `${event.kind}: ${describe(issue)}`);
+  if (issue !== undefined) throw notAnEvent(number, `${event.kind}: ${describeIssue(issue)}`);
   return event as HistoryEvent;
 }
 
-/** The wire limits sizes and values. The simulator does not, so a scenario with 100 nodes or an absurd drift writes events beyond them. */
+/**
+ * The wire protocol limits sizes and values. The simulator does not, so a scenario with 100 nodes or an extreme drift writes events beyond these
+ * limits.
+ */
 const isWireLimit = ({ code, path: [key] }: z.core.$ZodIssue): boolean =>
   (code === 'too_big' || code === 'too_small') && key !== 'node' && key !== 'trueUs';
 
-const describe = (issue: z.core.$ZodIssue | undefined, within: readonly string[] = []): string =>
+const describeIssue = (issue: z.core.$ZodIssue | undefined, within: readonly string[] = []): string =>
   `${[...within, ...(issue?.path ?? [])].join('.')}: ${issue?.message}`.slice(0, 200);

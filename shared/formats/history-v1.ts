@@ -1,6 +1,6 @@
 /**
- * Migration of version 1 events. It copies recorded values to the fields that hold them today and removes nothing. A value that version 1
- * did not record stays absent. Migrating an event twice changes nothing more.
+ * Migrates version 1 events. It copies recorded values to their current fields and removes nothing. A value that version 1 did not record stays
+ * absent. The migration is idempotent.
  */
 import { z } from 'zod';
 import { count, id } from '../model/schema.ts';
@@ -11,15 +11,15 @@ import { messages } from '../wire/messages.ts';
 export type Fields = Readonly<Record<string, unknown>>;
 export const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Version 1 has no marker, and its clock lines have no frequency correction. */
+/** Version 1 has no marker, and its clock segments have no frequency correction. */
 export function looksLikeVersion1(lines: readonly Fields[]): boolean {
-  const clockLines = lines.filter(({ kind }) => kind === 'clock.line');
-  return clockLines.length > 0 && clockLines.every((line) => !('frequencyPpm' in line));
+  const segments = lines.filter(({ kind }) => kind === 'clock.line');
+  return segments.length > 0 && segments.every((line) => !('frequencyPpm' in line));
 }
 
 interface Migration {
   readonly add?: (message: Fields) => Fields;
-  /** Fields of today's message that version 1 did not record, or recorded in another shape. */
+  /** Fields of the current message that version 1 did not record, or recorded in another shape. */
   readonly lacks?: readonly string[];
 }
 
@@ -76,7 +76,7 @@ const message = z.discriminatedUnion('kind', [
   }),
 ]);
 
-/** By kind, the schemas of migrated events that differ from today's. */
+/** The schemas of migrated events that differ from the current ones, by kind. */
 export const version1Schemas: Readonly<Record<string, z.ZodType>> = {
   'message.sent': events['message.sent'].extend({ message }),
   'message.received': events['message.received'].extend({ message }),

@@ -30,7 +30,7 @@ export function writeHistory({ version, run }: HistoryHeader, events: readonly o
 /** A span of a run, from its first event. It must have every node's events up to `untilUs`. */
 export interface HistorySpan {
   readonly header: HistoryHeader<RunInfo>;
-  /** In the order of true time. */
+  /** Ordered by true time. */
   readonly events: readonly { readonly trueUs: number }[];
   readonly untilUs: number;
 }

@@ -4,9 +4,9 @@ const mebibyte = 1024 * 1024;
 
 export const maxHistoryBytes = 256 * mebibyte;
 export const maxHistoryLines = 500_000;
-/** In characters. The first line is the longest: it has the run record. */
+/** In characters. The first line is the longest, because it holds the run record. */
 export const maxLineLength = 4 * mebibyte;
-/** Of objects and arrays. Code that copies or writes a value recurses into it. */
+/** The nesting depth of objects and arrays. It is limited because the code that copies or writes a value is recursive. */
 export const maxNesting = 64;
 
 /** The Lab view computes the state of every node for every 100 ms of a history. The command line has neither of these limits. */
@@ -24,7 +24,7 @@ export const groupDigits = (count: number): string => String(count).replace(/\B(
 export const fileTooLarge = (source: string): string =>
   `${source} is larger than ${maxHistoryBytes / mebibyte} MiB, the limit for a history. Record a shorter run, or keep its first lines only.`;
 
-/** Why the text has too many lines to be read as a history, or `undefined`. Nothing is parsed, so this is quick for any text. */
+/** Returns an error message if the text has too many lines for a history. It parses nothing, so it is fast for any text. */
 export function lineCountError(text: string, source: string): string | undefined {
   let end = 0;
   for (let lines = 0; lines < maxHistoryLines; lines++) {

@@ -1,5 +1,5 @@
 /**
- * The run record: what a history file stores beside its events, so that it can be checked again without its scenario. Times are in
+ * The run record: the data that a history file stores in addition to its events, so that it can be checked again without its scenario. Times are in
  * microseconds.
  */
 import type { Finding } from '../checkers/verdict.ts';
@@ -15,7 +15,7 @@ import { type Duration, later } from '../time.ts';
 
 type Settings<Config> = Omit<Config, 'plant' | 'policy'>;
 
-/** What the nodes were started with. Defaults are written out, because a later release may change them. */
+/** The configuration that the nodes were started with. Defaults are written out, because a later release may change them. */
 export interface ClusterConfig {
   readonly nodes: readonly { readonly id: NodeId; readonly name: string; readonly role: Role }[];
   readonly clock: ClockRule;
@@ -30,7 +30,7 @@ export interface ClusterConfig {
   readonly loss: number;
   /** The faults of LINKS on a live cluster, as lines of a scenario file. */
   readonly links?: readonly string[];
-  /** Present if the nodes wait for Prometheus: the longest time after its start for which a node holds back its first clock reading. */
+  /** Present if the nodes wait for Prometheus: how long after its start a node may delay its first clock reading. */
   readonly prometheusWait?: Duration;
 }
 
@@ -64,7 +64,7 @@ export interface ScenarioRecord {
   /** The faults, as lines of a scenario file. The checker of the failure detector needs them, because a history records no heartbeats. */
   readonly links?: readonly string[];
   readonly timeline?: readonly string[];
-  /** By invariant, the verdict that the scenario expects instead of `holds`. */
+  /** For each invariant, the verdict that the scenario expects instead of `holds`. */
   readonly verdicts: Readonly<Record<string, Finding>>;
   /** Expectations are code, so the file stores their results. */
   readonly expectations: Judgement['expectations'];

@@ -3,7 +3,7 @@
 export interface Format {
   /** The value of the key `format`. */
   readonly id: string;
-  /** What a message calls such a file. */
+  /** The name of such a file in error messages. */
   readonly noun: string;
   /** The version that this build writes. It reads every version from 1 up to this one. */
   readonly version: number;
@@ -12,7 +12,7 @@ export interface Format {
 export const historyFormat = { id: 'lockstep-history', noun: 'history', version: 3 } as const satisfies Format;
 export const savedRunFormat = { id: 'lockstep-run', noun: 'run', version: 2 } as const satisfies Format;
 
-/** Why this build cannot read `version`, or `undefined` if it can. */
+/** Returns an error message if this build cannot read `version`. */
 export function versionError({ noun, version: newest }: Format, version: unknown): string | undefined {
   if (typeof version !== 'number' || !Number.isInteger(version) || version < 1)
     return `the format version of this ${noun} is ${JSON.stringify(version)?.slice(0, 40) ?? 'missing'}; expected a number from 1 to ${newest}`;

@@ -1,6 +1,6 @@
 /**
- * What a run comes to in a few numbers, so that two of them can be laid side by side: what was said, how long nobody led whom all followed,
- * how long processes waited for the critical section, how far clocks were apart, and what the checkers found.
+ * Summarises a run in a few numbers, so that runs can be compared: messages, time without an agreed leader, waits for the critical section, and
+ * verdicts.
  */
 import { Cluster } from '../checkers/cluster.ts';
 import type { Verdict } from '../checkers/verdict.ts';
@@ -11,15 +11,15 @@ import { elapsed, later, type TrueTime } from '../time.ts';
 import { Waits } from './waits.ts';
 
 export interface Figures {
-  /** Delivered, by kind. */
+  /** The number of delivered messages, by kind. */
   readonly messages: Readonly<Record<string, number>>;
   readonly delivered: number;
   readonly lost: number;
   readonly elections: number;
-  /** In milliseconds: how long live members did not all follow one leader who lives, at most and in all. */
+  /** The longest and the total time in which the running members did not all follow the same running leader. */
   readonly leaderless: { readonly longestMs: number; readonly totalMs: number };
   readonly entries: number;
-  /** Of all requests. Those that are `pending` count with their wait until the end of the run. */
+  /** Over all requests. A `pending` request counts with its wait until the end of the run. */
   readonly waits: { readonly meanMs: number; readonly longestMs: number; readonly pending: number };
   readonly verdicts: Readonly<Record<string, Verdict['verdict']>>;
 }
@@ -38,10 +38,10 @@ export function figuresOf(
     messages,
     delivered: received.length,
     lost: history.filter(({ kind }) => kind === 'message.dropped').length,
-    // Told by those who lead: a process that is appointed in a configuration is followed before it is known which start of it leads.
+    // Count only the leaders' own events: followers accept a configured leader before they know its incarnation, which is part of the term.
     elections: new Set(history.flatMap((event) => (event.kind === 'election.elected' && event.leader === event.node ? [formatTerm(event.term)] : [])))
       .size,
-    leaderless: leaderless(history, from, end),
+    leaderless: measureLeaderless(history, from, end),
     entries: history.filter(({ kind }) => kind === 'mutex.entered').length,
     waits: waitsOf(history, end),
     verdicts: Object.fromEntries(verdicts.map(({ rule, verdict }) => [rule, verdict])),
@@ -59,12 +59,12 @@ function waitsOf(history: readonly HistoryEvent[], end: TrueTime): Figures['wait
   };
 }
 
-function leaderless(history: readonly HistoryEvent[], from: TrueTime, end: TrueTime): Figures['leaderless'] {
+function measureLeaderless(history: readonly HistoryEvent[], from: TrueTime, end: TrueTime): Figures['leaderless'] {
   const cluster = new Cluster();
   let since: TrueTime | undefined = from;
   let longestMs = 0;
   let totalMs = 0;
-  const over = (at: TrueTime): void => {
+  const endInterval = (at: TrueTime): void => {
     if (since === undefined || at < since) return;
     const ms = elapsed(since, at) / 1e3;
     longestMs = Math.max(longestMs, ms);
@@ -75,10 +75,10 @@ function leaderless(history: readonly HistoryEvent[], from: TrueTime, end: TrueT
     const { live } = cluster;
     const leaders = new Set(live.map((id) => cluster.follows.get(id)?.leader));
     const [leader] = leaders;
-    const isLed = leaders.size === 1 && leader !== undefined && live.includes(leader);
-    if (isLed) over(event.trueUs);
-    since = isLed ? undefined : (since ?? event.trueUs);
+    const hasAgreedLeader = leaders.size === 1 && leader !== undefined && live.includes(leader);
+    if (hasAgreedLeader) endInterval(event.trueUs);
+    since = hasAgreedLeader ? undefined : (since ?? event.trueUs);
   }
-  over(end);
+  endInterval(end);
   return { longestMs, totalMs };
 }

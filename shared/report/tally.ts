@@ -1,4 +1,4 @@
-/** What comes of several runs together: messages add up, and of a rule's verdicts the gravest stands. */
+/** Combines the results of several runs: message counts are added, and the worst verdict of each invariant is retained. */
 import type { MessageCount } from '../history.ts';
 
 export { graver as worse } from '../checkers/verdict.ts';

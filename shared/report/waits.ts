@@ -1,11 +1,11 @@
-/** How long requests for the critical section waited, including those that were never granted. */
+/** Collects how long requests for the critical section waited, including those that were never granted. */
 import type { HistoryEvent } from '../history.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Duration, elapsed, type TrueTime } from '../time.ts';
 
 export class Waits {
   readonly #ended: Duration[] = [];
-  /** By node, since when it waits. */
+  /** The time of each node's pending request. */
   readonly #pending = new Map<NodeId, TrueTime>();
 
   observe(event: HistoryEvent): void {
@@ -22,7 +22,7 @@ export class Waits {
     return this.#pending.size;
   }
 
-  /** One duration a request. A pending request counts until `end`, so its duration is a lower bound. */
+  /** One duration for each request. A pending request counts until `end`, so its duration is a lower bound. */
   durations(end: TrueTime): readonly Duration[] {
     return [...this.#ended, ...[...this.#pending.values()].map((since) => elapsed(since, end))];
   }

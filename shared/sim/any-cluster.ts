@@ -1,6 +1,6 @@
 /**
- * A random cluster and what befalls it, drawn from one number: how many members, which clock rule, election and lock, how bad its clocks and
- * links are, and a nemesis. After the last misfortune there is time to get over it.
+ * Generates a random scenario from a seed: the number of members, the clock, election and lock algorithms, the quality of clocks and links, and a
+ * nemesis. The run continues after the last fault, so that the cluster can recover.
  */
 import { defaults as berkeley } from '../clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../clocks/cristian/cristian.ts';
@@ -16,19 +16,19 @@ import { between, pick, type Random, stream } from '../random.ts';
 import type { Scenario, ScenarioNode } from '../scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../time.ts';
 
-/** What is chosen, and not drawn. */
+/** Settings that are fixed instead of random. */
 export interface Chosen {
   readonly election?: readonly [Algorithm, Mode];
   readonly mutex?: MutexAlgorithm;
   readonly clock?: ClockRule;
   readonly kinds?: readonly Misfortune[];
-  /** Nothing befalls it after so many misfortunes. */
+  /** The maximum number of faults. */
   readonly most?: number;
-  /** How many times slower it lives than the lab does by default, over links as fast. */
+  /** The factor by which periods, timeouts and faults are longer than by default. Link delays do not change. */
   readonly slower?: number;
 }
 
-const whole = (random: Random, least: number, most: number): number => Math.floor(between(random, least, most + 1));
+const randomInteger = (random: Random, min: number, max: number): number => Math.floor(between(random, min, max + 1));
 
 const delays: readonly Delay[] = [
   { distribution: 'uniform', least: milliseconds(2), most: milliseconds(8) },
@@ -38,56 +38,59 @@ const delays: readonly Delay[] = [
   { distribution: 'pareto', least: milliseconds(1), shape: 2.5 },
 ];
 
-/** Trouble comes between the first two of these, and the run ends at the third. */
-const [calm, healed, end] = [seconds(4), seconds(30), seconds(60)] as const;
+/** Faults occur between the first two times, and the run ends at the third. */
+const [faultsFrom, faultsUntil, end] = [seconds(4), seconds(30), seconds(60)] as const;
 
-export function anyCluster(seed: number, chosen: Chosen = {}): Scenario {
+export function anyCluster(seed: number, options: Chosen = {}): Scenario {
   const random = stream(seed, 'cluster');
-  const [algorithm, drawnMode] = chosen.election ?? [pick(random, electionNames), pick(random, ['classic', 'safe'] as const)];
-  const mode = isVariant(algorithm, drawnMode) ? drawnMode : 'classic';
-  const member = (id: number, name: string, role: Role): ScenarioNode => ({
+  const [algorithm, candidateMode] = options.election ?? [pick(random, electionNames), pick(random, ['classic', 'safe'] as const)];
+  const mode = isVariant(algorithm, candidateMode) ? candidateMode : 'classic';
+  const randomNode = (id: number, name: string, role: Role): ScenarioNode => ({
     id: nodeId(id),
     name,
     role,
-    offset: milliseconds(whole(random, -500, 500)),
-    drift: ppm(whole(random, -100, 100)),
+    offset: milliseconds(randomInteger(random, -500, 500)),
+    drift: ppm(randomInteger(random, -100, 100)),
   });
-  const members = Array.from({ length: whole(random, 3, 7) }, (_, i) => member(i + 1, `p${i + 1}`, 'member'));
-  const nodes = [...members, ...(random() < 0.5 ? [member(101, 'mobile', 'device')] : []), member(103, 'ledger', 'ledger')];
+  const members = Array.from({ length: randomInteger(random, 3, 7) }, (_, i) => randomNode(i + 1, `p${i + 1}`, 'member'));
+  const nodes = [...members, ...(random() < 0.5 ? [randomNode(101, 'mobile', 'device')] : []), randomNode(103, 'ledger', 'ledger')];
   const think = pick(random, [seconds(1), seconds(2), seconds(5), seconds(5), 'saturated'] as const);
-  const drawnClock = pick(random, ['berkeley', 'cristian'] as const);
+  const randomClock = pick(random, ['berkeley', 'cristian'] as const);
   const scenario: Scenario = {
     name: `seed-${seed}`,
-    title: 'A random cluster, and what befalls it.',
+    title: 'A random cluster with random faults.',
     seed,
     nodes,
-    clock: chosen.clock ?? drawnClock,
+    clock: options.clock ?? randomClock,
     election: { algorithm, mode },
-    mutex: { algorithm: chosen.mutex ?? pick(random, lockNames), workload: { think, shortest: milliseconds(20), longest: milliseconds(100) } },
+    mutex: { algorithm: options.mutex ?? pick(random, lockNames), workload: { think, shortest: milliseconds(20), longest: milliseconds(100) } },
     delay: pick(random, delays),
     loss: pick(random, [0, 0, 0.01, 0.05]),
     span: end,
-    timeline: nemesis({ seed, nodes: nodes.map(({ name }) => name), from: calm, until: healed, kinds: chosen.kinds }).slice(0, chosen.most),
+    timeline: nemesis({ seed, nodes: nodes.map(({ name }) => name), from: faultsFrom, until: faultsUntil, kinds: options.kinds }).slice(
+      0,
+      options.most,
+    ),
     expectations: [],
   };
-  return chosen.slower === undefined ? scenario : slowed(scenario, chosen.slower, think);
+  return options.slower === undefined ? scenario : slowDown(scenario, options.slower, think);
 }
 
 /**
- * Heartbeats, readings and sections come `times` more rarely, as between computers that are not watched, and misfortunes as well, which last as
- * much longer. So hours are simulated in the time of minutes.
+ * Makes heartbeats, clock readings, critical sections and faults `factor` times less frequent, as in a production cluster, and makes faults that much
+ * longer. Simulating hours then costs as much as simulating minutes.
  */
-function slowed(scenario: Scenario, times: number, think: Workload['think']): Scenario {
-  const slow = (duration: Duration): Duration => microseconds(times * duration);
+function slowDown(scenario: Scenario, factor: number, think: Workload['think']): Scenario {
+  const scale = (duration: Duration): Duration => microseconds(factor * duration);
   const { election, mutex, timeline, span } = scenario;
   const { detector, listen, lease } = electionDefaults;
-  const workload = { ...mutexDefaults.workload, think: slow(typeof think === 'string' ? seconds(1) : think) };
+  const workload = { ...mutexDefaults.workload, think: scale(typeof think === 'string' ? seconds(1) : think) };
   return {
     ...scenario,
-    election: { ...election, detector: { ...detector, every: slow(detector.every) }, listen: slow(listen), lease: slow(lease) },
-    mutex: { ...mutex, workload, idlePause: slow(mutexDefaults.idlePause) },
-    tuning: { cristian: { period: slow(cristian.period) }, berkeley: { period: slow(berkeley.period) } },
-    timeline: timeline.map((deed) => ({ ...deed, at: slow(deed.at), ...('lasts' in deed && deed.lasts && { lasts: slow(deed.lasts) }) })),
-    span: slow(span),
+    election: { ...election, detector: { ...detector, every: scale(detector.every) }, listen: scale(listen), lease: scale(lease) },
+    mutex: { ...mutex, workload, idlePause: scale(mutexDefaults.idlePause) },
+    tuning: { cristian: { period: scale(cristian.period) }, berkeley: { period: scale(berkeley.period) } },
+    timeline: timeline.map((entry) => ({ ...entry, at: scale(entry.at), ...('lasts' in entry && entry.lasts && { lasts: scale(entry.lasts) }) })),
+    span: scale(span),
   };
 }

@@ -1,40 +1,39 @@
 /**
- * Which events could have caused which, by the messages that a history holds.
+ * Computes the happened-before relation from the messages in a history.
  *
- * The lab's own vectors count heartbeats as well, which no history holds, and those of others keep the count of a start that is over.
- * So the vectors are counted anew, over the events that are there: an event follows the one before it in its process, and a receipt
- * follows the sending of the frame (Lamport 1978; Fidge 1988; Mattern 1989). What only a heartbeat could have told is no edge of the
- * picture. Each start of a node is a process of its own: `kmc`, `kmc#2`.
+ * The nodes' own vector clocks also count heartbeats, which a history does not record, and they retain the counts of earlier incarnations. So this
+ * file recomputes the vectors from the recorded events: an event follows the previous event of its process, and a receive follows its send (Lamport
+ * 1978; Fidge 1988; Mattern 1989). Heartbeats add no edges. Each incarnation of a node is a separate process: `kmc`, `kmc#2`.
  */
 import type { HistoryEvent } from '../history.ts';
 import type { Incarnation, NodeId } from '../protocol.ts';
 import { type Names, nameOf } from '../report/transcript.ts';
 
 export type Vector = Readonly<Record<string, number>>;
-type Sent = Extract<HistoryEvent, { kind: 'message.sent' }>;
+type SendEvent = Extract<HistoryEvent, { kind: 'message.sent' }>;
 
-/** What a start is called: its node's name, and which start of it this is from the second on. */
+/** Returns a function that names the incarnation of an event: the node's name, with a number from the second incarnation on. */
 export function hosts(events: readonly HistoryEvent[], names: Names): (event: HistoryEvent) => string {
-  const starts = new Map<NodeId, Set<Incarnation>>();
-  for (const { node, incarnation } of events) starts.set(node, (starts.get(node) ?? new Set()).add(incarnation));
+  const incarnations = new Map<NodeId, Set<Incarnation>>();
+  for (const { node, incarnation } of events) incarnations.set(node, (incarnations.get(node) ?? new Set()).add(incarnation));
   return ({ node, incarnation }) => {
-    const nth = [...(starts.get(node) ?? [])].indexOf(incarnation) + 1;
+    const nth = [...(incarnations.get(node) ?? [])].indexOf(incarnation) + 1;
     const name = nameOf(names, node);
     return nth > 1 ? `${name}#${nth}` : name;
   };
 }
 
-/** The vector of every event. In the order of Lamport time, each comes after all that it follows, whatever the machines' clocks say. */
+/** The vector of every event. Events are processed in Lamport order, which respects causality whatever the physical clocks show. */
 export function counted(events: readonly HistoryEvent[], hostOf: (event: HistoryEvent) => string): ReadonlyMap<HistoryEvent, Vector> {
-  const sendingOf = sendings(events);
+  const findSend = sendings(events);
   const vectors = new Map<HistoryEvent, Vector>();
   const last = new Map<string, Vector>();
   for (const event of events.toSorted((a, b) => a.lamport - b.lamport)) {
     const host = hostOf(event);
     const vector: Record<string, number> = { ...last.get(host) };
-    const sending = sendingOf(event);
-    const heard = sending === undefined ? {} : (vectors.get(sending) ?? {});
-    for (const [other, n] of Object.entries(heard)) vector[other] = Math.max(vector[other] ?? 0, n);
+    const send = findSend(event);
+    const sendVector = send === undefined ? {} : (vectors.get(send) ?? {});
+    for (const [other, n] of Object.entries(sendVector)) vector[other] = Math.max(vector[other] ?? 0, n);
     vector[host] = (vector[host] ?? 0) + 1;
     last.set(host, vector);
     vectors.set(event, vector);
@@ -42,50 +41,50 @@ export function counted(events: readonly HistoryEvent[], hostOf: (event: History
   return vectors;
 }
 
-/** Finds the sending of what an event receives. No two events of one start share a Lamport time, but those of two starts may. */
-export function sendings(events: readonly HistoryEvent[]): (event: HistoryEvent) => Sent | undefined {
-  const name = (from: NodeId, to: NodeId, lamport: number): string => `${from}/${to}/${lamport}`;
-  const all = new Map<string, Sent[]>();
+/** Returns a function that finds the send event of a receive event. Lamport times are unique within an incarnation, but not across incarnations. */
+export function sendings(events: readonly HistoryEvent[]): (event: HistoryEvent) => SendEvent | undefined {
+  const keyOf = (from: NodeId, to: NodeId, lamport: number): string => `${from}/${to}/${lamport}`;
+  const sendsByKey = new Map<string, SendEvent[]>();
   for (const event of events) {
     if (event.kind !== 'message.sent') continue;
-    const at = name(event.node, event.to, event.lamport);
-    all.set(at, [...(all.get(at) ?? []), event]);
+    const key = keyOf(event.node, event.to, event.lamport);
+    sendsByKey.set(key, [...(sendsByKey.get(key) ?? []), event]);
   }
   return (event) => {
     if (event.kind !== 'message.received') return undefined;
-    const sent = all.get(name(event.from, event.node, event.sentLamport)) ?? [];
+    const sent = sendsByKey.get(keyOf(event.from, event.node, event.sentLamport)) ?? [];
     return sent.findLast(({ trueUs }) => trueUs <= event.trueUs) ?? sent[0];
   };
 }
 
 export interface Cone {
-  /** Events that could have caused it, and those that it could have caused: itself is in both. */
+  /** The causal past and the causal future. Each set includes the event that it was computed from. */
   readonly past: ReadonlySet<HistoryEvent>;
   readonly future: ReadonlySet<HistoryEvent>;
 }
 
-/** What could have caused `first`, and what `last` could have caused: of a message, its sending and its receipt. */
-export function coneOf(events: readonly HistoryEvent[], first: HistoryEvent, last: HistoryEvent, sendingOf = sendings(events)): Cone {
+/** The causal past of `first` and the causal future of `last`. For a message, pass its send event and its receive event. */
+export function coneOf(events: readonly HistoryEvent[], first: HistoryEvent, last: HistoryEvent, findSend = sendings(events)): Cone {
   const ordered = events.toSorted((a, b) => a.lamport - b.lamport);
   const [past, future] = [new Set([first]), new Set([last])];
-  const [behind, ahead] = [new Starts(), new Starts()];
-  // Forwards, a start is in the future from its first event that is; backwards, it is in the past from its last one.
+  const [pastIncarnations, futureIncarnations] = [new IncarnationSet(), new IncarnationSet()];
+  // Once an event is in the future, all later events of its incarnation are too. Likewise for earlier events and the past.
   for (const event of ordered) {
-    if (!ahead.has(event) && !future.has(event) && !future.has(sendingOf(event) ?? event)) continue;
-    ahead.add(event);
+    if (!futureIncarnations.has(event) && !future.has(event) && !future.has(findSend(event) ?? event)) continue;
+    futureIncarnations.add(event);
     future.add(event);
   }
   for (const event of ordered.reverse()) {
-    if (!behind.has(event) && !past.has(event)) continue;
-    behind.add(event);
-    past.add(event).add(sendingOf(event) ?? event);
+    if (!pastIncarnations.has(event) && !past.has(event)) continue;
+    pastIncarnations.add(event);
+    past.add(event).add(findSend(event) ?? event);
   }
   return { past, future };
 }
 
 /**
- * The same by the nodes' own vectors, which count heartbeats too. `events` are in the order of true time. `undefined` where there are no
- * vectors, or where a node counts below what others know of it: it has started anew, and its entry stands for two processes.
+ * Like `coneOf`, but uses the nodes' own vectors, which also count heartbeats. `events` must be ordered by true time. Returns `undefined` if there
+ * are no vectors, or if a node's own entry is lower than another node's entry for it: the node has restarted, so the entry mixes two incarnations.
  */
 export function coneByVectors(events: readonly HistoryEvent[], first: HistoryEvent, last: HistoryEvent): Cone | undefined {
   const own = ({ vector, node }: HistoryEvent): number => vector[node] ?? 0;
@@ -101,14 +100,14 @@ export function coneByVectors(events: readonly HistoryEvent[], first: HistoryEve
   return { past: new Set(events.filter((event) => precedes(event, first))), future: new Set(events.filter((event) => precedes(last, event))) };
 }
 
-/** A set of starts of processes, each named by any of its events. */
-class Starts {
-  readonly #of = new Map<NodeId, Set<Incarnation>>();
+/** A set of incarnations, each identified by any of its events. */
+class IncarnationSet {
+  readonly #byNode = new Map<NodeId, Set<Incarnation>>();
 
   has({ node, incarnation }: HistoryEvent): boolean {
-    return this.#of.get(node)?.has(incarnation) === true;
+    return this.#byNode.get(node)?.has(incarnation) === true;
   }
   add({ node, incarnation }: HistoryEvent): void {
-    this.#of.set(node, (this.#of.get(node) ?? new Set()).add(incarnation));
+    this.#byNode.set(node, (this.#byNode.get(node) ?? new Set()).add(incarnation));
   }
 }

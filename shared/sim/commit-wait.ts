@@ -1,6 +1,6 @@
 /**
- * Transactions one after the other on the nodes of a cluster, each with a timestamp from its own node's clock: do the
- * timestamps tell their order? With commit wait they must; without it, clocks that disagree show.
+ * The commit wait experiment: transactions run one at a time on different nodes, each with a timestamp from its node's clock. With commit wait, the
+ * timestamps must match the real order. Without it, clock skew causes inversions.
  */
 import { isPast } from '../clocks/estimation/interval.ts';
 import { glance, timeAt } from '../host/commit.ts';
@@ -10,17 +10,17 @@ import type { Simulator } from './simulator.ts';
 
 export interface Committed {
   readonly transactions: number;
-  /** Transactions whose timestamp is not after that of the one before. */
+  /** The number of transactions whose timestamp is not later than that of the previous transaction. */
   readonly inversions: number;
-  /** How long a transaction waited, and twice the bound that its node claimed then; means over all. */
+  /** The mean wait of a transaction, and the mean of twice its node's error bound. */
   readonly waitedUs: number;
   readonly twiceBoundUs: number;
 }
 
-/** Runs `transactions` in turn on `nodes`, with or without the wait. Nodes that claim nothing are passed over. */
+/** Runs `transactions` on `nodes` in turn, with or without commit wait. Skips nodes that have no error bound. */
 export function commitInTurn(sim: Simulator, nodes: readonly NodeId[], transactions: number, wait: boolean): Committed {
   let last = Number.NEGATIVE_INFINITY as ClockTime;
-  let [done, inversions, waited, twice] = [0, 0, 0, 0];
+  let [done, inversions, totalWait, totalTwiceBound] = [0, 0, 0, 0];
   for (let turn = 0; done < transactions; turn++) {
     const node = nodes[turn % nodes.length] as NodeId;
     const began = sim.now();
@@ -33,11 +33,11 @@ export function commitInTurn(sim: Simulator, nodes: readonly NodeId[], transacti
     for (let now = timeAt(sim.process(node)); wait && now !== undefined && !isPast(timestamp, now); now = timeAt(sim.process(node))) sim.run(glance);
     if (timestamp <= last) inversions += 1;
     last = timestamp;
-    waited += elapsed(began, sim.now());
-    twice += first.latest - first.earliest;
+    totalWait += elapsed(began, sim.now());
+    totalTwiceBound += first.latest - first.earliest;
     done += 1;
-    // A moment of true time between one commit and the next beginning.
+    // A short gap of true time between a commit and the next transaction.
     sim.run(milliseconds(1));
   }
-  return { transactions: done, inversions, waitedUs: Math.round(waited / done), twiceBoundUs: Math.round(twice / done) };
+  return { transactions: done, inversions, waitedUs: Math.round(totalWait / done), twiceBoundUs: Math.round(totalTwiceBound / done) };
 }

@@ -1,6 +1,6 @@
 /**
- * Many simulated elections, counted: who is down is known from the start, some processes notice it at time zero, and what
- * it costs until there is a leader is laid beside the closed forms.
+ * Measures the message cost of simulated elections and compares it with the algorithm's formula. Some nodes are down from the start, and the
+ * initiators start an election at time zero.
  */
 import { judgeCounts, type Theory, theory } from '../checkers/election/counts.ts';
 import { ElectionJudge, settleOf } from '../checkers/election.ts';
@@ -22,17 +22,17 @@ import { Simulator } from './simulator.ts';
 export interface ElectionExperiment {
   readonly algorithm: Algorithm;
   readonly mode: Mode;
-  /** Members 1 to this. */
+  /** The number of members. Their ids start at 1. */
   readonly nodes: number;
   readonly down: readonly number[];
   readonly initiators: readonly number[];
   readonly delay: Delay;
   readonly loss: number;
-  /** How long each run lasts; without it, until an election has settled. */
+  /** The length of each run. Default: long enough for an election to finish. */
   readonly span: Duration | undefined;
   readonly runs: number;
   readonly seed: number;
-  /** Departures from the defaults, such as a time-out that is too short. */
+  /** Overrides of the default settings, such as a timeout that is too short. */
   readonly config?: Partial<ElectionConfig>;
   /** Replaces the protocol of a node, for example by one with a bug. */
   readonly mutate?: (protocol: Protocol<Node>) => Protocol<Node>;
@@ -40,11 +40,11 @@ export interface ElectionExperiment {
 
 export interface MeasuredElection {
   readonly seed: number;
-  /** Who led at the end of the last run; nobody if that is null. */
+  /** The leader at the end of the last run, or `null` if there was none. */
   readonly leader: NodeId | null;
   readonly messages: Readonly<Record<string, MessageCount>>;
   readonly delivered: number;
-  /** What the closed forms say of one run. */
+  /** The predicted message counts of one run. */
   readonly expected: Theory;
   readonly verdicts: readonly Verdict[];
 }
@@ -52,13 +52,13 @@ export interface MeasuredElection {
 export function measureElection(experiment: ElectionExperiment, observe: (event: HistoryEvent) => void = () => undefined): MeasuredElection {
   const { algorithm, mode, nodes, down, initiators, delay, loss, seed, runs } = experiment;
   const config = configOf(experiment);
-  const protocol = node({ role: 'member', election: config, clock: 'cristian', cristian: noClock, berkeley: berkeleyDefaults });
+  const protocol = node({ role: 'member', election: config, clock: 'cristian', cristian: clockSyncDisabled, berkeley: berkeleyDefaults });
   const seeds = stream(seed, 'runs');
   const messages: Record<string, MessageCount> = Object.fromEntries(electionKinds(algorithm, mode).map((kind) => [kind, nothing]));
-  const found = new Map<string, Verdict>();
+  const verdictByInvariant = new Map<string, Verdict>();
   let leader: NodeId | null = null;
   for (let run = 0; run < runs; run++) {
-    const judge = new ElectionJudge(config);
+    const checker = new ElectionJudge(config);
     const processes = Array.from({ length: nodes }, (_, i) => ({
       id: nodeId(i + 1),
       name: `p${i + 1}`,
@@ -68,37 +68,44 @@ export function measureElection(experiment: ElectionExperiment, observe: (event:
       drift: ppm(0),
       down: down.includes(i + 1),
     }));
-    const heard = (event: HistoryEvent): void => {
-      judge.observe(event);
+    const onEvent = (event: HistoryEvent): void => {
+      checker.observe(event);
       observe(event);
     };
-    const sim = new Simulator({ seed: Math.floor(seeds() * 0x1_0000_0000), processes, rules: rulesOf(experiment), observe: heard });
+    const sim = new Simulator({ seed: Math.floor(seeds() * 0x1_0000_0000), processes, rules: rulesOf(experiment), observe: onEvent });
     for (const id of initiators) sim.process(nodeId(id)).deliver({ kind: 'command', command: { kind: 'election.call' } });
     sim.run(experiment.span ?? settleOf(config, nodes));
     for (const [kind, count] of sim.counts) messages[kind] = added(messages[kind] ?? nothing, count);
     leader = leaderOf(processes.map(({ id }) => sim.process(id).state));
-    for (const verdict of judge.verdicts(sim.now())) found.set(verdict.rule, worse(found.get(verdict.rule), verdict));
+    for (const verdict of checker.verdicts(sim.now())) verdictByInvariant.set(verdict.rule, worse(verdictByInvariant.get(verdict.rule), verdict));
   }
   const ids = Array.from({ length: nodes }, (_, i) => i + 1);
   const expected = theory({ algorithm, mode, ids, down, initiators, equalDelays: delay.distribution === 'constant' });
-  const broken =
-    loss > 0 ? 'frames are lost' : delay.distribution === 'normal' || delay.distribution === 'exponential' ? 'delays have no bound' : undefined;
+  const brokenAssumption =
+    loss > 0 ? 'frames are lost' : delay.distribution === 'normal' || delay.distribution === 'exponential' ? 'delays are unbounded' : undefined;
   const delivered = Object.values(messages).reduce((n, count) => n + count.delivered, 0);
-  return { seed, leader, messages, delivered, expected, verdicts: [...found.values(), judgeCounts(expected, messages, runs, broken)] };
+  return {
+    seed,
+    leader,
+    messages,
+    delivered,
+    expected,
+    verdicts: [...verdictByInvariant.values(), judgeCounts(expected, messages, runs, brokenAssumption)],
+  };
 }
 
-/** Nobody keeps time here: the first reading would be after the end. */
-const noClock = { ...cristianDefaults, settle: seconds(1_000_000) };
+/** Disables clock synchronisation: the first reading is due after the end of the run. */
+const clockSyncDisabled = { ...cristianDefaults, settle: seconds(1_000_000) };
 
 function configOf({ algorithm, mode, delay, loss, span, config }: ElectionExperiment): ElectionConfig {
-  const most = Math.max(longestOf(delay), milliseconds(1));
-  // Where nothing is lost and no lease must be renewed, nobody needs to look after anybody.
+  const maxDelay = Math.max(longestOf(delay), milliseconds(1));
+  // Without message loss or leases to renew, no failure detection is needed.
   const detector = loss > 0 || mode === 'safe' || span !== undefined ? electionDefaults.detector : appointed.detector;
-  const within = { answerWithin: microseconds(3 * most), coordinatorWithin: microseconds(6 * most) };
-  return { ...electionDefaults, algorithm, mode, begins: 'when-told', detector, ...within, ...config };
+  const timeouts = { answerWithin: microseconds(3 * maxDelay), coordinatorWithin: microseconds(6 * maxDelay) };
+  return { ...electionDefaults, algorithm, mode, begins: 'when-told', detector, ...timeouts, ...config };
 }
 
-/** The one of the highest term among those who believe that they lead. */
+/** The leader with the highest term, among the nodes that consider themselves the leader. */
 function leaderOf(states: readonly (Node['state'] | undefined)[]): NodeId | null {
   const terms = states.flatMap((state): readonly Term[] => {
     if (state?.role !== 'member') return [];

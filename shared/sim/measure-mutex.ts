@@ -1,6 +1,6 @@
 /**
- * Many simulated critical sections, counted: what an entry costs beside the closed forms, how long processes wait, and how
- * often others enter meanwhile. A run ends once so many sections are over; what is still on its way then arrives.
+ * Measures simulated critical sections: the message cost of an entry compared with the algorithm's formula, the waiting times, and how often a
+ * waiting node is bypassed. A run ends after the given number of entries, once the messages in flight have arrived.
  */
 
 import { costOf, quorumSize } from '../checkers/mutex/cost.ts';
@@ -26,12 +26,12 @@ import { type Duration, later, microseconds, milliseconds, none, ppm, seconds, s
 import { Simulator } from './simulator.ts';
 
 export interface MutexExperiment {
-  /** The algorithm, and how it departs from the defaults. A section takes 20 ms, and everyone wants in at once, unless this says otherwise. */
+  /** The algorithm and overrides of its default settings. By default a critical section takes 20 ms, and every node requests again at once. */
   readonly lock: Pick<MutexConfig, 'algorithm'> & Partial<MutexConfig>;
-  /** Members 1 to this. */
+  /** The number of members. Their ids start at 1. */
   readonly nodes: number;
   readonly down: readonly number[];
-  /** Of all members together. */
+  /** The total over all members. */
   readonly entries: number;
   readonly delay: Delay;
   readonly loss: number;
@@ -56,10 +56,10 @@ export interface MutexFigures {
   /** Messages delivered per undisturbed entry. If every entry was disturbed, the mean over all entries. */
   readonly messagesPerEntry: number;
   readonly expected: Cost;
-  /** Of all requests. Those that are `pending` count with their wait until the end of their run. */
+  /** Over all requests. A `pending` request counts with its wait until the end of its run. */
   readonly waits: Times & { readonly pending: number };
   readonly holds: Times;
-  /** How often others entered while one waited. */
+  /** The number of entries by other nodes while one node waited. */
   readonly bypass: { readonly largest: number; readonly mean: number };
 }
 
@@ -70,38 +70,38 @@ export interface Times {
   readonly p95Ms: number;
 }
 
-/** Where nobody has entered for so long, nobody will. */
+/** A run with no entry for this long is considered stuck. */
 const stuckAfter = seconds(30);
-const shortStay = milliseconds(20);
+const defaultHold = milliseconds(20);
 
 export function measureMutex(experiment: MutexExperiment, observe: (event: HistoryEvent) => void = () => undefined): MeasuredMutex {
-  const { nodes, down, seed, runs, lock: asked } = experiment;
-  const lock: MutexConfig = { ...mutexDefaults, workload: { think: 'saturated', shortest: shortStay, longest: shortStay }, ...asked };
+  const { nodes, down, seed, runs, lock: overrides } = experiment;
+  const lock: MutexConfig = { ...mutexDefaults, workload: { think: 'saturated', shortest: defaultHold, longest: defaultHold }, ...overrides };
   const seeds = stream(seed, 'runs');
   const messages: Record<string, MessageCount> = Object.fromEntries(kindsOf(lock.algorithm).map((kind) => [kind, nothing]));
-  const found = new Map<string, Verdict>();
+  const verdictByInvariant = new Map<string, Verdict>();
   const waits: number[] = [];
   const holds: number[] = [];
-  const totals = { entries: 0, overlaps: 0, judged: 0, cost: 0, largest: 0, bypassed: 0, pending: 0 };
+  const totals = { entries: 0, overlaps: 0, checkedEntries: 0, cost: 0, largest: 0, bypassed: 0, pending: 0 };
   for (let run = 0; run < runs; run++) {
-    const judge = new MutexJudge(lock);
+    const checker = new MutexJudge(lock);
     const requests = new Waits();
-    const { counts, at } = enterOften({ ...experiment, seed: Math.floor(seeds() * 0x1_0000_0000) }, lock, (event) => {
-      judge.observe(event);
+    const { counts, at } = runOnce({ ...experiment, seed: Math.floor(seeds() * 0x1_0000_0000) }, lock, (event) => {
+      checker.observe(event);
       observe(event);
       requests.observe(event);
       if (event.kind === 'mutex.exited') holds.push(event.held);
     });
     for (const [kind, count] of counts) messages[kind] = added(messages[kind] ?? nothing, count);
-    for (const verdict of judge.verdicts(at)) found.set(verdict.rule, worse(found.get(verdict.rule), verdict));
+    for (const verdict of checker.verdicts(at)) verdictByInvariant.set(verdict.rule, worse(verdictByInvariant.get(verdict.rule), verdict));
     for (const waited of requests.durations(at)) waits.push(waited);
     totals.pending += requests.pending;
-    totals.entries += judge.entries;
-    totals.overlaps += judge.overlaps;
-    totals.judged += judge.cost.entries;
-    totals.cost += judge.cost.messages;
-    totals.largest = Math.max(totals.largest, judge.bypass.largest);
-    totals.bypassed += judge.bypass.mean / runs;
+    totals.entries += checker.entries;
+    totals.overlaps += checker.overlaps;
+    totals.checkedEntries += checker.cost.entries;
+    totals.cost += checker.cost.messages;
+    totals.largest = Math.max(totals.largest, checker.bypass.largest);
+    totals.bypassed += checker.bypass.mean / runs;
   }
   const alive = Array.from({ length: nodes }, (_, i) => nodeId(i + 1)).filter((id) => !down.includes(id));
   const delivered = Object.values(messages).reduce((n, count) => n + count.delivered, 0);
@@ -113,39 +113,39 @@ export function measureMutex(experiment: MutexExperiment, observe: (event: Histo
     mutex: {
       entries: totals.entries,
       overlaps: totals.overlaps,
-      messagesPerEntry: totals.judged > 0 ? totals.cost / totals.judged : totals.entries > 0 ? delivered / totals.entries : 0,
-      expected: expectedOf(lock, nodes, alive.length),
-      waits: { ...timesOf(waits), pending: totals.pending },
-      holds: timesOf(holds),
+      messagesPerEntry: totals.checkedEntries > 0 ? totals.cost / totals.checkedEntries : totals.entries > 0 ? delivered / totals.entries : 0,
+      expected: expectedCostOf(lock, nodes, alive.length),
+      waits: { ...summariseTimes(waits), pending: totals.pending },
+      holds: summariseTimes(holds),
       bypass: { largest: totals.largest, mean: totals.bypassed },
     },
-    verdicts: [...found.values()],
+    verdicts: [...verdictByInvariant.values()],
   };
 }
 
-interface Entered {
+interface RunResult {
   readonly counts: ReadonlyMap<string, MessageCount>;
   readonly at: TrueTime;
 }
 
-/** Until then processes get to know each other, a coordinator waits out its grace period, and the first token is made. Nobody asks yet. */
-const settled = seconds(3);
+/** The warm-up before the first request: nodes discover each other, a coordinator waits for its grace period, and the first token is created. */
+const warmUp = seconds(3);
 
-/** One run: nobody asks any more once so many have asked, and it ends when all of them have left, or nobody enters. */
-function enterOften(experiment: MutexExperiment, lock: MutexConfig, observe: (event: HistoryEvent) => void): Entered {
+/** One run. Nodes stop requesting after `entries` requests. The run ends when all of these have left the critical section, or when it is stuck. */
+function runOnce(experiment: MutexExperiment, lock: MutexConfig, observe: (event: HistoryEvent) => void): RunResult {
   const { nodes, down, entries, delay, seed, mutate } = experiment;
   let requested = 0;
-  let left = 0;
-  let since: number = none;
+  let exited = 0;
+  let lastProgress: number = none;
   const protocol = node({
     role: 'member',
     election: electionOf(experiment),
     clock: 'cristian',
-    cristian: noClock,
+    cristian: clockSyncDisabled,
     berkeley: berkeleyDefaults,
     mutex: lock,
   });
-  const content: Protocol<Node> = {
+  const limitedProtocol: Protocol<Node> = {
     start(member, now, found) {
       const { state, effects } = protocol.start(member, now, found);
       return { state, effects: effects.filter((effect) => effect.kind !== 'set-timer' || effect.timer !== 'mutex.want') };
@@ -157,15 +157,15 @@ function enterOften(experiment: MutexExperiment, lock: MutexConfig, observe: (ev
     id: nodeId(i + 1),
     name: `p${i + 1}`,
     role: 'member',
-    protocol: mutate?.(content) ?? content,
+    protocol: mutate?.(limitedProtocol) ?? limitedProtocol,
     offset: milliseconds(0),
     drift: ppm(0),
     down: down.includes(i + 1),
   }));
-  const heard = (event: HistoryEvent): void => {
+  const onEvent = (event: HistoryEvent): void => {
     if (event.kind === 'mutex.requested') requested += 1;
-    if (event.kind === 'mutex.exited') left += 1;
-    if (event.kind === 'mutex.entered' || event.kind === 'mutex.exited') since = event.trueUs;
+    if (event.kind === 'mutex.exited') exited += 1;
+    if (event.kind === 'mutex.entered' || event.kind === 'mutex.exited') lastProgress = event.trueUs;
     observe(event);
   };
   const sim = new Simulator({
@@ -173,52 +173,52 @@ function enterOften(experiment: MutexExperiment, lock: MutexConfig, observe: (ev
     processes,
     rules: rulesOf(experiment),
     vectors: false,
-    observe: heard,
+    observe: onEvent,
   });
-  sim.run(settled);
-  since = settled;
+  sim.run(warmUp);
+  lastProgress = warmUp;
   const before = new Map([...sim.counts].map(([kind, count]) => [kind, { ...count }]));
-  const chance = stream(seed, 'thoughts');
+  const random = stream(seed, 'thoughts');
   for (const { id, down: isDown } of processes) {
     const after =
-      lock.workload.think === 'saturated' || lock.workload.think === 'off' ? none : microseconds(-log(1 - chance()) * lock.workload.think);
+      lock.workload.think === 'saturated' || lock.workload.think === 'off' ? none : microseconds(-log(1 - random()) * lock.workload.think);
     if (!isDown) sim.at(later(sim.now(), after), () => sim.process(id).deliver({ kind: 'timer', timer: 'mutex.want' }));
   }
   sim.run(
     seconds(1_000_000),
-    () => left >= entries || sim.now() - since > stuckAfter + (lock.workload.think === 'saturated' ? 0 : longestThought(lock)),
+    () => exited >= entries || sim.now() - lastProgress > stuckAfter + (lock.workload.think === 'saturated' ? 0 : maxThinkTime(lock)),
   );
-  // A token that goes round has nowhere to arrive.
+  // Wait for the messages in flight, except on a ring, where the token circulates for ever.
   if (locks[lock.algorithm].topology !== 'ring') sim.run(sum(longestOf(delay), longestOf(delay)));
-  return { counts: new Map([...sim.counts].map(([kind, count]) => [kind, less(count, before.get(kind) ?? nothing)])), at: sim.now() };
+  return { counts: new Map([...sim.counts].map(([kind, count]) => [kind, subtractCounts(count, before.get(kind) ?? nothing)])), at: sim.now() };
 }
 
-/** A token that has been going round since before anybody asked is no cost of an entry. */
-const less = (a: MessageCount, b: MessageCount): MessageCount => ({
+/** Subtracts the messages of the warm-up, such as a circulating token, which are not a cost of any entry. */
+const subtractCounts = (a: MessageCount, b: MessageCount): MessageCount => ({
   attempted: a.attempted - b.attempted,
   delivered: a.delivered - b.delivered,
   dropped: a.dropped - b.dropped,
   unanswered: a.unanswered - b.unanswered,
 });
 
-/** Where nothing is lost and everyone lives, heartbeats only make processes known to each other, and suspect nobody. */
+/** If no message is lost and no node is down, heartbeats only serve for discovery, and no node is ever suspected. */
 function electionOf({ down, loss, nodes, lock }: MutexExperiment): ElectionConfig {
-  const troubled = loss > 0 || down.length > 0 || lock.onCrash === 'suspect';
-  const detector = troubled ? detectorDefaults : { every: seconds(1), missed: 1_000_000 };
+  const needsDetector = loss > 0 || down.length > 0 || lock.onCrash === 'suspect';
+  const detector = needsDetector ? detectorDefaults : { every: seconds(1), missed: 1_000_000 };
   return { ...electionDefaults, begins: down.includes(nodes) ? 'by-itself' : 'when-told', detector };
 }
 
-/** Nobody keeps time here: the first reading would be after the end. */
-const noClock = { ...cristianDefaults, settle: seconds(1_000_000_000) };
+/** Disables clock synchronisation: the first reading is due after the end of the run. */
+const clockSyncDisabled = { ...cristianDefaults, settle: seconds(1_000_000_000) };
 
-const longestThought = ({ workload: { think } }: MutexConfig): Duration => (typeof think === 'number' ? ((20 * think) as Duration) : milliseconds(0));
+const maxThinkTime = ({ workload: { think } }: MutexConfig): Duration => (typeof think === 'number' ? ((20 * think) as Duration) : milliseconds(0));
 
-function expectedOf({ algorithm, tree, quorums }: MutexConfig, nodes: number, n: number): Cost {
+function expectedCostOf({ algorithm, tree, quorums }: MutexConfig, nodes: number, n: number): Cost {
   return costOf({ algorithm, n, tree, quorum: locks[algorithm].topology === 'quorums' ? quorumSize(quorums, nodes) : 1 });
 }
 
-function timesOf(us: readonly number[]): Times {
+function summariseTimes(us: readonly number[]): Times {
   const sorted = us.toSorted((a, b) => a - b);
-  const at = (share: number): number => (sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? 0) / 1e3;
+  const at = (fraction: number): number => (sorted[Math.min(sorted.length - 1, Math.floor(fraction * sorted.length))] ?? 0) / 1e3;
   return { meanMs: sorted.length === 0 ? 0 : sorted.reduce((a, b) => a + b, 0) / sorted.length / 1e3, p50Ms: at(0.5), p95Ms: at(0.95) };
 }

@@ -1,6 +1,6 @@
 /**
- * Many simulated runs of one clock rule, measured: how wide the claimed bounds are, how far the estimates truly lie from
- * the truth, and how many messages that cost. Each run has a seed of its own, drawn from the seed of the whole.
+ * Measures a clock algorithm over many simulated runs: the width of its error bounds, the true error of its estimates, and its message cost. The seed
+ * of each run is derived from the experiment's seed.
  */
 
 import { ClockJudge } from '../checkers/clock.ts';
@@ -31,20 +31,20 @@ export interface Experiment {
   readonly drift: Ppm;
   readonly offset: Duration;
   readonly samples: number;
-  /** How many exchanges are tried for a reading, and the longest round trip that makes a sample. */
+  /** The maximum number of exchanges for one reading. `acceptWithin` is the longest round trip that counts as a sample. */
   readonly attempts: number;
   readonly acceptWithin: Duration;
-  /** The smallest one-way delay that the estimators assume. */
+  /** The minimum one-way delay that the estimators assume. */
   readonly leastDelay: Duration;
   readonly gamma: Duration;
   readonly estimator: Estimator;
   readonly average: Average;
-  /** How many members lie about their clocks, the lowest first. */
+  /** The number of members that lie about their clocks, starting from the lowest id. */
   readonly liars: number;
-  /** Transactions that the last run ends with, each stamped by its node's clock; with commit wait or without. */
+  /** The number of transactions at the end of the last run, each timestamped by its node's clock. `wait` enables commit wait. */
   readonly transactions?: number;
   readonly wait?: boolean;
-  /** How long each run lasts; without it, one reading of Cristian's, or a minute of Berkeley's rounds. */
+  /** The length of each run. Default: one reading for Cristian, or one minute for Berkeley. */
   readonly span: Duration | undefined;
   readonly runs: number;
   readonly seed: number;
@@ -52,7 +52,7 @@ export interface Experiment {
 
 export interface Measured {
   readonly seed: number;
-  /** Who led at the end of the last run; nobody if that is null. */
+  /** The leader at the end of the last run, or `null` if there was none. */
   readonly leader: NodeId | null;
   readonly messages: Readonly<Record<string, MessageCount>>;
   readonly delivered: number;
@@ -61,7 +61,7 @@ export interface Measured {
   readonly verdicts: readonly Verdict[];
 }
 
-/** Over all readings that were accepted and judged, the moment they were; spread is between members, as each run ended. */
+/** Statistics of all accepted readings, each taken when it was accepted. `spreadUs` is the largest difference between members at the end of a run. */
 export interface ClockFigures {
   readonly samples: number;
   readonly contained: number;
@@ -74,21 +74,21 @@ export interface ClockFigures {
 export function measure(experiment: Experiment): Measured {
   const { seed, runs } = experiment;
   const seeds = stream(seed, 'runs');
-  const judge = new ClockJudge({ rho: rhoOf(experiment), leastDelay: experiment.leastDelay, average: experiment.average, gamma: experiment.gamma });
-  const readings = new Readings(judge);
+  const checker = new ClockJudge({ rho: rhoOf(experiment), leastDelay: experiment.leastDelay, average: experiment.average, gamma: experiment.gamma });
+  const readings = new ReadingStatistics(checker);
   const messages: Record<string, MessageCount> = {};
   let leader: NodeId | null = null;
   let spread = 0;
   let commits: Committed | undefined;
   for (let run = 0; run < runs; run++) {
-    const sim = simulator(experiment, Math.floor(seeds() * 0x1_0000_0000), (event) => readings.observe(event));
+    const sim = createSimulator(experiment, Math.floor(seeds() * 0x1_0000_0000), (event) => readings.observe(event));
     sim.deceive(liesOf(experiment));
     sim.run(spanOf(experiment));
-    judge.bound.judge(sim.now());
+    checker.bound.judge(sim.now());
     for (const [kind, count] of sim.counts) messages[kind] = added(messages[kind] ?? nothing, count);
     spread = Math.max(spread, spreadOf(sim, experiment));
     if (run === runs - 1 && experiment.transactions)
-      commits = commitInTurn(sim, followers(experiment), experiment.transactions, experiment.wait ?? true);
+      commits = commitInTurn(sim, followersOf(experiment), experiment.transactions, experiment.wait ?? true);
     const { state } = sim.process(nodeId(experiment.nodes));
     leader = (state && syncStateOf(state).leader) ?? null;
   }
@@ -100,28 +100,28 @@ export function measure(experiment: Experiment): Measured {
     delivered,
     clock: { ...readings.figures(), spreadUs: spread },
     ...(commits && { commits }),
-    verdicts: judge.verdicts(),
+    verdicts: checker.verdicts(),
   };
 }
 
-/** Judges each accepted reading at the moment it became a claim, by the line that the clock follows from there. */
-class Readings {
-  readonly #judge: ClockJudge;
+/** Checks each accepted reading against the true offset, at the start of the clock segment that the reading produces. */
+class ReadingStatistics {
+  readonly #checker: ClockJudge;
   readonly #accepted = new Set<NodeId>();
   #samples = 0;
   #contained = 0;
-  #bounds = 0;
-  #squares = 0;
-  #largest = 0;
+  #boundSum = 0;
+  #squaredErrorSum = 0;
+  #maxError = 0;
 
-  constructor(judge: ClockJudge) {
-    this.#judge = judge;
+  constructor(checker: ClockJudge) {
+    this.#checker = checker;
   }
 
   observe(event: HistoryEvent): void {
-    this.#judge.observe(event);
+    this.#checker.observe(event);
     if (event.kind === 'cristian.read' || event.kind === 'berkeley.adjusted') this.#accepted.add(event.node);
-    if (event.kind === 'clock.line' && this.#accepted.delete(event.node) && event.leader !== event.node) this.#take(event.node, event.trueUs);
+    if (event.kind === 'clock.line' && this.#accepted.delete(event.node) && event.leader !== event.node) this.#addSample(event.node, event.trueUs);
   }
 
   figures(): Omit<ClockFigures, 'spreadUs'> {
@@ -129,33 +129,33 @@ class Readings {
     return {
       samples: this.#samples,
       contained: this.#contained,
-      boundMeanUs: Math.round(this.#bounds / n),
-      errorRmsUs: Math.round(Math.sqrt(this.#squares / n)),
-      errorMaxUs: this.#largest,
+      boundMeanUs: Math.round(this.#boundSum / n),
+      errorRmsUs: Math.round(Math.sqrt(this.#squaredErrorSum / n)),
+      errorMaxUs: this.#maxError,
     };
   }
 
-  #take(node: NodeId, at: TrueTime): void {
-    const clock = this.#judge.bound.at(node, at);
+  #addSample(node: NodeId, at: TrueTime): void {
+    const clock = this.#checker.bound.at(node, at);
     if (clock === undefined || clock.offsetUs === null || clock.trueOffsetUs === null || clock.boundUs === null) return;
     const error = Math.abs(clock.offsetUs - clock.trueOffsetUs);
     this.#samples += 1;
     this.#contained += error <= clock.boundUs ? 1 : 0;
-    this.#bounds += clock.boundUs;
-    this.#squares += square(error);
-    this.#largest = Math.max(this.#largest, error);
+    this.#boundSum += clock.boundUs;
+    this.#squaredErrorSum += square(error);
+    this.#maxError = Math.max(this.#maxError, error);
   }
 }
 
-function simulator(experiment: Experiment, seed: number, observe: (event: HistoryEvent) => void): Simulator {
-  const chance = stream(seed, 'clocks');
+function createSimulator(experiment: Experiment, seed: number, observe: (event: HistoryEvent) => void): Simulator {
+  const random = stream(seed, 'clocks');
   const protocol = node(configOf(experiment));
   const processes = Array.from({ length: experiment.nodes }, (_, i) => ({
     id: nodeId(i + 1),
     name: `p${i + 1}`,
     role: 'member',
     protocol,
-    offset: microseconds(between(chance, -experiment.offset, experiment.offset)),
+    offset: microseconds(between(random, -experiment.offset, experiment.offset)),
     drift: ppm(i % 2 === 0 ? experiment.drift : -experiment.drift),
   }));
   return new Simulator({ seed, processes, rules: rulesOf(experiment), observe });
@@ -176,22 +176,22 @@ function configOf(experiment: Experiment): NodeConfig {
 const answerWithin = milliseconds(200);
 const berkeleyPeriod = seconds(10);
 
-/** A bound must allow for the drift that is asked for. */
+/** The assumed drift bound must cover the experiment's drift. */
 const rhoOf = ({ drift }: Experiment): Ppm => ppm(Math.max(50, Math.abs(drift)));
 
-const longestReading = ({ attempts }: Experiment): Duration => (attempts * answerWithin) as Duration;
+const maxReadingTime = ({ attempts }: Experiment): Duration => (attempts * answerWithin) as Duration;
 
 /** The time from one reading or round to the next. */
-export const periodOf = (e: Experiment): Duration => (e.clock === 'cristian' ? sum(seconds(1), longestReading(e)) : berkeleyPeriod);
+export const periodOf = (e: Experiment): Duration => (e.clock === 'cristian' ? sum(seconds(1), maxReadingTime(e)) : berkeleyPeriod);
 
-export const spanOf = (e: Experiment): Duration => e.span ?? (e.clock === 'cristian' ? sum(cristianDefaults.settle, longestReading(e)) : seconds(60));
+export const spanOf = (e: Experiment): Duration => e.span ?? (e.clock === 'cristian' ? sum(cristianDefaults.settle, maxReadingTime(e)) : seconds(60));
 
-/** The lowest members lie, each by another second. */
+/** Member 1 lies by one second, member 2 by two seconds, and so on. */
 const liesOf = ({ liars }: Experiment): readonly Lie[] => Array.from({ length: liars }, (_, i) => ({ from: nodeId(i + 1), by: seconds(i + 1) }));
 
-const followers = ({ nodes }: Experiment): readonly NodeId[] => Array.from({ length: nodes - 1 }, (_, i) => nodeId(i + 1));
+const followersOf = ({ nodes }: Experiment): readonly NodeId[] => Array.from({ length: nodes - 1 }, (_, i) => nodeId(i + 1));
 
-/** Between those who do not lie. */
+/** The largest clock difference between members that do not lie. */
 function spreadOf(sim: Simulator, { nodes, liars }: Experiment): number {
   const clocks = Array.from({ length: nodes - liars }, (_, i) => sim.process(nodeId(liars + i + 1)).reading().clock);
   return Math.max(...clocks) - Math.min(...clocks);

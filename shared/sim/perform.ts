@@ -1,4 +1,7 @@
-/** Carries deeds out in the simulator: the same ones that are done to real nodes, in `services/common/control/own-deeds.ts` and by launchers. */
+/**
+ * Injects faults and delivers requests in the simulator. On real nodes, `services/common/control/own-deeds.ts` and the launchers inject the same
+ * faults.
+ */
 import { type Deed, isLinkDeed, type NodeDeed } from '../faults/deeds.ts';
 import { groupOf } from '../faults/overlap.ts';
 import { scrambleSteps } from '../faults/scramble.ts';
@@ -8,36 +11,37 @@ import type { Use } from '../scenario/scenario.ts';
 import { none } from '../time.ts';
 import type { Simulator } from './simulator.ts';
 
-/** At this moment. The caller must call `expire` at the end of a timed fault of a node. */
-export function perform(sim: Simulator, deed: Deed<NodeId>): void {
-  if (isLinkDeed(deed)) sim.suffer(deed);
-  else if (applies(sim, deed)) {
-    sim.process(deed.node).faults.record(deed, sim.now());
-    befall(sim, deed);
+/** Injects a fault now. The caller must call `expireFaults` at the end of a timed node fault. */
+export function perform(sim: Simulator, fault: Deed<NodeId>): void {
+  if (isLinkDeed(fault)) sim.suffer(fault);
+  else if (isApplicable(sim, fault)) {
+    sim.process(fault.node).faults.record(fault, sim.now());
+    applyNodeFault(sim, fault);
   }
 }
 
-/** Ends the timed faults of a node that are over. */
+/** Reverts the timed faults of a node that have expired. */
 export function expire(sim: Simulator, node: NodeId): void {
-  for (const deed of sim.process(node).faults.expire(sim.now())) if (applies(sim, deed)) befall(sim, deed);
+  for (const fault of sim.process(node).faults.expire(sim.now())) if (isApplicable(sim, fault)) applyNodeFault(sim, fault);
 }
 
-/** A node that is down has no process to pause, and none that holds a fault of its clock. */
-const applies = (sim: Simulator, deed: NodeDeed<NodeId>): boolean => sim.process(deed.node).up || groupOf(deed)?.group === 'down';
+/** A node that is down has no process, so only the commands that kill, wipe or restart it apply. */
+const isApplicable = (sim: Simulator, fault: NodeDeed<NodeId>): boolean => sim.process(fault.node).up || groupOf(fault)?.group === 'down';
 
-/** Hands a request to a node: to `id`, or else to the node that the console would choose. Nothing happens if there is no such node. */
-export function request(sim: Simulator, use: Use, id: NodeId | undefined): void {
-  if (use.verb === 'scramble') {
+/** Delivers a request to the node `id`, or else to the node that the console would choose. Nothing happens if there is no such node. */
+export function request(sim: Simulator, clusterRequest: Use, id: NodeId | undefined): void {
+  if (clusterRequest.verb === 'scramble') {
     scramble(sim);
     return;
   }
   const target =
-    id ?? (use.verb === 'switch' ? newestLeader(sim) : sim.members.find((member) => sim.process(member).up && !sim.process(member).paused));
+    id ??
+    (clusterRequest.verb === 'switch' ? newestLeader(sim) : sim.members.find((member) => sim.process(member).up && !sim.process(member).paused));
   if (target === undefined) return;
   const process = sim.process(target);
-  if (use.verb === 'commit') commit(process, sim);
-  else if (use.verb === 'switch') process.deliver({ kind: 'command', command: { kind: 'node.switch', ...use.choice } });
-  else process.deliver({ kind: 'command', command: { kind: use.verb === 'elect' ? 'election.call' : 'mutex.enter' } });
+  if (clusterRequest.verb === 'commit') commit(process, sim);
+  else if (clusterRequest.verb === 'switch') process.deliver({ kind: 'command', command: { kind: 'node.switch', ...clusterRequest.choice } });
+  else process.deliver({ kind: 'command', command: { kind: clusterRequest.verb === 'elect' ? 'election.call' : 'mutex.enter' } });
 }
 
 function scramble(sim: Simulator): void {
@@ -51,19 +55,19 @@ function scramble(sim: Simulator): void {
     perform(sim, { verb: 'clock', node: node.id, fault: { fault: 'step', by } });
 }
 
-/** Of the members that take themselves for the leader, the one with the latest term. */
+/** The member with the latest term, among those that consider themselves the leader. */
 function newestLeader(sim: Simulator): NodeId | undefined {
-  const claims = sim.members.flatMap((id) => {
+  const leaders = sim.members.flatMap((id) => {
     const { state } = sim.process(id);
     const { leader, term } = state?.role === 'member' ? state.election.leadership : {};
     return leader === id && term !== undefined ? [{ id, term }] : [];
   });
-  return claims.toSorted((a, b) => compareTerms(b.term, a.term))[0]?.id;
+  return leaders.toSorted((a, b) => compareTerms(b.term, a.term))[0]?.id;
 }
 
-function befall(sim: Simulator, deed: NodeDeed<NodeId>): void {
-  const process = sim.process(deed.node);
-  switch (deed.verb) {
+function applyNodeFault(sim: Simulator, fault: NodeDeed<NodeId>): void {
+  const process = sim.process(fault.node);
+  switch (fault.verb) {
     case 'kill':
     case 'crash':
       process.crash();
@@ -86,16 +90,16 @@ function befall(sim: Simulator, deed: NodeDeed<NodeId>): void {
       process.resume();
       break;
     case 'stall':
-      process.stall(deed.lasts);
+      process.stall(fault.lasts);
       break;
     case 'slow':
-      process.slow(deed.factor);
+      process.slow(fault.factor);
       break;
     case 'clock':
-      process.disturb(deed.fault);
+      process.disturb(fault.fault);
       break;
     case 'lie':
-      sim.lie({ from: deed.node, by: deed.by, ...(deed.to === undefined ? {} : { to: deed.to }) }, deed.by === none);
+      sim.lie({ from: fault.node, by: fault.by, ...(fault.to === undefined ? {} : { to: fault.to }) }, fault.by === none);
       break;
   }
 }

@@ -1,4 +1,4 @@
-/** Plays a scenario in the simulator, in virtual time. */
+/** Runs a scenario in the simulator, in virtual time. */
 import { isLinkDeed, renamed, rulesOfDeed } from '../faults/deeds.ts';
 import type { HistoryEvent } from '../history.ts';
 import { type Node, node } from '../node.ts';
@@ -8,7 +8,7 @@ import { later, none, type TrueTime } from '../time.ts';
 import { expire, perform, request } from './perform.ts';
 import { type Setup, Simulator } from './simulator.ts';
 
-/** True time zero of a simulated run shows as the moment at which the lab sheet was run. */
+/** In a simulated run, true time zero is displayed as the date and time of the lab sheet's own output. */
 export const labSheetEpoch = Date.UTC(2021, 5, 1, 13, 48, 42) * 1_000;
 
 /** `mutate` replaces the protocol of every node, for example by one with a bug. */
@@ -18,43 +18,42 @@ export function play(scenario: Scenario, seed: number = scenario.seed, mutate: (
   return { scenario, history, from: 0 as TrueTime, epoch: labSheetEpoch, jitter: none };
 }
 
-type Staging = Pick<Setup, 'seed' | 'vectors' | 'intervene' | 'observe' | 'delayedBySender'> & {
+type SimulatorOptions = Pick<Setup, 'seed' | 'vectors' | 'intervene' | 'observe' | 'delayedBySender'> & {
   readonly mutate?: (protocol: Protocol<Node>) => Protocol<Node>;
 };
 
-/** The cluster of a scenario, with all that is to be done to it ahead. */
-export function staged(scenario: Scenario, { mutate = (p) => p, ...setup }: Staging): Simulator {
-  const idOf = identified(scenario);
+/** Creates the simulator for a scenario, with its timeline scheduled. */
+export function staged(scenario: Scenario, { mutate = (p) => p, ...setup }: SimulatorOptions): Simulator {
+  const idOf = createIdLookup(scenario);
   const sim = new Simulator({
     ...setup,
     processes: scenario.nodes.map((n) => ({ ...n, protocol: mutate(node(configOf(scenario, n.role))) })),
     rules: [...(scenario.links ?? []).flatMap((link) => rulesOfDeed(renamed(link, idOf))), ...rulesOf(scenario)],
   });
-  for (const deed of spelledOut(scenario.timeline)) sim.at(later(0 as TrueTime, deed.at), () => done(sim, idOf, deed));
+  for (const entry of spelledOut(scenario.timeline)) sim.at(later(0 as TrueTime, entry.at), () => executeEntry(sim, idOf, entry));
   return sim;
 }
 
-const identified =
+const createIdLookup =
   ({ nodes }: Scenario) =>
   (name: string): NodeId => {
     const id = nodes.find((n) => n.name === name)?.id;
-    if (id === undefined) throw new Error(`the scenario names ${name}, which is none of its nodes`);
+    if (id === undefined) throw new Error(`the scenario names ${name}, which is not one of its nodes`);
     return id;
   };
 
-/** Does something more to the cluster of a scenario, at an instant that is yet to come. */
-export function intrude(sim: Simulator, scenario: Scenario, deeds: readonly Deed[]): void {
-  const idOf = identified(scenario);
-  for (const deed of spelledOut(deeds)) sim.intrude(later(0 as TrueTime, deed.at), () => done(sim, idOf, deed));
+/** Schedules additional timeline entries in a running simulation. Their times must be in the future. */
+export function intrude(sim: Simulator, scenario: Scenario, entries: readonly Deed[]): void {
+  const idOf = createIdLookup(scenario);
+  for (const entry of spelledOut(entries)) sim.intrude(later(0 as TrueTime, entry.at), () => executeEntry(sim, idOf, entry));
 }
 
-/** A deed of the timeline, now. */
-function done(sim: Simulator, idOf: (name: string) => NodeId, deed: Deed | Expiry): void {
-  if (deed.verb === 'expire') expire(sim, idOf(deed.node));
-  else if (isLinkDeed(deed)) perform(sim, renamed(deed, idOf));
-  else if (isUse(deed)) request(sim, deed, deed.node === undefined ? undefined : idOf(deed.node));
-  else if (deed.verb === 'lie') {
-    const { node: name, to, ...lie } = deed;
+function executeEntry(sim: Simulator, idOf: (name: string) => NodeId, entry: Deed | Expiry): void {
+  if (entry.verb === 'expire') expire(sim, idOf(entry.node));
+  else if (isLinkDeed(entry)) perform(sim, renamed(entry, idOf));
+  else if (isUse(entry)) request(sim, entry, entry.node === undefined ? undefined : idOf(entry.node));
+  else if (entry.verb === 'lie') {
+    const { node: name, to, ...lie } = entry;
     perform(sim, { ...lie, node: idOf(name), ...(to === undefined ? {} : { to: to.map(idOf) }) });
-  } else perform(sim, { ...deed, node: idOf(deed.node) });
+  } else perform(sim, { ...entry, node: idOf(entry.node) });
 }

@@ -1,7 +1,7 @@
 /**
- * One simulated process: what outlives its starts, and its fate. It can crash, start again and be paused.
+ * One simulated process across all its incarnations. It can crash, restart and be paused.
  *
- * Its configured oscillator goes on whatever happens to the process. Injected faults end with the process, as they do on a live node.
+ * Its configured oscillator continues whatever happens to the process. Injected faults end with the process, as they do on a live node.
  */
 import { type ClockFault, oscillator } from '../clocks/oscillator.ts';
 import { NodeFaults } from '../faults/node-faults.ts';
@@ -15,24 +15,24 @@ import { type ClockReadings, type Incarnation, type Input, incarnation, type Nod
 import { type Random, stream } from '../random.ts';
 import { type Duration, later, type MonoTime, microseconds, milliseconds, minus, none, type Ppm, ppm, type TrueTime } from '../time.ts';
 
-/** Where an instant can be cut in two: around what a process keeps, and around each message that it hands over. */
+/** The points at which a process can crash in the middle of a step: before and after it persists its state, and before and after each send. */
 export const failPoints = ['before-persist', 'after-persist', 'before-send', 'after-send'] as const;
 export type FailPoint = (typeof failPoints)[number];
 
-/** Thrown where a process is to crash in the middle of an instant, and caught by the simulator. */
+/** Thrown at a fail point to crash the process in the middle of a step. The simulator catches it. */
 export class Failed extends Error {
   readonly process: Process;
 
   constructor(process: Process) {
-    super(`${process.spec.name} fails here`);
+    super(`${process.spec.name} crashes at a fail point`);
     this.process = process;
   }
 }
 
-type Stillness = 'paused' | 'stalled' | 'slow';
+type SuspendReason = 'paused' | 'stalled' | 'slow';
 
-/** In each of these a slow process runs once. */
-const period = milliseconds(100);
+/** A slowed process gets one time slice in each period. */
+const slowPeriod = milliseconds(100);
 
 export interface ProcessSpec {
   readonly id: NodeId;
@@ -42,13 +42,13 @@ export interface ProcessSpec {
   /** How far the raw clock is ahead of true time at the start, and how fast it runs. */
   readonly offset: Duration;
   readonly drift: Ppm;
-  /** Not started with the others. */
+  /** The process is not started with the others. */
   readonly down?: boolean;
-  /** What an earlier cluster left: the last incarnation of this process, and its disk (`undefined` if that was lost). */
+  /** State from an earlier cluster: the last incarnation of this process, and its disk (`undefined` if the disk was lost). */
   readonly earlier?: { readonly incarnation: Incarnation; readonly disk: PersistentState | undefined };
 }
 
-/** What the processes of a simulation have in common. */
+/** The part of the simulator that its processes use. */
 export interface Surroundings extends Omit<Ports, 'keep'> {
   readonly seed: number;
   readonly members: readonly NodeId[];
@@ -58,27 +58,27 @@ export interface Surroundings extends Omit<Ports, 'keep'> {
 export class Process {
   readonly spec: ProcessSpec;
   readonly #sim: Surroundings;
-  readonly #chance: Random;
+  readonly #random: Random;
   #clock: VirtualClock;
   #host: Host | undefined;
   #incarnation: Incarnation = incarnation(0);
   #faults = new NodeFaults<NodeId>();
-  /** When its oscillator began, and whether a fault has changed it since. */
-  #began: TrueTime;
+  /** The start time of the oscillator, and whether a fault has changed the oscillator since. */
+  #oscillatorStart: TrueTime;
   #isDisturbed = false;
   #stalledUntil = 0;
-  /** Why it stands still, and which change of its speed is the last. */
-  readonly #still = new Set<Stillness>();
-  #turn = 0;
-  #failing: { readonly point: FailPoint; left: number } | undefined;
-  /** A new cluster's disks are blank, which is something else than lost. */
+  /** The reasons why the process is suspended. `#slowGeneration` invalidates the timers of an earlier `slow`. */
+  readonly #suspendReasons = new Set<SuspendReason>();
+  #slowGeneration = 0;
+  #failPoint: { readonly point: FailPoint; left: number } | undefined;
+  /** A new cluster's disks are blank. `undefined` means that the disk was lost. */
   #disk: PersistentState | undefined = { term: null };
 
   constructor(sim: Surroundings, spec: ProcessSpec) {
     this.spec = spec;
     this.#sim = sim;
-    this.#chance = stream(sim.seed, 'chance', spec.id);
-    this.#began = sim.now();
+    this.#random = stream(sim.seed, 'chance', spec.id);
+    this.#oscillatorStart = sim.now();
     this.#clock = this.#configuredClock();
     if (spec.earlier === undefined) return;
     this.#incarnation = spec.earlier.incarnation;
@@ -97,7 +97,7 @@ export class Process {
   get incarnation(): Incarnation {
     return this.#incarnation;
   }
-  /** The start that runs. */
+  /** The host of the running incarnation. */
   get host(): Host | undefined {
     return this.#host;
   }
@@ -106,7 +106,7 @@ export class Process {
   }
   /** Whether it is paused or stalled. */
   get paused(): boolean {
-    return this.#still.has('paused') || this.#still.has('stalled');
+    return this.#suspendReasons.has('paused') || this.#suspendReasons.has('stalled');
   }
   get state(): Node['state'] | undefined {
     return this.#host?.state;
@@ -114,7 +114,7 @@ export class Process {
 
   #configuredClock(): VirtualClock {
     const { offset, drift } = this.spec;
-    return new VirtualClock(oscillator(this.#began, offset, drift));
+    return new VirtualClock(oscillator(this.#oscillatorStart, offset, drift));
   }
 
   start(): void {
@@ -128,56 +128,56 @@ export class Process {
       now: () => this.#sim.now(),
       wakeAt: (at, wake) => this.#sim.wakeAt(at, wake),
       transmit: (envelope, at, sender) => {
-        this.#pass('before-send');
+        this.#reachFailPoint('before-send');
         this.#sim.transmit(envelope, at, sender);
-        this.#pass('after-send');
+        this.#reachFailPoint('after-send');
       },
       keep: (state) => {
-        this.#pass('before-persist');
+        this.#reachFailPoint('before-persist');
         this.#disk = state;
-        this.#pass('after-persist');
+        this.#reachFailPoint('after-persist');
       },
       publish: (event) => this.#sim.publish(event),
     };
-    this.#host = new Host({ ...spec, ...shared, member, clock, chance: this.#chance, found: this.#disk }, ports);
+    this.#host = new Host({ ...spec, ...shared, member, clock, chance: this.#random, found: this.#disk }, ports);
   }
 
-  /** From now on it crashes when it comes to this point for the `nth` time: what it had yet to do at that instant is never done. */
+  /** Makes the process crash when it reaches `point` for the `nth` time from now. The remaining effects of that step are lost. */
   failAt(point: FailPoint, nth: number): void {
-    this.#failing = { point, left: nth };
+    this.#failPoint = { point, left: nth };
   }
 
-  #pass(point: FailPoint): void {
-    if (this.#failing?.point !== point || !this.up) return;
-    this.#failing.left -= 1;
-    if (this.#failing.left > 0) return;
-    this.#failing = undefined;
+  #reachFailPoint(point: FailPoint): void {
+    if (this.#failPoint?.point !== point || !this.up) return;
+    this.#failPoint.left -= 1;
+    if (this.#failPoint.left > 0) return;
+    this.#failPoint = undefined;
     throw new Failed(this);
   }
 
-  /** SIGKILL: state, timers, correction and injected faults are gone; the oscillator is not. */
+  /** Like SIGKILL: the state, timers, clock correction and injected faults are lost. The oscillator continues. */
   crash(): void {
     this.#end('crashed');
   }
 
-  /** It leaves in good order. */
+  /** Stops the process gracefully. */
   stop(): void {
     this.#end('left');
   }
 
   #end(how: 'left' | 'crashed'): void {
-    this.#still.clear();
+    this.#suspendReasons.clear();
     this.#host?.end(how);
     this.#host = undefined;
     this.clock.forget();
-    this.#turn += 1;
+    this.#slowGeneration += 1;
     this.#stalledUntil = 0;
     const { links } = this.#sim.shared;
     links.deceive(links.lies.filter(({ from }) => from !== this.spec.id));
     if (this.#isDisturbed) this.#restoreClock();
   }
 
-  /** A live node persists its configured oscillator and its frequency correction, and no fault. */
+  /** A live node persists its configured oscillator and its frequency correction, but no fault. */
   #restoreClock(): void {
     const now = this.#sim.now();
     const { frequency } = this.clock.reading(now, 0 as MonoTime, 0);
@@ -187,60 +187,60 @@ export class Process {
     this.#isDisturbed = false;
   }
 
-  /** Its disk is lost, and with it what an earlier start kept: also which oscillator it has, so that another one begins where that began. */
+  /** Erases the disk. The disk also identifies the oscillator, so the process gets a new one with the configured initial offset. */
   wipe(): void {
     this.#disk = undefined;
-    this.#began = this.#sim.now();
+    this.#oscillatorStart = this.#sim.now();
     this.#clock = this.#configuredClock();
   }
 
-  /** SIGSTOP. */
+  /** Like SIGSTOP. */
   pause(): void {
-    if (this.up) this.#stand('paused');
+    if (this.up) this.#suspend('paused');
   }
 
   resume(): void {
-    this.#goOn('paused');
+    this.#unsuspend('paused');
   }
 
-  /** Its event loop is blocked for this long; `resume` does not end that. */
+  /** Blocks the event loop for `lasts`. `resume` does not end a stall. */
   stall(lasts: Duration): void {
     this.#stalledUntil = Math.max(this.#stalledUntil, later(this.#sim.now(), lasts));
-    this.#stand('stalled');
+    this.#suspend('stalled');
     this.#after(lasts, () => {
-      if (this.#sim.now() >= this.#stalledUntil) this.#goOn('stalled');
+      if (this.#sim.now() >= this.#stalledUntil) this.#unsuspend('stalled');
     });
   }
 
-  /** It gets one `factor`th of each tenth of a second, as under a limit of the kernel's scheduler; 1 is all of it. */
+  /** Lets the process run for only 1/`factor` of every 100 ms, like a CPU quota. 1 is normal speed. */
   slow(factor: number): void {
-    const turn = ++this.#turn;
-    this.#goOn('slow');
+    const generation = ++this.#slowGeneration;
+    this.#unsuspend('slow');
     if (factor === 1) return;
-    const runs = microseconds(period / factor);
-    const rest = (): void => {
-      if (turn !== this.#turn) return;
-      this.#stand('slow');
-      this.#after(minus(period, runs), () => {
-        if (turn !== this.#turn) return;
-        this.#goOn('slow');
-        this.#after(runs, rest);
+    const timeSlice = microseconds(slowPeriod / factor);
+    const throttle = (): void => {
+      if (generation !== this.#slowGeneration) return;
+      this.#suspend('slow');
+      this.#after(minus(slowPeriod, timeSlice), () => {
+        if (generation !== this.#slowGeneration) return;
+        this.#unsuspend('slow');
+        this.#after(timeSlice, throttle);
       });
     };
-    this.#after(runs, rest);
+    this.#after(timeSlice, throttle);
   }
 
   #after(span: Duration, run: () => void): void {
     this.#sim.wakeAt(later(this.#sim.now(), span), run);
   }
 
-  #stand(why: Stillness): void {
-    this.#still.add(why);
+  #suspend(reason: SuspendReason): void {
+    this.#suspendReasons.add(reason);
     this.#host?.pause();
   }
 
-  #goOn(why: Stillness): void {
-    if (this.#still.delete(why) && this.#still.size === 0) this.#host?.resume();
+  #unsuspend(reason: SuspendReason): void {
+    if (this.#suspendReasons.delete(reason) && this.#suspendReasons.size === 0) this.#host?.resume();
   }
 
   /** Applies a fault to the raw clock, if the process is up. */
@@ -249,19 +249,19 @@ export class Process {
     this.#host?.disturb(fault);
   }
 
-  /** An input that is no message of another process. */
+  /** Delivers an input that is not a message from another process. */
   deliver(input: Input<Node>): void {
     this.#host?.deliver(input);
   }
 
-  /** Records what the world around the protocol observed. */
-  record(happening: Happening): void {
-    this.#host?.record(happening);
+  /** Records an event that the runtime observed, as opposed to one that the protocol emitted. */
+  record(payload: Happening): void {
+    this.#host?.record(payload);
   }
 
-  /** What the node's instruments show now. */
+  /** The current readings of the node's clocks. */
   reading(): ClockReadings {
-    if (this.#host === undefined) throw new Error(`${this.spec.name} is down, and reads no clock`);
+    if (this.#host === undefined) throw new Error(`${this.spec.name} is down, so its clock cannot be read`);
     return this.#host.reading();
   }
 }

@@ -1,8 +1,8 @@
 /**
- * A whole cluster in one thread, in virtual time. The same seed and set-up give the same history, byte for byte.
+ * Deterministic simulation of a whole cluster in one thread, in virtual time. The same seed and setup give the same history, byte for byte.
  *
- * True time starts at zero and jumps from one scheduled thing to the next, so an hour of a small cluster takes well
- * under a second. Things scheduled for the same instant happen in the order in which they were scheduled.
+ * True time starts at zero and jumps from one scheduled task to the next, so an hour of a small cluster takes well under a second. Tasks for the same
+ * instant run in the order in which they were scheduled.
  */
 import type { LinkDeed } from '../faults/deeds.ts';
 import type { Lie } from '../faults/lies.ts';
@@ -19,18 +19,18 @@ import { Failed, Process, type ProcessSpec, type Surroundings } from './process.
 export interface Setup {
   readonly seed: number;
   readonly processes: readonly ProcessSpec[];
-  /** Judge every frame between driver and link. */
+  /** The configured link rules, which apply to every frame. */
   readonly rules: readonly Rule[];
   /**
-   * The delay of a link runs in its sender, as between real nodes: what a paused process has sent and what has not left it yet
-   * waits there. Otherwise the delay is the network's, and frames travel on.
+   * If true, a frame spends its link delay in the sender, as on real nodes, so pausing the sender also holds its delayed frames. Otherwise the delay
+   * is in the network, and frames arrive even if the sender is paused.
    */
   readonly delayedBySender?: boolean;
-  /** Keep vector clocks, which grow with the cluster, for a history that somebody will read. No checker looks at them. */
+  /** Whether to record vector clocks, whose size grows with the cluster. They are only for display; no checker reads them. */
   readonly vectors?: boolean;
-  /** Changes what becomes of single frames. */
+  /** Overrides the outcome of individual frames. */
   readonly intervene?: Intervene;
-  /** Hears of everything that happens, in the order in which it does. */
+  /** Called with every event, in order. */
   readonly observe: (event: HistoryEvent) => void;
 }
 
@@ -75,54 +75,54 @@ export class Simulator implements Surroundings {
     return process;
   }
 
-  /** From now on these rules judge the frames. */
+  /** Replaces the configured link rules and reverts all active link faults. */
   shape(rules: readonly Rule[]): void {
     this.#links.shape(rules);
   }
 
-  /** Something is done to the links, beside what was done before. */
-  suffer(deed: LinkDeed<NodeId>): void {
-    this.#links.suffer(deed, this.#now);
-    for (const { host } of this.#processes.values()) host?.shape(deed);
+  /** Adds a link fault to the active ones. */
+  suffer(fault: LinkDeed<NodeId>): void {
+    this.#links.suffer(fault, this.#now);
+    for (const { host } of this.#processes.values()) host?.shape(fault);
   }
 
-  /** From now on these lies are told. */
+  /** Replaces the active lies. */
   deceive(lies: readonly Lie[]): void {
     for (const lie of lies.filter((l) => !this.#links.lies.includes(l)))
       this.process(lie.from).record({ kind: 'node.lies', by: lie.by, to: lie.to ?? [] });
     this.#links.deceive(lies);
   }
 
-  /** From now on this lie is told as well; or none of that node, where it tells `theTruth` again. */
-  lie(lie: Lie, theTruth: boolean): void {
-    const others = this.#links.lies.filter(({ from }) => !theTruth || from !== lie.from);
-    if (theTruth) this.process(lie.from).record({ kind: 'node.lies', by: lie.by, to: [] });
-    this.deceive(theTruth ? others : [...others, lie]);
+  /** Adds a lie. If `endsLies` is true, removes all lies of that node instead. */
+  lie(lie: Lie, endsLies: boolean): void {
+    const others = this.#links.lies.filter(({ from }) => !endsLies || from !== lie.from);
+    if (endsLies) this.process(lie.from).record({ kind: 'node.lies', by: lie.by, to: [] });
+    this.deceive(endsLies ? others : [...others, lie]);
   }
 
   at(instant: TrueTime, run: () => void): void {
     this.#agenda.at(instant, run);
   }
 
-  /** Done from outside: it comes before all else that happens at that instant, and so does not depend on when it was asked for. */
+  /** Schedules an external action before all other tasks of that instant, so that the run does not depend on when the action was scheduled. */
   intrude(instant: TrueTime, run: () => void): void {
     this.#agenda.first(instant, run);
   }
 
-  /** For this long, or until it is over: that is asked for after each thing that happens. */
+  /** Runs for `span`, or until `isOver` returns true. `isOver` is called after each task. */
   run(span: Duration, isOver: () => boolean = () => false): void {
     const until = later(this.#now, span);
     for (let next = this.#agenda.next; next !== undefined && next <= until; next = this.#agenda.next) {
       this.#now = next;
-      this.#happen(this.#agenda.take());
+      this.#runTask(this.#agenda.take());
       if (isOver()) return;
     }
     this.#now = until;
   }
 
-  #happen(due: Due | undefined): void {
+  #runTask(task: Due | undefined): void {
     try {
-      due?.happen();
+      task?.happen();
     } catch (error) {
       if (!(error instanceof Failed)) throw error;
       error.process.crash();
@@ -134,16 +134,16 @@ export class Simulator implements Surroundings {
   }
 
   transmit(envelope: Envelope, at: TrueTime, sender: Sender): void {
-    // Its receiver would refuse a frame that cannot be read.
+    // The receiver would reject a corrupted frame.
     if (envelope.corrupted === true) return;
-    const flight = new Flight(envelope, sender, this.#processes);
+    const flight = new MessageInFlight(envelope, sender, this.#processes);
     if (this.#delayedBySender) this.#agenda.at(at, () => sender.awake(() => flight.happen()));
     else this.#agenda.add(at, flight);
   }
 }
 
-/** A message on its way. */
-class Flight extends Due {
+/** A message in flight. */
+class MessageInFlight extends Due {
   readonly #envelope: Envelope;
   readonly #sender: Sender;
   readonly #processes: ReadonlyMap<NodeId, Process>;

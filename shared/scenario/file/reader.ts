@@ -27,7 +27,7 @@ export function scenarioOf(value: unknown): Read {
   }
   const version = Number(quote(value[versionKey]).replaceAll('"', ''));
   if (version > fileVersion) {
-    const message = `this scenario has format version ${version}, but this Lockstep reads version ${fileVersion}: upgrade Lockstep`;
+    const message = `this scenario has format version ${version}, but this Lockstep reads version ${fileVersion}: update Lockstep`;
     return reject([{ path: ['lockstep'], message }]);
   }
   const { data, error } = file.safeParse(value);
