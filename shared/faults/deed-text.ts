@@ -51,20 +51,24 @@ const argumentCounts: Readonly<Record<LinkVerb, number>> = {
 const commandsWithoutDuration: readonly LinkVerb[] = ['break', 'heal'];
 const commandsWithoutFilter: readonly LinkVerb[] = ['partition', ...commandsWithoutDuration];
 
-export function parseDeed(verb: LinkVerb, rawArgs: readonly string[], names: Names): Parsed<LinkDeed<string>> {
+export function parseDeed(commandName: LinkVerb, rawArgs: readonly string[], names: Names): Parsed<LinkDeed<string>> {
   const filter = parseFilter(rawArgs, names);
   if (typeof filter === 'string') return no(filter);
-  if (filter.message !== undefined && commandsWithoutFilter.includes(verb))
-    return no(`${verb} affects every message and cannot be limited to ${filter.message}`);
+  if (filter.message !== undefined && commandsWithoutFilter.includes(commandName))
+    return no(`${commandName} affects every message and cannot be limited to ${filter.message}`);
   const args = rawArgs.filter((arg) => !isFilterArgument(arg));
   const [linkText = ''] = args;
-  const time = args[argumentCounts[verb]];
-  const usageError = no(`${usage[verb]}; found ${args.length === 0 ? 'nothing' : `"${args.join(' ')}"`}`);
-  if (args.length < argumentCounts[verb] || args.length > argumentCounts[verb] + (commandsWithoutDuration.includes(verb) ? 0 : 1)) return usageError;
-  if (verb === 'heal') return { ok: true, deed: { verb } };
+  const time = args[argumentCounts[commandName]];
+  const usageError = no(`${usage[commandName]}; found ${args.length === 0 ? 'nothing' : `"${args.join(' ')}"`}`);
+  if (
+    args.length < argumentCounts[commandName] ||
+    args.length > argumentCounts[commandName] + (commandsWithoutDuration.includes(commandName) ? 0 : 1)
+  )
+    return usageError;
+  if (commandName === 'heal') return { ok: true, deed: { verb: commandName } };
 
   const lasts = time === undefined ? undefined : parseDuration(time);
-  if (time !== undefined && !isSpell(lasts)) return no(durationError(verb, time));
+  if (time !== undefined && !isSpell(lasts)) return no(durationError(commandName, time));
   const duration = lasts === undefined ? {} : { lasts };
 
   const oneWay = /[>:]/.test(linkText);
@@ -78,9 +82,9 @@ export function parseDeed(verb: LinkVerb, rawArgs: readonly string[], names: Nam
   const duplicate = found.find((name, i) => found.indexOf(name) !== i);
   if (duplicate !== undefined) return no(`${duplicate} is named twice`);
   const sides = texts.map((side) => (isAll(side) ? undefined : side.split(',').map((name) => names.node(name) ?? name)));
-  if (verb === 'partition') return parsePartition(sides, oneWay, duration) ?? usageError;
+  if (commandName === 'partition') return parsePartition(sides, oneWay, duration) ?? usageError;
   const links = linksOf(sides, oneWay);
-  return links === undefined ? usageError : parseShapingFault(verb, links, args.slice(1), { ...filter, ...duration });
+  return links === undefined ? usageError : parseShapingFault(commandName, links, args.slice(1), { ...filter, ...duration });
 }
 
 type Sides = readonly (readonly string[] | undefined)[];
@@ -99,33 +103,33 @@ function linksOf(sides: Sides, oneWay: boolean): Ends<string> | undefined {
 }
 
 function parseShapingFault(
-  verb: Exclude<LinkVerb, 'partition' | 'heal'>,
+  commandName: Exclude<LinkVerb, 'partition' | 'heal'>,
   links: Ends<string>,
   [value = '', second = '']: readonly string[],
   filter: Timed & Pick<Matching, 'message' | 'nth'>,
 ): Parsed<LinkDeed<string>> {
   const common = { links, ...filter };
-  switch (verb) {
+  switch (commandName) {
     case 'break':
-      return { ok: true, deed: { verb, links } };
+      return { ok: true, deed: { verb: commandName, links } };
     case 'hold':
-      return filter.lasts === undefined ? no(usage.hold) : { ok: true, deed: { verb, ...common, lasts: filter.lasts } };
+      return filter.lasts === undefined ? no(usage.hold) : { ok: true, deed: { verb: commandName, ...common, lasts: filter.lasts } };
     case 'delay': {
       const delay = parseDelay(value);
       return delay === undefined
         ? no(`${value} is not a valid delay${causeOf(...value.split(':').slice(1, /^pareto/i.test(value) ? 2 : undefined))}: ${usage.delay}`)
-        : { ok: true, deed: { verb, ...common, delay } };
+        : { ok: true, deed: { verb: commandName, ...common, delay } };
     }
     case 'burst': {
       const [begins, ends] = [parseProbability(value), parseProbability(second)];
       const invalid = begins === undefined ? value : second;
       if (begins === undefined || ends === undefined) return no(`${invalid} is not a probability from 0 to 1: ${usage.burst}`);
-      return { ok: true, deed: { verb, ...common, begins, ends } };
+      return { ok: true, deed: { verb: commandName, ...common, begins, ends } };
     }
     default: {
       const probability = parseProbability(value);
-      if (probability === undefined) return no(`${value} is not a probability from 0 to 1: ${usage[verb]}`);
-      return { ok: true, deed: { verb, ...common, probability } };
+      if (probability === undefined) return no(`${value} is not a probability from 0 to 1: ${usage[commandName]}`);
+      return { ok: true, deed: { verb: commandName, ...common, probability } };
     }
   }
 }
@@ -159,8 +163,8 @@ export function causeOf(...texts: readonly string[]): string {
   return cause === undefined ? '' : ` (${cause})`;
 }
 
-export const durationError = (verb: string, text: string): string =>
-  `${text} is not a valid duration for ${verb}${causeOf(text)}: use up to 10min, such as 30s`;
+export const durationError = (commandName: string, text: string): string =>
+  `${text} is not a valid duration for ${commandName}${causeOf(text)}: use up to 10min, such as 30s`;
 export const isSpell = (lasts: Duration | undefined): lasts is Duration => lasts !== undefined && lasts > 0 && lasts <= longestSpell;
 
 /** Formats a fault as the arguments that `parseLinkFaultArguments` reads. */

@@ -74,7 +74,7 @@ export const linkVerbs = [
   'heal',
 ] as const satisfies readonly LinkDeed<unknown>['verb'][];
 export type LinkVerb = (typeof linkVerbs)[number];
-export const isLinkVerb = (verb: string): verb is LinkVerb => (linkVerbs as readonly string[]).includes(verb);
+export const isLinkVerb = (commandName: string): commandName is LinkVerb => (linkVerbs as readonly string[]).includes(commandName);
 export const isLinkDeed = <N>(fault: { readonly verb: string } | LinkDeed<N>): fault is LinkDeed<N> => isLinkVerb(fault.verb);
 
 /** Maximum duration of a live fault, so that a forgotten one expires. */

@@ -33,7 +33,7 @@ const syntax = {
 
 export type NodeVerb = keyof typeof syntax;
 export const nodeVerbs = Object.keys(syntax) as readonly NodeVerb[];
-export const isNodeVerb = (verb: string): verb is NodeVerb => Object.hasOwn(syntax, verb);
+export const isNodeVerb = (commandName: string): commandName is NodeVerb => Object.hasOwn(syntax, commandName);
 
 /** A larger clock offset would teach nothing new. */
 const maxOffset = seconds(3_600);
@@ -53,41 +53,42 @@ interface TargetContext<N> {
 
 const seedOf = (arg: string): string | undefined => /^seed=(\d{1,10})$/.exec(arg)?.[1];
 
-export function parseNodeDeed<N>(verb: NodeVerb, rawArgs: readonly string[], { node, known, seed }: TargetContext<N>): Parsed<NodeDeed<N>> {
-  const seedArgument = verb === 'wander' ? rawArgs.find((arg) => seedOf(arg) !== undefined) : undefined;
+export function parseNodeDeed<N>(commandName: NodeVerb, rawArgs: readonly string[], { node, known, seed }: TargetContext<N>): Parsed<NodeDeed<N>> {
+  const seedArgument = commandName === 'wander' ? rawArgs.find((arg) => seedOf(arg) !== undefined) : undefined;
   const args = rawArgs.filter((arg) => arg !== seedArgument);
-  const surplus = verb === 'lie' ? undefined : args[syntax[verb].match(/\S+/g)?.length ?? 0];
-  if (surplus !== undefined) return no(`${verb} has an unexpected argument "${surplus}": write ${verb} NODE ${syntax[verb]}`.trim());
+  const surplus = commandName === 'lie' ? undefined : args[syntax[commandName].match(/\S+/g)?.length ?? 0];
+  if (surplus !== undefined)
+    return no(`${commandName} has an unexpected argument "${surplus}": write ${commandName} NODE ${syntax[commandName]}`.trim());
   const [first, ...rest] = args;
-  const argumentError = (wanted: string, cause = ''): Parsed<never> => no(`${verb} needs ${wanted}; found ${first ?? 'nothing'}${cause}`);
+  const argumentError = (wanted: string, cause = ''): Parsed<never> => no(`${commandName} needs ${wanted}; found ${first ?? 'nothing'}${cause}`);
   const offsetError = (): Parsed<never> => argumentError('a duration such as 500ms or -2s, at most an hour', causeOf(first ?? ''));
   const withDuration = (text: string | undefined, action: (duration: { readonly lasts?: Duration }) => NodeDeed<N>): Parsed<NodeDeed<N>> => {
     const lasts = text === undefined ? undefined : parseDuration(text);
-    if (text !== undefined && !isSpell(lasts)) return no(durationError(verb, text));
+    if (text !== undefined && !isSpell(lasts)) return no(durationError(commandName, text));
     return { ok: true, deed: action(lasts === undefined ? {} : { lasts }) };
   };
   const clockAction = (fault: ClockFault, lasts?: string): Parsed<NodeDeed<N>> =>
     withDuration(lasts, (duration) => ({ verb: 'clock', node, fault, ...duration }));
-  switch (verb) {
+  switch (commandName) {
     case 'restart':
     case 'resume':
     case 'stop':
     case 'crash':
-      return { ok: true, deed: { verb, node } };
+      return { ok: true, deed: { verb: commandName, node } };
     case 'kill':
     case 'wipe':
     case 'pause':
-      return withDuration(first, (duration) => ({ verb, node, ...duration }));
+      return withDuration(first, (duration) => ({ verb: commandName, node, ...duration }));
     case 'stall': {
       const lasts = first === undefined ? undefined : parseDuration(first);
       return lasts === undefined || lasts <= 0 || lasts > maxStall
         ? argumentError('a duration such as 3s, at most a minute', causeOf(first ?? ''))
-        : { ok: true, deed: { verb, node, lasts } };
+        : { ok: true, deed: { verb: commandName, node, lasts } };
     }
     case 'slow': {
       const factor = /^\d+(?:\.\d+)?$/.test(first ?? '') ? Number(first) : 0;
       if (factor < 1 || factor > maxSlowFactor) return argumentError(`a factor from 1 (normal speed) to ${maxSlowFactor}, such as 4`);
-      return withDuration(rest[0], (duration) => ({ verb, node, factor, ...duration }));
+      return withDuration(rest[0], (duration) => ({ verb: commandName, node, factor, ...duration }));
     }
     case 'leap':
       return clockAction({ fault: 'step', by: seconds(-1) });
@@ -96,26 +97,27 @@ export function parseNodeDeed<N>(verb: NodeVerb, rawArgs: readonly string[], { n
       return bit <= maxBit ? clockAction({ fault: 'flip', bit }) : argumentError(`a bit of the clock's microseconds, 0 to ${maxBit}, such as 17`);
     }
     case 'freeze':
-      return clockAction({ fault: verb }, first);
+      return clockAction({ fault: commandName }, first);
     case 'thaw':
     case 'steady':
-      return clockAction({ fault: verb });
+      return clockAction({ fault: commandName });
     case 'step':
     case 'strobe': {
       const by = parseOffset(first);
-      return by === undefined ? offsetError() : clockAction({ fault: verb, by }, rest[0]);
+      return by === undefined ? offsetError() : clockAction({ fault: commandName, by }, rest[0]);
     }
     case 'drift':
     case 'wander':
     case 'sine': {
       const rate = parseRate(first);
       if (rate === undefined) return argumentError(`a rate such as 200ppm or -50ppm, at most ${maxRatePpm}ppm`);
-      if (verb === 'drift') return clockAction({ fault: verb, rate });
-      if (verb === 'wander') return clockAction({ fault: verb, deviation: rate, seed: Number(seedOf(seedArgument ?? '') ?? seed) }, rest[0]);
+      if (commandName === 'drift') return clockAction({ fault: commandName, rate });
+      if (commandName === 'wander')
+        return clockAction({ fault: commandName, deviation: rate, seed: Number(seedOf(seedArgument ?? '') ?? seed) }, rest[0]);
       const period = parseDuration(rest[0] ?? '10min');
       return period === undefined || period < seconds(2)
         ? no(`${rest[0]} is not a valid period${causeOf(rest[0] ?? '')}: give at least 2s, such as 10min`)
-        : clockAction({ fault: verb, amplitude: rate, period }, rest[1]);
+        : clockAction({ fault: commandName, amplitude: rate, period }, rest[1]);
     }
     case 'lie': {
       const last = rest.at(-1);
@@ -126,7 +128,7 @@ export function parseNodeDeed<N>(verb: NodeVerb, rawArgs: readonly string[], { n
       const by = parseOffset(first);
       if (by === undefined) return offsetError();
       const to = named.map((name) => known(name) as N);
-      return withDuration(lasts, (duration) => ({ verb, node, by, ...(to.length === 0 ? {} : { to }), ...duration }));
+      return withDuration(lasts, (duration) => ({ verb: commandName, node, by, ...(to.length === 0 ? {} : { to }), ...duration }));
     }
   }
 }

@@ -68,7 +68,8 @@ const optionsByCommand: readonly (readonly [commands: string, options: readonly 
 ];
 
 /** The options of a command, without their dashes. */
-export const optionsOf = (verb: string): readonly string[] => optionsByCommand.find(([commands]) => commands.split(' ').includes(verb))?.[1] ?? [];
+export const optionsOf = (commandName: string): readonly string[] =>
+  optionsByCommand.find(([commands]) => commands.split(' ').includes(commandName))?.[1] ?? [];
 
 /** The node with this name, in any letter case, or with this id. */
 export function findNode<N extends NamedNode>(nodes: readonly N[], text: string): N | undefined {
@@ -88,52 +89,54 @@ export const namesIn = ({ nodes, messages }: Omit<CommandContext, 'seed'>): Name
 /** `parts` is the text of one command, whole or split anywhere between words. An error states what was found and what is allowed. */
 export function parseClusterCommand(parts: readonly string[], context: CommandContext): ParsedCommand {
   const [typed = '', ...words] = joinWords(parts, (word) => findNode(context.nodes, word) !== undefined);
-  const verb = matchName(typed, commandNames);
-  if (verb === undefined) {
+  const commandName = matchName(typed, commandNames);
+  if (commandName === undefined) {
     const found = typed === '' ? 'the command is missing' : `there is no command ${typed}${didYouMean(typed, commandNames)}`;
     return no(`${found}: use one of ${commandNames.join(', ')}`);
   }
-  const split = splitOptions(verb, words, optionsOf(verb));
-  const command = typeof split === 'string' ? split : withDuration(parseArguments(verb, split, context), verb, split.options.get('for'));
+  const split = splitOptions(commandName, words, optionsOf(commandName));
+  const command =
+    typeof split === 'string' ? split : withDuration(parseArguments(commandName, split, context), commandName, split.options.get('for'));
   return typeof command === 'string' ? no(command) : { ok: true, command };
 }
 
 type Result = ClusterCommand | string;
 
-function parseArguments(verb: string, words: SplitWords, context: CommandContext): Result {
-  if (isLinkVerb(verb)) return parseLinkFault(verb, words, context);
-  if (isNodeVerb(verb)) return parseNodeFault(verb, words.args, context);
-  if (verb === 'drop') return parseDrop(words, context);
-  if (verb === 'switch') return parseSwitchCommand(words, context);
-  if (verb === 'scramble') return words.args.length === 0 ? { verb } : `scramble takes no arguments, found ${words.args.join(' ')}`;
-  if (verb === 'nemesis') return parseNemesis(words);
-  if (verb === 'profile') return parseProfile(words, context);
-  return parseRequest(verb as 'elect' | 'enter' | 'commit', words, context);
+function parseArguments(commandName: string, words: SplitWords, context: CommandContext): Result {
+  if (isLinkVerb(commandName)) return parseLinkFault(commandName, words, context);
+  if (isNodeVerb(commandName)) return parseNodeFault(commandName, words.args, context);
+  if (commandName === 'drop') return parseDrop(words, context);
+  if (commandName === 'switch') return parseSwitchCommand(words, context);
+  if (commandName === 'scramble')
+    return words.args.length === 0 ? { verb: commandName } : `scramble takes no arguments, found ${words.args.join(' ')}`;
+  if (commandName === 'nemesis') return parseNemesis(words);
+  if (commandName === 'profile') return parseProfile(words, context);
+  return parseRequest(commandName as 'elect' | 'enter' | 'commit', words, context);
 }
 
-function withDuration(command: Result, verb: string, text: string | undefined): Result {
+function withDuration(command: Result, commandName: string, text: string | undefined): Result {
   if (typeof command === 'string' || text === undefined) return command;
-  if ('lasts' in command) return `${verb} has two durations, its last argument and --for ${text}: give one`;
+  if ('lasts' in command) return `${commandName} has two durations, its last argument and --for ${text}: give one`;
   const lasts = parseDuration(text);
-  return isSpell(lasts) ? ({ ...command, lasts } as ClusterCommand) : durationError(verb, text);
+  return isSpell(lasts) ? ({ ...command, lasts } as ClusterCommand) : durationError(commandName, text);
 }
 
-function requireNode(verb: string, text: string | undefined, { nodes }: CommandContext, role?: 'member'): NamedNode | string {
+function requireNode(commandName: string, text: string | undefined, { nodes }: CommandContext, role?: 'member'): NamedNode | string {
   const allowed = nodes.filter((node) => role === undefined || (node.role ?? role) === role);
   const choices = `use one of ${allowed.map(({ name }) => name).join(', ')}`;
-  if (text === undefined) return `${verb} needs a node: ${choices}`;
+  if (text === undefined) return `${commandName} needs a node: ${choices}`;
   const node = findNode(nodes, text);
   if (node === undefined) return `there is no node ${text}: ${choices}`;
-  return allowed.includes(node) ? node : `${node.name} is a ${node.role}: ${verb} is for members; ${choices}`;
+  return allowed.includes(node) ? node : `${node.name} is a ${node.role}: ${commandName} is for members; ${choices}`;
 }
 
-const extraArgumentError = (verb: string, found: string, usage: string): string =>
-  `${verb} has an unexpected argument "${found}": write ${verb} ${usage}`;
+const extraArgumentError = (commandName: string, found: string, usage: string): string =>
+  `${commandName} has an unexpected argument "${found}": write ${commandName} ${usage}`;
 
-function parseLinkFault(verb: LinkVerb, { args: [link, ...values], options }: SplitWords, context: CommandContext): Result {
+function parseLinkFault(commandName: LinkVerb, { args: [link, ...values], options }: SplitWords, context: CommandContext): Result {
   const ends = link === undefined ? [] : [options.has('one-way') ? link.replace('/', ':') : link];
   const filters = ['message', 'nth'].flatMap((name) => (options.has(name) ? [`${name}=${options.get(name)}`] : []));
-  const parsed = parseDeed(verb, [...ends, ...values, ...filters], namesIn(context));
+  const parsed = parseDeed(commandName, [...ends, ...values, ...filters], namesIn(context));
   return parsed.ok ? parsed.deed : parsed.error;
 }
 
@@ -143,23 +146,23 @@ function parseDrop({ args: [message, link = 'all', surplus], options }: SplitWor
   return parseLinkFault('lose', { args: [link, '1'], options: new Map([['message', message], ['nth', '1'], ...options]) }, context);
 }
 
-function parseNodeFault(verb: NodeVerb, [target, ...values]: readonly string[], context: CommandContext): Result {
-  const node = requireNode(verb, target, context);
+function parseNodeFault(commandName: NodeVerb, [target, ...values]: readonly string[], context: CommandContext): Result {
+  const node = requireNode(commandName, target, context);
   if (typeof node === 'string') return node;
-  const parsed = parseNodeDeed(verb, values, { node: node.name, known: namesIn(context).node, seed: context.seed });
+  const parsed = parseNodeDeed(commandName, values, { node: node.name, known: namesIn(context).node, seed: context.seed });
   return parsed.ok ? parsed.deed : parsed.error;
 }
 
-function parseRequest(verb: 'elect' | 'enter' | 'commit', { args, options }: SplitWords, context: CommandContext): Result {
+function parseRequest(commandName: 'elect' | 'enter' | 'commit', { args, options }: SplitWords, context: CommandContext): Result {
   const from = options.get('from');
   const [target, surplus] = from === undefined ? args : [from, ...args];
-  if (surplus !== undefined) return extraArgumentError(verb, surplus, verb === 'elect' ? '[--from NODE]' : 'NODE');
+  if (surplus !== undefined) return extraArgumentError(commandName, surplus, commandName === 'elect' ? '[--from NODE]' : 'NODE');
   // `--within` limits how long the command line waits for the outcome, and changes nothing in the cluster.
   const within = options.get('within');
   if (within !== undefined && !((parseDuration(within) ?? -1) >= 0)) return `--within needs a duration such as 10s, found ${within}`;
-  if (verb === 'elect' && target === undefined) return { verb };
-  const node = requireNode(verb, target, context, verb === 'elect' || verb === 'enter' ? 'member' : undefined);
-  return typeof node === 'string' ? node : { verb, node: node.name };
+  if (commandName === 'elect' && target === undefined) return { verb: commandName };
+  const node = requireNode(commandName, target, context, commandName === 'elect' || commandName === 'enter' ? 'member' : undefined);
+  return typeof node === 'string' ? node : { verb: commandName, node: node.name };
 }
 
 function parseSwitchCommand({ args, options }: SplitWords, context: CommandContext): Result {
@@ -172,8 +175,8 @@ function parseSwitchCommand({ args, options }: SplitWords, context: CommandConte
   return { verb: 'switch', choice, ...(node && { node: node.name }) };
 }
 
-function parseSeed(verb: string, text = '1'): number | string {
-  return /^\d{1,10}$/.test(text) && Number(text) < 2 ** 32 ? Number(text) : `${verb} needs a seed from 0 to ${2 ** 32 - 1}, found ${text}`;
+function parseSeed(commandName: string, text = '1'): number | string {
+  return /^\d{1,10}$/.test(text) && Number(text) < 2 ** 32 ? Number(text) : `${commandName} needs a seed from 0 to ${2 ** 32 - 1}, found ${text}`;
 }
 
 function parseNemesis({ args: [first, time, surplus], options }: SplitWords): Result {

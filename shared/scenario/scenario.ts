@@ -68,7 +68,7 @@ export const isUse = <A extends Action>(action: A): action is Extract<A, Use> =>
 
 export interface Scenario {
   readonly name: string;
-  /** One sentence for the list of scenarios. */
+  /** A short description for the list of scenarios. */
   readonly title: string;
   readonly seed: number;
   readonly nodes: readonly ScenarioNode[];
@@ -110,7 +110,7 @@ export interface Run {
   /** Wall-clock microseconds since 1970 at true time zero, to print clocks as times of day. */
   readonly epoch: number;
   /**
-   * The maximum delay that the runtime added to a message beyond its link delay; zero in the simulator. Results may differ from hand-calculated
+   * The maximum delay that the runtime added to a message beyond its link delay; zero in the simulator. Results may differ from calculated
    * values by this much.
    */
   readonly jitter: Duration;
