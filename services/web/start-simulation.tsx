@@ -1,4 +1,4 @@
-/** Starts the page with a cluster of its own: as a front page where nothing was asked for, and as a frame beside another run. */
+/** Starts the web UI with a simulated cluster: as the landing page, as the iframe of a comparison, or as the full application. */
 import { render } from 'preact';
 import { App } from './components/app.tsx';
 import { beginSlowly, Landing } from './components/lab/landing.tsx';
@@ -10,31 +10,31 @@ import { isFront } from './simulation/opening.ts';
 import { followRun, loadHistoryReader, openFile } from './simulation/source.ts';
 import { followAddress, view } from './state/model.ts';
 
-/** Once there is something to see, all other views are fetched too: from then on the page needs no network. */
-const fetchedAfterMs = 3_000;
-function fetchRest(): void {
+/** The remaining views are prefetched after this delay. From then on the web UI needs no network. */
+const prefetchDelayMs = 3_000;
+function prefetchViews(): void {
   void import('./components/further.tsx');
   if (location.search !== '?beside') void loadHistoryReader();
 }
 
 export function start(app: HTMLElement): void {
-  setTimeout(fetchRest, fetchedAfterMs);
+  setTimeout(prefetchViews, prefetchDelayMs);
   if (isFront) beginSlowly();
   void followRun(isFront ? front : cruelties.Calm);
   if (isFront) {
     const leave = (): void => {
       removeEventListener('hashchange', leave);
-      enter(app);
+      showApp(app);
     };
-    // An address that is pasted here asks for more than the front page.
+    // Pasting the URL of a run changes the fragment, which leaves the landing page.
     addEventListener('hashchange', leave);
     render(<Landing leave={leave} />, app);
   } else if (location.search === '?beside') render(<OtherRun />, app);
-  else enter(app);
+  else showApp(app);
 }
 
-/** Here everybody may do everything, and a file that is dropped is opened. */
-function enter(app: HTMLElement): void {
+/** Shows the full application with Operate on, and opens any file that is dropped on it. */
+function showApp(app: HTMLElement): void {
   document.addEventListener('dragover', (event) => event.preventDefault());
   document.addEventListener('drop', (event) => {
     event.preventDefault();
@@ -42,8 +42,8 @@ function enter(app: HTMLElement): void {
     if (file !== undefined) void openFile(file);
   });
   arm(true);
-  const isBare = location.hash === '';
+  const hasNoFragment = location.hash === '';
   followAddress();
-  if (isBare) view.value = 'lab';
+  if (hasNoFragment) view.value = 'lab';
   render(<App />, app);
 }

@@ -1,30 +1,29 @@
 /**
- * Builds the control room's page to `dist/page`, from where the console serves it.
+ * Builds the web UI into `dist/page`, which the console serves.
  *
- * The page runs under a policy that allows no inline script or style, so nothing is inlined into the markup, and no
- * polyfill is injected for module preloading.
+ * The Content Security Policy forbids inline scripts and styles, so the build inlines nothing and injects no polyfill for module preloading.
  */
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 
-/** Without a control room there are no headers, so the page bears its policy itself: it asks nobody for anything but its own files. */
+/** The static site cannot set headers, so its policy goes in a meta tag. It allows only the site's own files. */
 const policy = "default-src 'none'; script-src 'self'; worker-src 'self'; style-src 'self'; img-src 'self' data:; frame-src 'self'; base-uri 'none'";
 
-/** Starts the page by `site.tsx`, has it bear the policy, and names no address that only a control room has. */
+/** Makes `site.tsx` the entry point, adds the policy, and removes the mention of the console's API. */
 const site: Plugin = {
   name: 'site',
   transformIndexHtml: {
     order: 'pre',
     handler: (html) => ({
-      html: html.replace('/main.tsx', '/site.tsx').replace(/ The same numbers: .*?(?=<)/, ''),
+      html: html.replace('/main.tsx', '/site.tsx').replace(/ The same data is at .*?(?=<)/, ''),
       tags: [{ tag: 'meta', attrs: { 'http-equiv': 'Content-Security-Policy', content: policy }, injectTo: 'head-prepend' }],
     }),
   },
 };
 
-/** What the browser is to run first (`simulation/opening.ts`) has a file of its own, since nothing of a file runs before all of it is there. */
+/** services/web/simulation/opening.ts must run first. It gets its own chunk, because a script runs only after all of it has loaded. */
 const opening = 'opening';
 const openingFirst: Plugin = {
   name: 'opening-first',
@@ -32,13 +31,13 @@ const openingFirst: Plugin = {
     order: 'post',
     handler: (html, { bundle = {} }) => {
       const file = Object.values(bundle).find((one) => one.type === 'chunk' && one.name === opening)?.fileName;
-      if (file === undefined) throw new Error('the opening has no file of its own');
+      if (file === undefined) throw new Error('the build has no separate chunk for the script that starts the worker');
       return html.replace('<script', `<script type="module" async crossorigin src="./${file}"></script>\n    <script`);
     },
   },
 };
 
-/** The worker parses nothing, and zod would delay its start. History files are validated by the page. */
+/** The worker parses nothing, and zod would delay its start. History files are validated on the main thread. */
 const forbidZod: Plugin = {
   name: 'forbid-zod',
   enforce: 'pre',
@@ -47,10 +46,10 @@ const forbidZod: Plugin = {
   },
 };
 
-/** `--mode site` builds the page without a control room, to `dist/site`: a cluster runs in it, and any folder of any server will do. */
+/** `--mode site` builds the static site into `dist/site`. It simulates its own cluster and works from any folder of any web server. */
 export default defineConfig(({ mode }) => ({
   root: here,
-  // Wherever a proxy shows it.
+  // Relative URLs work under any path prefix of a proxy.
   base: './',
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   build: {
@@ -59,7 +58,8 @@ export default defineConfig(({ mode }) => ({
     assetsInlineLimit: 0,
     cssCodeSplit: false,
     modulePreload: { polyfill: false },
-    // All else that is needed at once is one file, which compresses better than two; so are the stories, and all other views.
+    // One chunk for the rest of the start-up code, because one file compresses better than two. Likewise one for the stories and one for the other
+    // views.
     rolldownOptions: {
       output:
         mode === 'site'
@@ -68,8 +68,8 @@ export default defineConfig(({ mode }) => ({
                 groups: [
                   { name: opening, test: /simulation\/opening\.ts$/ },
                   { name: 'page', tags: ['$initial' as const] },
-                  { name: 'soon', test: /components\/soon\.tsx$/ },
-                  { name: 'further', test: /components\/(?:further|lab\/lab)\.tsx$/ },
+                  { name: 'soon', test: /components\/prefetched\.tsx$/ },
+                  { name: 'further', test: /components\/(?:lazy-views|lab\/lab)\.tsx$/ },
                 ],
               },
             }
@@ -81,7 +81,7 @@ export default defineConfig(({ mode }) => ({
       ...(mode === 'site' && { './packed.ts': fileURLToPath(new URL('./history/unpacked.ts', import.meta.url)) }),
     },
   },
-  // Annotations for bundlers would stay in the worker's files otherwise.
+  // Without `comments: false`, bundler annotations would stay in the worker's files.
   worker: { format: 'es', plugins: () => [forbidZod], rolldownOptions: { output: { comments: false } } },
   plugins: mode === 'site' ? [site, openingFirst] : [],
 }));

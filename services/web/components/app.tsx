@@ -1,4 +1,4 @@
-/** The control room: one header, one of its views, and the playhead that rules them all. */
+/** The root of the web UI: the header, the current view, and the playback controls that all views share. */
 
 import { useEffect, useRef } from 'preact/hooks';
 import { listenToKeys } from '../input/keys.ts';
@@ -20,7 +20,7 @@ export function App() {
   const help = useRef<HTMLDialogElement>(null);
   const openHelp = (): void => {
     help.current?.showModal();
-    // The focus is on the button that closes it, at its end.
+    // The browser scrolls to the focused Close button at the end of the dialog. Scroll back to the top.
     help.current?.scrollTo(0, 0);
   };
   useEffect(() => listenToKeys(openHelp), []);

@@ -1,4 +1,4 @@
-/** Views that are fetched together, once one of them is opened: they share most of what they draw. */
+/** The views that are loaded on demand. They form one chunk because they share most of their code. */
 export { Clocks } from './views/clocks.tsx';
 export { Elections } from './views/elections.tsx';
 export { History } from './views/history.tsx';

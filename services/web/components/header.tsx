@@ -1,4 +1,4 @@
-/** The ways to every view, who leads, how far the clocks are apart, and whether the page is live: what one sees from the last row. */
+/** The header: the view tabs, the leader, the clock spread and the connection status. It is readable from the back of a lecture hall. */
 
 import { moodOf } from '../analysis/spread.ts';
 import { recording } from '../playback/reach.ts';
@@ -10,23 +10,23 @@ import { OperateSwitch } from './operate/switch.tsx';
 import { contents } from './views.tsx';
 import { Crown, shapes } from './widgets/icons.tsx';
 
-const moods = {
-  unknown: { shape: shapes.plain, text: 'no clock known yet' },
+const spreadStatuses = {
+  unknown: { shape: shapes.plain, text: 'no clock data yet' },
   converging: { shape: shapes.warn, text: 'converging' },
-  calm: { shape: shapes.good, text: 'within the claimed bounds' },
+  calm: { shape: shapes.good, text: 'within the error bounds' },
 } as const;
 
 export function Header({ openHelp }: { readonly openHelp: () => void }) {
   return (
     <header class="top">
       <h1>
-        <Mark />
+        <Logo />
         Lockstep
       </h1>
-      <Views />
-      <Facts />
+      <ViewTabs />
+      <ClusterSummary />
       <div class="controls">
-        <Line />
+        <ConnectionStatus />
         <OperateSwitch />
         <button type="button" onClick={openHelp} title="?">
           Help
@@ -36,11 +36,11 @@ export function Header({ openHelp }: { readonly openHelp: () => void }) {
   );
 }
 
-/** The only part that is rendered again with the numbers. */
-function Facts() {
+/** The only part of the header that renders again on every snapshot. */
+function ClusterSummary() {
   const state = store.shown.value;
-  const mood = state === undefined ? 'unknown' : moodOf(state);
-  const Mood = moods[mood].shape;
+  const spreadStatus = state === undefined ? 'unknown' : moodOf(state);
+  const StatusIcon = spreadStatuses[spreadStatus].shape;
   return (
     <>
       <p class="fact leader" title={state?.term === null || state === undefined ? '' : `term ${state.term}`}>
@@ -51,26 +51,26 @@ function Facts() {
             {state.leader} <span class="soft">term {format.term(state.term)}</span>
           </strong>
         ) : (
-          <strong class="soft">nobody</strong>
+          <strong class="soft">none</strong>
         )}
       </p>
       <p class="fact">
         <span class="label">up</span>
         <strong>{state === undefined ? '–' : `${state.nodes.filter((n) => n.up).length} of ${state.nodes.length}`}</strong>
       </p>
-      <p class={`spread ${mood}`} title="The largest difference between two members’ clocks">
+      <p class={`spread ${spreadStatus}`} title="The largest difference between two members’ clocks">
         <span class="label">spread</span>
         <strong>{format.span(state?.spreadUs)}</strong>
         <span class="mood">
-          <Mood />
-          <span class="word">{moods[mood].text}</span>
+          <StatusIcon />
+          <span class="word">{spreadStatuses[spreadStatus].text}</span>
         </span>
       </p>
     </>
   );
 }
 
-const Views = () => (
+const ViewTabs = () => (
   <nav class="views" aria-label="Views">
     {views.map((name) => (
       <button key={name} type="button" aria-current={view.value === name ? 'page' : undefined} onClick={() => (view.value = name)}>
@@ -80,31 +80,31 @@ const Views = () => (
   </nav>
 );
 
-const lines = {
+const connectionStatuses = {
   connecting: { shape: shapes.plain, text: 'connecting' },
   live: { shape: shapes.good, text: 'live' },
   reconnecting: { shape: shapes.warn, text: 'retrying' },
-  refused: { shape: shapes.bad, text: 'not admitted' },
+  refused: { shape: shapes.bad, text: 'access denied' },
 } as const;
 
-const motions = { still: 'paused', playing: 'replay' } as const;
+const playbackLabels = { still: 'paused', playing: 'replay' } as const;
 
-/** The state of the page's own line to the control room. */
-function Line() {
+/** The status of the connection to the console, or the playback mode if the playhead is not live. */
+function ConnectionStatus() {
   const { is } = store.connection.value;
   const motion = store.playback.motion.value;
-  const shown = is === 'live' && motion !== 'live' ? motions[motion] : undefined;
-  const Shape = lines[is].shape;
+  const playbackLabel = is === 'live' && motion !== 'live' ? playbackLabels[motion] : undefined;
+  const Shape = connectionStatuses[is].shape;
   return (
-    <p class={`line ${shown ?? is}`} role="status">
-      {shown === undefined ? <Shape /> : <shapes.plain />}
-      {shown ?? (isSimulated ? (recording.value === undefined ? 'simulated' : 'recorded') : lines[is].text)}
+    <p class={`line ${playbackLabel ?? is}`} role="status">
+      {playbackLabel === undefined ? <Shape /> : <shapes.plain />}
+      {playbackLabel ?? (isSimulated ? (recording.value === undefined ? 'simulated' : 'recorded') : connectionStatuses[is].text)}
     </p>
   );
 }
 
-/** Two clocks, their hands in step. */
-const Mark = () => (
+/** The logo: two synchronised clocks. */
+const Logo = () => (
   <svg class="mark" viewBox="0 0 32 24" aria-hidden="true" focusable="false">
     <circle cx="11" cy="12" r="9" class="one" />
     <circle cx="21" cy="12" r="9" class="two" />

@@ -1,4 +1,4 @@
-/** The dialog that says how to read this page. What it says is fetched right after the page itself. */
+/** The help dialog. Its content is loaded right after the first render. */
 import type { RefObject } from 'preact';
 import { lazy } from './widgets/lazy.tsx';
 

@@ -1,57 +1,58 @@
-/** What the signs and the keys mean. */
+/** The content of the help dialog: terms, symbols and keyboard shortcuts. */
 
 import { can } from '../control/operator.ts';
 import { Crown, shapes } from './widgets/icons.tsx';
 
-const keys = [
-  ['Space', 'pause, or go on'],
-  [', /', 'to the event before, or after'],
-  ['← →', 'a little back or forward; more with Shift'],
+const shortcuts = [
+  ['Space', 'pause or resume'],
+  [', /', 'previous or next event'],
+  ['← →', 'move back or forward; further with Shift'],
   ['< >', 'slower, faster'],
-  ['Home End', 'as far back as is kept; live'],
-  ['+ −', 'look closer at the strip, or at more of it'],
+  ['Home End', 'oldest snapshot; live'],
+  ['+ −', 'zoom the space-time diagram in or out'],
   ['1 … 9', 'select a node'],
-  ['[ ]', 'the view before, or after'],
-  ['y', 'reasons, or none'],
-  ['PgDn PgUp', 'tell a story: on, and back'],
-  ['w', 'the worst case of the algorithm that runs'],
+  ['[ ]', 'previous or next view'],
+  ['y', 'show or hide explanations'],
+  ['PgDn PgUp', 'next or previous step of a story'],
+  ['w', 'run the current algorithm’s worst case'],
   ['q', 'predict, then watch'],
-  ['l', 'larger, for a lecture hall'],
+  ['l', 'lecture mode (larger text)'],
   ['? Esc', 'this help; close'],
 ] as const;
 
 export const Legend = () => (
   <>
     <p>
-      Every clock belongs to a process of its own and drifts. They talk to each other, and pull their clocks together. True time is known to this
-      page, never to them.
+      Each node has its own clock, and each clock drifts. The nodes exchange messages to synchronise their clocks. This page knows the true time; the
+      nodes do not.
     </p>
     <dl>
       <dt>error</dt>
-      <dd>a clock minus true time. Positive: this clock is fast.</dd>
+      <dd>the node’s clock minus true time. Positive: the clock is ahead.</dd>
       <dt>offset</dt>
       <dd>the leader’s clock minus this one, as the node estimates it. Positive: the leader is ahead.</dd>
       <dt>true offset</dt>
-      <dd>the same difference as it truly is.</dd>
+      <dd>the actual value of that difference.</dd>
       <dt>bound</dt>
-      <dd>how far the node claims its offset may be from the true one. The claim is checked all the time.</dd>
+      <dd>the maximum error of the offset, according to the node. Lockstep checks this bound continuously.</dd>
       <dt>spread</dt>
       <dd>the largest difference between two members’ clocks.</dd>
       <dt>drift</dt>
-      <dd>what the uncorrected clock gains, in millionths. Positive: it gains.</dd>
+      <dd>the rate error of the uncorrected clock, in parts per million (ppm). Positive: it runs fast.</dd>
     </dl>
     <h3>The ring around a clock</h3>
     <p>
-      Its top is true time; to the right is fast, to the left slow. The marks are 1, 10 and 100 ms, the ends one second. The needle is this clock’s
-      error, the triangle the leader’s, and the pale band is where this node claims the leader to be: the triangle must point into it.
+      The top of the ring is true time; right is ahead, left is behind. The marks are at 1, 10 and 100 ms, and the ends at one second. The needle
+      shows this clock’s error, and the triangle shows the leader’s. The pale band is the node’s error bound for the leader’s clock: the triangle must
+      point into it.
     </p>
     <h3>Messages</h3>
     <p>
-      Each line that flashes is a message that was sent, thick where it arrived; slowed down, it is a dot where it is on its way. Clocks speak blue,
-      elections amber, locks green, and the ledger violet. Beneath, true time runs to the right and each node has a lane: a message is an arrow, and a
-      click on it shows what could have caused it. The small ticks are seconds by each node’s own clock.
+      Each flashing line is a message; its thick end is the receiver. In slow motion, a message is a moving dot. Clock messages are blue, election
+      messages amber, lock messages green and ledger messages violet. In the space-time diagram below, true time runs to the right, each node has a
+      lane, and each message is an arrow. Click an arrow to see its causal past and future. The small ticks mark seconds on each node’s own clock.
     </p>
-    <h3>Signs</h3>
+    <h3>Symbols</h3>
     <ul class="signs">
       <li class="good">
         <shapes.good />
@@ -67,7 +68,7 @@ export const Legend = () => (
       </li>
       <li class="plain">
         <shapes.plain />
-        unknown, nothing claimed
+        unknown, no error bound
       </li>
       <li class="gone">
         <shapes.gone />
@@ -80,18 +81,18 @@ export const Legend = () => (
     </ul>
     <h3>Keys</h3>
     <ul class="keys">
-      {keys.map(([pressed, does]) => (
-        <li key={does}>
-          {pressed.split(' ').map((key) => (
+      {shortcuts.map(([keyNames, description]) => (
+        <li key={description}>
+          {keyNames.split(' ').map((key) => (
             <kbd key={key}>{key}</kbd>
           ))}{' '}
-          {does}
+          {description}
         </li>
       ))}
       {can.value !== null && (
         <li>
-          with <em>Operate</em> on: <kbd>k</kbd> kill the leader, <kbd>e</kbd> elect, <kbd>n</kbd> let the chosen node enter, <kbd>p</kbd> partition,{' '}
-          <kbd>b</kbd> heal and resume everything; a line drawn across the stage divides the nodes
+          with <em>Operate</em> on: <kbd>k</kbd> kill the leader, <kbd>e</kbd> elect, <kbd>n</kbd> request the lock for the selected node,{' '}
+          <kbd>p</kbd> partition, <kbd>b</kbd> undo all faults; drag a line between the nodes to partition them
         </li>
       )}
     </ul>

@@ -1,4 +1,4 @@
-/** The views of one cluster, all at the instant of the playhead. */
+/** The table of views. Every view shows the cluster at the time of the playhead. */
 import type { ComponentType } from 'preact';
 import { store } from '../state/model.ts';
 import type { View } from '../state/place.ts';
@@ -11,7 +11,7 @@ import { lazy } from './widgets/lazy.tsx';
 
 export const Story = lazy(async () => (await import('./soon.tsx')).Story, true);
 
-const Room = () => (
+const Overview = () => (
   <div class="with-stage">
     <Stage />
     <aside>
@@ -22,9 +22,9 @@ const Room = () => (
   </div>
 );
 
-/** Its name, and what is in it. */
+/** The title and component of each view. */
 export const contents: Readonly<Record<View, { readonly title: string; readonly Content: ComponentType }>> = {
-  room: { title: 'Room', Content: Room },
+  room: { title: 'Overview', Content: Overview },
   clocks: { title: 'Clocks', Content: lazy(async () => (await import('./further.tsx')).Clocks) },
   elections: { title: 'Elections', Content: lazy(async () => (await import('./further.tsx')).Elections) },
   lock: { title: 'Lock', Content: lazy(async () => (await import('./further.tsx')).Lock) },
@@ -32,7 +32,7 @@ export const contents: Readonly<Record<View, { readonly title: string; readonly 
   history: { title: 'History', Content: lazy(async () => (await import('./further.tsx')).History) },
   lab: {
     title: 'Lab',
-    // The mode is asked here as well, for the site to leave out what it never shows.
+    // Testing the build mode lets the bundler drop the live variant from the static site.
     Content: lazy(async () =>
       import.meta.env.MODE === 'site' || isSimulated ? (await import('./lab/lab.tsx')).Lab : (await import('./lab/otherwise.tsx')).Otherwise,
     ),
@@ -40,6 +40,4 @@ export const contents: Readonly<Record<View, { readonly title: string; readonly 
 };
 
 export const waitingText = (): string =>
-  store.connection.value.is === 'refused'
-    ? 'Not admitted. Open the address that the control room printed when it started.'
-    : 'Waiting for the control room…';
+  store.connection.value.is === 'refused' ? 'Access denied. Open the URL that the console printed at start-up.' : 'Waiting for the console…';

@@ -1,7 +1,7 @@
 /**
- * What a stroke over the stage means: across a single link it cuts that link, and across more, or none, it divides the nodes.
+ * Interprets a line that the user drags across the topology. If it crosses exactly one link, it cuts that link. Otherwise it partitions the nodes.
  *
- * A dividing line goes on beyond its ends, so that nobody has to draw from edge to edge.
+ * A partition line extends beyond its two ends, so the user does not have to drag from edge to edge.
  */
 import type { Point } from '../topology/layout.ts';
 
@@ -10,31 +10,31 @@ export interface Stroke {
   readonly to: Point;
 }
 
-/** Nodes are named by their ids. */
+/** The effect of a stroke. `ends` are the node ids of the cut link, and `beyond` are the ids on one side of the line. */
 export type Meaning =
   | { readonly cuts: 'link'; readonly ends: readonly [number, number] }
   | { readonly cuts: 'nodes'; readonly beyond: readonly number[] };
 
-type Places = ReadonlyMap<number, Point>;
+type Positions = ReadonlyMap<number, Point>;
 
-/** On which side of the line through the stroke a point lies; nought is on it. */
-const side = ({ from, to }: Stroke, { x, y }: Point): number => Math.sign((to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x));
+/** Returns -1 or 1 for the side of the stroke's line on which a point lies, or 0 if it is on the line. */
+const sideOf = ({ from, to }: Stroke, { x, y }: Point): number => Math.sign((to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x));
 
-const cross = (one: Stroke, other: Stroke): boolean =>
-  side(one, other.from) * side(one, other.to) < 0 && side(other, one.from) * side(other, one.to) < 0;
+const intersects = (one: Stroke, other: Stroke): boolean =>
+  sideOf(one, other.from) * sideOf(one, other.to) < 0 && sideOf(other, one.from) * sideOf(other, one.to) < 0;
 
-/** `links` are pairs of ids. Nothing where everybody stands on one side, and for a click. */
-export function meaningOf(stroke: Stroke, places: Places, links: readonly (readonly [number, number])[]): Meaning | undefined {
-  if (Math.hypot(stroke.to.x - stroke.from.x, stroke.to.y - stroke.from.y) < shortest) return undefined;
+/** `links` are pairs of node ids. Returns `undefined` for a click, or if all nodes are on one side. */
+export function meaningOf(stroke: Stroke, positions: Positions, links: readonly (readonly [number, number])[]): Meaning | undefined {
+  if (Math.hypot(stroke.to.x - stroke.from.x, stroke.to.y - stroke.from.y) < minStrokeLength) return undefined;
   const crossed = links.filter(([a, b]) => {
-    const [from, to] = [places.get(a), places.get(b)];
-    return from !== undefined && to !== undefined && cross(stroke, { from, to });
+    const [from, to] = [positions.get(a), positions.get(b)];
+    return from !== undefined && to !== undefined && intersects(stroke, { from, to });
   });
   const [only] = crossed;
   if (crossed.length === 1 && only !== undefined) return { cuts: 'link', ends: only };
-  const beyond = [...places].filter(([, place]) => side(stroke, place) > 0).map(([id]) => id);
-  return beyond.length === 0 || beyond.length === places.size ? undefined : { cuts: 'nodes', beyond };
+  const beyond = [...positions].filter(([, position]) => sideOf(stroke, position) > 0).map(([id]) => id);
+  return beyond.length === 0 || beyond.length === positions.size ? undefined : { cuts: 'nodes', beyond };
 }
 
-/** In pixels. */
-const shortest = 24;
+/** A stroke shorter than this, in pixels, counts as a click. */
+const minStrokeLength = 24;

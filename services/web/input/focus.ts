@@ -1,22 +1,22 @@
-/** Where the focus goes when what had it goes away. */
+/** Restores the keyboard focus when the focused element is removed. */
 import type { RefObject } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 
-/** Whether the viewer goes from one button to the next by the keyboard. */
-let isByKey = false;
-addEventListener('keydown', ({ target }) => (isByKey = target !== document.body), true);
-addEventListener('pointerdown', () => (isByKey = false), true);
+/** Whether the user is navigating by keyboard. */
+let isUsingKeyboard = false;
+addEventListener('keydown', ({ target }) => (isUsingKeyboard = target !== document.body), true);
+addEventListener('pointerdown', () => (isUsingKeyboard = false), true);
 
 /**
- * An answer that is given goes away, and so does whatever else ends what it belongs to. A viewer who pressed it by a key then goes on in the element
- * that is given what this returns, and not at the beginning of the page. It is looked at whenever one of `when` changes.
+ * Some buttons disappear when pressed, such as the answers to a question. For a keyboard user, this hook then moves the focus into the element that
+ * has the returned ref, instead of the start of the document. It checks whenever one of `dependencies` changes.
  */
-export function useFocus(...when: readonly unknown[]): RefObject<never> {
+export function useFocus(...dependencies: readonly unknown[]): RefObject<never> {
   const host = useRef<HTMLElement>(null);
   useEffect(() => {
-    if (!isByKey || document.activeElement !== document.body) return;
+    if (!isUsingKeyboard || document.activeElement !== document.body) return;
     const find = (selector: string) => host.current?.querySelector<HTMLElement>(selector);
     (find('.onwards:enabled') ?? find('button:enabled, select'))?.focus();
-  }, when);
+  }, dependencies);
   return host as RefObject<never>;
 }

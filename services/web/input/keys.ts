@@ -1,4 +1,4 @@
-/** The keyboard. Every key has a button as well, and no key works while someone types or a dialog is open. */
+/** Keyboard shortcuts. Every shortcut also has a button. Shortcuts are off while the user types or a dialog is open. */
 
 import { speeds } from '../playback/playback.ts';
 import { clocks, givesReasons, isLecture, isPredicting, store, story, view } from '../state/model.ts';
@@ -7,29 +7,29 @@ import { telling } from '../stories/telling.ts';
 import { move, step, zoom } from './actions.ts';
 import { choose } from './choice.ts';
 
-const taken = 'input, textarea, select, [contenteditable], dialog[open] *';
-/** What the space bar already does something to. */
+const inputSelector = 'input, textarea, select, [contenteditable], dialog[open] *';
+/** Elements that handle the space bar themselves. */
 const pressable = 'button, a, summary, [role="button"]';
 
-/** What arrows, Home and End already do something to. */
+/** Elements that handle the arrow keys, Home and End themselves. */
 const scrollable = '[tabindex="0"]';
 
-/** The next of a list, and the last for its end. */
-const beside = <T>(list: readonly T[], current: T, by: number): T =>
+/** Returns the item `by` positions from `current`, clamped to the ends of the list. */
+const neighbourOf = <T>(list: readonly T[], current: T, by: number): T =>
   list[Math.min(list.length - 1, Math.max(0, list.indexOf(current) + by))] ?? current;
 
 const { playback } = store;
 const now = (): number => performance.now();
 
-const teller = () => import('../stories/teller.ts');
-/** Where nobody tells a story, and the view is longer than the screen, they scroll it. */
-const scrolls = (): boolean => telling.peek() === undefined && document.documentElement.scrollHeight > innerHeight + 1;
-const worst = (): void => {
+const loadStoryPlayer = () => import('../stories/teller.ts');
+/** Page Up and Page Down scroll as usual if no story is running and the view is taller than the window. */
+const shouldScroll = (): boolean => telling.peek() === undefined && document.documentElement.scrollHeight > innerHeight + 1;
+const startWorstCase = (): void => {
   story.value = view.peek() === 'lock' ? 'crowd' : 'worst';
 };
 
-/** One that answers `false` has not taken its key. */
-const keys: Readonly<Record<string, () => unknown>> = {
+/** A handler returns `false` to leave the key to the browser. */
+const handlers: Readonly<Record<string, () => unknown>> = {
   ' ': () => playback.toggle(now()),
   '.': () => playback.toggle(now()),
   ',': () => step('before'),
@@ -43,23 +43,23 @@ const keys: Readonly<Record<string, () => unknown>> = {
   Escape: () => void choose(undefined),
   l: () => (isLecture.value = !isLecture.peek()),
   q: () => (isPredicting.value = !isPredicting.peek()),
-  w: worst,
-  PageDown: () => (scrolls() ? false : void teller().then(({ forward }) => forward())),
-  PageUp: () => (scrolls() ? false : void teller().then(({ back }) => back())),
+  w: startWorstCase,
+  PageDown: () => (shouldScroll() ? false : void loadStoryPlayer().then((player) => player.forward())),
+  PageUp: () => (shouldScroll() ? false : void loadStoryPlayer().then((player) => player.back())),
   y: () => (givesReasons.value = !givesReasons.peek()),
   End: () => playback.toLive(),
   Home: () => playback.seek(store.moments.sinceUs),
-  '<': () => playback.setSpeed(beside(speeds, playback.speed.peek(), -1), now()),
-  '>': () => playback.setSpeed(beside(speeds, playback.speed.peek(), 1), now()),
-  '[': () => (view.value = beside(views, view.peek(), -1)),
-  ']': () => (view.value = beside(views, view.peek(), 1)),
+  '<': () => playback.setSpeed(neighbourOf(speeds, playback.speed.peek(), -1), now()),
+  '>': () => playback.setSpeed(neighbourOf(speeds, playback.speed.peek(), 1), now()),
+  '[': () => (view.value = neighbourOf(views, view.peek(), -1)),
+  ']': () => (view.value = neighbourOf(views, view.peek(), 1)),
 };
 
 export function listenToKeys(openHelp: () => void): () => void {
   const onKey = (event: KeyboardEvent): void => {
-    // A button of a dialog that has just been closed keeps the focus for one more frame.
+    // A button of a dialog that has just closed keeps the focus for one more frame.
     const target = event.target instanceof Element && event.target.checkVisibility() ? event.target : document.body;
-    if (event.ctrlKey || event.metaKey || event.altKey || target.closest(taken) !== null) return;
+    if (event.ctrlKey || event.metaKey || event.altKey || target.closest(inputSelector) !== null) return;
     if (event.key === ' ' && target.closest(pressable) !== null) return;
     if (event.key.length > 1 && target.closest(scrollable) !== null) return;
     const key = event.shiftKey && event.key.startsWith('Arrow') ? `Shift+${event.key}` : event.key;
@@ -67,7 +67,7 @@ export function listenToKeys(openHelp: () => void): () => void {
     else if (/^[1-9]$/.test(event.key)) {
       const chosen = clocks.peek()[Number(event.key) - 1];
       if (chosen !== undefined) store.chosen.value = chosen.name;
-    } else if (Object.hasOwn(keys, key) && keys[key]?.() !== false) event.preventDefault();
+    } else if (Object.hasOwn(handlers, key) && handlers[key]?.() !== false) event.preventDefault();
   };
   document.addEventListener('keydown', onKey);
   return () => document.removeEventListener('keydown', onKey);

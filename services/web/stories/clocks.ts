@@ -1,12 +1,12 @@
-/** Stories of clocks: one that jumps, and one that stands still. */
+/** Stories about clock faults: a clock that jumps, and a frozen clock. */
 
 import { named } from '../analysis/questions.ts';
 import { freeze, step } from '../control/deeds.ts';
 import { signed, span } from '../text/format.ts';
 import { asItIs, at, first, type Story } from './story.ts';
 
-/** Members are in step when their clocks are no further apart, in microseconds. */
-const inStepUs = 20_000;
+/** The clocks count as synchronised if their spread is at most this. */
+const maxSpreadUs = 20_000;
 
 export const jumps: Story = {
   name: 'jump',
@@ -15,36 +15,37 @@ export const jumps: Story = {
   view: 'clocks',
   stations: [
     asItIs(
-      'The clocks are in step.',
-      ({ now, cast }) => `${cast.members.length} clocks that drift, ${span(now.spreadUs)} apart. None of them knows the true time.`,
+      'The clocks are synchronised.',
+      ({ now, cast }) => `${cast.members.length} drifting clocks are ${span(now.spreadUs)} apart. No node knows the true time.`,
     ),
     {
       ahead: ({ lowest }) => `The clock of ${lowest} jumps by half a second.`,
       question: named('How far apart?'),
       deeds: ({ lowest }) => [step(lowest, 500)],
-      reached: (seen) =>
+      reached: (context) =>
         at(
-          first(seen, 'clock.fault', seen.cast.lowest),
-          (e) => `${seen.cast.lowest} jumped by ${signed(Number(e.by))}, and cannot know it. What it claims is false from now on.`,
+          first(context, 'clock.fault', context.cast.lowest),
+          (e) =>
+            `The clock of ${context.cast.lowest} jumped by ${signed(Number(e.by))}. The node cannot know this yet, so its error bound is now wrong.`,
         ),
     },
     {
-      ahead: ({ lowest }) => `${lowest} finds out.`,
-      reached: (seen) =>
+      ahead: ({ lowest }) => `${lowest} detects the jump.`,
+      reached: (context) =>
         at(
-          first(seen, 'clock.status', seen.cast.lowest, (e) => e.status !== 'synchronized'),
-          (e) => `${seen.cast.lowest} takes its claim back: ${e.why}.`,
+          first(context, 'clock.status', context.cast.lowest, (e) => e.status !== 'synchronized'),
+          (e) => `${context.cast.lowest} withdraws its error bound: ${e.why}.`,
         ),
     },
     {
-      ahead: () => 'All clocks are in step again.',
-      reached: (seen) => {
-        const jump = first(seen, 'clock.fault', seen.cast.lowest);
-        const { spreadUs } = seen.now;
-        if (jump === undefined || spreadUs === null || spreadUs > inStepUs || seen.nowUs < jump.trueUs + 1e6) return undefined;
+      ahead: () => 'All clocks are synchronised again.',
+      reached: (context) => {
+        const jump = first(context, 'clock.fault', context.cast.lowest);
+        const { spreadUs } = context.now;
+        if (jump === undefined || spreadUs === null || spreadUs > maxSpreadUs || context.nowUs < jump.trueUs + 1e6) return undefined;
         return {
-          atUs: seen.nowUs,
-          says: `${span(spreadUs)} apart again, ${span(seen.nowUs - jump.trueUs)} after the jump. A clock that is ahead runs slowly until it is right: it never goes back.`,
+          atUs: context.nowUs,
+          says: `The spread is back to ${span(spreadUs)}, ${span(context.nowUs - jump.trueUs)} after the jump. A clock that is ahead runs slower until it is correct. It never goes backwards.`,
         };
       },
     },
@@ -53,36 +54,36 @@ export const jumps: Story = {
 
 export const freezes: Story = {
   name: 'frozen',
-  title: 'A clock stands still',
+  title: 'A clock freezes',
   minutes: 3,
   view: 'clocks',
-  unfit: ({ setup }) => (setup?.clock === 'berkeley' ? undefined : 'only Berkeley’s average can leave a clock out'),
+  unfit: ({ setup }) => (setup?.clock === 'berkeley' ? undefined : 'only the Berkeley algorithm excludes faulty clocks from an average'),
   stations: [
     {
-      ahead: ({ lowest }) => `The clock of ${lowest} stands still.`,
+      ahead: ({ lowest }) => `The clock of ${lowest} freezes.`,
       deeds: ({ lowest }) => [freeze(lowest)],
-      reached: (seen) =>
+      reached: (context) =>
         at(
-          first(seen, 'clock.fault', seen.cast.lowest),
-          () => `The clock of ${seen.cast.lowest} stands still. The process itself runs on, and answers when it is asked for the time.`,
+          first(context, 'clock.fault', context.cast.lowest),
+          () => `The clock of ${context.cast.lowest} is frozen. The node keeps running and still answers time requests.`,
         ),
     },
     {
-      ahead: ({ leader }) => `${leader} leaves it out of the average.`,
-      reached: (seen) =>
+      ahead: ({ leader }) => `${leader} excludes the frozen clock from the average.`,
+      reached: (context) =>
         at(
-          first(seen, 'berkeley.excluded', undefined, (e) => seen.nameOf(e.of) === seen.cast.lowest),
+          first(context, 'berkeley.excluded', undefined, (e) => context.nameOf(e.of) === context.cast.lowest),
           (e) =>
-            `${seen.nameOf(e.node)} leaves it out of the average, ${signed(Number(e.offset))} from its own: one wrong clock must not move the others.`,
+            `${context.nameOf(e.node)} excludes that clock (offset ${signed(Number(e.offset))}) from the average. One faulty clock must not move the others.`,
         ),
     },
     {
       ahead: ({ lowest }) => `The clock of ${lowest} runs again.`,
       deeds: ({ lowest }) => [{ verb: 'thaw', args: [lowest], says: `The raw clock of ${lowest} runs again` }],
-      reached: (seen) =>
+      reached: (context) =>
         at(
-          first(seen, 'berkeley.readmitted', undefined, (e) => seen.nameOf(e.of) === seen.cast.lowest),
-          (e) => `It runs again, is set right, and ${seen.nameOf(e.node)} takes it into the average again.`,
+          first(context, 'berkeley.readmitted', undefined, (e) => context.nameOf(e.of) === context.cast.lowest),
+          (e) => `The clock runs again and is corrected. ${context.nameOf(e.node)} includes it in the average again.`,
         ),
     },
   ],

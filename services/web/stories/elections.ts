@@ -1,4 +1,4 @@
-/** Stories of leaders: one that dies, one that only stands still, two at once, and a majority that keeps that from happening. */
+/** Stories about leader election: a crashed leader, a paused leader, split brain, and the majority votes that prevent it. */
 
 import { leadsOn, named } from '../analysis/questions.ts';
 import { change, kill, partition, pause, restart } from '../control/deeds.ts';
@@ -7,169 +7,183 @@ import { span } from '../text/format.ts';
 import { withNames } from '../text/words.ts';
 import { asItIs, at, type Cast, first, type Seen, type Station, type Story, termNumber } from './story.ts';
 
-/** Who has won, where it is not `but`. */
-const won = (seen: Seen, but?: string) => first(seen, 'election.elected', undefined, (e) => e.leader === e.node && seen.nameOf(e.node) !== but);
+/** Returns the first event in which a node other than `except` becomes leader. */
+const findWin = (context: Seen, except?: string) =>
+  first(context, 'election.elected', undefined, (e) => e.leader === e.node && context.nameOf(e.node) !== except);
 
-const since = (seen: Seen, of: string): string => {
-  const silent = first(seen, 'node.silent', of);
-  const next = won(seen, of);
-  return silent === undefined || next === undefined ? '' : `, ${span(next.trueUs - silent.trueUs)} after ${of} was last heard`;
+const formatFailoverTime = (context: Seen, name: string): string => {
+  const silent = first(context, 'node.silent', name);
+  const next = findWin(context, name);
+  return silent === undefined || next === undefined ? '' : `, ${span(next.trueUs - silent.trueUs)} after ${name} went silent`;
 };
 
-const anotherLeads: Station = {
-  ahead: () => 'Somebody else wins.',
-  reached: (seen) => at(won(seen, seen.cast.leader), (e) => `${seen.nameOf(e.node)} leads in term ${termNumber(e)}${since(seen, seen.cast.leader)}.`),
+const newLeaderStep: Station = {
+  ahead: () => 'Another node wins the election.',
+  reached: (context) =>
+    at(
+      findWin(context, context.cast.leader),
+      (e) => `${context.nameOf(e.node)} leads in term ${termNumber(e)}${formatFailoverTime(context, context.cast.leader)}.`,
+    ),
 };
 
-/** When this one, which led, followed somebody else. */
-const follower = (seen: Seen, of: string) => first(seen, 'election.elected', of, (e) => e.leader !== e.node);
+/** Returns the first event in which the node `name` accepts another node as leader. */
+const findFollowEvent = (context: Seen, name: string) => first(context, 'election.elected', name, (e) => e.leader !== e.node);
 
-const takesOver: Station = {
+const leaderReturnsStep: Station = {
   ahead: ({ leader, setup }) => (leadsOn(setup) ? `${leader} is back.` : `${leader} leads again.`),
-  reached: (seen) => {
-    const { leader, setup } = seen.cast;
-    if (leadsOn(setup)) return at(follower(seen, leader), (e) => `${leader} follows ${seen.nameOf(e.leader)}, which leads on, higher or not.`);
-    const again = seen.told.findLast((e) => e.kind === 'election.elected' && e.leader === e.node && seen.nameOf(e.node) === leader);
-    return seen.now.leader === leader
-      ? at(again, (e) => `${leader} is the highest who lives, and takes over again: term ${termNumber(e)}.`)
+  reached: (context) => {
+    const { leader, setup } = context.cast;
+    if (leadsOn(setup))
+      return at(findFollowEvent(context, leader), (e) => `${leader} follows ${context.nameOf(e.leader)}, which stays leader regardless of ids.`);
+    const again = context.told.findLast((e) => e.kind === 'election.elected' && e.leader === e.node && context.nameOf(e.node) === leader);
+    return context.now.leader === leader
+      ? at(again, (e) => `${leader} has the highest id of the running nodes, so it takes over again in term ${termNumber(e)}.`)
       : undefined;
   },
 };
 
 export const dies: Story = {
   name: 'leader',
-  title: 'The leader dies',
+  title: 'The leader crashes',
   minutes: 4,
   view: 'room',
   stations: [
     asItIs(
-      'Somebody leads.',
-      ({ cast: { leader, members } }) => `${leader} leads. All that the ${members.length - 1} other members hear of that are its heartbeats.`,
+      'The cluster has a leader.',
+      ({ cast: { leader, members } }) =>
+        `${leader} is the leader. The ${members.length - 1} other members know that it is alive only from its heartbeats.`,
     ),
     {
       ahead: ({ leader }) => `${leader} is killed.`,
       question: named('Who leads next?'),
       deeds: ({ leader }) => [kill(leader)],
-      reached: (seen) =>
-        at(first(seen, 'node.silent', seen.cast.leader), () => `${seen.cast.leader} is gone. It could not say so: there is only silence.`),
+      reached: (context) =>
+        at(
+          first(context, 'node.silent', context.cast.leader),
+          () => `${context.cast.leader} has crashed. It sends no warning: its messages just stop.`,
+        ),
     },
     {
-      ahead: () => 'Somebody notices.',
-      reached: (seen) => {
-        const { leader } = seen.cast;
-        const suspected = first(seen, 'heartbeat.suspected', undefined, (e) => seen.nameOf(e.peer) === leader);
+      ahead: () => 'A node detects the failure.',
+      reached: (context) => {
+        const { leader } = context.cast;
+        const suspected = first(context, 'heartbeat.suspected', undefined, (e) => context.nameOf(e.peer) === leader);
         return at(suspected, (e) => {
-          const why = e.why === 'unreachable' ? 'it cannot be reached' : `nothing was heard for ${span(Number(e.silent))}`;
-          return `${seen.nameOf(e.node)} is the first to suspect ${leader}: ${why}.`;
+          const why = e.why === 'unreachable' ? 'it cannot be reached' : `no message arrived for ${span(Number(e.silent))}`;
+          return `${context.nameOf(e.node)} is the first to suspect ${leader}: ${why}.`;
         });
       },
     },
     {
-      ahead: () => 'Somebody calls for an election.',
-      reached: (seen) =>
-        at(first(seen, 'election.started'), (e) => `${seen.nameOf(e.node)} calls for an election: ${withNames(`${e.why}`, seen.nameOf)}.`),
+      ahead: () => 'A node starts an election.',
+      reached: (context) =>
+        at(first(context, 'election.started'), (e) => `${context.nameOf(e.node)} starts an election: ${withNames(`${e.why}`, context.nameOf)}.`),
     },
-    anotherLeads,
+    newLeaderStep,
     {
-      ahead: ({ leader }) => `${leader} is started again.`,
+      ahead: ({ leader }) => `${leader} is restarted.`,
       deeds: ({ leader }) => [restart(leader)],
-      reached: (seen) =>
+      reached: (context) =>
         at(
-          first(seen, 'node.started', seen.cast.leader),
-          () => `${seen.cast.leader} is back. It remembers in which terms it has led, and nothing else.`,
+          first(context, 'node.started', context.cast.leader),
+          () => `${context.cast.leader} is back. It remembers only the terms in which it was leader.`,
         ),
     },
-    takesOver,
+    leaderReturnsStep,
   ],
 };
 
 export const stands: Story = {
   name: 'pause',
-  title: 'A pause is not a death',
+  title: 'A pause is not a crash',
   minutes: 3,
   view: 'room',
   stations: [
     {
-      ahead: ({ leader }) => `${leader} stands still for five seconds.`,
+      ahead: ({ leader }) => `${leader} is paused for five seconds.`,
       question: named('Who leads next?'),
       deeds: ({ leader }) => [pause(leader, '5s', true)],
-      reached: (seen) =>
-        at(first(seen, 'node.silent', seen.cast.leader), () => `${seen.cast.leader} stands still, and lives. To all others that looks like a crash.`),
-    },
-    anotherLeads,
-    {
-      ahead: ({ leader }) => `${leader} goes on.`,
-      reached: (seen) =>
+      reached: (context) =>
         at(
-          first(seen, 'heartbeat.stalled', seen.cast.leader),
-          (e) => `${seen.cast.leader} goes on, and has missed ${span(Number(e.gap))}. Until it hears of the others, it believes that it leads.`,
+          first(context, 'node.silent', context.cast.leader),
+          () => `${context.cast.leader} is paused but alive. To the other nodes, this looks like a crash.`,
         ),
     },
-    takesOver,
+    newLeaderStep,
+    {
+      ahead: ({ leader }) => `${leader} resumes.`,
+      reached: (context) =>
+        at(
+          first(context, 'heartbeat.stalled', context.cast.leader),
+          (e) =>
+            `${context.cast.leader} resumes after ${span(Number(e.gap))}. Until it receives a message from the others, it still acts as the leader.`,
+        ),
+    },
+    leaderReturnsStep,
   ],
 };
 
-/** The leader with one other member, apart from the rest: the smaller side, where there are enough. */
-const apart = ({ leader, second, members, others }: Cast): readonly [readonly string[], readonly string[]] => {
-  const few = members.length > 3 ? [leader, second] : [leader];
-  return [[...members.filter((name) => !few.includes(name)), ...others], few];
+/** Returns the two sides of the partition. The second is the minority: the leader, plus one member if there are more than three. */
+const partitionSides = ({ leader, second, members, others }: Cast): readonly [readonly string[], readonly string[]] => {
+  const minority = members.length > 3 ? [leader, second] : [leader];
+  return [[...members.filter((name) => !minority.includes(name)), ...others], minority];
 };
-const cut: Station = {
-  ahead: ({ leader }) => `The network is cut, with ${leader} on the smaller side.`,
+const partitionStep: Station = {
+  ahead: ({ leader }) => `The network is partitioned, with ${leader} on the smaller side.`,
   question: named('How many lead?'),
-  deeds: (cast) => [partition(apart(cast), '2min', false)],
-  reached: (seen) => {
-    const few = apart(seen.cast)[1].join(' and ');
+  deeds: (cast) => [partition(partitionSides(cast), '2min', false)],
+  reached: (context) => {
+    const minority = partitionSides(context.cast)[1].join(' and ');
     return at(
-      first(seen, 'link.shaped', undefined, (e) => e.verb === 'partition'),
-      () => `${few} cannot hear the others any more, and everybody lives.`,
+      first(context, 'link.shaped', undefined, (e) => e.verb === 'partition'),
+      () => `${minority} can no longer reach the other nodes. No node has crashed.`,
     );
   },
 };
-const healed: Station = {
-  ahead: () => 'The network is whole again.',
-  deeds: () => [{ verb: 'heal', args: [], says: 'The network is whole again' }],
-  reached(seen) {
-    const { nodes, leader } = seen.now;
-    const follow = new Set(nodes.filter(({ role, up }) => role === 'member' && up).map((node) => node.leader));
-    const last = seen.told.findLast(({ kind }) => kind === 'election.elected');
-    return follow.size === 1 && leader !== null
-      ? at(last, (e) => `All follow ${leader}, in term ${termNumber(e)}. Nobody obeys a lower term than the newest that it has heard of.`)
+const healStep: Station = {
+  ahead: () => 'The partition heals.',
+  deeds: () => [{ verb: 'heal', args: [], says: 'The partition was healed' }],
+  reached(context) {
+    const { nodes, leader } = context.now;
+    const leaders = new Set(nodes.filter(({ role, up }) => role === 'member' && up).map((node) => node.leader));
+    const last = context.told.findLast(({ kind }) => kind === 'election.elected');
+    return leaders.size === 1 && leader !== null
+      ? at(last, (e) => `All nodes follow ${leader} in term ${termNumber(e)}. A node rejects any term lower than the newest one it has seen.`)
       : undefined;
   },
 };
 
 export const split: Story = {
   name: 'split',
-  title: 'Two leaders, and nobody is to blame',
+  title: 'Split brain: two leaders',
   minutes: 4,
   view: 'room',
-  unfit: ({ setup }) => (setup?.mode === 'safe' ? 'in safe mode there are never two: see “A majority, or nobody”' : undefined),
+  unfit: ({ setup }) => (setup?.mode === 'safe' ? 'safe mode never has two leaders: see “No majority, no leader”' : undefined),
   stations: [
-    cut,
+    partitionStep,
     {
-      ahead: () => 'The others elect a leader of their own.',
-      reached: (seen) =>
+      ahead: () => 'The other side elects its own leader.',
+      reached: (context) =>
         at(
-          won(seen, seen.cast.leader),
+          findWin(context, context.cast.leader),
           (e) =>
-            `${seen.nameOf(e.node)} leads there, in term ${termNumber(e)}, and ${seen.cast.leader} still leads here. Each is right, by all that it can hear.`,
+            `${context.nameOf(e.node)} leads one side in term ${termNumber(e)}, and ${context.cast.leader} still leads the other. Both act correctly, given the messages they receive.`,
         ),
     },
-    healed,
+    healStep,
   ],
 };
 
 export const majority: Story = {
   name: 'majority',
-  title: 'A majority, or nobody',
+  title: 'No majority, no leader',
   minutes: 5,
   view: 'room',
   unfit: ({ setup, nodes }) =>
     !algorithm(setup?.election)?.safe
-      ? 'this election cannot ask for votes'
+      ? 'this election algorithm has no safe mode'
       : nodes.filter(({ role }) => role === 'member').length < 4
-        ? 'it needs four members'
+        ? 'this story needs four members'
         : undefined,
   stations: [
     {
@@ -179,23 +193,27 @@ export const majority: Story = {
         now.setup?.mode === 'safe' && now.leader !== null
           ? {
               atUs: nowUs,
-              says: `Who leads now has the votes of at least ${Math.floor(cast.members.length / 2) + 1} of ${cast.members.length}, and only for a while: a lease.`,
+              says: `The leader now holds the votes of at least ${Math.floor(cast.members.length / 2) + 1} of ${cast.members.length} members. The votes are a lease: they expire.`,
             }
           : undefined,
     },
-    cut,
+    partitionStep,
     {
-      ahead: ({ leader }) => `${leader} gives up.`,
-      reached: (seen) => at(first(seen, 'election.stepped-down', seen.cast.leader), (e) => `${seen.cast.leader} steps down by itself: ${e.why}.`),
+      ahead: ({ leader }) => `${leader} steps down.`,
+      reached: (context) =>
+        at(first(context, 'election.stepped-down', context.cast.leader), (e) => `${context.cast.leader} steps down by itself: ${e.why}.`),
     },
-    anotherLeads,
-    healed,
+    newLeaderStep,
+    healStep,
     {
-      ahead: ({ setup }) => `Everything is ${setup.mode} again.`,
+      ahead: ({ setup }) => `The cluster returns to ${setup.mode} mode.`,
       deeds: ({ setup }, now) => [change({ mode: setup.mode }, now)],
       reached: ({ now, nowUs, cast }) =>
         now.setup?.mode === cast.setup.mode
-          ? { atUs: nowUs, says: 'Two leaders at once cost nothing here. With votes there are never two, and without a majority there is none.' }
+          ? {
+              atUs: nowUs,
+              says: 'Two leaders at once do no harm here. With majority votes there are never two, but without a majority there is no leader.',
+            }
           : undefined,
     },
   ],

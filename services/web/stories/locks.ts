@@ -1,4 +1,4 @@
-/** Stories of the critical section: everybody wants it at once, and nobody gets it without everyone's permission. */
+/** Stories about mutual exclusion: all nodes request the lock at once, and one crash blocks a permission-based lock. */
 
 import { costOf } from '../analysis/lock-cost.ts';
 import { named } from '../analysis/questions.ts';
@@ -6,47 +6,53 @@ import { change, enter, kill, restart } from '../control/deeds.ts';
 import { span } from '../text/format.ts';
 import { at, first, type Seen, type Story } from './story.ts';
 
-const entered = (seen: Seen) => seen.told.filter(({ kind }) => kind === 'mutex.entered');
+const entriesIn = (context: Seen) => context.told.filter(({ kind }) => kind === 'mutex.entered');
 
 export const crowd: Story = {
   name: 'crowd',
   title: 'One at a time',
   minutes: 2,
   view: 'lock',
-  unfit: ({ mutex }) => (mutex === null ? 'nobody takes the critical section here' : undefined),
+  unfit: ({ mutex }) => (mutex === null ? 'the lock is off in this cluster' : undefined),
   stations: [
     {
-      ahead: () => 'Everybody wants to enter at once.',
+      ahead: () => 'All members request the lock at once.',
       question: named('Who is inside next?'),
       deeds: ({ members }) => members.map(enter),
-      reached: (seen) => at(entered(seen)[0], (e) => `${seen.nameOf(e.node)} is inside, after ${span(Number(e.waited))}. The others wait.`),
+      reached: (context) =>
+        at(entriesIn(context)[0], (e) => `${context.nameOf(e.node)} enters the critical section after ${span(Number(e.waited))}. The others wait.`),
     },
     {
-      ahead: () => 'The next one enters.',
-      reached(seen) {
-        const [one, next] = entered(seen);
-        const left = seen.told.find(({ kind, node, trueUs }) => kind === 'mutex.exited' && node === one?.node && trueUs >= one.trueUs);
+      ahead: () => 'The next node enters.',
+      reached(context) {
+        const [firstEntry, next] = entriesIn(context);
+        const exit = context.told.find(
+          ({ kind, node, trueUs }) => kind === 'mutex.exited' && node === firstEntry?.node && trueUs >= firstEntry.trueUs,
+        );
         return at(
           next,
           (e) =>
-            `${seen.nameOf(e.node)} enters${left === undefined ? '' : `, ${span(e.trueUs - left.trueUs)} after ${seen.nameOf(left.node)} has left`}.`,
+            `${context.nameOf(e.node)} enters${exit === undefined ? '' : `, ${span(e.trueUs - exit.trueUs)} after ${context.nameOf(exit.node)} left`}.`,
         );
       },
     },
     {
-      ahead: () => 'Everybody who asked has had its turn.',
-      reached(seen) {
-        const [one] = entered(seen);
-        const asked = new Set(
-          seen.told.flatMap(({ kind, node, trueUs }) => (kind === 'mutex.requested' && one !== undefined && trueUs <= one.trueUs ? [node] : [])),
+      ahead: () => 'Every request has been served.',
+      reached(context) {
+        const [firstEntry] = entriesIn(context);
+        const requesters = new Set(
+          context.told.flatMap(({ kind, node, trueUs }) =>
+            kind === 'mutex.requested' && firstEntry !== undefined && trueUs <= firstEntry.trueUs ? [node] : [],
+          ),
         );
-        const order = [...new Set(entered(seen).flatMap(({ node }) => (asked.has(node) ? [node] : [])))];
-        if (order.length < asked.size) return undefined;
-        const last = entered(seen).find(({ node }) => node === order.at(-1));
-        const cost = costOf(seen.now);
+        const order = [...new Set(entriesIn(context).flatMap(({ node }) => (requesters.has(node) ? [node] : [])))];
+        if (order.length < requesters.size) return undefined;
+        const last = entriesIn(context).find(({ node }) => node === order.at(-1));
+        const cost = costOf(context.now);
         return at(
           last,
-          () => `In this order: ${order.map(seen.nameOf).join(', ')}. No two were inside at once.${cost === undefined ? '' : ` ${cost}`}`,
+          () =>
+            `The nodes entered in this order: ${order.map(context.nameOf).join(', ')}. No two were inside at once.${cost === undefined ? '' : ` ${cost}`}`,
         );
       },
     },
@@ -55,46 +61,49 @@ export const crowd: Story = {
 
 export const permission: Story = {
   name: 'permission',
-  title: 'Everyone’s permission',
+  title: 'Permission from every node',
   minutes: 4,
   view: 'lock',
-  unfit: ({ mutex }) => (mutex === null ? 'nobody takes the critical section here' : undefined),
+  unfit: ({ mutex }) => (mutex === null ? 'the lock is off in this cluster' : undefined),
   stations: [
     {
-      ahead: () => 'The lock is switched to that of Ricart and Agrawala.',
+      ahead: () => 'The lock switches to the Ricart–Agrawala algorithm.',
       deeds: (_, now) => [change({ mutex: 'ricart-agrawala' }, now)],
-      reached: (seen) =>
-        seen.now.mutex?.algorithm === 'ricart-agrawala'
-          ? at(entered(seen).at(-1), (e) => `There is no coordinator any more. ${seen.nameOf(e.node)} asked all others, and each of them agreed.`)
+      reached: (context) =>
+        context.now.mutex?.algorithm === 'ricart-agrawala'
+          ? at(
+              entriesIn(context).at(-1),
+              (e) => `There is no coordinator any more. ${context.nameOf(e.node)} asked all other members, and each gave permission.`,
+            )
           : undefined,
     },
     {
       ahead: ({ lowest }) => `${lowest} is killed.`,
       deeds: ({ lowest }) => [kill(lowest)],
-      reached: (seen) =>
+      reached: (context) =>
         at(
-          first(seen, 'mutex.blocked', undefined, (e) => Array.isArray(e.on) && e.on.map(seen.nameOf).includes(seen.cast.lowest)),
+          first(context, 'mutex.blocked', undefined, (e) => Array.isArray(e.on) && e.on.map(context.nameOf).includes(context.cast.lowest)),
           (e) =>
-            `${seen.nameOf(e.node)} cannot enter: the word of ${seen.cast.lowest} is missing, and nobody else can give it. One death stops everybody.`,
+            `${context.nameOf(e.node)} cannot enter: it needs the permission of ${context.cast.lowest}, and no other node can give it. One crash blocks all nodes.`,
         ),
     },
     {
-      ahead: ({ lowest }) => `${lowest} is started again.`,
+      ahead: ({ lowest }) => `${lowest} is restarted.`,
       deeds: ({ lowest }) => [restart(lowest)],
-      reached: (seen) => {
-        const back = first(seen, 'node.started', seen.cast.lowest);
+      reached: (context) => {
+        const restarted = first(context, 'node.started', context.cast.lowest);
         return at(
-          entered(seen).find(({ trueUs }) => trueUs > (back?.trueUs ?? Number.POSITIVE_INFINITY)),
-          (e) => `${seen.cast.lowest} is back, and answers. ${seen.nameOf(e.node)} enters.`,
+          entriesIn(context).find(({ trueUs }) => trueUs > (restarted?.trueUs ?? Number.POSITIVE_INFINITY)),
+          (e) => `${context.cast.lowest} is back and replies. ${context.nameOf(e.node)} enters.`,
         );
       },
     },
     {
-      ahead: ({ setup }) => `The lock is ${setup.mutex} again.`,
+      ahead: ({ setup }) => `The lock switches back to ${setup.mutex}.`,
       deeds: ({ setup }, now) => [change({ mutex: setup.mutex ?? 'off' }, now)],
       reached: ({ now, nowUs, cast }) =>
         (now.mutex?.algorithm ?? null) === cast.setup.mutex
-          ? { atUs: nowUs, says: 'Permission needs no coordinator and no token, and everybody alive.' }
+          ? { atUs: nowUs, says: 'This algorithm needs no coordinator and no token, but every member must be up.' }
           : undefined,
     },
   ],

@@ -1,30 +1,30 @@
 /**
- * A story is told at the cluster that runs, station by station: what is asked of the class, what is then done, and what came of it. Nothing
- * that is said of an outcome is written down beforehand: names, times and numbers are read off the history.
+ * Types and helpers for stories. A story is a step-by-step demonstration on the running cluster. A step may ask the class a question and send
+ * commands, and then describes the result. Results are not scripted: names, times and numbers come from the history.
  */
 import type { ConsoleEvent, SetupView, StateView } from '../../console/protocol/live-frames.ts';
 import type { Question } from '../analysis/questions.ts';
 import type { Deed } from '../control/deeds.ts';
 import type { View } from '../state/place.ts';
 
-/** Who plays which part, from the beginning of a story to its end. */
+/** The nodes that the story refers to. They are chosen at its start and do not change. */
 export interface Cast {
   readonly leader: string;
-  /** The highest of the other members, and the lowest of all. */
+  /** `second` is the running member with the highest id apart from the leader. `lowest` is the one with the lowest id. */
   readonly second: string;
   readonly lowest: string;
   readonly members: readonly string[];
-  /** Everybody else: devices and the ledger. */
+  /** The devices and the ledger. */
   readonly others: readonly string[];
   readonly setup: SetupView;
 }
 
-/** What there is to see since the last thing that was done for the story. */
+/** The current snapshot, and the events since the story last sent commands. */
 export interface Seen {
   readonly cast: Cast;
   readonly now: StateView;
   readonly nowUs: number;
-  /** In the order of true time. */
+  /** Sorted by true time. */
   readonly told: readonly ConsoleEvent[];
   readonly nameOf: (id: unknown) => string;
 }
@@ -36,29 +36,29 @@ export interface Reached {
 }
 
 export interface Station {
-  /** What is to come, for those who wait for it. */
+  /** Describes the expected event. It is shown while the story waits. */
   readonly ahead: (cast: Cast) => string;
   readonly question?: Question;
-  /** What has to be done; nothing where it follows from what was done before. */
+  /** The commands to send. Omitted if the step follows from earlier commands. */
   readonly deeds?: (cast: Cast, now: StateView) => readonly Deed[];
-  /** Nothing until it has happened. */
-  readonly reached: (seen: Seen) => Reached | undefined;
+  /** Returns `undefined` until the expected event has happened. */
+  readonly reached: (context: Seen) => Reached | undefined;
 }
 
 export interface Story {
-  /** As in the address. */
+  /** The name used in the URL. */
   readonly name: string;
   readonly title: string;
-  /** About how long it takes to tell. */
+  /** The approximate duration. */
   readonly minutes: number;
-  /** Where it is seen best. */
+  /** The view that the story opens. */
   readonly view: View;
-  /** Why it cannot be told at this cluster, if it cannot. */
+  /** Returns the reason why the story cannot run on this cluster, or `undefined` if it can. */
   readonly unfit?: (now: StateView) => string | undefined;
   readonly stations: readonly Station[];
 }
 
-/** Nothing while nobody leads, or nobody else could. */
+/** Returns `undefined` if there is no leader, or no other running member. */
 export function castOf({ nodes, leader, setup }: StateView): Cast | undefined {
   const members = nodes.filter(({ role, up }) => role === 'member' && up).map(({ name }) => name);
   const [lowest, second] = [members[0], members.findLast((name) => name !== leader)];
@@ -66,23 +66,23 @@ export function castOf({ nodes, leader, setup }: StateView): Cast | undefined {
   return { leader, second, lowest, members, others: nodes.filter(({ role }) => role !== 'member').map(({ name }) => name), setup };
 }
 
-/** The first event of a kind, of a node where one is named. */
+/** Returns the first event of a kind that satisfies `matches`, optionally only on the node `nodeName`. */
 export function first(
-  { told, nameOf }: Seen,
+  { told: events, nameOf }: Seen,
   kind: string,
-  of?: string,
-  is: (event: ConsoleEvent) => boolean = () => true,
+  nodeName?: string,
+  matches: (event: ConsoleEvent) => boolean = () => true,
 ): ConsoleEvent | undefined {
-  return told.find((event) => event.kind === kind && (of === undefined || nameOf(event.node) === of) && is(event));
+  return events.find((event) => event.kind === kind && (nodeName === undefined || nameOf(event.node) === nodeName) && matches(event));
 }
 
-export const at = (event: ConsoleEvent | undefined, says: (event: ConsoleEvent) => string): Reached | undefined =>
-  event && { atUs: event.trueUs, says: says(event) };
+export const at = (event: ConsoleEvent | undefined, describe: (event: ConsoleEvent) => string): Reached | undefined =>
+  event && { atUs: event.trueUs, says: describe(event) };
 
-/** As things are, without anything that has to happen. */
-export const asItIs = (ahead: string, says: (seen: Seen) => string): Station => ({
-  ahead: () => ahead,
-  reached: (seen) => ({ atUs: seen.nowUs, says: says(seen) }),
+/** Creates a step that describes the current state and waits for nothing. */
+export const asItIs = (preview: string, describe: (context: Seen) => string): Station => ({
+  ahead: () => preview,
+  reached: (context) => ({ atUs: context.nowUs, says: describe(context) }),
 });
 
 export const termNumber = (event: ConsoleEvent): number => (event.term as { readonly number: number }).number;

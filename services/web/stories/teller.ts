@@ -1,8 +1,8 @@
 /**
- * Tells a story: the way from one station to the next, and back.
+ * Plays a story: moves forward and back between its steps.
  *
- * What happens between two stations often takes less time than a blink. It is therefore shown again slowly, and the page stands still
- * where the station was reached, until somebody goes on.
+ * The events between two steps are often too fast to see. They are therefore replayed in slow motion, and playback pauses at the step's result until
+ * the user continues.
  */
 import { effect } from '@preact/signals';
 import { armed, send } from '../control/operator.ts';
@@ -13,15 +13,15 @@ import { type Guess, isChoosing, type Telling, telling } from './telling.ts';
 
 const { playback, moments, events } = store;
 const now = (): number => performance.now();
-/** What takes less than this from one station to the next is shown again, for so long: in microseconds. */
-const [brief, shown] = [3_000_000, 4_000_000];
-const lookMs = 150;
-let waiting = 0;
-/** A viewer who presses the key again at once does not mean to miss what comes, in milliseconds. */
-const timeoutMs = 4_000;
-let askedMs = 0;
+/** A step that took at most `maxReplayedUs` is replayed, slowed down to last `replayDurationUs`. */
+const [maxReplayedUs, replayDurationUs] = [3_000_000, 4_000_000];
+const pollIntervalMs = 150;
+let pollTimer = 0;
+/** A step cannot be skipped during this time, so that a double key press does not skip it by accident. */
+const minWaitMs = 4_000;
+let stepStartedMs = 0;
 
-/** Whatever is done now happens after this instant. */
+/** The time of the newest snapshot. A command sent now takes effect after it. */
 const newestUs = (): number => moments.last?.atUs ?? 0;
 
 export const nextStation = ({ story, reached }: Telling): Station | undefined => story.stations[reached.length];
@@ -42,27 +42,32 @@ export function end(): void {
   playback.toLive();
 }
 
-/** To the next station: first its question, then what is done for it. Without a story, to the choice of one. */
+/** Advances the story: first to the next step's question, then to its commands. Opens the list of stories if none is running. */
 export function forward(): void {
-  const told = telling.peek();
-  if (told === undefined) {
+  const progress = telling.peek();
+  if (progress === undefined) {
     isChoosing.value = true;
     return;
   }
-  const station = nextStation(told);
-  if (told.phase === 'seen' && told.at < told.reached.length - 1) show(told, told.at + 1);
-  else if (station === undefined) end();
-  // A viewer who does not want to wait any longer goes on.
-  else if (told.phase === 'awaited') {
-    if (now() - askedMs > timeoutMs) arrive(told, { atUs: playback.live(now()), says: `Not seen: ${station.ahead(told.cast)}` }, true);
+  const step = nextStation(progress);
+  if (progress.phase === 'seen' && progress.at < progress.reached.length - 1) showStep(progress, progress.at + 1);
+  else if (step === undefined) end();
+  // The user can skip a step whose event does not happen.
+  else if (progress.phase === 'awaited') {
+    if (now() - stepStartedMs > minWaitMs)
+      completeStep(progress, { atUs: playback.live(now()), says: `Skipped: ${step.ahead(progress.cast)}` }, true);
   } else {
-    const asks = told.phase === 'seen' && moments.last !== undefined && station.question?.ask(moments.last.state) !== undefined;
-    telling.value = { ...told, phase: asks ? 'asks' : 'awaited', guess: asks || isAnswered(told.guess) ? undefined : told.guess };
-    if (!asks) run(station);
+    const hasQuestion = progress.phase === 'seen' && moments.last !== undefined && step.question?.ask(moments.last.state) !== undefined;
+    telling.value = {
+      ...progress,
+      phase: hasQuestion ? 'asks' : 'awaited',
+      guess: hasQuestion || isAnswered(progress.guess) ? undefined : progress.guess,
+    };
+    if (!hasQuestion) run(step);
   }
 }
 
-/** What was said beforehand stands until it has come out, which may be some stations later. */
+/** A prediction stays on screen until its answer is known, which may be several steps later. */
 function isAnswered(guess: Guess | undefined): boolean {
   const atUs = playback.at(now());
   const state = moments.at(atUs)?.state;
@@ -73,75 +78,79 @@ function isAnswered(guess: Guess | undefined): boolean {
 }
 
 export function back(): void {
-  const told = telling.peek();
-  if (told === undefined || told.at < 0) return;
-  clearInterval(waiting);
-  if (told.phase !== 'seen') telling.value = { ...told, phase: 'seen' };
-  else if (told.at > 0) show(told, told.at - 1);
+  const progress = telling.peek();
+  if (progress === undefined || progress.at < 0) return;
+  clearInterval(pollTimer);
+  if (progress.phase !== 'seen') telling.value = { ...progress, phase: 'seen' };
+  else if (progress.at > 0) showStep(progress, progress.at - 1);
 }
 
-export function guess(said: string): void {
-  const told = telling.peek();
-  const station = told && nextStation(told);
+export function guess(prediction: string): void {
+  const progress = telling.peek();
+  const step = progress && nextStation(progress);
   const last = moments.last;
-  if (station?.question === undefined || last === undefined) return;
-  telling.value = { ...told, phase: 'awaited', guess: { question: station.question, said, since: last.state, sinceUs: last.atUs } } as Telling;
-  run(station);
+  if (step?.question === undefined || last === undefined) return;
+  telling.value = {
+    ...progress,
+    phase: 'awaited',
+    guess: { question: step.question, said: prediction, since: last.state, sinceUs: last.atUs },
+  } as Telling;
+  run(step);
 }
 
-/** Does what the station needs, where the viewer may, and looks until it is reached. */
-export function run(station: Station): void {
-  clearInterval(waiting);
-  const told = telling.peek();
-  if (told === undefined) return;
-  if (station.deeds !== undefined) {
+/** Sends the step's commands if Operate is on, and polls until the step has a result. */
+export function run(step: Station): void {
+  clearInterval(pollTimer);
+  const progress = telling.peek();
+  if (progress === undefined) return;
+  if (step.deeds !== undefined) {
     playback.toLive();
     store.look(now());
-    telling.value = { ...told, sinceUs: newestUs() };
+    telling.value = { ...progress, sinceUs: newestUs() };
     const last = moments.last?.state;
-    if (armed.peek() && last !== undefined) for (const deed of station.deeds(told.cast, last)) void send(deed);
+    if (armed.peek() && last !== undefined) for (const command of step.deeds(progress.cast, last)) void send(command);
   }
-  askedMs = now();
-  if (look()) return;
+  stepStartedMs = now();
+  if (checkStep()) return;
   if (playback.motion.peek() !== 'live') playback.toLive();
-  waiting = window.setInterval(() => look() && clearInterval(waiting), lookMs);
+  pollTimer = window.setInterval(() => checkStep() && clearInterval(pollTimer), pollIntervalMs);
 }
 
-/** At what everybody has told of by now, and no further than the viewer sees. */
-function look(): boolean {
-  const told = telling.peek();
-  const station = told && nextStation(told);
+/** Checks the events up to the live position, which all nodes have reported by now. Returns true if polling can stop. */
+function checkStep(): boolean {
+  const progress = telling.peek();
+  const step = progress && nextStation(progress);
   const nowUs = playback.live(now());
   const moment = moments.at(nowUs);
-  if (told === undefined || station === undefined || moment === undefined) return true;
-  const seen: Seen = { cast: told.cast, now: moment.state, nowUs, told: events.between(told.sinceUs, nowUs), nameOf };
-  const reached = station.reached(seen);
-  if (reached !== undefined) arrive(told, reached, reached.atUs === nowUs);
+  if (progress === undefined || step === undefined || moment === undefined) return true;
+  const context: Seen = { cast: progress.cast, now: moment.state, nowUs, told: events.between(progress.sinceUs, nowUs), nameOf };
+  const reached = step.reached(context);
+  if (reached !== undefined) completeStep(progress, reached, reached.atUs === nowUs);
   return reached !== undefined;
 }
 
-/** What is as it is now needs not be shown again. */
-function arrive(told: Telling, reached: Reached, isNow: boolean): void {
-  clearInterval(waiting);
-  const fromUs = Math.max(told.reached.at(-1)?.atUs ?? 0, told.sinceUs);
-  show({ ...told, reached: [...told.reached, { ...reached, fromUs }] }, told.reached.length, isNow);
+/** Records a step's result. `isNow` means that the result is the current state, which needs no replay. */
+function completeStep(progress: Telling, reached: Reached, isNow: boolean): void {
+  clearInterval(pollTimer);
+  const fromUs = Math.max(progress.reached.at(-1)?.atUs ?? 0, progress.sinceUs);
+  showStep({ ...progress, reached: [...progress.reached, { ...reached, fromUs }] }, progress.reached.length, isNow);
 }
 
-/** Shows how it came to a station; where that took long, a viewer who was there has seen it. */
-function show(told: Telling, at: number, isNow = false): void {
-  telling.value = { ...told, at, phase: 'seen' };
-  const { atUs: toUs = 0, fromUs = 0 } = told.reached[at] ?? {};
-  const took = toUs - fromUs;
-  if (isNow || (took > brief && playback.motion.peek() === 'live')) return;
-  if (took <= 0 || took > brief || prefersStillness()) playback.seek(toUs);
-  else playback.play(fromUs, Math.min(1, took / shown), now(), toUs, 'still');
+/** Replays the events that led to a step's result. A slow step is not replayed in live mode, because the user has just watched it. */
+function showStep(progress: Telling, at: number, isNow = false): void {
+  telling.value = { ...progress, at, phase: 'seen' };
+  const { atUs: toUs = 0, fromUs = 0 } = progress.reached[at] ?? {};
+  const elapsedUs = toUs - fromUs;
+  if (isNow || (elapsedUs > maxReplayedUs && playback.motion.peek() === 'live')) return;
+  if (elapsedUs <= 0 || elapsedUs > maxReplayedUs || prefersStillness()) playback.seek(toUs);
+  else playback.play(fromUs, Math.min(1, elapsedUs / replayDurationUs), now(), toUs, 'still');
 }
 
-/** The address names the story, from the start or when it is changed by hand. */
+/** Starts or stops the story named in the URL, on load and whenever the URL changes. */
 effect(() => {
-  const told = stories.find(({ name }) => name === named.value);
-  if (told === undefined) {
-    clearInterval(waiting);
+  const story = stories.find(({ name }) => name === named.value);
+  if (story === undefined) {
+    clearInterval(pollTimer);
     telling.value = undefined;
-  } else if (telling.peek()?.story !== told && store.shown.value !== undefined) begin(told);
+  } else if (telling.peek()?.story !== story && store.shown.value !== undefined) begin(story);
 });

@@ -1,14 +1,14 @@
-/** Which story is told, and how far it has come. The stories, and whatever tells them, are fetched once the page is there. */
+/** The progress of the running story. This file is separate from the stories and their player, which are loaded after the first render. */
 import { signal } from '@preact/signals';
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import type { Question } from '../analysis/questions.ts';
 import type { Cast, Reached, Story } from './story.ts';
 
-/** What somebody said beforehand. */
+/** The user's answer to a question, given before the step runs. */
 export interface Guess {
   readonly question: Question;
   readonly said: string;
-  /** How the cluster was then, and when. */
+  /** The snapshot at the time of the prediction, and that time. */
   readonly since: StateView;
   readonly sinceUs: number;
 }
@@ -16,12 +16,12 @@ export interface Guess {
 export interface Telling {
   readonly story: Story;
   readonly cast: Cast;
-  /** What was seen at each station so far, and the one that is shown. */
+  /** The results of the steps so far. `at` is the index of the displayed one. */
   readonly reached: readonly (Reached & { readonly fromUs: number })[];
   readonly at: number;
-  /** Whether that is shown, or the next station asks something, or is waited for. */
+  /** `seen`: a result is displayed. `asks`: the next step's question is displayed. `awaited`: the story waits for the next result. */
   readonly phase: 'seen' | 'asks' | 'awaited';
-  /** The instant at which something was last done for it. */
+  /** The time at which the story last sent commands. */
   readonly sinceUs: number;
   readonly guess?: Guess | undefined;
 }

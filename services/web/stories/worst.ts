@@ -1,6 +1,6 @@
 /**
- * The worst case of the election that runs, on a ring that ascends by id: who has to call for it, and what it costs in closed form. What it did
- * cost is counted.
+ * A story that runs the worst case of the current election algorithm, and compares the measured message count with the formula. The worst cases
+ * assume a ring in ascending order of id.
  */
 
 import { leadsOn, named } from '../analysis/questions.ts';
@@ -9,11 +9,11 @@ import { algorithm } from '../text/algorithms.ts';
 import { allowed, span } from '../text/format.ts';
 import { at, type Cast, type Story } from './story.ts';
 
-function callers({ setup, lowest, second, members }: Cast): readonly string[] {
+function initiatorsOf({ setup, lowest, second, members }: Cast): readonly string[] {
   const calls = algorithm(setup.election)?.worst?.calls;
   return calls === 'all' ? members : [calls === 'second' ? second : lowest];
 }
-const limit = ({ setup, members }: Cast): string => {
+const formatWorstCase = ({ setup, members }: Cast): string => {
   const worst = algorithm(setup.election)?.worst;
   return `${worst?.form} = ${worst?.messages[members.length - 1]} messages`;
 };
@@ -26,29 +26,29 @@ export const worstCase: Story = {
   stations: [
     {
       ahead: (cast) =>
-        `${callers(cast).length === 1 ? `${callers(cast)}${callers(cast)[0] === cast.lowest ? ', the lowest,' : ''} calls` : 'All call at once'} for an election: at most ${limit(cast)}.`,
+        `${initiatorsOf(cast).length === 1 ? `${initiatorsOf(cast)}${initiatorsOf(cast)[0] === cast.lowest ? ', the lowest id,' : ''} starts` : 'All members start'} an election: at most ${formatWorstCase(cast)}.`,
       question: named('How many messages?'),
-      deeds: (cast) => callers(cast).map(elect),
-      reached: (seen) =>
-        leadsOn(seen.cast.setup)
+      deeds: (cast) => initiatorsOf(cast).map(elect),
+      reached: (context) =>
+        leadsOn(context.cast.setup)
           ? at(
-              seen.told.find(({ kind }) => kind === 'election.started'),
-              (e) => `${seen.nameOf(e.node)} stands, although ${seen.cast.leader} leads.`,
+              context.told.find(({ kind }) => kind === 'election.started'),
+              (e) => `${context.nameOf(e.node)} becomes a candidate, although ${context.cast.leader} is the leader.`,
             )
           : at(
-              seen.told.find(({ kind, leader, node }) => kind === 'election.elected' && leader === node),
-              (e) => `${seen.nameOf(e.node)} wins.`,
+              context.told.find(({ kind, leader, node }) => kind === 'election.elected' && leader === node),
+              (e) => `${context.nameOf(e.node)} wins.`,
             ),
     },
     {
       ahead: () => 'All messages are counted.',
-      reached({ now, told, cast, nowUs }) {
+      reached({ now, told: events, cast, nowUs }) {
         const { last } = now.elections;
-        const began = told.find(({ kind }) => kind === 'election.started')?.trueUs;
-        if (last === null || began === undefined || last.beganUs + last.durationUs < began) return undefined;
+        const startedUs = events.find(({ kind }) => kind === 'election.started')?.trueUs;
+        if (last === null || startedUs === undefined || last.beganUs + last.durationUs < startedUs) return undefined;
         return {
           atUs: nowUs,
-          says: `${last.delivered} messages arrived within ${span(last.durationUs)}. At worst there are ${limit(cast)}; of this one theory says ${allowed(last.expected)}.`,
+          says: `${last.delivered} messages arrived within ${span(last.durationUs)}. The worst case is ${formatWorstCase(cast)}. For this election, theory predicts ${allowed(last.expected)}.`,
         };
       },
     },

@@ -1,4 +1,4 @@
-/** How messages are told apart where there is no room for their names: by the colour of their family, and a shape for what they are. */
+/** Distinguishes messages without labels: the colour shows the protocol family, and the shape shows the purpose. */
 import type { Purpose } from '../../../shared/model/descriptor.ts';
 import { purposeOf, senderOf } from '../text/algorithms.ts';
 
@@ -6,7 +6,7 @@ export const families = ['clock', 'election', 'lock', 'ledger'] as const;
 export type Family = (typeof families)[number];
 export type Shape = 'request' | 'answer' | 'order' | 'token';
 
-/** What is none of these answers something. */
+/** Any other purpose is drawn as an answer. */
 const shapes: Readonly<Partial<Record<Purpose, Shape>>> = {
   request: 'request',
   renewal: 'request',

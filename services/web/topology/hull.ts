@@ -1,23 +1,23 @@
-/** The smallest polygon around some points that has no dent (A. Andrew 1979, Information Processing Letters 9(5):216-219). */
+/** The convex hull of a set of points, by the monotone chain algorithm (A. Andrew 1979, Information Processing Letters 9(5):216-219). */
 import type { Point } from './layout.ts';
 
-const turn = (a: Point, b: Point, c: Point): number => (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
+const crossProduct = (a: Point, b: Point, c: Point): number => (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
 
 export function hullOf(points: readonly Point[]): readonly Point[] {
   if (points.length < 3) return points;
   const sorted = points.toSorted((a, b) => a.x - b.x || a.y - b.y);
-  const half = (side: readonly Point[]): readonly Point[] => {
-    const found: Point[] = [];
+  const halfHull = (side: readonly Point[]): readonly Point[] => {
+    const chain: Point[] = [];
     for (const point of side) {
-      while (found.length > 1 && turn(found.at(-2) as Point, found.at(-1) as Point, point) <= 0) found.pop();
-      found.push(point);
+      while (chain.length > 1 && crossProduct(chain.at(-2) as Point, chain.at(-1) as Point, point) <= 0) chain.pop();
+      chain.push(point);
     }
-    return found.slice(0, -1);
+    return chain.slice(0, -1);
   };
-  return [...half(sorted), ...half(sorted.toReversed())];
+  return [...halfHull(sorted), ...halfHull(sorted.toReversed())];
 }
 
-/** As an outline; drawn with a thick and round stroke it surrounds its points, also where these are two or one. */
+/** Returns the hull as an SVG path. With a thick, round stroke it surrounds the points, even if there are only one or two. */
 export const outline = (points: readonly Point[]): string =>
   points.length === 0
     ? ''

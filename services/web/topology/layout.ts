@@ -1,9 +1,9 @@
 /**
- * Where each node stands on the stage. It depends on the cluster and on the size of the stage alone, so that nodes never move: members
- * on an ellipse by id, clockwise from the top, the ledger in the middle, devices in the corners beneath.
+ * Positions the nodes of the topology. The layout depends only on the cluster and the available size, so nodes never move. Members are on an ellipse,
+ * clockwise from the top in order of id. The ledger is in the centre, and devices are in the bottom corners.
  *
- * Where they are few, what passes between two nodes passes through the face of no third, which may be cut off from both: devices stand
- * on either side of the uppermost member, and the ledger beside the middle if members face each other across it.
+ * In a small cluster, no link passes through a third node, which could be partitioned from both ends. Devices are then on either side of the top
+ * member, and the ledger moves off centre if two members are opposite each other.
  */
 import type { Role } from '../../console/protocol/live-frames.ts';
 import { fromSegment } from '../spacetime/hit.ts';
@@ -14,104 +14,109 @@ export interface Placeable {
   readonly role: Role;
 }
 
-/** In pixels from the stage's upper left corner. */
+/** In pixels from the top left corner of the topology. */
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
 export interface Layout {
-  /** Of a node's face. */
+  /** The radius of a node's clock face. */
   readonly radius: number;
   readonly places: ReadonlyMap<number, Point>;
 }
 
-/** Beneath a face there is room for a name and a word, two lines of text, and above it for a crown. */
-const lines = 2.6;
-const crown = 16;
-/** Half of what stands there is mostly no wider than so many letters are high. */
-const word = 2.5;
-const smallest = 16;
-/** More members leave each other no free way, unless their faces are too small to be read. */
-const fewMembers = 6;
-const fewDevices = 2;
-/** How much of its face the ledger fills. */
-const book = 0.9;
+/** The space below a face for its name and status, in font heights. The space above it for the crown is in pixels. */
+const labelLines = 2.6;
+const crownHeight = 16;
+/** The typical half width of a label, in font heights. */
+const labelHalfWidth = 2.5;
+const minRadius = 16;
+/** With more members, links cannot avoid other faces unless the faces are too small to read. */
+const maxSmallMembers = 6;
+const maxSmallDevices = 2;
+/** The size of the ledger's icon relative to a face. */
+const ledgerScale = 0.9;
 
-/** As large as there is room for. `text` is the height of a letter in pixels. */
-export function arrange(cluster: readonly Placeable[], width: number, height: number, text = 14): Layout {
-  const label = Math.round(lines * text) + 2;
-  let radius = Math.max(smallest, Math.round(Math.min(64, height * 0.108, width * 0.064)));
-  let places = placed(cluster, width, height, radius, label);
-  const isFree = areFew(cluster);
-  const half = isFree ? 0 : word * text;
-  while (radius > smallest && (isCrowded([...places.values()], radius, label, half) || (isFree && isCrossed(cluster, places, radius)))) {
+/** Returns the layout with the largest faces that fit. `fontSize` is in pixels. */
+export function arrange(cluster: readonly Placeable[], width: number, height: number, fontSize = 14): Layout {
+  const labelHeight = Math.round(labelLines * fontSize) + 2;
+  let radius = Math.max(minRadius, Math.round(Math.min(64, height * 0.108, width * 0.064)));
+  let positions = placeNodes(cluster, width, height, radius, labelHeight);
+  const isSmall = isSmallCluster(cluster);
+  const halfWidth = isSmall ? 0 : labelHalfWidth * fontSize;
+  while (
+    radius > minRadius &&
+    (isCrowded([...positions.values()], radius, labelHeight, halfWidth) || (isSmall && hasBlockedLink(cluster, positions, radius)))
+  ) {
     radius -= 1;
-    places = placed(cluster, width, height, radius, label);
+    positions = placeNodes(cluster, width, height, radius, labelHeight);
   }
-  return { radius, places };
+  return { radius, places: positions };
 }
 
-/** Whether a face would cover what is written beneath another, which reaches so far, `half`, to both sides. */
-const isCrowded = (all: readonly Point[], radius: number, label: number, half: number): boolean =>
-  all.some((upper) => all.some(({ x, y }) => y > upper.y + radius && Math.abs(x - upper.x) < radius + half && y - upper.y < 2 * radius + label));
+/** Whether a face would cover the label of another node. A label extends `halfWidth` to each side. */
+const isCrowded = (all: readonly Point[], radius: number, labelHeight: number, halfWidth: number): boolean =>
+  all.some((upper) =>
+    all.some(({ x, y }) => y > upper.y + radius && Math.abs(x - upper.x) < radius + halfWidth && y - upper.y < 2 * radius + labelHeight),
+  );
 
-const areFew = (cluster: readonly Placeable[]): boolean =>
-  cluster.filter(({ role }) => role === 'member').length <= fewMembers && cluster.filter(({ role }) => role === 'device').length <= fewDevices;
+const isSmallCluster = (cluster: readonly Placeable[]): boolean =>
+  cluster.filter(({ role }) => role === 'member').length <= maxSmallMembers &&
+  cluster.filter(({ role }) => role === 'device').length <= maxSmallDevices;
 
-/** Whether the way between a member and any other leads through the face of a third. */
-function isCrossed(cluster: readonly Placeable[], places: ReadonlyMap<number, Point>, radius: number): boolean {
-  const faces = cluster.map(({ id, role }) => ({ id, role, ...(places.get(id) as Point) }));
+/** Whether a link from a member to any other node passes through the face of a third node. */
+function hasBlockedLink(cluster: readonly Placeable[], positions: ReadonlyMap<number, Point>, radius: number): boolean {
+  const faces = cluster.map(({ id, role }) => ({ id, role, ...(positions.get(id) as Point) }));
   return faces.some(
     (a) =>
       a.role === 'member' &&
       faces.some((b) =>
         faces.some(({ id, role, x, y }) => {
-          const size = role === 'ledger' ? radius * book : radius;
+          const size = role === 'ledger' ? radius * ledgerScale : radius;
           return id !== a.id && id !== b.id && fromSegment([a.x, a.y], [b.x, b.y], x, y) < size;
         }),
       ),
   );
 }
 
-/** `label` is the height of what is written beneath a face. */
-function placed(cluster: readonly Placeable[], width: number, height: number, radius: number, label: number): ReadonlyMap<number, Point> {
+function placeNodes(cluster: readonly Placeable[], width: number, height: number, radius: number, labelHeight: number): ReadonlyMap<number, Point> {
   const members = cluster.filter(({ role }) => role === 'member').toSorted((a, b) => a.id - b.id);
   const devices = cluster.filter(({ role }) => role === 'device').toSorted((a, b) => a.id - b.id);
-  const top = radius + crown + 6;
-  const bottom = height - radius - label - 4;
+  const top = radius + crownHeight + 6;
+  const bottom = height - radius - labelHeight - 4;
 
-  const isFree = areFew(cluster);
-  // On a flat ellipse equal angles crowd those at its sides, where names stand beneath each other.
-  const flat = isFree ? 0 : Math.max(0, (width - height) / (width + height) / 2);
-  const angles = members.map((_, i) => (2 * Math.PI * i) / members.length).map((angle) => angle - flat * Math.sin(2 * angle));
+  const isSmall = isSmallCluster(cluster);
+  // On a flat ellipse, equal angles would crowd the nodes at the sides, where labels are above one another.
+  const flatness = isSmall ? 0 : Math.max(0, (width - height) / (width + height) / 2);
+  const angles = members.map((_, i) => (2 * Math.PI * i) / members.length).map((angle) => angle - flatness * Math.sin(2 * angle));
   const lowest = Math.max(0, ...angles.map((angle) => -Math.cos(angle)));
-  const tall = (bottom - top) / (1 + lowest);
-  const middle: Point = { x: width / 2, y: top + tall };
-  const fromSide = Math.max(radius + 14, width * 0.08);
-  /** Beside the lowest members there must be room for a device. */
-  const beside = devices.length === 0 || isFree ? width : width / 2 - fromSide - 2 * radius - 12;
-  const sides = angles.flatMap((angle) => (tall * (lowest + Math.cos(angle)) < 2 * radius + label ? [Math.abs(Math.sin(angle))] : []));
-  const wide = Math.min(width * 0.36, width / 2 - radius - 12, ...sides.map((side) => beside / Math.max(side, 1e-9)));
+  const radiusY = (bottom - top) / (1 + lowest);
+  const centre: Point = { x: width / 2, y: top + radiusY };
+  const sideMargin = Math.max(radius + 14, width * 0.08);
+  /** Leave space for a device next to the lowest members. */
+  const maxOffsetX = devices.length === 0 || isSmall ? width : width / 2 - sideMargin - 2 * radius - 12;
+  const sides = angles.flatMap((angle) => (radiusY * (lowest + Math.cos(angle)) < 2 * radius + labelHeight ? [Math.abs(Math.sin(angle))] : []));
+  const radiusX = Math.min(width * 0.36, width / 2 - radius - 12, ...sides.map((side) => maxOffsetX / Math.max(side, 1e-9)));
 
-  const places = new Map<number, Point>();
+  const positions = new Map<number, Point>();
   for (const [i, { id }] of members.entries()) {
     const angle = angles[i] ?? 0;
-    places.set(id, { x: middle.x + wide * Math.sin(angle), y: middle.y - tall * Math.cos(angle) });
+    positions.set(id, { x: centre.x + radiusX * Math.sin(angle), y: centre.y - radiusY * Math.cos(angle) });
   }
   for (const [i, { id }] of devices.entries()) {
-    const x = isFree ? middle.x - wide / 2 : fromSide;
-    const y = isFree ? top + tall * 0.06 : bottom - Math.floor(i / 2) * (2 * radius + label + 8);
-    places.set(id, { x: i % 2 === 0 ? x : width - x, y });
+    const x = isSmall ? centre.x - radiusX / 2 : sideMargin;
+    const y = isSmall ? top + radiusY * 0.06 : bottom - Math.floor(i / 2) * (2 * radius + labelHeight + 8);
+    positions.set(id, { x: i % 2 === 0 ? x : width - x, y });
   }
-  // What devices send to members passes a little above the middle.
-  const [right, down] = isFree && members.length % 2 === 0 ? [0.6, 0.9] : [0, isFree && devices.length > 0 ? 0.14 : 0];
-  const ledger: Point = { x: middle.x + wide * right, y: Math.min(bottom, middle.y + tall * down) };
-  for (const { id, role } of cluster) if (role === 'ledger') places.set(id, ledger);
-  return places;
+  // Links from devices to members pass slightly above the centre.
+  const [right, down] = isSmall && members.length % 2 === 0 ? [0.6, 0.9] : [0, isSmall && devices.length > 0 ? 0.14 : 0];
+  const ledger: Point = { x: centre.x + radiusX * right, y: Math.min(bottom, centre.y + radiusY * down) };
+  for (const { id, role } of cluster) if (role === 'ledger') positions.set(id, ledger);
+  return positions;
 }
 
-/** The straight way from one node to another, from rim to rim. */
+/** Returns the segment between two nodes, from the edge of one face to the edge of the other. */
 export function between(from: Point, to: Point, radius: number): readonly [Point, Point] {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy) || 1;
@@ -122,5 +127,8 @@ export function between(from: Point, to: Point, radius: number): readonly [Point
   ];
 }
 
-/** A part of the way from one point to another. */
-export const along = (from: Point, to: Point, part: number): Point => ({ x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part });
+/** Returns the point at `fraction` of the distance between two points. */
+export const along = (from: Point, to: Point, fraction: number): Point => ({
+  x: from.x + (to.x - from.x) * fraction,
+  y: from.y + (to.y - from.y) * fraction,
+});

@@ -1,4 +1,4 @@
-/** Draws messages on the stage's canvas. Where they are, and whether there are any, is decided elsewhere (`flight.ts`). */
+/** Draws messages on the topology's canvas. services/web/topology/flight.ts decides which are visible, and where. */
 
 import type { Message } from '../history/messages.ts';
 import { colour } from '../styles/colours.ts';
@@ -11,29 +11,29 @@ export interface Drawn {
   readonly flight: Flight;
 }
 
-/** More than this many at once tell nobody anything. */
+/** More messages than this at once are unreadable. */
 export const most = 150;
-/** The names of so few can be read while they move. */
-const fewest = 6;
-/** How far the middle of a name is from a face, in pixels. */
-const nameFromRim = 56;
-/** What is written beneath a face. */
+/** Up to this many moving messages get labels at any speed. */
+const maxLabelledMessages = 6;
+/** The minimum distance from the centre of a message label to a face, in pixels. */
+const labelClearance = 56;
+/** The size of the label below a face. */
 const caption = { width: 84, height: 34 } as const;
 
-/** Where something is written already, by its middle. */
-interface Taken extends Point {
+/** An occupied rectangle, given by its centre and size. */
+interface OccupiedRect extends Point {
   readonly width: number;
   readonly height: number;
 }
 
-/** Faces, and what stands beneath them. */
-const written = ({ places, radius }: Layout): Taken[] =>
+/** Returns the rectangles that the faces and their labels occupy. */
+const nodeRects = ({ places, radius }: Layout): OccupiedRect[] =>
   [...places.values()].flatMap(({ x, y }) => [
     { x, y, width: 2 * radius, height: 2 * radius },
     { x, y: y + radius + caption.height / 2, ...caption },
   ]);
 
-/** The way of a message from rim to rim, and where on it it is drawn. */
+/** Returns a message's path between the edges of two faces, and its current position on that path. */
 export function wayOf(
   { places, radius }: Layout,
   { message, flight }: Drawn,
@@ -44,46 +44,46 @@ export function wayOf(
   return { from, to, at: along(from, to, flight.part) };
 }
 
-export function paintFlights(ctx: CanvasRenderingContext2D, layout: Layout, drawn: readonly Drawn[], isNamed: boolean): void {
+export function paintFlights(ctx: CanvasRenderingContext2D, layout: Layout, drawn: readonly Drawn[], forceLabels: boolean): void {
   const size = Math.max(4, Math.min(8, layout.radius / 6));
-  const taken = written(layout);
-  const names = isNamed || drawn.filter(({ flight }) => flight.is !== 'streak').length <= fewest;
-  for (const one of drawn) {
-    const way = wayOf(layout, one);
-    if (way === undefined) continue;
-    const { from, to, at } = way;
-    // Faces cover what is written on them.
-    const edge = Math.min(0.5, nameFromRim / Math.max(1, Math.hypot(to.x - from.x, to.y - from.y)));
-    const named = along(from, to, Math.min(1 - edge, Math.max(edge, one.flight.part)));
-    const { message, flight } = one;
+  const occupied = nodeRects(layout);
+  const hasLabels = forceLabels || drawn.filter(({ flight }) => flight.is !== 'streak').length <= maxLabelledMessages;
+  for (const item of drawn) {
+    const path = wayOf(layout, item);
+    if (path === undefined) continue;
+    const { from, to, at } = path;
+    // Keep the label away from the faces, which would cover it.
+    const edge = Math.min(0.5, labelClearance / Math.max(1, Math.hypot(to.x - from.x, to.y - from.y)));
+    const labelPosition = along(from, to, Math.min(1 - edge, Math.max(edge, item.flight.part)));
+    const { message, flight } = item;
     ctx.globalAlpha = flight.strength;
     ctx.strokeStyle = ctx.fillStyle = colour(familyOf(message.kind));
     ctx.lineWidth = 1.5;
     switch (flight.is) {
       case 'streak':
-        taper(ctx, from, to, size * 0.75);
+        drawTaperedLine(ctx, from, to, size * 0.75);
         break;
       case 'dot':
         shapes[shapeOf(message.kind)](ctx, at, size);
-        taken.push({ ...at, width: 2 * size, height: 2 * size });
-        if (names) label(ctx, message.kind, named, size, taken);
+        occupied.push({ ...at, width: 2 * size, height: 2 * size });
+        if (hasLabels) drawLabel(ctx, message.kind, labelPosition, size, occupied);
         break;
       case 'flying':
-        dashed(ctx, from, at);
-        ring(ctx, at, size);
+        drawDashedLine(ctx, from, at);
+        drawRing(ctx, at, size);
         break;
       default:
-        dashed(ctx, from, at);
-        if (flight.is === 'unanswered') ring(ctx, at, size);
-        else cross(ctx, at, size);
-        if (isNamed) label(ctx, `${message.kind} ${flight.is}`, named, size, taken);
+        drawDashedLine(ctx, from, at);
+        if (flight.is === 'unanswered') drawRing(ctx, at, size);
+        else drawCross(ctx, at, size);
+        if (forceLabels) drawLabel(ctx, `${message.kind} ${flight.is}`, labelPosition, size, occupied);
     }
   }
   ctx.globalAlpha = 1;
 }
 
-/** Thin where it was sent and thick where it arrived. */
-function taper(ctx: CanvasRenderingContext2D, from: Point, to: Point, thick: number): void {
+/** Draws a line that is thin at the sender and thick at the receiver. */
+function drawTaperedLine(ctx: CanvasRenderingContext2D, from: Point, to: Point, thick: number): void {
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
   ctx.beginPath();
   ctx.moveTo(from.x, from.y);
@@ -93,7 +93,7 @@ function taper(ctx: CanvasRenderingContext2D, from: Point, to: Point, thick: num
 
 type Draw = (ctx: CanvasRenderingContext2D, at: Point, size: number) => void;
 
-function polygon(ctx: CanvasRenderingContext2D, at: Point, corners: number, radiusOf: (i: number) => number): void {
+function tracePolygon(ctx: CanvasRenderingContext2D, at: Point, corners: number, radiusOf: (i: number) => number): void {
   ctx.beginPath();
   for (let i = 0; i < corners; i += 1) {
     const angle = (2 * Math.PI * i) / corners;
@@ -102,14 +102,14 @@ function polygon(ctx: CanvasRenderingContext2D, at: Point, corners: number, radi
   ctx.closePath();
 }
 
-const ring: Draw = (ctx, { x, y }, size) => {
+const drawRing: Draw = (ctx, { x, y }, size) => {
   ctx.beginPath();
   ctx.arc(x, y, size * 0.85, 0, 2 * Math.PI);
   ctx.lineWidth = 2.5;
   ctx.stroke();
 };
 
-const cross: Draw = (ctx, { x, y }, size) => {
+const drawCross: Draw = (ctx, { x, y }, size) => {
   ctx.lineWidth = 2.5;
   ctx.beginPath();
   ctx.moveTo(x - size, y - size);
@@ -125,18 +125,18 @@ const shapes: Readonly<Record<Shape, Draw>> = {
     ctx.arc(x, y, size, 0, 2 * Math.PI);
     ctx.fill();
   },
-  answer: ring,
+  answer: drawRing,
   order: (ctx, at, size) => {
-    polygon(ctx, at, 4, () => size * 1.35);
+    tracePolygon(ctx, at, 4, () => size * 1.35);
     ctx.fill();
   },
   token: (ctx, at, size) => {
-    polygon(ctx, at, 10, (i) => (i % 2 === 0 ? size * 1.7 : size * 0.75));
+    tracePolygon(ctx, at, 10, (i) => (i % 2 === 0 ? size * 1.7 : size * 0.75));
     ctx.fill();
   },
 };
 
-function dashed(ctx: CanvasRenderingContext2D, from: Point, to: Point): void {
+function drawDashedLine(ctx: CanvasRenderingContext2D, from: Point, to: Point): void {
   ctx.setLineDash([4, 4]);
   ctx.beginPath();
   ctx.moveTo(from.x, from.y);
@@ -145,20 +145,20 @@ function dashed(ctx: CanvasRenderingContext2D, from: Point, to: Point): void {
   ctx.setLineDash([]);
 }
 
-/** Above its place, or beneath it where something is written there already; left out where there is no room at all. */
-function label(ctx: CanvasRenderingContext2D, text: string, { x, y }: Point, size: number, taken: Taken[]): void {
+/** Draws a label above the point, or below it if that space is occupied. Draws nothing if there is no free space. */
+function drawLabel(ctx: CanvasRenderingContext2D, text: string, { x, y }: Point, size: number, occupied: OccupiedRect[]): void {
   const height = Math.max(11, size * 2);
   ctx.font = `${height}px system-ui, sans-serif`;
   const { width } = ctx.measureText(text);
   const isFree = (at: Point): boolean =>
-    taken.every((other) => Math.abs(other.x - at.x) * 2 >= other.width + width || Math.abs(other.y - at.y) * 2 >= other.height + height);
-  const place = [-1, 1, -2, 2].map((side) => ({ x, y: y + side * (size + height * 0.75) })).find(isFree);
-  if (place === undefined) return;
-  taken.push({ ...place, width, height });
+    occupied.every((other) => Math.abs(other.x - at.x) * 2 >= other.width + width || Math.abs(other.y - at.y) * 2 >= other.height + height);
+  const position = [-1, 1, -2, 2].map((side) => ({ x, y: y + side * (size + height * 0.75) })).find(isFree);
+  if (position === undefined) return;
+  occupied.push({ ...position, width, height });
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   ctx.lineWidth = 4;
   ctx.strokeStyle = colour('ground');
-  ctx.strokeText(text, place.x, place.y);
-  ctx.fillText(text, place.x, place.y);
+  ctx.strokeText(text, position.x, position.y);
+  ctx.fillText(text, position.x, position.y);
 }

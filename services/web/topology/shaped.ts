@@ -1,4 +1,4 @@
-/** Which links are cut, and which are made slow, lossy or otherwise worse, by what is in force. */
+/** Finds the links that the active faults cut or degrade (with delay, loss and so on). */
 import type { FaultView } from '../../console/protocol/live-frames.ts';
 import type { Placeable } from './layout.ts';
 import type { Pair } from './structure.ts';
@@ -6,21 +6,22 @@ import type { Pair } from './structure.ts';
 export interface ShapedLink {
   readonly pair: Pair;
   readonly is: 'cut' | 'worse';
-  /** `delay constant:50ms`; nothing for a cut, which is drawn. */
+  /** The label, such as `delay constant:50ms`. It is empty for a cut, which has a symbol instead. */
   readonly text: string;
 }
 
-const worse: ReadonlySet<string> = new Set(['delay', 'lose', 'burst', 'duplicate', 'reorder', 'corrupt', 'hold']);
+const degradingCommands: ReadonlySet<string> = new Set(['delay', 'lose', 'burst', 'duplicate', 'reorder', 'corrupt', 'hold']);
 
-/** The ends of a deed as it is written: `kmc,mit/sols`, `kmc:mit`, `all`. */
-const sidesOf = (where: unknown): readonly (readonly string[])[] =>
-  String(where)
+/** Parses the link argument of a fault, such as `kmc,mit/sols`, `kmc:mit` or `all`. */
+const sidesOf = (link: unknown): readonly (readonly string[])[] =>
+  String(link)
     .split(/[/>:]/)
     .map((side) => side.split(','));
 
-const isEnd = (side: readonly string[] | undefined, name: string): boolean => side === undefined || side.includes('all') || side.includes(name);
+const includesNode = (side: readonly string[] | undefined, name: string): boolean =>
+  side === undefined || side.includes('all') || side.includes(name);
 
-/** Of each link between two of `nodes` the worst that is done to it, in either direction. */
+/** Returns the most severe fault, in either direction, of each link between two of `nodes`. */
 export function shapedLinks(faults: readonly Pick<FaultView, 'verb' | 'args'>[], nodes: readonly Placeable[]): readonly ShapedLink[] {
   return nodes.flatMap((a, i) =>
     nodes.slice(i + 1).flatMap((b): readonly ShapedLink[] => {
@@ -29,12 +30,12 @@ export function shapedLinks(faults: readonly Pick<FaultView, 'verb' | 'args'>[],
       for (const { verb, args } of faults) {
         const sides = sidesOf(args[0]);
         if (verb === 'partition') {
-          const of = ({ name }: Placeable): number => sides.findIndex((side) => side.includes(name));
-          if (of(a) !== -1 && of(b) !== -1 && of(a) !== of(b)) return [{ pair, is: 'cut', text: '' }];
+          const sideIndexOf = ({ name }: Placeable): number => sides.findIndex((side) => side.includes(name));
+          if (sideIndexOf(a) !== -1 && sideIndexOf(b) !== -1 && sideIndexOf(a) !== sideIndexOf(b)) return [{ pair, is: 'cut', text: '' }];
         }
         const [one, other] = sides;
-        const joins = (isEnd(one, a.name) && isEnd(other, b.name)) || (isEnd(one, b.name) && isEnd(other, a.name));
-        if (worse.has(verb) && joins) found = { pair, is: 'worse', text: [verb, ...args.slice(1)].join(' ') };
+        const isAffected = (includesNode(one, a.name) && includesNode(other, b.name)) || (includesNode(one, b.name) && includesNode(other, a.name));
+        if (degradingCommands.has(verb) && isAffected) found = { pair, is: 'worse', text: [verb, ...args.slice(1)].join(' ') };
       }
       return found === undefined ? [] : [found];
     }),

@@ -1,6 +1,6 @@
 /**
- * Two runs beside each other, one thing apart, under one playhead. The other one is this very page again, in a frame: it has a cluster of its
- * own, shows its stage alone, and is told where the playhead is.
+ * Compares two runs that differ in one setting, side by side, with one playhead. The second run is another copy of the web UI in an iframe. That copy
+ * simulates its own cluster, shows only its topology, and receives the playhead position by `postMessage`.
  */
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
@@ -13,20 +13,20 @@ import { beside, experiment, outcome } from '../../simulation/source.ts';
 import { store } from '../../state/model.ts';
 import { Seen } from './seen.tsx';
 
-/** What can be other, and what it is then. */
-const knobs: Readonly<Record<string, Experiment['instead'] & object>> = {
-  'votes before leading': { election: 'bully', mode: 'safe' },
+/** The settings that the second run can override, by menu label. */
+const variants: Readonly<Record<string, Experiment['instead'] & object>> = {
+  'Bully with majority votes': { election: 'bully', mode: 'safe' },
   'a ring election': { election: 'ring', mode: 'classic' },
   'Cristian instead of Berkeley': { clock: 'cristian' },
   'Ricart and Agrawala’s lock': { mutex: 'ricart-agrawala' },
-  'one token on a ring': { mutex: 'token-ring' },
+  'a token ring lock': { mutex: 'token-ring' },
   'no fencing': { fencing: false },
 };
 
-const names = signal<readonly [string, string]>(['', '']);
-/** Shows another run beside this one, and what each of them is called. */
-export function compare(other: Experiment, called: readonly [string, string]): void {
-  names.value = called;
+const captions = signal<readonly [string, string]>(['', '']);
+/** Shows `other` next to the current run. `labels` are the captions of the two runs. */
+export function compare(other: Experiment, labels: readonly [string, string]): void {
+  captions.value = labels;
   beside.value = other;
 }
 
@@ -36,29 +36,29 @@ export const Knobs = () => (
     <select
       value=""
       onChange={({ currentTarget: { value } }) => {
-        const now = experiment.peek();
-        if (value === 'nothing') compare({ ...now, edits: [] }, ['as it is', 'nothing done']);
-        else compare({ ...now, instead: { ...now.instead, ...knobs[value] } }, ['as it is', value]);
+        const current = experiment.peek();
+        if (value === 'nothing') compare({ ...current, edits: [] }, ['this run', 'without your changes']);
+        else compare({ ...current, instead: { ...current.instead, ...variants[value] } }, ['this run', value]);
       }}
     >
       <option value="">…</option>
-      {Object.keys(knobs).map((name) => (
+      {Object.keys(variants).map((name) => (
         <option key={name}>{name}</option>
       ))}
-      {experiment.value.edits.length > 0 && <option value="nothing">the same, and nothing done</option>}
+      {experiment.value.edits.length > 0 && <option value="nothing">this run without your changes</option>}
     </select>
   </label>
 );
 
-/** What the frame is told, and what it tells. */
+/** The message that the parent window sends to the iframe. The iframe sends back the result of its run. */
 export interface Place {
   readonly atUs: number;
   readonly speed: number;
   readonly isStill: boolean;
 }
 const other = signal<Outcome | undefined>(undefined);
-/** The frame plays on by itself, and is put right so often. */
-const settleMs = 1_000;
+/** The iframe advances its own playhead. The parent corrects it at this interval. */
+const resyncIntervalMs = 1_000;
 
 export function Beside() {
   const frame = useRef<HTMLIFrameElement>(null);
@@ -68,25 +68,25 @@ export function Beside() {
     other.value = undefined;
     if (run === undefined) return;
     void packed(run).then((text) => {
-      // Not by its source: every change of that would be one more step back.
+      // Setting `src` instead would add an entry to the browser history on every change.
       frame.current?.contentWindow?.location.replace(`${location.pathname}?beside#run=${text}`);
     });
     const { playback } = store;
-    const tell = (): void => {
-      const place: Place = { atUs: playback.at(performance.now()), speed: playback.speed.peek(), isStill: playback.motion.peek() === 'still' };
-      frame.current?.contentWindow?.postMessage(place, location.origin);
+    const sendPlayhead = (): void => {
+      const position: Place = { atUs: playback.at(performance.now()), speed: playback.speed.peek(), isStill: playback.motion.peek() === 'still' };
+      frame.current?.contentWindow?.postMessage(position, location.origin);
     };
-    const hear = ({ source, data }: MessageEvent<Outcome>): void => {
+    const handleMessage = ({ source, data }: MessageEvent<Outcome>): void => {
       if (source !== frame.current?.contentWindow) return;
       other.value = data;
-      tell();
+      sendPlayhead();
     };
-    addEventListener('message', hear);
-    const settling = setInterval(tell, settleMs);
-    const stop = playback.moved.subscribe(tell);
+    addEventListener('message', handleMessage);
+    const resyncTimer = setInterval(sendPlayhead, resyncIntervalMs);
+    const stop = playback.moved.subscribe(sendPlayhead);
     return () => {
-      removeEventListener('message', hear);
-      clearInterval(settling);
+      removeEventListener('message', handleMessage);
+      clearInterval(resyncTimer);
       stop();
     };
   }, [run]);
@@ -94,12 +94,12 @@ export function Beside() {
   return (
     <div class="compared">
       <figure>
-        <figcaption>{names.value[0]}</figcaption>
+        <figcaption>{captions.value[0]}</figcaption>
         <Seen />
       </figure>
       <figure>
-        <figcaption>{names.value[1]}</figcaption>
-        <iframe ref={frame} title={`The other run: ${names.value[1]}`} />
+        <figcaption>{captions.value[1]}</figcaption>
+        <iframe ref={frame} title={`The other run: ${captions.value[1]}`} />
       </figure>
     </div>
   );
@@ -111,16 +111,16 @@ export function Compared() {
     one === undefined || two === undefined
       ? []
       : rowsOf([
-          [names.value[0], one.figures],
-          [names.value[1], two.figures],
+          [captions.value[0], one.figures],
+          [captions.value[1], two.figures],
         ]);
-  const [titles = [], ...told] = rows;
-  // What is to be seen stands first: verdicts that differ, then numbers.
-  const place = ([, a = '', b = '']: readonly string[]): number => (a === b ? 2 : /[a-z]/.test(a + b) ? 0 : 1);
+  const [titles = [], ...bodyRows] = rows;
+  // Sort the interesting rows first: different verdicts, then different numbers, then equal values.
+  const rank = ([, a = '', b = '']: readonly string[]): number => (a === b ? 2 : /[a-z]/.test(a + b) ? 0 : 1);
   return (
-    <section class="panel comparison" aria-label="Compared" tabIndex={0} ref={useFocus()}>
+    <section class="panel comparison" aria-label="Comparison" tabIndex={0} ref={useFocus()}>
       <p>
-        The same seed and the same faults; what they come to differs from the first other message on.{' '}
+        Both runs have the same seed and faults. They diverge at the first message that differs.{' '}
         <button
           type="button"
           onClick={() => {
@@ -141,11 +141,11 @@ export function Compared() {
           </tr>
         </thead>
         <tbody>
-          {told
-            .toSorted((one, other) => place(one) - place(other))
-            .map(([what = '', a, b]) => (
-              <tr key={what} class={a === b ? 'soft' : ''}>
-                <th scope="row">{what}</th>
+          {bodyRows
+            .toSorted((one, other) => rank(one) - rank(other))
+            .map(([rowTitle = '', a, b]) => (
+              <tr key={rowTitle} class={a === b ? 'soft' : ''}>
+                <th scope="row">{rowTitle}</th>
                 <td>{a}</td>
                 <td>{b}</td>
               </tr>

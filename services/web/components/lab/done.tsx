@@ -1,4 +1,4 @@
-/** What the viewer did to the run, line by line, and the way back. */
+/** Lists the user's changes to the simulated run. Each change can be undone. */
 import { useFocus } from '../../input/focus.ts';
 import { recording } from '../../playback/reach.ts';
 import { experiment, undo, without } from '../../simulation/source.ts';
@@ -6,23 +6,23 @@ import { experiment, undo, without } from '../../simulation/source.ts';
 export function Done() {
   const { edits } = experiment.value;
   const host = useFocus(edits);
-  if (recording.value !== undefined) return <p class="soft">This was recorded: it can be looked at, and nothing can be done to it.</p>;
+  if (recording.value !== undefined) return <p class="soft">This is a recording. You can view it, but not change it.</p>;
   return (
-    <section aria-label="What was done" ref={host}>
+    <section aria-label="Your changes" ref={host}>
       <h3>
-        What was done
+        Your changes
         {edits.length > 0 && (
           <button type="button" onClick={undo}>
             Undo
           </button>
         )}
       </h3>
-      {edits.length === 0 && <p class="soft">Nothing yet. Kill a node, draw a line between some, or click a message and drop it.</p>}
+      {edits.length === 0 && <p class="soft">None yet. Kill a node, drag a line between nodes, or click a message and drop it.</p>}
       <ol>
         {edits.map((line, i) => (
           <li key={i}>
-            <code>{worded(line)}</code>
-            <button type="button" aria-label={`Take back: ${worded(line)}`} onClick={() => without(i)}>
+            <code>{formatEdit(line)}</code>
+            <button type="button" aria-label={`Undo: ${formatEdit(line)}`} onClick={() => without(i)}>
               ×
             </button>
           </li>
@@ -32,9 +32,9 @@ export function Done() {
   );
 }
 
-const inS: Readonly<Record<string, number>> = { us: 1e-6, ms: 1e-3 };
-/** Instants in seconds, and times as short as they can be said. */
-const worded = (line: string): string =>
+const secondsPerUnit: Readonly<Record<string, number>> = { us: 1e-6, ms: 1e-3 };
+/** Formats a timeline line for display: its start time in seconds, and other microsecond values in milliseconds. */
+const formatEdit = (line: string): string =>
   line
-    .replace(/^(\d+)(us|ms|s)\b/, (_, amount: string, unit: string) => `${+(+amount * (inS[unit] ?? 1)).toFixed(2)} s`)
+    .replace(/^(\d+)(us|ms|s)\b/, (_, amount: string, unit: string) => `${+(+amount * (secondsPerUnit[unit] ?? 1)).toFixed(2)} s`)
     .replaceAll(/\b(\d+)us\b/g, (_, us: string) => `${+(+us / 1e3).toFixed(2)}ms`);

@@ -1,4 +1,4 @@
-/** A guided run: first a question, then the run from one station to the next, and at the end what came out beside what was said. */
+/** A guided run: asks a question, plays the run step by step, and then compares the result with the user's prediction. */
 import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { useFocus } from '../../input/focus.ts';
@@ -10,37 +10,37 @@ import { everyFrame } from '../../state/motion.ts';
 import { describe } from '../../text/words.ts';
 import { shapes } from '../widgets/icons.tsx';
 
-interface Telling {
+interface GuideProgress {
   readonly guide: Guide;
-  /** What the viewer expects; nothing before the question is answered or passed over. */
-  readonly said: string | null | undefined;
-  /** How many stations were gone to. */
+  /** The user's prediction: `undefined` before the user answers, `null` if the user skipped the question. */
+  readonly prediction: string | null | undefined;
+  /** The current step, counted from 1. Zero while the question is shown. */
   readonly at: number;
 }
 
-export const telling = signal<Telling | undefined>(undefined);
-/** From one station to the next it takes so long, in seconds, whatever lies between them. */
-const lastsS = 4;
-/** Where the playhead is to stop next. */
+export const telling = signal<GuideProgress | undefined>(undefined);
+/** Playback from one step to the next always takes this long, in seconds. */
+const stepDurationS = 4;
+/** The time at which playback pauses next. */
 let stopUs = Number.POSITIVE_INFINITY;
 
-function tell(guide: Guide): void {
-  telling.value = { guide, said: undefined, at: 0 };
+function startGuide(guide: Guide): void {
+  telling.value = { guide, prediction: undefined, at: 0 };
   view.value = 'lab';
   open({ scenario: guide.name, edits: [] });
   store.playback.seek(1);
 }
 
-/** `first` is done before one begins. */
-export const Guides = ({ first }: { readonly first?: () => void }) => (
+/** The list of guided runs. `onStart` is called before a run starts. */
+export const Guides = ({ onStart }: { readonly onStart?: () => void }) => (
   <ul class="guides">
     {guides.map((guide) => (
       <li key={guide.name}>
         <button
           type="button"
           onClick={() => {
-            first?.();
-            tell(guide);
+            onStart?.();
+            startGuide(guide);
           }}
         >
           {guide.title}
@@ -52,53 +52,53 @@ export const Guides = ({ first }: { readonly first?: () => void }) => (
 
 const nameOf = (id: unknown): string => store.hello.peek()?.cluster.find((node) => node.id === id)?.name ?? `node ${id}`;
 
-export function Told({ guide, said, at }: Telling) {
-  const found = outcome.value;
-  const stops = found === undefined ? [] : instantsOf(guide, store.events.between(0, Number.POSITIVE_INFINITY), nameOf);
+export function Told({ guide, prediction, at }: GuideProgress) {
+  const result = outcome.value;
+  const stops = result === undefined ? [] : instantsOf(guide, store.events.between(0, Number.POSITIVE_INFINITY), nameOf);
   const stop = stops[at - 1];
-  const goTo = (next: number, answer = said): void => {
+  const goTo = (next: number, answer = prediction): void => {
     const { playback } = store;
     const nowMs = performance.now();
-    const goal = stops[next - 1];
-    telling.value = { guide, said: answer, at: next };
-    if (goal === undefined) return;
-    stopUs = goal.atUs + afterUs;
+    const target = stops[next - 1];
+    telling.value = { guide, prediction: answer, at: next };
+    if (target === undefined) return;
+    stopUs = target.atUs + afterUs;
     const fromUs = playback.at(nowMs);
     if (stopUs <= fromUs) playback.seek(stopUs);
-    else playback.play(fromUs, (stopUs - fromUs) / (lastsS * 1e6), nowMs);
+    else playback.play(fromUs, (stopUs - fromUs) / (stepDurationS * 1e6), nowMs);
   };
 
-  // It stops where the station is, for there to be time to look.
+  // Pause at each step, so that the user has time to look.
   useEffect(
     () =>
       everyFrame((nowMs) => {
         const { playback } = store;
         if (playback.motion.peek() === 'still' || playback.at(nowMs) < stopUs) return;
         playback.seek(stopUs);
-        // A viewer who plays on from here is on no way to a station.
+        // Restore normal speed, in case the user resumes playback by hand.
         playback.setSpeed(1, nowMs);
         stopUs = Number.POSITIVE_INFINITY;
       }),
     [],
   );
 
-  // Neither the stations nor the answer are those of another run.
-  const isOther = experiment.value.scenario !== guide.name || (found !== undefined && recording.value !== undefined);
+  // Close the guide if another run is opened, because its steps and answer no longer apply.
+  const isOtherRun = experiment.value.scenario !== guide.name || (result !== undefined && recording.value !== undefined);
   useEffect(() => {
-    if (isOther) telling.value = undefined;
-  }, [isOther]);
+    if (isOtherRun) telling.value = undefined;
+  }, [isOtherRun]);
 
   const isOver = at > stops.length;
-  const host = useFocus(found === undefined, said, at);
+  const host = useFocus(result === undefined, prediction, at);
   return (
-    <section class="panel bench guide" aria-labelledby="guide-title" ref={found ? host : null}>
+    <section class="panel bench guide" aria-labelledby="guide-title" ref={result ? host : null}>
       <h3 id="guide-title">
         {guide.title}
         <span class="soft">{at === 0 ? `${guide.minutes} min` : isOver ? 'the answer' : `${at} of ${stops.length}`}</span>
       </h3>
-      {found === undefined ? (
-        <p class="soft">One moment…</p>
-      ) : said === undefined ? (
+      {result === undefined ? (
+        <p class="soft">Loading…</p>
+      ) : prediction === undefined ? (
         <div class="asks">
           <p class="question">{guide.ask}</p>
           {guide.options.map((option) => (
@@ -107,11 +107,11 @@ export function Told({ guide, said, at }: Telling) {
             </button>
           ))}
           <button type="button" onClick={() => goTo(1, null)}>
-            I would rather watch
+            Skip the question
           </button>
         </div>
       ) : isOver ? (
-        <Answer guide={guide} said={said} />
+        <Answer guide={guide} prediction={prediction} />
       ) : (
         <div role="status">
           <p class="question">{stop?.station.says}</p>
@@ -122,8 +122,8 @@ export function Told({ guide, said, at }: Telling) {
         <button type="button" disabled={at < 2} onClick={() => goTo(at - 1)}>
           Back
         </button>
-        <button type="button" class="onwards" disabled={said === undefined || isOver} onClick={() => goTo(at + 1)}>
-          {at < stops.length ? 'Next' : 'The answer'}
+        <button type="button" class="onwards" disabled={prediction === undefined || isOver} onClick={() => goTo(at + 1)}>
+          {at < stops.length ? 'Next' : 'Show answer'}
         </button>
         <button type="button" onClick={() => (telling.value = undefined)}>
           Close
@@ -133,22 +133,22 @@ export function Told({ guide, said, at }: Telling) {
   );
 }
 
-function Answer({ guide, said }: Pick<Telling, 'guide'> & { readonly said: string | null }) {
-  const found = outcome.value;
-  if (found === undefined) return null;
-  const states = store.moments.between(0, found.spanUs).map(({ state }) => state);
-  const { is, because } = guide.answer({ outcome: found, states, told: store.events.between(0, Number.POSITIVE_INFINITY) });
-  const isRight = is === said;
-  const Shape = said === null ? shapes.plain : isRight ? shapes.good : shapes.warn;
+function Answer({ guide, prediction }: Pick<GuideProgress, 'guide'> & { readonly prediction: string | null }) {
+  const result = outcome.value;
+  if (result === undefined) return null;
+  const states = store.moments.between(0, result.spanUs).map(({ state }) => state);
+  const { is, because } = guide.answer({ outcome: result, states, told: store.events.between(0, Number.POSITIVE_INFINITY) });
+  const isRight = is === prediction;
+  const Shape = prediction === null ? shapes.plain : isRight ? shapes.good : shapes.warn;
   return (
     <div role="status">
-      <p class={`question ${said === null ? 'plain' : isRight ? 'good' : 'warn'}`}>
+      <p class={`question ${prediction === null ? 'plain' : isRight ? 'good' : 'warn'}`}>
         <Shape /> {is}
-        {said !== null && (isRight ? ', as you said' : `; you said: ${said}`)}.
+        {prediction !== null && (isRight ? ', as you predicted' : `; you predicted: ${prediction}`)}.
       </p>
       <p>{because}</p>
       <ul class="findings">
-        {found.expectations.map(({ says, met }) => (
+        {result.expectations.map(({ says, met }) => (
           <li key={says} class={met ? 'good' : 'bad'}>
             {met ? <shapes.good /> : <shapes.bad />}
             {says}

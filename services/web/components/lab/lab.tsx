@@ -1,4 +1,4 @@
-/** The lab: what runs in the page, what was done to it, what came out, and the same beside it with something else. */
+/** The Lab view of a simulated run: its set-up, the user's changes, the result, and comparison with another run. */
 
 import { beside } from '../../simulation/source.ts';
 import { isLecture } from '../../state/model.ts';
@@ -33,7 +33,7 @@ export function Lab() {
             <Outcome />
             <Search />
             <details open>
-              <summary>Guided runs, with a question each</summary>
+              <summary>Guided runs</summary>
               <Guides />
             </details>
           </div>

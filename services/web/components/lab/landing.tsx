@@ -1,4 +1,4 @@
-/** What a viewer who is sent the bare address sees first: a cluster at work, and one button. */
+/** The landing page, shown if the URL has no fragment: a running cluster and one button. */
 import { useSignal } from '@preact/signals';
 import { beginsUs, slow } from '../../simulation/experiment/front.ts';
 import { edit } from '../../simulation/source.ts';
@@ -11,9 +11,9 @@ import './landing.css';
 export const beginSlowly = (): void => store.playback.play(beginsUs, slow, performance.now());
 
 export function Landing({ leave }: { readonly leave: () => void }) {
-  const isCut = useSignal(false);
-  const cut = (): void => {
-    isCut.value = true;
+  const isPartitioned = useSignal(false);
+  const partitionNetwork = (): void => {
+    isPartitioned.value = true;
     edit('partition kmc,mit,tapmi,ledger/sols,master 10s');
     store.playback.setSpeed(1, performance.now());
   };
@@ -21,38 +21,38 @@ export function Landing({ leave }: { readonly leave: () => void }) {
     <main class="landing">
       <header>
         <h1>Lockstep</h1>
-        <p>Five computers, simulated in this page, keep one time, follow one leader, and write one after the other.</p>
+        <p>Five nodes, simulated in your browser, synchronise their clocks, elect a leader and share a lock.</p>
         <p class="soft">
-          Each line is a message: about <b class="clock">clocks</b>, <b class="election">who leads</b>, <b class="lock">whose turn it is</b>, or{' '}
-          <b class="ledger">to the ledger</b>.
+          Each line is a message: <b class="clock">clock synchronisation</b>, <b class="election">leader election</b>,{' '}
+          <b class="lock">mutual exclusion</b>, or <b class="ledger">a write to the shared ledger</b>.
         </p>
       </header>
       <Stage />
       <div class="act">
         {store.shown.value === undefined ? (
-          // As high as what comes in its place, for the stage to keep its size.
+          // This placeholder is as high as the real panel, so the topology keeps its size.
           <section class="panel now">
-            <p class="sentence">They are starting…</p>
+            <p class="sentence">The nodes are starting…</p>
           </section>
         ) : (
           <Now />
         )}
-        {isCut.value ? (
+        {isPartitioned.value ? (
           <button type="button" onClick={leave}>
-            Look closer, and do more
+            Explore in the lab
           </button>
         ) : (
-          <button type="button" onClick={cut}>
-            Cut the network
+          <button type="button" onClick={partitionNetwork}>
+            Partition the network
           </button>
         )}
       </div>
       <nav aria-label="Guided runs">
-        <h2>Or begin with a question</h2>
-        <Guides first={leave} />
+        <h2>Or start with a question</h2>
+        <Guides onStart={leave} />
       </nav>
       <p class="soft">
-        It is the same code that runs in real processes and containers. Nothing is sent anywhere.{' '}
+        The same code also runs in real processes and containers. No data leaves your browser.{' '}
         <button type="button" class="plain-link" onClick={leave}>
           Open the lab
         </button>

@@ -1,4 +1,4 @@
-/** The page as the other run in a frame of itself: its stage alone, under the playhead of the page around it. */
+/** The second run of a comparison, inside an iframe. It shows only the topology and follows the playhead of the parent window. */
 import { effect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { outcome } from '../../simulation/source.ts';
@@ -7,21 +7,21 @@ import type { Place } from './compare.tsx';
 import { Seen } from './seen.tsx';
 import './lab.css';
 
-/** Two pages that are no further apart than this show the same. */
-const apartUs = 50_000;
+/** The playhead is not corrected if it is this close to the parent's playhead (at normal speed). */
+const toleranceUs = 50_000;
 
-function follow({ source, data: { atUs, speed, isStill } }: MessageEvent<Place>): void {
+function followParentPlayhead({ source, data: { atUs, speed, isStill } }: MessageEvent<Place>): void {
   if (source !== parent) return;
   const { playback } = store;
   const nowMs = performance.now();
   if (isStill) playback.seek(atUs);
-  else if (playback.motion.peek() === 'still' || speed !== playback.speed.peek() || Math.abs(playback.at(nowMs) - atUs) > apartUs * speed)
+  else if (playback.motion.peek() === 'still' || speed !== playback.speed.peek() || Math.abs(playback.at(nowMs) - atUs) > toleranceUs * speed)
     playback.play(atUs, speed, nowMs);
 }
 
 export function OtherRun() {
   useEffect(() => {
-    addEventListener('message', follow);
+    addEventListener('message', followParentPlayhead);
     return effect(() => {
       if (outcome.value !== undefined) parent.postMessage(outcome.value, location.origin);
     });

@@ -1,4 +1,4 @@
-/** What came out of the run, whether it is the one that was shared, and how to send it to somebody. */
+/** The result of a simulated run: its verdicts, whether it matches the shared run, and a button to share it. */
 import { useSignal } from '@preact/signals';
 import { reach, recording } from '../../playback/reach.ts';
 import { longestAddress, packed, provenanceOf, writeSavedRun } from '../../simulation/experiment/address.ts';
@@ -10,20 +10,20 @@ import { shapes } from '../widgets/icons.tsx';
 import { compare, Knobs } from './compare.tsx';
 
 export function Outcome() {
-  const found = outcome.value;
-  if (found === undefined) return <p class="soft">It is still being computed…</p>;
-  const wrong = found.verdicts.filter(({ verdict }) => verdict !== 'holds' && verdict !== 'at-risk');
+  const result = outcome.value;
+  if (result === undefined) return <p class="soft">The simulation is still running…</p>;
+  const problems = result.verdicts.filter(({ verdict }) => verdict !== 'holds' && verdict !== 'at-risk');
   return (
-    <section aria-label="What came out">
-      <h3>What came out</h3>
+    <section aria-label="Result">
+      <h3>Result</h3>
       <ul class="findings">
-        {found.expectations.map(({ says, met }) => (
+        {result.expectations.map(({ says, met }) => (
           <li key={says} class={met ? 'good' : 'bad'}>
             {met ? <shapes.good /> : <shapes.bad />}
             {says}
           </li>
         ))}
-        {wrong.map(({ rule, verdict, detail }) => (
+        {problems.map(({ rule, verdict, detail }) => (
           <li key={rule} class={verdict === 'bug' ? 'bad' : 'warn'}>
             {verdict === 'bug' ? <shapes.bad /> : <shapes.warn />}
             <span>
@@ -31,21 +31,21 @@ export function Outcome() {
             </span>
           </li>
         ))}
-        {wrong.length === 0 && (
+        {problems.length === 0 && (
           <li class="good">
             <shapes.good />
-            all {found.verdicts.length} rules held
+            all {result.verdicts.length} invariants held
           </li>
         )}
       </ul>
       {recording.value === undefined && (
         <>
-          <Share digest={found.digest} />
+          <Share digest={result.digest} />
           <Knobs />
         </>
       )}
       <details>
-        <summary>What is broken, beside what is not</summary>
+        <summary>Compare a broken algorithm with a correct one</summary>
         {pairs.map(({ title, names, runs: [broken, correct] }) => (
           <button
             key={title}
@@ -55,7 +55,7 @@ export function Outcome() {
               compare(correct, names);
             }}
           >
-            {title}: {names.join(', and ')}
+            {title}: {names.join(' vs. ')}
           </button>
         ))}
       </details>
@@ -64,39 +64,39 @@ export function Outcome() {
 }
 
 function Share({ digest }: { readonly digest: string }) {
-  /** Of which run the address was copied, or could not be. */
+  /** The result of the last copy attempt, and the digest of the run that it was for. */
   const copied = useSignal<{ readonly run: string; readonly text: string } | undefined>(undefined);
-  const addressOf = (run = ''): string => {
+  const urlOf = (run = ''): string => {
     const { atUs = 0, ...place } = placeNow(run);
-    // A viewer who has seen all of it does not send its end.
-    const stands = atUs > 0 && atUs < reach.uptoUs;
-    return location.href.replace(/#.*/, '') + formatPlace(stands ? { ...place, atUs } : place);
+    // Leave the playhead position out of the URL if it is at the start or the end of the run.
+    const isMidRun = atUs > 0 && atUs < reach.uptoUs;
+    return location.href.replace(/#.*/, '') + formatPlace(isMidRun ? { ...place, atUs } : place);
   };
   const shared = { ...experiment.value, recorded: provenanceOf(digest) };
-  const isLong = addressOf(runText.value).length > longestAddress;
+  const isTooLong = urlOf(runText.value).length > longestAddress;
 
   async function copy(): Promise<void> {
     try {
-      await navigator.clipboard.writeText(addressOf(await packed(shared)));
-      copied.value = { run: digest, text: 'Copied: send it to anyone' };
+      await navigator.clipboard.writeText(urlOf(await packed(shared)));
+      copied.value = { run: digest, text: 'URL copied' };
     } catch {
-      // The clipboard is there only on loopback or over TLS.
-      copied.value = { run: digest, text: 'Copy it from the address bar: this page may not' };
+      // The Clipboard API is available only on loopback or over TLS.
+      copied.value = { run: digest, text: 'No clipboard access: copy the URL from the address bar' };
     }
   }
 
   return (
     <p class="share">
-      {isLong ? (
+      {isTooLong ? (
         <a download="run.json" href={`data:application/json,${encodeURIComponent(writeSavedRun(shared))}`}>
-          Save this run: it is too long for an address
+          Save this run: it is too long for a URL
         </a>
       ) : (
         <button type="button" onClick={() => void copy()}>
-          {copied.value?.run === digest ? copied.value.text : 'Copy the address of this run'}
+          {copied.value?.run === digest ? copied.value.text : 'Copy the URL of this run'}
         </button>
       )}{' '}
-      <span class={comparison.value?.isWarning ? 'warn' : 'soft'} title="Eight digits over all that happened: where they agree, it was the same run">
+      <span class={comparison.value?.isWarning ? 'warn' : 'soft'} title="A digest of the run’s history. Runs with the same digest are identical.">
         {comparison.value && `${comparison.value.text}, `}
         {digest}
       </span>

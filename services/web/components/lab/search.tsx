@@ -1,4 +1,4 @@
-/** Search: looks at every interleaving of a small cluster, in a worker of its own, and plays the shortest way to a violation. */
+/** The model checking panel. A separate worker explores every interleaving of a small cluster, and the user can play the shortest counterexample. */
 
 import { signal, useSignal } from '@preact/signals';
 import type { FromWorker } from '../../simulation/experiment/messages.ts';
@@ -9,24 +9,24 @@ import { store } from '../../state/model.ts';
 import { algorithm } from '../../text/algorithms.ts';
 import { Field } from '../widgets/ask.tsx';
 
-type Looked = { readonly is: 'idle' } | { readonly is: 'searching'; readonly worker: Worker } | { readonly is: 'found'; readonly found: Found };
-const looked = signal<Looked>({ is: 'idle' });
+type SearchStatus = { readonly is: 'idle' } | { readonly is: 'searching'; readonly worker: Worker } | { readonly is: 'found'; readonly found: Found };
+const searchStatus = signal<SearchStatus>({ is: 'idle' });
 
-function begin(wanted: Wanted): void {
-  stop();
+function startSearch(wanted: Wanted): void {
+  stopSearch();
   const worker = startWorker();
-  looked.value = { is: 'searching', worker };
+  searchStatus.value = { is: 'searching', worker };
   worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
     if (data.is !== 'searched') return;
     worker.terminate();
-    looked.value = { is: 'found', found: data.found };
+    searchStatus.value = { is: 'found', found: data.found };
   };
   worker.postMessage({ is: 'search', wanted });
 }
 
-function stop(): void {
-  if (looked.value.is === 'searching') looked.value.worker.terminate();
-  looked.value = { is: 'idle' };
+function stopSearch(): void {
+  if (searchStatus.value.is === 'searching') searchStatus.value.worker.terminate();
+  searchStatus.value = { is: 'idle' };
 }
 
 export function Search() {
@@ -35,54 +35,54 @@ export function Search() {
     wanted.value = { ...wanted.value, ...changed };
   };
   const { election = [], mutex = [] } = store.hello.value?.choices ?? {};
-  const now = looked.value;
+  const status = searchStatus.value;
   return (
     <details>
-      <summary>Search for what can go wrong</summary>
-      <p class="soft">Looks at every order in which things can happen among a few processes.</p>
-      <Field label="Among">
+      <summary>Model checking</summary>
+      <p class="soft">Explores every order of events in a small cluster to find a violation.</p>
+      <Field label="Cluster size">
         <select value={wanted.value.nodes} onChange={({ currentTarget: { value } }) => set({ nodes: +value })}>
-          <option value="2">two processes</option>
-          <option value="3">three processes</option>
+          <option value="2">two nodes</option>
+          <option value="3">three nodes</option>
         </select>
       </Field>
-      <Field label="That run">
+      <Field label="Algorithm">
         <select value={wanted.value.name} onChange={({ currentTarget: { value } }) => set({ name: value as Wanted['name'] })}>
-          {/* A token that goes round rests on a timer, and off is no lock. */}
+          {/* Leave out `off`, which is not a lock, and the token ring, which depends on a timer. */}
           {[...election, ...mutex.filter((name) => name !== 'off' && algorithm(name)?.topology !== 'ring')].map((name) => (
             <option key={name}>{name}</option>
           ))}
         </select>
       </Field>
-      <Ticked
-        label="By votes"
+      <Checkbox
+        label="Majority votes"
         isOn={wanted.value.mode === 'safe'}
         set={(on) => set({ mode: on ? 'safe' : 'classic' })}
-        when={algorithm(wanted.value.name)?.safe === true}
+        isVisible={algorithm(wanted.value.name)?.safe === true}
       />
-      <Ticked
-        label="Grants asked back"
+      <Checkbox
+        label="Inquire and yield"
         isOn={wanted.value.yields}
         set={(on) => set({ yields: on })}
-        when={algorithm(wanted.value.name)?.topology === 'quorums'}
+        isVisible={algorithm(wanted.value.name)?.topology === 'quorums'}
       />
-      <Ticked label="A time-out too early" isOn={wanted.value.timers > 0} set={(on) => set({ timers: on ? 1 : 0 })} when />
-      <button type="button" onClick={() => (now.is === 'searching' ? stop() : begin(wanted.value))}>
-        {now.is === 'searching' ? 'Searching… stop' : 'Search'}
+      <Checkbox label="One early timeout" isOn={wanted.value.timers > 0} set={(on) => set({ timers: on ? 1 : 0 })} isVisible />
+      <button type="button" onClick={() => (status.is === 'searching' ? stopSearch() : startSearch(wanted.value))}>
+        {status.is === 'searching' ? 'Searching… stop' : 'Search'}
       </button>
-      {now.is === 'found' && <Result {...now.found} />}
+      {status.is === 'found' && <Result {...status.found} />}
     </details>
   );
 }
 
-interface Tick {
+interface CheckboxProps {
   readonly label: string;
   readonly isOn: boolean;
   readonly set: (on: boolean) => void;
-  readonly when: boolean;
+  readonly isVisible: boolean;
 }
-const Ticked = ({ label, isOn, set, when }: Tick) =>
-  when ? (
+const Checkbox = ({ label, isOn, set, isVisible }: CheckboxProps) =>
+  isVisible ? (
     <Field label={label}>
       <input type="checkbox" checked={isOn} onChange={({ currentTarget: { checked } }) => set(checked)} />
     </Field>
@@ -92,7 +92,7 @@ function Result({ states, complete, violation, run }: Found) {
   if (violation === null)
     return (
       <p role="status" class="good">
-        {states} states, {complete ? 'and nothing wrong in any of them' : 'and nothing wrong so far: there are more than anybody waits for here'}.
+        {states} states, {complete ? 'no violation' : 'no violation so far. The search stopped at its limit'}.
       </p>
     );
   return (
@@ -107,7 +107,7 @@ function Result({ states, complete, violation, run }: Found) {
       </ol>
       {run !== undefined && (
         <button type="button" onClick={() => open(run)}>
-          Play it
+          Play the counterexample
         </button>
       )}
     </div>

@@ -1,11 +1,11 @@
-/** One of two runs that are compared: its stage, and how it is. */
+/** One side of a comparison: the run's topology and its status sentence. */
 
 import { sentenceShown } from '../panels/now.tsx';
 import { Stage } from '../topology/stage.tsx';
 import { shapes } from '../widgets/icons.tsx';
 
 export function Seen() {
-  const { text, tone } = sentenceShown() ?? { text: 'One moment…', tone: 'plain' };
+  const { text, tone } = sentenceShown() ?? { text: 'Loading…', tone: 'plain' };
   const Shape = shapes[tone];
   return (
     <div class="seen">

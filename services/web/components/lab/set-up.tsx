@@ -1,4 +1,4 @@
-/** What runs: a scenario, or a cluster of the viewer's own, and with which algorithms. Every change begins a run anew. */
+/** The set-up form of a simulated run: a built-in scenario or a custom cluster, and its algorithms. Every change restarts the run. */
 import type { ComponentChildren } from 'preact';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { recording } from '../../playback/reach.ts';
@@ -9,45 +9,45 @@ import { catalogue, experiment, open, openFile } from '../../simulation/source.t
 import { store } from '../../state/model.ts';
 import { Field } from '../widgets/ask.tsx';
 
-const own = '';
-const parts = { election: 'Elections', mode: 'Mode', clock: 'Clocks', mutex: 'Lock' } as const;
-type Part = keyof typeof parts;
+const customOption = '';
+const settingLabels = { election: 'Elections', mode: 'Mode', clock: 'Clocks', mutex: 'Lock' } as const;
+type Setting = keyof typeof settingLabels;
 
 export function SetUp() {
-  const now = experiment.value;
-  const { scenario, instead = {} } = now;
-  const change = (changed: Partial<Experiment>): void => open({ ...now, ...changed });
-  const runs = store.shown.value?.setup;
+  const current = experiment.value;
+  const { scenario, instead = {} } = current;
+  const change = (changed: Partial<Experiment>): void => open({ ...current, ...changed });
+  const running = store.shown.value?.setup;
   return (
-    <section aria-label="What runs">
+    <section aria-label="Set-up">
       <div class="cruelties">
-        {Object.entries(cruelties).map(([name, of]) => (
+        {Object.entries(cruelties).map(([name, preset]) => (
           <button
             key={name}
             type="button"
-            aria-pressed={recording.value === undefined && JSON.stringify(of) === JSON.stringify(now)}
-            onClick={() => open(of)}
+            aria-pressed={recording.value === undefined && JSON.stringify(preset) === JSON.stringify(current)}
+            onClick={() => open(preset)}
           >
             {name}
           </button>
         ))}
       </div>
       <details>
-        <summary>{worded(scenario, runs)}</summary>
+        <summary>{formatSummary(scenario, running)}</summary>
         <Field label="From a file">
           <input
             type="file"
             accept=".jsonl,.json"
-            title="A history that was recorded, or a run that was saved. It can be dropped anywhere on the page, too."
+            title="A recorded history or a saved run. You can also drop the file anywhere on the page."
             onChange={({ currentTarget: { files } }) => files?.[0] && void openFile(files[0])}
           />
         </Field>
-        <Field label="Runs">
+        <Field label="Scenario">
           <select
-            value={typeof scenario === 'string' ? scenario : own}
-            onChange={({ currentTarget: { value } }) => open({ scenario: value === own ? five : value, edits: [] })}
+            value={typeof scenario === 'string' ? scenario : customOption}
+            onChange={({ currentTarget: { value } }) => open({ scenario: value === customOption ? five : value, edits: [] })}
           >
-            <option value={own}>a cluster of your own</option>
+            <option value={customOption}>custom cluster</option>
             {catalogue.value.map(({ name, title }) => (
               <option key={name} value={name} title={title}>
                 {name}
@@ -55,14 +55,14 @@ export function SetUp() {
             ))}
           </select>
         </Field>
-        {typeof scenario === 'object' && <Own setup={scenario} change={(next) => change({ scenario: next })} />}
-        {(Object.entries(parts) as [Part, string][]).map(([part, text]) => (
-          <Field key={part} label={text}>
+        {typeof scenario === 'object' && <CustomClusterFields setup={scenario} change={(next) => change({ scenario: next })} />}
+        {(Object.entries(settingLabels) as [Setting, string][]).map(([setting, text]) => (
+          <Field key={setting} label={text}>
             <select
-              value={instead[part] ?? runs?.[part] ?? 'off'}
-              onChange={({ currentTarget: { value } }) => change({ instead: { ...instead, [part]: value === 'off' ? null : value } })}
+              value={instead[setting] ?? running?.[setting] ?? 'off'}
+              onChange={({ currentTarget: { value } }) => change({ instead: { ...instead, [setting]: value === 'off' ? null : value } })}
             >
-              {(store.hello.value?.choices[part] ?? []).map((name) => (
+              {(store.hello.value?.choices[setting] ?? []).map((name) => (
                 <option key={name}>{name}</option>
               ))}
             </select>
@@ -75,42 +75,42 @@ export function SetUp() {
             onChange={({ currentTarget: { checked } }) => change({ instead: { ...instead, fencing: checked } })}
           />
         </Field>
-        <Amount label="Seed" value={now.seed ?? 1} least={0} most={999_999} change={(seed) => change({ seed })} />
+        <NumberField label="Seed" value={current.seed ?? 1} min={0} max={999_999} change={(seed) => change({ seed })} />
       </details>
     </section>
   );
 }
 
-/** What runs, in a line. */
-function worded(scenario: Experiment['scenario'], runs: StateView['setup'] | undefined): string {
-  const name = recording.value ?? (typeof scenario === 'string' ? scenario : 'A cluster of your own');
-  return [name, runs?.election, runs?.mutex ?? undefined].filter((part) => part !== undefined).join(', ');
+/** Returns the name of the run and its algorithms, in one line. */
+function formatSummary(scenario: Experiment['scenario'], running: StateView['setup'] | undefined): string {
+  const name = recording.value ?? (typeof scenario === 'string' ? scenario : 'Custom cluster');
+  return [name, running?.election, running?.mutex ?? undefined].filter((setting) => setting !== undefined).join(', ');
 }
 
 const delays = {
-  'constant:1ms': 'quick, and all the same',
+  'constant:1ms': 'constant 1 ms',
   'uniform:2ms:8ms': '2 to 8 ms',
-  'exponential:20ms': '20 ms in the mean',
+  'exponential:20ms': '20 ms on average',
   'pareto:10ms:2': 'heavy-tailed',
 };
 
-function Own({ setup, change }: { readonly setup: Setup; readonly change: (setup: Setup) => void }): ComponentChildren {
+function CustomClusterFields({ setup, change }: { readonly setup: Setup; readonly change: (setup: Setup) => void }): ComponentChildren {
   const { nodes, delay = 'uniform:2ms:8ms', thinkMs, loss = 0 } = setup;
   return (
     <>
       {typeof nodes === 'number' && (
-        <Amount label="Members" value={nodes} least={2} most={12} change={(count) => change({ ...setup, nodes: count })} />
+        <NumberField label="Members" value={nodes} min={2} max={12} change={(count) => change({ ...setup, nodes: count })} />
       )}
       {typeof nodes === 'number' && (
-        <Field label="Clocks are">
+        <Field label="Clock error">
           <select value={setup.apart ?? 1} onChange={({ currentTarget: { value } }) => change({ ...setup, apart: +value })}>
-            <option value="0">perfect, and all alike</option>
-            <option value="1">up to half a second and 90 ppm off</option>
-            <option value="2">twice as wrong</option>
+            <option value="0">none</option>
+            <option value="1">up to 0.5 s and 90 ppm</option>
+            <option value="2">up to 1 s and 180 ppm</option>
           </select>
         </Field>
       )}
-      <Field label="Links take">
+      <Field label="Link delay">
         <select value={delay} onChange={({ currentTarget: { value } }) => change({ ...setup, delay: value })}>
           {Object.entries(delays).map(([value, text]) => (
             <option key={value} value={value}>
@@ -119,32 +119,32 @@ function Own({ setup, change }: { readonly setup: Setup; readonly change: (setup
           ))}
         </select>
       </Field>
-      <Amount
-        label="and lose, %"
+      <NumberField
+        label="Message loss, %"
         value={Math.round(loss * 100)}
-        least={0}
-        most={50}
+        min={0}
+        max={50}
         change={(percent) => change({ ...setup, loss: percent / 100 })}
       />
-      <Amount label="Wants in after, ms" value={thinkMs ?? 1_500} least={50} most={60_000} change={(ms) => change({ ...setup, thinkMs: ms })} />
+      <NumberField label="Think time, ms" value={thinkMs ?? 1_500} min={50} max={60_000} change={(ms) => change({ ...setup, thinkMs: ms })} />
     </>
   );
 }
 
-interface Amounting {
+interface NumberFieldProps {
   readonly label: string;
   readonly value: number;
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
   readonly change: (value: number) => void;
 }
 
-const Amount = ({ label, value, least, most, change }: Amounting) => (
+const NumberField = ({ label, value, min, max, change }: NumberFieldProps) => (
   <Field label={label}>
     <input
       type="number"
-      min={least}
-      max={most}
+      min={min}
+      max={max}
       value={value}
       onChange={({ currentTarget }) => currentTarget.reportValidity() && change(currentTarget.valueAsNumber)}
     />

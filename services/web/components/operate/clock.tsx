@@ -1,4 +1,4 @@
-/** What is done to the raw clock of one node: it jumps, drifts, or stands still. No algorithm is told. */
+/** The dialog that injects a fault into a node's raw clock: a step, a drift or a freeze. The algorithms are not notified. */
 import { useSignal } from '@preact/signals';
 import { type Deed, drift, freeze, step } from '../../control/deeds.ts';
 import { perform } from '../../control/operator.ts';
@@ -6,17 +6,17 @@ import { store } from '../../state/model.ts';
 import { Ask, Field } from '../widgets/ask.tsx';
 
 const faults = {
-  step: { text: 'jumps by … ms', usual: 500, most: 3_600_000 },
-  drift: { text: 'gains … millionths', usual: 1_200, most: 100_000 },
-  freeze: { text: 'stands still', usual: 0, most: 0 },
+  step: { text: 'step (ms)', initial: 500, limit: 3_600_000 },
+  drift: { text: 'drift (ppm)', initial: 1_200, limit: 100_000 },
+  freeze: { text: 'freeze', initial: 0, limit: 0 },
 } as const;
-type Fault = keyof typeof faults;
+type FaultKind = keyof typeof faults;
 
 export function ClockDialog({ node, leave }: { readonly node: string; readonly leave: () => void }) {
-  const fault = useSignal<Fault>('step');
-  const value = useSignal<number>(faults.step.usual);
-  const { most } = faults[fault.value];
-  function deed(): Deed | undefined {
+  const fault = useSignal<FaultKind>('step');
+  const value = useSignal<number>(faults.step.initial);
+  const { limit } = faults[fault.value];
+  function buildCommand(): Deed | undefined {
     const view = store.shown.peek()?.nodes.find(({ name }) => name === node);
     if (fault.value === 'freeze') return freeze(node);
     if (fault.value === 'step') return step(node, value.value);
@@ -24,20 +24,20 @@ export function ClockDialog({ node, leave }: { readonly node: string; readonly l
   }
   return (
     <Ask
-      title={`The raw clock of ${node}`}
-      does="Do it"
-      answer={() => {
-        const done = deed();
-        if (done !== undefined) perform(done);
+      title={`Clock fault on ${node}`}
+      submitLabel="Inject"
+      submit={() => {
+        const command = buildCommand();
+        if (command !== undefined) perform(command);
       }}
       leave={leave}
     >
-      <Field label="It">
+      <Field label="Fault">
         <select
           value={fault.value}
           onChange={(event) => {
-            fault.value = event.currentTarget.value as Fault;
-            value.value = faults[fault.value].usual;
+            fault.value = event.currentTarget.value as FaultKind;
+            value.value = faults[fault.value].initial;
           }}
         >
           {Object.entries(faults).map(([name, { text }]) => (
@@ -47,13 +47,13 @@ export function ClockDialog({ node, leave }: { readonly node: string; readonly l
           ))}
         </select>
       </Field>
-      {most > 0 && (
-        <Field label="How much">
+      {limit > 0 && (
+        <Field label="Amount">
           <input
             type="number"
             required
-            min={-most}
-            max={most}
+            min={-limit}
+            max={limit}
             value={value.value}
             onInput={(event) => (value.value = event.currentTarget.valueAsNumber)}
           />

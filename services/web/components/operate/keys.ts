@@ -1,15 +1,15 @@
-/** Keys that act on the cluster at once: only while the switch is on, and never while someone types or answers a question. */
+/** Keyboard shortcuts that act on the cluster. They work only while Operate is on, and not while the user types or a dialog is open. */
 import { armed } from '../../control/operator.ts';
 
-const taken = 'input, textarea, select, [contenteditable], dialog[open] *';
+const inputSelector = 'input, textarea, select, [contenteditable], dialog[open] *';
 
-export function listenToArmedKeys(acts: Readonly<Record<string, () => void>>): () => void {
+export function listenToArmedKeys(actions: Readonly<Record<string, () => void>>): () => void {
   const onKey = (event: KeyboardEvent): void => {
     const target = event.target instanceof Element && event.target.checkVisibility() ? event.target : document.body;
-    if (!armed.peek() || event.repeat || event.ctrlKey || event.metaKey || event.altKey || target.closest(taken) !== null) return;
-    if (document.querySelector('dialog[open]') !== null || !Object.hasOwn(acts, event.key)) return;
+    if (!armed.peek() || event.repeat || event.ctrlKey || event.metaKey || event.altKey || target.closest(inputSelector) !== null) return;
+    if (document.querySelector('dialog[open]') !== null || !Object.hasOwn(actions, event.key)) return;
     event.preventDefault();
-    acts[event.key]?.();
+    actions[event.key]?.();
   };
   document.addEventListener('keydown', onKey);
   return () => document.removeEventListener('keydown', onKey);

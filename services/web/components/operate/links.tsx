@@ -1,4 +1,4 @@
-/** What is done to one link, or to all: delay, loss, copies. */
+/** The dialog that injects a fault into one link or all links: delay, loss or duplication. */
 import { useSignal } from '@preact/signals';
 import { shape } from '../../control/deeds.ts';
 import { perform } from '../../control/operator.ts';
@@ -6,23 +6,23 @@ import { store } from '../../state/model.ts';
 import { Ask, Field } from '../widgets/ask.tsx';
 import { Spell } from './partition.tsx';
 
-const verbs = {
-  delay: { text: 'take … ms', usual: 50, most: 10_000 },
-  lose: { text: 'get lost, … %', usual: 20, most: 100 },
-  duplicate: { text: 'arrive twice, … %', usual: 20, most: 100 },
+const faults = {
+  delay: { text: 'delay (ms)', initial: 50, max: 10_000 },
+  lose: { text: 'loss (%)', initial: 20, max: 100 },
+  duplicate: { text: 'duplication (%)', initial: 20, max: 100 },
 } as const;
-type Verb = keyof typeof verbs;
+type FaultKind = keyof typeof faults;
 
 export function LinksDialog({ leave }: { readonly leave: () => void }) {
   const names = ['all', ...(store.hello.value?.cluster ?? []).map(({ name }) => name)];
   const from = useSignal(store.selected.peek() ?? 'all');
   const to = useSignal('all');
-  const both = useSignal(true);
-  const verb = useSignal<Verb>('delay');
-  const value = useSignal<number>(verbs.delay.usual);
-  const lasts = useSignal('30s');
-  const link = from.value === 'all' && to.value === 'all' ? 'all' : `${from.value}${both.value ? '/' : ':'}${to.value}`;
-  const choice = (chosen: string, choose: (name: string) => void) => (
+  const isBidirectional = useSignal(true);
+  const fault = useSignal<FaultKind>('delay');
+  const value = useSignal<number>(faults.delay.initial);
+  const duration = useSignal('30s');
+  const link = from.value === 'all' && to.value === 'all' ? 'all' : `${from.value}${isBidirectional.value ? '/' : ':'}${to.value}`;
+  const nodeSelect = (chosen: string, choose: (name: string) => void) => (
     <select value={chosen} onChange={(event) => choose(event.currentTarget.value)}>
       {names.map((name) => (
         <option key={name}>{name}</option>
@@ -30,40 +30,40 @@ export function LinksDialog({ leave }: { readonly leave: () => void }) {
     </select>
   );
   return (
-    <Ask title="Shape links" does="Do it" answer={() => perform(shape(verb.value, link, value.value, lasts.value))} leave={leave}>
-      <Field label="Messages from">{choice(from.value, (name) => (from.value = name))}</Field>
-      <Field label="to">{choice(to.value, (name) => (to.value = name))}</Field>
+    <Ask title="Link fault" submitLabel="Inject" submit={() => perform(shape(fault.value, link, value.value, duration.value))} leave={leave}>
+      <Field label="Messages from">{nodeSelect(from.value, (name) => (from.value = name))}</Field>
+      <Field label="to">{nodeSelect(to.value, (name) => (to.value = name))}</Field>
       <label class="tick">
-        <input type="checkbox" checked={both.value} onChange={() => (both.value = !both.value)} />
-        and back
+        <input type="checkbox" checked={isBidirectional.value} onChange={() => (isBidirectional.value = !isBidirectional.value)} />
+        both directions
       </label>
-      <Field label="They">
+      <Field label="Fault">
         <select
-          value={verb.value}
+          value={fault.value}
           onChange={(event) => {
-            verb.value = event.currentTarget.value as Verb;
-            value.value = verbs[verb.value].usual;
+            fault.value = event.currentTarget.value as FaultKind;
+            value.value = faults[fault.value].initial;
           }}
         >
-          {Object.entries(verbs).map(([name, { text }]) => (
+          {Object.entries(faults).map(([name, { text }]) => (
             <option key={name} value={name}>
               {text}
             </option>
           ))}
         </select>
       </Field>
-      <Field label="How much">
+      <Field label="Amount">
         <input
           type="number"
           required
           min="0"
-          max={verbs[verb.value].most}
+          max={faults[fault.value].max}
           value={value.value}
           onInput={(event) => (value.value = event.currentTarget.valueAsNumber)}
         />
       </Field>
-      <Field label="For">
-        <Spell chosen={lasts.value} choose={(value) => (lasts.value = value)} />
+      <Field label="Duration">
+        <Spell chosen={duration.value} choose={(value) => (duration.value = value)} />
       </Field>
     </Ask>
   );

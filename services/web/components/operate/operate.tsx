@@ -1,6 +1,6 @@
 /**
- * All that an operator may do, while the switch is on: to the leader, to the chosen node, to links, and to what everybody runs. What
- * is in force stands behind it, with the time that it has left.
+ * The operator's toolbar, shown while Operate is on. It has commands for the leader, the selected node, the links and the algorithms, followed by the
+ * active faults.
  */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
@@ -27,8 +27,8 @@ export function Operate() {
     () =>
       listenToArmedKeys({
         k: killLeader,
-        e: callElection,
-        n: () => perform(enter(chosen())),
+        e: startElection,
+        n: () => perform(enter(selectedNode())),
         p: () => (asked.value = { about: 'partition' }),
         b: undoAll,
       }),
@@ -36,7 +36,7 @@ export function Operate() {
   );
   if (can.value === null) return null;
   const node = store.selected.value ?? '';
-  const question = asked.value;
+  const dialog = asked.value;
   return (
     <>
       {armed.value && (
@@ -44,7 +44,7 @@ export function Operate() {
           <button type="button" onClick={killLeader} aria-keyshortcuts="k">
             Kill leader <kbd>k</kbd>
           </button>
-          <button type="button" onClick={callElection} aria-keyshortcuts="e">
+          <button type="button" onClick={startElection} aria-keyshortcuts="e">
             Elect <kbd>e</kbd>
           </button>
           <button type="button" onClick={() => (asked.value = { about: 'partition' })} aria-keyshortcuts="p">
@@ -60,56 +60,56 @@ export function Operate() {
             Algorithms
           </button>
           <button type="button" onClick={() => (asked.value = { about: 'trouble' })}>
-            Trouble
+            Nemesis
           </button>
-          <NodeDeeds node={node} clock={() => (asked.value = { about: 'clock' })} />
+          <NodeCommands node={node} openClockDialog={() => (asked.value = { about: 'clock' })} />
           <InForce />
         </section>
       )}
-      {question?.about === 'partition' && <PartitionDialog beyond={question.beyond} leave={leave} />}
-      {question?.about === 'links' && <LinksDialog leave={leave} />}
-      {question?.about === 'algorithms' && <AlgorithmsDialog leave={leave} />}
-      {question?.about === 'trouble' && <TroubleDialog leave={leave} />}
-      {question?.about === 'clock' && <ClockDialog node={node} leave={leave} />}
-      <Doubt />
+      {dialog?.about === 'partition' && <PartitionDialog beyond={dialog.beyond} leave={leave} />}
+      {dialog?.about === 'links' && <LinksDialog leave={leave} />}
+      {dialog?.about === 'algorithms' && <AlgorithmsDialog leave={leave} />}
+      {dialog?.about === 'trouble' && <TroubleDialog leave={leave} />}
+      {dialog?.about === 'clock' && <ClockDialog node={node} leave={leave} />}
+      <ConfirmDialog />
       <Toasts />
     </>
   );
 }
 
-const chosen = (): string => store.selected.peek() ?? '';
+const selectedNode = (): string => store.selected.peek() ?? '';
 
 function killLeader(): void {
   const leader = store.shown.peek()?.leader;
   if (leader) perform(kill(leader));
 }
 
-/** By the chosen node, if it has a vote and is up, or else by the lowest that is. */
-function callElection(): void {
+/** The selected node starts the election if it is a running member. Otherwise the running member with the lowest id does. */
+function startElection(): void {
   const members = (store.shown.peek()?.nodes ?? []).filter(({ role, up }) => role === 'member' && up);
-  const caller = members.find(({ name }) => name === chosen()) ?? members[0];
-  if (caller !== undefined) perform(elect(caller.name));
+  const initiator = members.find(({ name }) => name === selectedNode()) ?? members[0];
+  if (initiator !== undefined) perform(elect(initiator.name));
 }
 
-/** What can be done to the chosen node, as it is. */
-function NodeDeeds({ node, clock }: { readonly node: string; readonly clock: () => void }) {
-  const lasts = useSignal<string>('5s');
+/** The commands that apply to the selected node in its current state. */
+function NodeCommands({ node, openClockDialog }: { readonly node: string; readonly openClockDialog: () => void }) {
+  const duration = useSignal<string>('5s');
   const view = store.shown.value?.nodes.find(({ name }) => name === node);
-  const stands = isPaused(store.shown.value, node);
+  const isNodePaused = isPaused(store.shown.value, node);
   const resumable = can.value?.resume !== 'line';
   if (view === undefined) return null;
   return (
-    <fieldset class="chosen" aria-label={`What is done to ${node}`}>
+    <fieldset class="chosen" aria-label={`Commands for ${node}`}>
       <strong>{node}</strong>
       {view.up ? (
         <>
           <button type="button" onClick={() => perform(kill(node))}>
             Kill
           </button>
-          <button type="button" onClick={() => perform(pause(node, lasts.value, resumable))}>
+          <button type="button" onClick={() => perform(pause(node, duration.value, resumable))}>
             Pause
           </button>
-          <select aria-label="Pause for" value={lasts.value} onChange={(event) => (lasts.value = event.currentTarget.value)}>
+          <select aria-label="Pause for" value={duration.value} onChange={(event) => (duration.value = event.currentTarget.value)}>
             {spells.map(({ value, text }) => (
               <option key={value} value={value}>
                 {text}
@@ -121,26 +121,26 @@ function NodeDeeds({ node, clock }: { readonly node: string; readonly clock: () 
               Enter <kbd>n</kbd>
             </button>
           )}
-          <button type="button" onClick={clock}>
+          <button type="button" onClick={openClockDialog}>
             Clock
           </button>
         </>
       ) : (
-        <button type="button" onClick={() => perform(stands ? resume(node) : restart(node))}>
-          {stands ? 'Resume' : 'Restart'}
+        <button type="button" onClick={() => perform(isNodePaused ? resume(node) : restart(node))}>
+          {isNodePaused ? 'Resume' : 'Restart'}
         </button>
       )}
     </fieldset>
   );
 }
 
-/** Where more is lost than a lesson, it is asked first. */
-function Doubt() {
-  const doubt = doubted.value;
-  if (doubt === undefined) return null;
+/** Asks for confirmation of a disruptive command. */
+function ConfirmDialog() {
+  const pending = doubted.value;
+  if (pending === undefined) return null;
   return (
-    <Ask title="Really?" does="Do it" answer={() => void send(doubt.deed)} leave={() => (doubted.value = undefined)}>
-      <p>{doubt.why}</p>
+    <Ask title="Are you sure?" submitLabel="Continue" submit={() => void send(pending.command)} leave={() => (doubted.value = undefined)}>
+      <p>{pending.reason}</p>
     </Ask>
   );
 }

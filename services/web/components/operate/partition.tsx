@@ -1,4 +1,4 @@
-/** A partition as two lists: each node stands on one side, and a key or a click sends it to the other. */
+/** The partition dialog. Each node has a checkbox that moves it to the other side. */
 import { useSignal } from '@preact/signals';
 import { partition, spells } from '../../control/deeds.ts';
 import { perform } from '../../control/operator.ts';
@@ -8,43 +8,43 @@ import { Ask, Field } from '../widgets/ask.tsx';
 
 export function PartitionDialog({ beyond, leave }: { readonly beyond?: readonly string[] | undefined; readonly leave: () => void }) {
   const nodes = store.hello.value?.cluster ?? [];
-  const other = useSignal<readonly string[]>(beyond ?? firstSplit(nodes, store.shown.peek()?.leader ?? null));
-  const lasts = useSignal('30s');
+  const secondSide = useSignal<readonly string[]>(beyond ?? firstSplit(nodes, store.shown.peek()?.leader ?? null));
+  const duration = useSignal('30s');
   const oneWay = useSignal(false);
-  const sides = [nodes.filter(({ name }) => !other.value.includes(name)), nodes.filter(({ name }) => other.value.includes(name))] as const;
-  const cut = linksBetween(...sides);
+  const sides = [nodes.filter(({ name }) => !secondSide.value.includes(name)), nodes.filter(({ name }) => secondSide.value.includes(name))] as const;
+  const cutCount = linksBetween(...sides);
   const toggle = (name: string): void => {
-    other.value = other.value.includes(name) ? other.value.filter((one) => one !== name) : [...other.value, name];
+    secondSide.value = secondSide.value.includes(name) ? secondSide.value.filter((one) => one !== name) : [...secondSide.value, name];
   };
   const names = sides.map((side) => side.map(({ name }) => name)) as [string[], string[]];
   return (
     <Ask
       title="Partition"
-      does={`Cut ${cut} ${cut === 1 ? 'link' : 'links'}`}
-      answer={() => sides[0].length > 0 && sides[1].length > 0 && perform(partition(names, lasts.value, oneWay.value))}
+      submitLabel={`Cut ${cutCount} ${cutCount === 1 ? 'link' : 'links'}`}
+      submit={() => sides[0].length > 0 && sides[1].length > 0 && perform(partition(names, duration.value, oneWay.value))}
       leave={leave}
     >
       <fieldset class="sides">
-        <legend>Ticked: on the other side</legend>
+        <legend>Tick the nodes of the second side</legend>
         {nodes.map(({ name }) => (
-          <label key={name} class={other.value.includes(name) ? 'other' : ''}>
-            <input type="checkbox" checked={other.value.includes(name)} onChange={() => toggle(name)} />
+          <label key={name} class={secondSide.value.includes(name) ? 'other' : ''}>
+            <input type="checkbox" checked={secondSide.value.includes(name)} onChange={() => toggle(name)} />
             {name}
           </label>
         ))}
       </fieldset>
-      <Field label="For">
-        <Spell chosen={lasts.value} choose={(value) => (lasts.value = value)} />
+      <Field label="Duration">
+        <Spell chosen={duration.value} choose={(value) => (duration.value = value)} />
       </Field>
       <label class="tick">
         <input type="checkbox" checked={oneWay.value} onChange={() => (oneWay.value = !oneWay.value)} />
-        One way: only what the left says to the right is cut
+        One way: drop only messages to the ticked nodes
       </label>
     </Ask>
   );
 }
 
-export const Spell = ({ chosen, choose }: { readonly chosen: string; readonly choose: (lasts: string) => void }) => (
+export const Spell = ({ chosen, choose }: { readonly chosen: string; readonly choose: (duration: string) => void }) => (
   <select value={chosen} onChange={(event) => choose(event.currentTarget.value)}>
     {spells.map(({ value, text }) => (
       <option key={value} value={value}>

@@ -1,4 +1,7 @@
-/** Over the stage, while the switch is on: a line that is drawn across it divides the nodes, and one across a link cuts that link. */
+/**
+ * The partition tool, an overlay on the topology while Operate is on. Dragging a line between the nodes partitions them. A line across a single link
+ * cuts that link.
+ */
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { partition } from '../../control/deeds.ts';
@@ -15,19 +18,19 @@ export function Scissors({ layout: { places, radius } }: { readonly layout: Layo
   const cluster = store.hello.value?.cluster ?? [];
   const members = cluster.filter(({ role }) => role === 'member');
   const links = members.flatMap((a, i) => members.slice(i + 1).map((b) => [a.id, b.id] as const));
-  const named = (ids: readonly number[]): readonly string[] => cluster.filter(({ id }) => ids.includes(id)).map(({ name }) => name);
-  const drawn = stroke.value;
-  const meaning = drawn && meaningOf(drawn, places, links);
+  const namesOf = (ids: readonly number[]): readonly string[] => cluster.filter(({ id }) => ids.includes(id)).map(({ name }) => name);
+  const currentStroke = stroke.value;
+  const cut = currentStroke && meaningOf(currentStroke, places, links);
 
-  const at = (event: PointerEvent): Point => {
+  const pointOf = (event: PointerEvent): Point => {
     const box = canvas.current?.getBoundingClientRect();
     return { x: event.clientX - (box?.left ?? 0), y: event.clientY - (box?.top ?? 0) };
   };
   function finish(): void {
     stroke.value = undefined;
-    if (meaning?.cuts === 'nodes') asked.value = { about: 'partition', beyond: named(meaning.beyond) };
-    else if (meaning?.cuts === 'link') {
-      const [a, b] = meaning.ends.map((id) => named([id]));
+    if (cut?.cuts === 'nodes') asked.value = { about: 'partition', beyond: namesOf(cut.beyond) };
+    else if (cut?.cuts === 'link') {
+      const [a, b] = cut.ends.map((id) => namesOf([id]));
       if (a !== undefined && b !== undefined) perform(partition([a, b], '30s', false));
     }
   }
@@ -41,24 +44,24 @@ export function Scissors({ layout: { places, radius } }: { readonly layout: Layo
         onPointerDown={(event) => {
           if (event.button !== 0) return;
           event.currentTarget.setPointerCapture(event.pointerId);
-          stroke.value = { from: at(event), to: at(event) };
+          stroke.value = { from: pointOf(event), to: pointOf(event) };
         }}
         onPointerMove={(event) => {
-          if (stroke.value !== undefined) stroke.value = { from: stroke.value.from, to: at(event) };
+          if (stroke.value !== undefined) stroke.value = { from: stroke.value.from, to: pointOf(event) };
         }}
         onPointerUp={finish}
         onPointerCancel={() => (stroke.value = undefined)}
       >
-        {drawn !== undefined && <line x1={drawn.from.x} y1={drawn.from.y} x2={drawn.to.x} y2={drawn.to.y} />}
-        {meaning?.cuts === 'nodes' &&
-          meaning.beyond.map((id) => {
+        {currentStroke !== undefined && <line x1={currentStroke.from.x} y1={currentStroke.from.y} x2={currentStroke.to.x} y2={currentStroke.to.y} />}
+        {cut?.cuts === 'nodes' &&
+          cut.beyond.map((id) => {
             const place = places.get(id);
             return place && <circle key={id} cx={place.x} cy={place.y} r={radius + 6} />;
           })}
       </svg>
-      {meaning !== undefined && (
+      {cut !== undefined && (
         <p class="stroke-says">
-          {said(meaning).map((line) => (
+          {describeCut(cut).map((line) => (
             <span key={line}>{line}</span>
           ))}
         </p>
@@ -66,12 +69,12 @@ export function Scissors({ layout: { places, radius } }: { readonly layout: Layo
     </>
   );
 
-  /** In lines: what stands on either side, and how many links are cut. */
-  function said(what: Meaning): readonly string[] {
-    if (what.cuts === 'link') return [`cuts ${named(what.ends).join(' from ')} for 30 s`];
-    const beyond = cluster.filter(({ id }) => what.beyond.includes(id));
-    const rest = cluster.filter(({ id }) => !what.beyond.includes(id));
-    const names = [rest, beyond].map((side) => side.map(({ name }) => name).join(', '));
-    return [...names, `cuts ${linksBetween(rest, beyond)} links`];
+  /** Returns the lines of the preview: the nodes on each side, and the number of links that would be cut. */
+  function describeCut(preview: Meaning): readonly string[] {
+    if (preview.cuts === 'link') return [`cuts ${namesOf(preview.ends).join(' from ')} for 30 s`];
+    const farSide = cluster.filter(({ id }) => preview.beyond.includes(id));
+    const nearSide = cluster.filter(({ id }) => !preview.beyond.includes(id));
+    const names = [nearSide, farSide].map((side) => side.map(({ name }) => name).join(', '));
+    return [...names, `cuts ${linksBetween(nearSide, farSide)} links`];
   }
 }

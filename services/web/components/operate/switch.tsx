@@ -1,4 +1,4 @@
-/** The switch that arms the page: off at each start, kept for this tab, and there only for an operator. */
+/** The Operate switch, shown only to operators. It is off in a new tab, and the tab remembers its state. */
 import { arm, armed, can } from '../../control/operator.ts';
 
 export const OperateSwitch = () =>
@@ -9,7 +9,7 @@ export const OperateSwitch = () =>
       role="switch"
       aria-checked={armed.value}
       onClick={() => arm(!armed.value)}
-      title="Armed, a single key acts on the cluster: k, e, n, p, b"
+      title="While this is on, these keys act on the cluster: k, e, n, p, b"
     >
       Operate
     </button>

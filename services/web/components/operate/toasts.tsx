@@ -1,11 +1,11 @@
-/** What became of the last commands, each for ten seconds with the button that undoes it. */
+/** Shows the results of the last commands. A successful command stays for ten seconds, with its undo button. */
 import { dismiss, perform, toasts } from '../../control/operator.ts';
 
 export const Toasts = () => (
   <ul class="toasts" aria-live="polite">
     {toasts.value.map(({ id, ok, text, line, undo }) => (
       <li key={id} class={ok ? '' : 'refused'}>
-        <span>{line === undefined ? text : 'Nobody here can do that. Type:'}</span>
+        <span>{line === undefined ? text : 'The console cannot do this. Run in a terminal:'}</span>
         {line !== undefined && <code>{line}</code>}
         {undo !== undefined && (
           <button

@@ -1,4 +1,4 @@
-/** Trouble that lasts for a while: misfortunes drawn from a seed, or those of a scenario, on the cluster as it runs. */
+/** The dialog that injects a series of faults into the running cluster: random faults from a seed (the nemesis), or the faults of a scenario. */
 import { useSignal } from '@preact/signals';
 import { nemesis, scenario } from '../../control/deeds.ts';
 import { send } from '../../control/operator.ts';
@@ -6,24 +6,24 @@ import { store } from '../../state/model.ts';
 import { Ask, Field } from '../widgets/ask.tsx';
 import { Spell } from './partition.tsx';
 
-/** The first choice: no scenario has a name like it. */
-const chance = '';
+/** The value of the "random faults" option. No scenario has an empty name. */
+const randomOption = '';
 
 export function TroubleDialog({ leave }: { readonly leave: () => void }) {
-  const chosen = useSignal(chance);
+  const chosen = useSignal(randomOption);
   const seed = useSignal(7);
-  const lasts = useSignal('2min');
+  const duration = useSignal('2min');
   const scenarios = store.hello.value?.scenarios ?? [];
   return (
     <Ask
-      title="Trouble"
-      does="Begin"
-      answer={() => void send(chosen.value === chance ? nemesis(seed.value, lasts.value) : scenario(chosen.value))}
+      title="Nemesis: inject a series of faults"
+      submitLabel="Start"
+      submit={() => void send(chosen.value === randomOption ? nemesis(seed.value, duration.value) : scenario(chosen.value))}
       leave={leave}
     >
-      <Field label="What">
+      <Field label="Faults">
         <select value={chosen.value} onChange={(event) => (chosen.value = event.currentTarget.value)}>
-          <option value={chance}>misfortunes by chance</option>
+          <option value={randomOption}>random faults</option>
           {scenarios.map(({ name, title }) => (
             <option key={name} value={name} title={title}>
               {name}
@@ -31,7 +31,7 @@ export function TroubleDialog({ leave }: { readonly leave: () => void }) {
           ))}
         </select>
       </Field>
-      {chosen.value === chance ? (
+      {chosen.value === randomOption ? (
         <>
           <Field label="Seed">
             <input
@@ -43,12 +43,12 @@ export function TroubleDialog({ leave }: { readonly leave: () => void }) {
               onInput={(event) => (seed.value = event.currentTarget.valueAsNumber)}
             />
           </Field>
-          <Field label="For">
-            <Spell chosen={lasts.value} choose={(value) => (lasts.value = value)} />
+          <Field label="Duration">
+            <Spell chosen={duration.value} choose={(value) => (duration.value = value)} />
           </Field>
         </>
       ) : (
-        <p>{scenarios.find(({ name }) => name === chosen.value)?.title}. What befalls its cluster befalls this one, as it runs now.</p>
+        <p>{scenarios.find(({ name }) => name === chosen.value)?.title}. The scenario’s faults are injected into the running cluster.</p>
       )}
     </Ask>
   );

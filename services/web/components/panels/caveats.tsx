@@ -1,4 +1,4 @@
-/** What is to be known of all that the page shows, where there is such a thing. */
+/** Shows the warnings that apply to all displayed data, if there are any. */
 import { caveatsOf } from '../../../console/protocol/caveats.ts';
 import { store } from '../../state/model.ts';
 import { shapes } from '../widgets/icons.tsx';

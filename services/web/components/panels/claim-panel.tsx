@@ -1,6 +1,6 @@
 /**
- * Whether the selected node's claim is honest: its estimate minus the truth must stay inside the band it claims.
- * The leader is the reference and claims 0; where the band is missing, the node claims nothing.
+ * Charts the selected node's error bound. Its estimated offset minus the true offset must stay inside the band. The leader is the reference, so its
+ * bound is 0. A gap in the band means that the node reported no bound.
  */
 import { useEffect, useRef } from 'preact/hooks';
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
@@ -13,7 +13,7 @@ import { everyFrame } from '../../state/motion.ts';
 import * as format from '../../text/format.ts';
 import { CopyLine } from '../widgets/copy-line.tsx';
 
-const span = 30;
+const windowS = 30;
 
 export function ClaimPanel() {
   const host = useRef<HTMLDivElement>(null);
@@ -48,37 +48,37 @@ export function ClaimPanel() {
     <section class="panel claim" aria-labelledby="claim-title">
       <div class="panel-head">
         <h2 id="claim-title">
-          Claim of {selected ?? '–'} <span class="soft">offset minus true offset</span>
+          Error bound of {selected ?? '–'} <span class="soft">offset minus true offset</span>
         </h2>
       </div>
       <div
         class="chart"
         ref={host}
         role="img"
-        aria-label={`Chart of what ${selected ?? 'the node'} estimates minus the truth, inside the band that it claims.`}
+        aria-label={`Chart of the estimated minus the true offset of ${selected ?? 'the node'}, with its error bound as a band.`}
       />
-      <p class="sentence">{view === undefined ? '' : sentence(view)}</p>
+      <p class="sentence">{view === undefined ? '' : describeBound(view)}</p>
       {selected !== undefined && <CopyLine node={selected} up={view?.up ?? true} />}
     </section>
   );
 }
 
-function sentence(node: NodeView): string {
+function describeBound(node: NodeView): string {
   const { offsetUs, trueOffsetUs, boundUs, steadyUs, status, why } = node.clock;
-  if (!node.up) return 'It is down, and claims nothing.';
+  if (!node.up) return 'The node is down and has no error bound.';
   if (boundUs === null || offsetUs === null)
-    return why === null || status === 'synchronized' ? 'It claims nothing at present.' : `It claims nothing at present: ${why}.`;
-  if (trueOffsetUs === null) return `Claims ${format.bound(boundUs)} still, of a leader that is not there.`;
-  if (isLeading(node)) return 'It leads: its clock is the reference, its claim is 0.';
+    return why === null || status === 'synchronized' ? 'The node has no error bound now.' : `The node has no error bound now: ${why}.`;
+  if (trueOffsetUs === null) return `The node still reports ${format.bound(boundUs)}, but its leader is gone.`;
+  if (isLeading(node)) return 'The leader’s clock is the reference, so its bound is 0.';
   const deviation = offsetUs - trueOffsetUs;
-  const narrower = steadyUs === undefined || steadyUs >= boundUs ? '' : ` (${format.bound(steadyUs)} if crystals are steady)`;
-  return `Claims ${format.bound(boundUs)}${narrower}, is off by ${format.span(deviation)}: ${Math.abs(deviation) <= boundUs ? 'holds' : 'broken'}.`;
+  const narrower = steadyUs === undefined || steadyUs >= boundUs ? '' : ` (${format.bound(steadyUs)} if drift is constant)`;
+  return `Bound ${format.bound(boundUs)}${narrower}, actual error ${format.span(deviation)}: ${Math.abs(deviation) <= boundUs ? 'holds' : 'violated'}.`;
 }
 
 function draw(chart: Chart, nowUs: number, columns: readonly number[]): void {
   const { ring, markers } = store.history();
-  const { times, curves } = window(ring, nowUs - span * 1.02e6, columns);
+  const { times, curves } = window(ring, nowUs - windowS * 1.02e6, columns);
   const [bounds = [], deviations = []] = curves;
   const lower = bounds.map((b) => (b === null ? null : -b));
-  chart.show({ times: times.map((t) => t / 1e6), curves: [lower, bounds, deviations], now: nowUs / 1e6, span, fit: 10, markers });
+  chart.show({ times: times.map((t) => t / 1e6), curves: [lower, bounds, deviations], now: nowUs / 1e6, span: windowS, fit: 10, markers });
 }

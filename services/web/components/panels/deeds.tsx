@@ -1,4 +1,4 @@
-/** What the selected node did last, up to the playhead's instant, and why it did the last of it. */
+/** Lists the selected node's last events up to the playhead, and explains the newest one. */
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
 import { why } from '../../analysis/why.ts';
 import { east, givesReasons, nameOf, store } from '../../state/model.ts';
@@ -6,11 +6,11 @@ import { useInstant } from '../../state/use-playhead.ts';
 import { timeOfDay } from '../../text/format.ts';
 import { describe } from '../../text/words.ts';
 
-const shown = 5;
-/** So far back a node that is alive has done something. */
+const maxEvents = 5;
+/** A running node records at least one event in this time. */
 const lookBackUs = 10_000_000;
 
-/** The reason for an event, with the message that had just arrived. */
+/** Explains an event, using the message that the node received at the same instant, if any. */
 export function reasonFor(event: ConsoleEvent): string | undefined {
   const { node, trueUs } = event;
   const cause = store.messages
@@ -23,17 +23,17 @@ export function Deeds() {
   const selected = store.hello.value?.cluster.find(({ name }) => name === store.selected.value);
   const atUs = useInstant();
   const wallUs = store.hello.value?.wallUs ?? 0;
-  const deeds = store.events
+  const recent = store.events
     .between(atUs - lookBackUs, atUs)
     .flatMap((event) => {
       const sentence = event.node === selected?.id ? describe(event, nameOf) : undefined;
       return sentence === undefined ? [] : [{ event, text: sentence.text }];
     })
-    .slice(-shown)
+    .slice(-maxEvents)
     .reverse();
   return (
-    <ol class="deeds" aria-label="What it did last">
-      {deeds.map(({ event, text }, i) => (
+    <ol class="deeds" aria-label="Recent events of this node">
+      {recent.map(({ event, text }, i) => (
         <li key={event.seq}>
           <time>{timeOfDay(wallUs + event.trueUs, east()).slice(0, 8)}</time>
           <p>

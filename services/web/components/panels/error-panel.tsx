@@ -1,4 +1,4 @@
-/** The course of every clock's true error: the picture of synchronisation. */
+/** Charts the true error of every clock over time. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { type Chart, createChart } from '../../charts/chart.ts';
@@ -14,25 +14,25 @@ const spans = [
   { value: 60, text: '60 s' },
   { value: 10, text: '10 s' },
 ] as const;
-const recent = 6;
-const all = 60;
+const fitRecentS = 6;
+const fitAllS = 60;
 const fits = [
-  { value: recent, text: 'fit recent' },
-  { value: all, text: 'fit all' },
+  { value: fitRecentS, text: 'fit recent' },
+  { value: fitAllS, text: 'fit all' },
 ] as const;
-/** A minute in which errors lie further apart than this, in milliseconds, holds the fall into step. */
-const fall = 100;
-/** In fewer seconds than this, not every clock may have been heard of. */
-const known = 10;
+/** If the errors of the last minute span more than this, in milliseconds, that minute still includes the initial convergence. */
+const convergenceSpreadMs = 100;
+/** With fewer seconds of data than this, some clocks may not have reported yet. */
+const minDataS = 10;
 
 export function ErrorPanel() {
   const host = useRef<HTMLDivElement>(null);
   const span = useSignal<number>(60);
-  /** The first picture is the fall into step, while it is to be seen; after it, or once the viewer has chosen, this holds. */
-  const fit = useSignal<number>(all);
-  const settled = useRef(false);
-  /** The errors under the pointer, in milliseconds, one for each clock; none while it points nowhere. */
-  const pointed = useSignal<readonly (number | null)[] | undefined>(undefined);
+  /** The seconds of data that the y-axis fits. It fits all data until the convergence has scrolled out of view or the user chooses. */
+  const fit = useSignal<number>(fitAllS);
+  const isFitChosen = useRef(false);
+  /** The error of each clock under the pointer, in milliseconds. `undefined` if the pointer is outside the chart. */
+  const hovered = useSignal<readonly (number | null)[] | undefined>(undefined);
   const shown = clocks.value;
   const names = shown.map((n) => n.name).join();
 
@@ -44,7 +44,7 @@ export function ErrorPanel() {
       initial: [-500, 500],
       narrowest: 4,
       onPoint: (values) => {
-        pointed.value = values;
+        hovered.value = values;
       },
     });
     const stop = everyFrame(
@@ -61,14 +61,14 @@ export function ErrorPanel() {
   }, [names]);
 
   const state = store.shown.value;
-  const course = courseOf(shown.map((n) => store.column(n.name, 'error')));
+  const ranges = errorRangesOf(shown.map((n) => store.column(n.name, 'error')));
   useEffect(() => {
-    if (settled.current || course === undefined || course.seconds < known || course.all[1] - course.all[0] > fall) return;
-    settled.current = true;
-    fit.value = recent;
+    if (isFitChosen.current || ranges === undefined || ranges.seconds < minDataS || ranges.all[1] - ranges.all[0] > convergenceSpreadMs) return;
+    isFitChosen.current = true;
+    fit.value = fitRecentS;
   });
   const choose = (value: number): void => {
-    settled.current = true;
+    isFitChosen.current = true;
     fit.value = value;
   };
   return (
@@ -80,16 +80,16 @@ export function ErrorPanel() {
         <Choice label="Time shown" options={spans} chosen={span.value} choose={(value) => (span.value = value)} />
         <Choice label="Scale fits" options={fits} chosen={fit.value} choose={choose} />
       </div>
-      <div class="chart" ref={host} role="img" aria-label={inWords(course)} />
+      <div class="chart" ref={host} role="img" aria-label={describeChart(ranges)} />
       <ul class="legend">
         {shown.map((node, i) => {
           const view = state?.nodes.find((n) => n.name === node.name);
-          const value = pointed.value === undefined ? (view?.up ? view.clock.errorUs : null) : toUs(pointed.value[i]);
+          const value = hovered.value === undefined ? (view?.up ? view.clock.errorUs : null) : toUs(hovered.value[i]);
           return (
             <li key={node.name} class={`hue-${node.hue} ${node.role} ${store.selected.value === node.name ? 'chosen' : ''}`}>
               <span class="key" aria-hidden="true" />
               {node.name}
-              <span class="value">{view !== undefined && !view.up && pointed.value === undefined ? 'down' : format.signed(value)}</span>
+              <span class="value">{view !== undefined && !view.up && hovered.value === undefined ? 'down' : format.signed(value)}</span>
             </li>
           );
         })}
@@ -100,24 +100,24 @@ export function ErrorPanel() {
 
 const toUs = (ms: number | null | undefined): number | null => (ms === null || ms === undefined ? null : ms * 1_000);
 
-interface Course {
+interface ErrorRanges {
   readonly seconds: number;
   readonly all: Range;
   readonly now: Range;
 }
 
-/** Between which errors the clocks were within the last minute, and are now. */
-function courseOf(columns: readonly number[]): Course | undefined {
+/** Returns the range of the errors over the last minute, and their range now. */
+function errorRangesOf(columns: readonly number[]): ErrorRanges | undefined {
   const { ring } = store.history();
-  const { times, curves } = window(ring, newest(ring) - all * 1e6, columns);
-  const everything = extent(curves, 0);
+  const { times, curves } = window(ring, newest(ring) - fitAllS * 1e6, columns);
+  const overall = extent(curves, 0);
   const now = extent(curves, times.length - 1);
-  return everything === undefined || now === undefined ? undefined : { seconds: (newest(ring) - (times[0] ?? 0)) / 1e6, all: everything, now };
+  return overall === undefined || now === undefined ? undefined : { seconds: (newest(ring) - (times[0] ?? 0)) / 1e6, all: overall, now };
 }
 
-function inWords(course: Course | undefined): string {
+function describeChart(ranges: ErrorRanges | undefined): string {
   const between = ([low, high]: Range): string => `between ${format.signed(low * 1_000)} and ${format.signed(high * 1_000)}`;
-  const numbers = course === undefined ? '' : ` In the last minute ${between(course.all)}, now ${between(course.now)}.`;
+  const numbers = ranges === undefined ? '' : ` In the last minute ${between(ranges.all)}, now ${between(ranges.now)}.`;
   return `Chart of the true error of every clock over time.${numbers} The numbers are in the table below.`;
 }
 

@@ -1,4 +1,4 @@
-/** What happened, in words, newest first. What comes round again and again is one line with a count. */
+/** The event log, newest first. A repeated event is one line with a count. */
 
 import { east, store } from '../../state/model.ts';
 import { timeOfDay } from '../../text/format.ts';
@@ -12,9 +12,9 @@ export function EventLog() {
   return (
     <section class="panel log" aria-labelledby="log-title">
       <div class="panel-head">
-        <h2 id="log-title">What happened</h2>
+        <h2 id="log-title">Event log</h2>
       </div>
-      {/* A list that scrolls must be reachable by the keyboard. */}
+      {/* A scrollable list must be reachable by keyboard. */}
       <ol tabIndex={0} aria-labelledby="log-title">
         {entries.map(({ id, atUs, text, tone, times, routine }) => {
           const Shape = routine && tone === 'plain' ? shapes.routine : tones[tone];
@@ -23,7 +23,7 @@ export function EventLog() {
               <Shape />
               <span class="text">{text}</span>
               {times > 1 && (
-                <span class="times" title="So often since the entry below">
+                <span class="times" title="Repetitions since the entry below">
                   ×{times}
                 </span>
               )}

@@ -1,4 +1,4 @@
-/** The selected node, in numbers: its clock, whom it follows, and where it stands with the critical section. */
+/** The details of the selected node: its clock, its leader and its lock state. */
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
 import { clocks, nameOf, store } from '../../state/model.ts';
 import { sectionsAt, usePlayhead } from '../../state/use-playhead.ts';
@@ -25,31 +25,31 @@ export function Inspector() {
   );
 }
 
-function RoleFacts({ view: { id, leader, term: led, mutex } }: { readonly view: NodeView }) {
+function RoleFacts({ view: { id, leader, term: leaderTerm, mutex } }: { readonly view: NodeView }) {
   const state = store.shown.value;
   const quorum = state === undefined ? [] : quorumOf(state, store.hello.value, id);
   return (
     <>
-      <Fact term="follows" explained="Whom this node takes for the leader.">
-        {leader ?? 'nobody'}
+      <Fact term="leader" tooltip="The leader, according to this node.">
+        {leader ?? 'none'}
       </Fact>
-      <Fact term="term" explained="The number of that leadership.">
-        {term(led)}
+      <Fact term="term" tooltip="The term of that leader.">
+        {term(leaderTerm)}
       </Fact>
       {mutex !== null && (
         <>
-          <Fact term="lock" explained="Where this node stands with the critical section.">
-            <Section id={id} />
+          <Fact term="lock" tooltip="Whether this node is inside the critical section.">
+            <LockState id={id} />
           </Fact>
-          <Fact term="waits for" explained="Without whose word it cannot enter.">
+          <Fact term="waits for" tooltip="The nodes whose permission this node still needs.">
             {mutex.waitingFor.join(', ') || '–'}
           </Fact>
           {quorum.length > 0 && (
-            <Fact term="asks" explained="Its quorum: whose word it needs to enter." wide>
+            <Fact term="quorum" tooltip="The nodes that must grant this node’s request." wide>
               {quorum.map(nameOf).join(', ')}
             </Fact>
           )}
-          <Fact term="entries" explained="How often it was inside.">
+          <Fact term="entries" tooltip="How many times this node entered the critical section.">
             {count(mutex.entries)}
           </Fact>
         </>
@@ -58,12 +58,12 @@ function RoleFacts({ view: { id, leader, term: led, mutex } }: { readonly view: 
   );
 }
 
-/** From the same bars as the stage, so that the two never show different nodes inside. */
-function Section({ id }: { readonly id: number }) {
-  const wordsAt = (atUs: number): string => {
+/** Reads the same bars as the topology, so that the two always agree on which node holds the lock. */
+function LockState({ id }: { readonly id: number }) {
+  const labelAt = (atUs: number): string => {
     const held = store.lanes.at(id, 'held', atUs);
     if (held !== undefined) return held.label === '' ? 'inside' : `inside, ${held.label}`;
     return store.lanes.at(id, 'wanted', atUs) === undefined ? 'outside' : 'wants to enter';
   };
-  return <>{usePlayhead((atUs) => wordsAt(sectionsAt(atUs)), [id])}</>;
+  return <>{usePlayhead((atUs) => labelAt(sectionsAt(atUs)), [id])}</>;
 }

@@ -1,4 +1,4 @@
-/** The critical section: who is inside, who waits for whom, and what the ledger holds. */
+/** The lock state of each member, and the state of the ledger. */
 import type { LedgerView, NodeView } from '../../../console/protocol/live-frames.ts';
 import { costOf } from '../../analysis/lock-cost.ts';
 import { store } from '../../state/model.ts';
@@ -13,7 +13,7 @@ export function MutexPanel() {
     <section class="panel mutex" aria-labelledby="mutex-title">
       <div class="panel-head">
         <h2 id="mutex-title">
-          Where they stand <span class="soft">{state?.mutex == null ? 'nobody takes it' : `guarded by ${state.mutex.algorithm}`}</span>
+          Lock state <span class="soft">{state?.mutex == null ? 'the lock is off' : `algorithm: ${state.mutex.algorithm}`}</span>
         </h2>
       </div>
       <section class="scroll" tabIndex={0} aria-labelledby="mutex-title">
@@ -21,7 +21,7 @@ export function MutexPanel() {
           <thead>
             <tr>
               <th scope="col">member</th>
-              <th scope="col">stands</th>
+              <th scope="col">state</th>
               <th scope="col">waits for</th>
               <th scope="col">entries</th>
             </tr>
@@ -31,7 +31,7 @@ export function MutexPanel() {
               <tr key={node.name}>
                 <th scope="row">{node.name}</th>
                 <td>
-                  <Stands node={node} />
+                  <LockState node={node} />
                 </td>
                 <td>{node.mutex?.waitingFor.join(', ')}</td>
                 <td>{node.mutex === null ? '–' : count(node.mutex.entries)}</td>
@@ -40,13 +40,13 @@ export function MutexPanel() {
           </tbody>
         </table>
       </section>
-      {state?.ledger == null ? null : <p class="soft">{register(state.ledger)}</p>}
+      {state?.ledger == null ? null : <p class="soft">{describeLedger(state.ledger)}</p>}
       {cost === undefined ? null : <p class="soft">{cost}</p>}
     </section>
   );
 }
 
-function Stands({ node: { up, mutex } }: { readonly node: NodeView }) {
+function LockState({ node: { up, mutex } }: { readonly node: NodeView }) {
   if (!up)
     return (
       <>
@@ -67,7 +67,7 @@ function Stands({ node: { up, mutex } }: { readonly node: NodeView }) {
   }
 }
 
-function register({ value, accepted, refused, stale, overlaps }: LedgerView): string {
-  const late = stale === 0 ? '' : `, ${count(stale)} taken too late`;
-  return `The ledger holds ${value === null ? 'nothing yet' : count(value)}: ${count(accepted)} writes taken${late}, ${count(refused)} refused. Overlaps: ${count(overlaps)}.`;
+function describeLedger({ value, accepted, refused, stale, overlaps }: LedgerView): string {
+  const staleText = stale === 0 ? '' : ` (${count(stale)} of them stale)`;
+  return `The ledger holds ${value === null ? 'nothing yet' : count(value)}: ${count(accepted)} writes accepted${staleText}, ${count(refused)} rejected. Overlaps: ${count(overlaps)}.`;
 }

@@ -1,4 +1,4 @@
-/** How the cluster is, in one sentence, and what changed last, each of which can be seen again slowly. */
+/** The cluster's status in one sentence, and its latest changes. Each change can be replayed in slow motion. */
 
 import { changesIn, type Now as Sentence, sentenceOf } from '../../analysis/now.ts';
 import { replay } from '../../input/actions.ts';
@@ -8,27 +8,26 @@ import { timeOfDay } from '../../text/format.ts';
 import { shapes } from '../widgets/icons.tsx';
 
 const tones = { plain: shapes.plain, good: shapes.good, warn: shapes.warn, bad: shapes.bad } as const;
-const changesShown = 3;
+const maxChanges = 3;
 
-/** Nobody knows how the cluster is now. */
-const lost: Sentence = { text: 'The control room is not heard any more. This is how everything was.', tone: 'warn' };
+const disconnected: Sentence = { text: 'The connection to the console is lost. This is the last known state.', tone: 'warn' };
 
-/** Messages and events reach further back than the pictures, which begin when the page is opened. */
-const unpictured: Sentence = { text: 'Of this instant only events and messages are kept. The numbers are later ones.', tone: 'plain' };
+/** Snapshots start when the web UI is opened, but events and messages go back further. */
+const noSnapshot: Sentence = { text: 'Only events and messages are available for this time. The numbers are from a later time.', tone: 'plain' };
 
-/** How the cluster is at the instant that is shown. */
+/** Returns the status sentence for the displayed time. */
 export function sentenceShown(): Sentence | undefined {
   const state = store.shown.value;
   if (state === undefined) return undefined;
   const atUs = store.shownUs();
-  const waitsSince = (id: number): number | undefined => store.lanes.at(id, 'wanted', atUs)?.fromUs;
-  return store.connection.value.is === 'reconnecting' ? lost : sentenceOf(state, waitsSince, atUs);
+  const waitingSince = (id: number): number | undefined => store.lanes.at(id, 'wanted', atUs)?.fromUs;
+  return store.connection.value.is === 'reconnecting' ? disconnected : sentenceOf(state, waitingSince, atUs);
 }
 
 export function Now() {
-  const isUnpictured = usePlayhead((atUs) => store.playback.motion.peek() !== 'live' && atUs < store.moments.sinceUs, []);
-  const sentence = isUnpictured ? unpictured : sentenceShown();
-  const changes = changesIn(store.log.value).slice(0, changesShown);
+  const isBeforeFirstSnapshot = usePlayhead((atUs) => store.playback.motion.peek() !== 'live' && atUs < store.moments.sinceUs, []);
+  const sentence = isBeforeFirstSnapshot ? noSnapshot : sentenceShown();
+  const changes = changesIn(store.log.value).slice(0, maxChanges);
   const wallUs = store.hello.value?.wallUs ?? 0;
   if (sentence === undefined) return null;
   const { text, tone } = sentence;
@@ -49,8 +48,8 @@ export function Now() {
             <span class="text" title={change.text}>
               {change.text}
             </span>
-            <button type="button" onClick={() => replay(change.atUs)} aria-label={`slow: ${change.text}`}>
-              slow
+            <button type="button" onClick={() => replay(change.atUs)} aria-label={`Replay slowly: ${change.text}`}>
+              Replay
             </button>
           </li>
         ))}

@@ -1,4 +1,4 @@
-/** Predict, then run: a question, what the viewer expects, and what the cluster then did. */
+/** The Predict panel: asks a question, records the user's prediction, and compares it with the cluster's behaviour. */
 import { useSignal } from '@preact/signals';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { type Outcome, type Question, questions } from '../../analysis/questions.ts';
@@ -6,15 +6,15 @@ import { useFocus } from '../../input/focus.ts';
 import { isPredicting, nameOf, store } from '../../state/model.ts';
 import { shapes } from '../widgets/icons.tsx';
 
-interface Asked {
+interface PendingPrediction {
   readonly question: Question;
   readonly since: StateView;
   readonly sinceUs: number;
-  readonly said: string;
+  readonly prediction: string;
 }
 
 export function Predict() {
-  const asked = useSignal<Asked | undefined>(undefined);
+  const asked = useSignal<PendingPrediction | undefined>(undefined);
   const host = useFocus(asked.value);
   const state = store.shown.value;
   if (!isPredicting.value || state === undefined) return null;
@@ -23,12 +23,12 @@ export function Predict() {
       {asked.value === undefined ? (
         <Questions
           state={state}
-          choose={(question, said) => {
-            asked.value = { question, said, since: state, sinceUs: store.shownUs() };
+          choose={(question, prediction) => {
+            asked.value = { question, prediction, since: state, sinceUs: store.shownUs() };
           }}
         />
       ) : (
-        <Answer {...asked.value} again={() => (asked.value = undefined)} />
+        <Answer {...asked.value} reset={() => (asked.value = undefined)} />
       )}
     </section>
   );
@@ -36,15 +36,15 @@ export function Predict() {
 
 interface QuestionsProps {
   readonly state: StateView;
-  readonly choose: (question: Question, said: string) => void;
+  readonly choose: (question: Question, prediction: string) => void;
 }
 
 function Questions({ state, choose }: QuestionsProps) {
-  const at = useSignal(0);
-  const possible = questions.filter((question) => question.ask(state) !== undefined);
-  const question = possible[at.value % Math.max(1, possible.length)];
+  const index = useSignal(0);
+  const available = questions.filter((question) => question.ask(state) !== undefined);
+  const question = available[index.value % Math.max(1, available.length)];
   const asked = question?.ask(state);
-  if (question === undefined || asked === undefined) return <p>Nothing can be asked while nobody leads.</p>;
+  if (question === undefined || asked === undefined) return <p>No question is available while there is no leader.</p>;
   return (
     <>
       <p class="question">{asked.text}</p>
@@ -56,8 +56,8 @@ function Questions({ state, choose }: QuestionsProps) {
         ))}
       </div>
       <p class="soft">
-        Say what you expect, then watch.{' '}
-        <button type="button" onClick={() => (at.value += 1)}>
+        Make a prediction, then watch.{' '}
+        <button type="button" onClick={() => (index.value += 1)}>
           Another question
         </button>
       </p>
@@ -65,8 +65,8 @@ function Questions({ state, choose }: QuestionsProps) {
   );
 }
 
-function Answer({ again, ...asked }: Asked & { readonly again: () => void }) {
-  const { question, since, said } = asked;
+function Answer({ reset, ...asked }: PendingPrediction & { readonly reset: () => void }) {
+  const { question, since, prediction } = asked;
   const outcome = useOutcome(asked);
   return (
     <>
@@ -74,38 +74,38 @@ function Answer({ again, ...asked }: Asked & { readonly again: () => void }) {
       {outcome === undefined ? (
         <p class="question plain" role="status">
           <shapes.plain />
-          You said: {said}. {question.todo}
+          You predicted: {prediction}. {question.todo}
         </p>
       ) : (
-        <Found {...outcome} said={said} />
+        <Found {...outcome} prediction={prediction} />
       )}
       <p>
-        <button type="button" onClick={again}>
-          {outcome === undefined ? 'Never mind' : 'Another question'}
+        <button type="button" onClick={reset}>
+          {outcome === undefined ? 'Cancel' : 'Another question'}
         </button>
       </p>
     </>
   );
 }
 
-/** What came out, as soon as the playhead has come to it. The first outcome is the answer, whatever happens afterwards. */
-export function useOutcome({ question, since, sinceUs }: Pick<Asked, 'question' | 'since' | 'sinceUs'>): Outcome | undefined {
-  const found = useSignal<{ readonly of: number; readonly is: Outcome | undefined }>({ of: sinceUs, is: undefined });
-  // The first changes as the playhead moves, the second where it comes to stand between two pictures.
+/** Returns the answer to the question once the playhead has reached it. The first answer is final; later events do not change it. */
+export function useOutcome({ question, since, sinceUs }: Pick<PendingPrediction, 'question' | 'since' | 'sinceUs'>): Outcome | undefined {
+  const cached = useSignal<{ readonly of: number; readonly is: Outcome | undefined }>({ of: sinceUs, is: undefined });
+  // Subscribe to both signals. The first changes as the playhead moves, the second if it stops between two snapshots.
   store.shown.value;
   store.playback.moved.value;
   const atUs = store.playback.at(performance.now());
-  // What happened at this very instant is in the first picture after it.
+  // An event at exactly this time appears in the next snapshot.
   const state = store.moments.between(atUs, atUs).at(-1)?.state;
-  const known = found.value.of === sinceUs ? found.value.is : undefined;
+  const known = cached.value.of === sinceUs ? cached.value.is : undefined;
   const is = known ?? (state && question.answer(since, state, store.events.between(sinceUs, atUs), nameOf));
-  if (is !== known) found.value = { of: sinceUs, is };
+  if (is !== known) cached.value = { of: sinceUs, is };
   return is;
 }
 
-export const Found = ({ is, because, said }: Outcome & { readonly said: string }) => (
-  <p class={`question ${is === said ? 'good' : 'warn'}`} role="status">
-    {is === said ? <shapes.good /> : <shapes.warn />}
-    {is === said ? 'As you said' : `You said ${said}`}. {because}
+export const Found = ({ is, because, prediction }: Outcome & { readonly prediction: string }) => (
+  <p class={`question ${is === prediction ? 'good' : 'warn'}`} role="status">
+    {is === prediction ? <shapes.good /> : <shapes.warn />}
+    {is === prediction ? 'Correct' : `You predicted ${prediction}`}. {because}
   </p>
 );

@@ -1,4 +1,4 @@
-/** The buttons that save a span of the history. The events are fetched from the console, which retains more of each than the page does. */
+/** The buttons that save a span of the history. The events are fetched from the console, which retains more detail than the web UI does. */
 import { useSignal } from '@preact/signals';
 import type { Exported } from '../../../../shared/exports/excerpt.ts';
 import { type ExportFormat, type ExportFormatName, exportFormatNames, exportFormats } from '../../../../shared/exports/formats.ts';
@@ -22,7 +22,7 @@ const spans = [
   { value: 1, text: '1 s' },
   { value: 10, text: '10 s' },
   { value: 60, text: '60 s' },
-  // A run in the page is retained from its start, so all of it can be opened in the Lab view again.
+  // A simulated run is retained from its start, so all of it can be saved and opened in the Lab view again.
   ...(isSimulated ? [{ value: Number.POSITIVE_INFINITY, text: 'all' }] : []),
 ];
 
@@ -48,7 +48,7 @@ export function SaveHistory() {
     <fieldset class="save">
       <legend class="unseen">Save</legend>
       save the last
-      <Choice label="How much is saved" options={spans} chosen={seconds.value} choose={(value) => (seconds.value = value)} />
+      <Choice label="Time span to save" options={spans} chosen={seconds.value} choose={(value) => (seconds.value = value)} />
       as
       {formatNames.map((name) => (
         <button key={name} type="button" onClick={() => void save(name)}>
@@ -67,9 +67,9 @@ export function SaveHistory() {
 const wallUs = (): number => store.hello.peek()?.wallUs ?? 0;
 
 async function exportSpan(name: FormatName, fromUs: number, toUs: number): Promise<Exported> {
-  // The diagram needs earlier events too: they tell who leads and who holds the lock when the span starts.
+  // The diagram needs earlier events too, to find the leader and the lock holder at the start of the span.
   const { events: fetched, header, completeUntilUs = toUs } = await historyOf(name === 'svg' ? 0 : fromUs, toUs);
-  // The playhead runs ahead of a stalled node for a moment.
+  // The playhead can briefly be ahead of the events of a stalled node.
   const untilUs = Math.min(toUs, completeUntilUs);
   const events = fetched.filter(({ trueUs }) => trueUs <= untilUs) as HistoryEvent[];
   if (!events.some(({ trueUs }) => trueUs >= fromUs)) throw new Error('Nothing happened in that time. Choose a longer one.');

@@ -1,4 +1,4 @@
-/** All stories, with how long each takes to tell, and why one cannot be told at this cluster. */
+/** The dialog that lists all stories, each with its duration or the reason why it cannot run on this cluster. */
 import { useEffect, useRef } from 'preact/hooks';
 import { store } from '../../state/model.ts';
 import { stories } from '../../stories/index.ts';
@@ -15,23 +15,23 @@ export function StoryChoice() {
   const state = isOpen ? store.shown.value : undefined;
   return (
     <dialog ref={dialog} class="help stories" aria-labelledby="stories-title" onClose={() => (isChoosing.value = false)}>
-      <h2 id="stories-title">What shall be told?</h2>
+      <h2 id="stories-title">Choose a story</h2>
       <ul>
         {state !== undefined &&
           stories.map((story) => {
-            const unfit = state.leader === null ? 'nobody leads now' : story.unfit?.(state);
+            const obstacle = state.leader === null ? 'there is no leader now' : story.unfit?.(state);
             return (
               <li key={story.name}>
-                <button type="button" disabled={unfit !== undefined} onClick={() => begin(story)}>
+                <button type="button" disabled={obstacle !== undefined} onClick={() => begin(story)}>
                   <strong>{story.title}</strong>
-                  <span class="soft">{unfit ?? `${story.stations.length} steps, about ${story.minutes} min`}</span>
+                  <span class="soft">{obstacle ?? `${story.stations.length} steps, about ${story.minutes} min`}</span>
                 </button>
               </li>
             );
           })}
       </ul>
       <p class="soft">
-        <kbd>Page down</kbd> goes on and <kbd>Page up</kbd> back, as the keys of a presenter do.
+        <kbd>Page down</kbd> goes to the next step and <kbd>Page up</kbd> to the previous one, so a presentation remote works too.
       </p>
       <form method="dialog">
         <button type="submit">Close</button>

@@ -1,4 +1,4 @@
-/** The story that is told: what is seen, asked or waited for at this station, and the buttons to the next one and back, which never move. */
+/** The panel of the running story: the result, question or pending event of the current step. The Back and Next buttons never move. */
 
 import { arm, armed, can } from '../../control/operator.ts';
 import { useFocus } from '../../input/focus.ts';
@@ -11,12 +11,12 @@ import { Found, useOutcome } from './predict.tsx';
 export { StoryChoice } from './story-choice.tsx';
 
 export function Story() {
-  const told = telling.value;
-  return told === undefined ? null : <Told {...told} />;
+  const progress = telling.value;
+  return progress === undefined ? null : <StoryStepPanel {...progress} />;
 }
 
-function Told(told: Telling) {
-  const { story, at, reached, phase } = told;
+function StoryStepPanel(progress: Telling) {
+  const { story, at, reached, phase } = progress;
   const number = phase === 'seen' ? at : reached.length;
   const isLast = phase === 'seen' && at === story.stations.length - 1;
   return (
@@ -29,16 +29,16 @@ function Told(told: Telling) {
       </h2>
       <div class="said" role="status">
         {phase === 'seen' && <p class="sentence">{reached[at]?.says}</p>}
-        {phase === 'asks' && <Asks {...told} />}
-        {phase === 'awaited' && <Awaited {...told} />}
-        {told.guess !== undefined && phase === 'seen' && <Guessed {...told.guess} />}
+        {phase === 'asks' && <StepQuestion {...progress} />}
+        {phase === 'awaited' && <PendingStep {...progress} />}
+        {progress.guess !== undefined && phase === 'seen' && <PredictionStatus {...progress.guess} />}
       </div>
       <div class="ways">
         <button type="button" onClick={back} disabled={phase === 'seen' ? at <= 0 : at < 0} aria-keyshortcuts="PageUp" title="Page up">
           Back
         </button>
         <button type="button" class="onwards" onClick={forward} aria-keyshortcuts="PageDown" title="Page down">
-          {isLast ? 'Done' : phase === 'asks' ? 'Go on without saying' : phase === 'awaited' ? 'Do not wait' : 'Next'}
+          {isLast ? 'Done' : phase === 'asks' ? 'Skip the question' : phase === 'awaited' ? 'Do not wait' : 'Next'}
         </button>
         <button type="button" class="leave" onClick={end}>
           Close
@@ -48,9 +48,9 @@ function Told(told: Telling) {
   );
 }
 
-function Asks(told: Telling) {
+function StepQuestion(progress: Telling) {
   const state = store.moments.last?.state;
-  const asked = state && nextStation(told)?.question?.ask(state);
+  const asked = state && nextStation(progress)?.question?.ask(state);
   return (
     <>
       <p class="sentence">{asked?.text}</p>
@@ -65,28 +65,28 @@ function Asks(told: Telling) {
   );
 }
 
-/** Where something has to be done, and nobody here does it, it is said who can. */
-function Awaited(told: Telling) {
-  const station = nextStation(told);
-  if (station === undefined) return null;
-  const isIdle = station.deeds !== undefined && !armed.value;
+/** Shows the event that the story is waiting for. If the step needs commands and Operate is off, it explains how they can be run. */
+function PendingStep(progress: Telling) {
+  const step = nextStation(progress);
+  if (step === undefined) return null;
+  const needsOperator = step.deeds !== undefined && !armed.value;
   return (
     <>
       <p class="sentence plain">
         <shapes.plain />
-        {station.ahead(told.cast)}
+        {step.ahead(progress.cast)}
       </p>
-      {isIdle && can.value === null && <p class="soft">The person who operates this cluster does that. Watch.</p>}
-      {isIdle && can.value !== null && (
+      {needsOperator && can.value === null && <p class="soft">Wait for the cluster’s operator to do this.</p>}
+      {needsOperator && can.value !== null && (
         <p>
           <button
             type="button"
             onClick={() => {
               arm(true);
-              run(station);
+              run(step);
             }}
           >
-            Turn on Operate, and do it
+            Turn on Operate and run this step
           </button>
         </p>
       )}
@@ -94,7 +94,7 @@ function Awaited(told: Telling) {
   );
 }
 
-function Guessed({ question, said, since, sinceUs }: NonNullable<Telling['guess']>) {
+function PredictionStatus({ question, said: prediction, since, sinceUs }: NonNullable<Telling['guess']>) {
   const outcome = useOutcome({ question, since, sinceUs });
-  return outcome === undefined ? <p class="soft">You said: {said}.</p> : <Found {...outcome} said={said} />;
+  return outcome === undefined ? <p class="soft">You predicted: {prediction}.</p> : <Found {...outcome} prediction={prediction} />;
 }

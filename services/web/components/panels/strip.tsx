@@ -1,8 +1,8 @@
 /**
- * The strip beneath the stage: the space-time diagram of what has just happened, with the playhead in it.
+ * The space-time diagram below the topology.
  *
- * It scrolls with the playhead, and a drag moves the playhead. A message that is clicked shows what could have caused it and what it could
- * have caused. The wheel looks elsewhere, and with Ctrl it looks closer. What it shows is a table in the view History.
+ * It scrolls with the playhead, and dragging moves the playhead. Clicking a message shows its causal past and future. The mouse wheel scrolls, and
+ * zooms with Ctrl. The History view has the same data as a table.
  */
 import { type ReadonlySignal, type Signal, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
@@ -19,31 +19,31 @@ import { count, span } from '../../text/format.ts';
 import { Ahead } from '../widgets/ahead.tsx';
 import { Meddle } from './meddle.tsx';
 
-/** There time runs downwards, as in `room.css`. */
+/** On a phone, time runs downwards. The breakpoint must match services/web/styles/room.css. */
 const phone = matchMedia('(max-width: 560px)');
 
-/** Where the pointer is on the element, and what is there. */
-interface Pointed {
+/** The pointer's position in the diagram, and the message under it. */
+interface Hover {
   readonly x: number;
   readonly y: number;
-  /** How far across it is, from 0 to 1: as much of its tip lies to the left of it, so that none reaches beyond an edge. */
-  readonly across: number;
+  /** The horizontal position from 0 to 1. The tooltip is shifted left by this fraction of its width, so it stays inside the diagram. */
+  readonly xFraction: number;
   readonly message: Message;
 }
 
 export function Strip() {
-  const picture = useRef<HTMLDivElement>(null);
-  const pointed = useSignal<Pointed | undefined>(undefined);
-  /** Whether places say Lamport time. */
+  const diagram = useRef<HTMLDivElement>(null);
+  const hover = useSignal<Hover | undefined>(undefined);
+  /** Whether the axis shows Lamport time instead of true time. */
   const isLogical = useSignal(false);
   const nodes = everybody.value;
   const names = nodes.map(({ name }) => name).join();
-  // In the lab one goes on at what was done.
+  // In the Lab view, the focus moves to the list of changes instead.
   const host = useFocus(view.value === 'lab' || chosenMessage.value);
 
   useEffect(() => {
     store.wantsMessages.value = true;
-    return picture.current === null ? undefined : run(picture.current, pointed, isLogical);
+    return diagram.current === null ? undefined : attachDiagram(diagram.current, hover, isLogical);
   }, [names]);
 
   return (
@@ -56,7 +56,7 @@ export function Strip() {
           isLogical.value = !isLogical.value;
           wake();
         }}
-        title="Places say true time, or Lamport time"
+        title="Switch the axis between true time and Lamport time"
       >
         {isLogical.value ? 'Lamport' : 'true time'}
       </button>
@@ -68,7 +68,7 @@ export function Strip() {
         ))}
       </ol>
       <div class="diagram">
-        <div ref={picture} class="picture" role="img" aria-label="Messages between the nodes over time, as the view History lists them.">
+        <div ref={diagram} class="picture" role="img" aria-label="Messages between the nodes over time, also listed in the History view.">
           <div class="layers">
             <div class="sheet" />
             <canvas />
@@ -76,34 +76,34 @@ export function Strip() {
           </div>
         </div>
         {(isSimulated || store.playback.motion.value !== 'live') && <Ahead />}
-        {pointed.value !== undefined && <Tip {...pointed.value} />}
-        <Caused />
+        {hover.value !== undefined && <Tooltip {...hover.value} />}
+        <CausalitySummary />
       </div>
     </section>
   );
 }
 
-/** Nearer to the upper edge than this, in pixels, there is no room above the pointer. */
-const roomAbove = 40;
+/** If the pointer is closer to the top than this, in pixels, the tooltip goes below it. */
+const tooltipClearance = 40;
 
-function Tip({ x, y, across, message: { kind, from, to, fate, delayUs } }: Pointed) {
+function Tooltip({ x, y, xFraction, message: { kind, from, to, fate, delayUs } }: Hover) {
   const nameOf = (id: number): string => everybody.value.find((node) => node.id === id)?.name ?? `${id}`;
   return (
-    <p class={y < roomAbove ? 'tip beneath' : 'tip'} style={{ left: `${x}px`, top: `${y}px`, translate: `${-100 * across}%` }}>
+    <p class={y < tooltipClearance ? 'tip beneath' : 'tip'} style={{ left: `${x}px`, top: `${y}px`, translate: `${-100 * xFraction}%` }}>
       <strong>{kind}</strong> {nameOf(from)} → {nameOf(to)}, {fate === 'received' ? span(delayUs) : fate}
     </p>
   );
 }
 
-/** What the chosen message has to do with the others. */
-function Caused() {
+/** Summarises the causal past and future of the selected message. */
+function CausalitySummary() {
   const cone = chosenCone.value;
   const message = chosenMessage.value?.message;
   if (message === undefined) return null;
   return (
     <p class="caused" role="status">
       <strong>{message.kind}</strong>:{' '}
-      {cone === undefined ? 'the events around it could not be fetched; the oldest are not kept' : <Counts {...cone} />}
+      {cone === undefined ? 'the surrounding events could not be fetched; old events are discarded' : <Counts {...cone} />}
       {isSimulated && <Meddle message={message} />}
       <button type="button" onClick={() => void choose(undefined)} title="Esc">
         Close
@@ -114,8 +114,8 @@ function Caused() {
 
 const Counts = ({ counts: { past, future, concurrent }, ghosts }: Cone) => (
   <>
-    <span class="past">{count(past)} events could have caused it</span>, <span class="future">{count(future)} it could have caused</span>,{' '}
-    {count(concurrent)} are concurrent
+    <span class="past">{count(past)} events happened before it</span>, <span class="future">{count(future)} after it</span>, {count(concurrent)} are
+    concurrent
     <button
       type="button"
       aria-pressed={!ghosts}
@@ -130,27 +130,27 @@ const Counts = ({ counts: { past, future, concurrent }, ghosts }: Cone) => (
   </>
 );
 
-function layersOf(picture: HTMLElement): Layers {
-  const find = <E extends HTMLElement>(selector: string): E => picture.querySelector(selector) as E;
+function layersOf(diagram: HTMLElement): Layers {
+  const find = <E extends HTMLElement>(selector: string): E => diagram.querySelector(selector) as E;
   return { frame: find('.layers'), sheet: find('.sheet'), canvas: find('.layers > canvas'), playhead: find('.playhead') };
 }
 
-/** Draws on every frame, and hears the pointer, until the function it returns is called. */
-function run(picture: HTMLElement, pointed: Signal<Pointed | undefined>, isLogical: ReadonlySignal<boolean>): () => void {
+/** Draws on every frame and handles pointer events. Returns a function that stops both. */
+function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, isLogical: ReadonlySignal<boolean>): () => void {
   const { playback, messages, lanes, moments } = store;
-  const drawing = new StripCanvas(layersOf(picture), () => ({ messages, lanes, moments, wallUs: store.hello.peek()?.wallUs ?? 0 }));
+  const drawing = new StripCanvas(layersOf(diagram), () => ({ messages, lanes, moments, wallUs: store.hello.peek()?.wallUs ?? 0 }));
   let pace = 1;
   let shownUs = 0;
   let isScrubbing = false;
 
-  const resized = new ResizeObserver(() => {
-    const width = drawing.resize(picture, everybody.peek(), phone.matches);
+  const resizeObserver = new ResizeObserver(() => {
+    const width = drawing.resize(diagram, everybody.peek(), phone.matches);
     strip.view = { ...strip.view, width, usPerPx: strip.view.usPerPx || usualPace(width) };
-    // Where there is less room, the playhead is still in it.
+    // Force a scroll to the playhead, so that it stays visible in a smaller diagram.
     shownUs = 0;
     wake();
   });
-  resized.observe(picture);
+  resizeObserver.observe(diagram);
 
   const draw = (nowMs: number): void => {
     const atUs = playback.at(nowMs);
@@ -159,7 +159,7 @@ function run(picture: HTMLElement, pointed: Signal<Pointed | undefined>, isLogic
     const nextPace = Math.min(1, playback.speed.peek());
     if (nextPace !== pace) strip.view = zoomed(strip.view, nextPace / pace, xOf(strip.view, atUs));
     pace = nextPace;
-    // Those who are spared motion see it move on once a second.
+    // For users who prefer reduced motion, scroll only once a second.
     const toUs = isLive && prefersStillness() ? Math.ceil(atUs / 1e6) * 1e6 : atUs;
     if (toUs !== shownUs) strip.view = followed(strip.view, toUs, isLive);
     shownUs = toUs;
@@ -169,41 +169,42 @@ function run(picture: HTMLElement, pointed: Signal<Pointed | undefined>, isLogic
   };
   const stop = everyFrame(draw);
 
-  const place = ({ offsetX, offsetY }: MouseEvent): readonly [number, number] => drawing.placeOf(offsetX, offsetY);
-  const under = (event: MouseEvent): Message | undefined => drawing.messageAt(strip.view, playback.at(performance.now()), ...place(event));
-  const scrub = (event: PointerEvent): void => playback.seek(Math.min(instantAt(strip.view, place(event)[0]), playback.live(performance.now())));
+  const positionOf = ({ offsetX, offsetY }: MouseEvent): readonly [number, number] => drawing.placeOf(offsetX, offsetY);
+  const messageUnder = (event: MouseEvent): Message | undefined =>
+    drawing.messageAt(strip.view, playback.at(performance.now()), ...positionOf(event));
+  const scrub = (event: PointerEvent): void => playback.seek(Math.min(instantAt(strip.view, positionOf(event)[0]), playback.live(performance.now())));
 
-  const heard = new AbortController();
-  const hear = <K extends keyof HTMLElementEventMap>(kind: K, listener: (event: HTMLElementEventMap[K]) => void): void =>
-    picture.addEventListener(kind, listener, { passive: false, signal: heard.signal });
-  hear('pointerdown', (event) => {
-    // The strip may have moved on beneath a pointer that rests: a click is for the message that the tip names.
-    const message = pointed.peek()?.message ?? under(event);
-    // By Lamport time no place is an instant.
+  const listeners = new AbortController();
+  const listen = <K extends keyof HTMLElementEventMap>(kind: K, listener: (event: HTMLElementEventMap[K]) => void): void =>
+    diagram.addEventListener(kind, listener, { passive: false, signal: listeners.signal });
+  listen('pointerdown', (event) => {
+    // The diagram may have scrolled under a resting pointer. A click selects the message that the tooltip shows.
+    const message = hover.peek()?.message ?? messageUnder(event);
+    // On the Lamport axis, a position does not correspond to one true time.
     isScrubbing = message === undefined && !isLogical.peek();
     if (message !== undefined) {
       playback.seek(message.sentUs + message.delayUs);
       void choose(message);
     } else if (isScrubbing) {
-      picture.setPointerCapture(event.pointerId);
+      diagram.setPointerCapture(event.pointerId);
       scrub(event);
     }
   });
-  hear('pointermove', (event) => {
+  listen('pointermove', (event) => {
     if (event.buttons === 1) {
       if (isScrubbing) scrub(event);
       return;
     }
-    const message = under(event);
-    pointed.value = message && { x: event.offsetX, y: event.offsetY, across: event.offsetX / picture.clientWidth, message };
+    const message = messageUnder(event);
+    hover.value = message && { x: event.offsetX, y: event.offsetY, xFraction: event.offsetX / diagram.clientWidth, message };
   });
-  hear('pointerleave', () => {
-    pointed.value = undefined;
+  listen('pointerleave', () => {
+    hover.value = undefined;
   });
-  hear('wheel', (event) => {
+  listen('wheel', (event) => {
     event.preventDefault();
-    pointed.value = undefined;
-    if (event.ctrlKey) strip.view = zoomed(strip.view, Math.exp(event.deltaY / 200), place(event)[0]);
+    hover.value = undefined;
+    if (event.ctrlKey) strip.view = zoomed(strip.view, Math.exp(event.deltaY / 200), positionOf(event)[0]);
     else {
       if (playback.motion.peek() !== 'still') playback.toggle(performance.now());
       shownUs = playback.at(0);
@@ -214,7 +215,7 @@ function run(picture: HTMLElement, pointed: Signal<Pointed | undefined>, isLogic
 
   return () => {
     stop();
-    resized.disconnect();
-    heard.abort();
+    resizeObserver.disconnect();
+    listeners.abort();
   };
 }

@@ -1,4 +1,4 @@
-/** The playhead's buttons: which instant the page shows, whether it moves, and how fast. */
+/** The playback controls: pause, step, speed, and the displayed time. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { step } from '../../input/actions.ts';
@@ -10,22 +10,22 @@ import { dashboardsAt } from '../../text/dashboards.ts';
 import * as format from '../../text/format.ts';
 import { Choice } from '../widgets/choice.tsx';
 
-/** `1/50`, `1`, `10`. */
-const speedText = (speed: number): string => (speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}`);
-const options = speeds.map((value) => ({ value, text: speedText(value) }));
+/** Formats a speed as `1/50`, `1` or `10`. */
+const formatSpeed = (speed: number): string => (speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}`);
+const options = speeds.map((value) => ({ value, text: formatSpeed(value) }));
 
 export function Transport() {
   const { playback } = store;
-  const isStill = playback.motion.value === 'still';
+  const isPaused = playback.motion.value === 'still';
   return (
-    <div class="transport" role="toolbar" aria-label="Playhead">
-      <button type="button" class="play" aria-pressed={isStill} onClick={() => playback.toggle(performance.now())} title="Space">
-        {isStill ? 'Resume' : 'Pause'}
+    <div class="transport" role="toolbar" aria-label="Playback">
+      <button type="button" class="play" aria-pressed={isPaused} onClick={() => playback.toggle(performance.now())} title="Space">
+        {isPaused ? 'Resume' : 'Pause'}
       </button>
-      <button type="button" class="sign" onClick={() => step('before')} aria-label="To the event before" title=",">
+      <button type="button" class="sign" onClick={() => step('before')} aria-label="Previous event" title=",">
         ‹
       </button>
-      <button type="button" class="sign" onClick={() => step('after')} aria-label="To the next event" title="/">
+      <button type="button" class="sign" onClick={() => step('after')} aria-label="Next event" title="/">
         ›
       </button>
       <Choice label="Speed" options={options} chosen={playback.speed.value} choose={(speed) => playback.setSpeed(speed, performance.now())} />
@@ -45,16 +45,16 @@ export function Transport() {
         Lecture
       </button>
       <Dashboards />
-      <Instant />
+      <PlayheadTime />
     </div>
   );
 }
 
-/** The way to Grafana, where there is one. */
+/** A link to Grafana, if the cluster has one. */
 function Dashboards() {
   const hello = store.hello.value;
   const isLive = store.playback.motion.value === 'live';
-  // The state shown changes as the playhead moves.
+  // Subscribe to the displayed snapshot, which changes as the playhead moves.
   store.shown.value;
   if (!hello?.grafana) return null;
   const until = isLive ? undefined : store.shownUs() + hello.wallUs;
@@ -71,26 +71,26 @@ function Dashboards() {
   );
 }
 
-/** How often the time of day is renewed, in milliseconds, unless it is live: then it comes with all other numbers, in the same frame. */
-const renewMs = 100;
-/** Less than this nobody is behind. */
-const leastUs = 50_000;
+/** The refresh interval of the displayed time. In live mode it is instead refreshed with each snapshot, in the same frame as the other numbers. */
+const refreshMs = 100;
+/** A lag below this counts as live. */
+const minLagUs = 50_000;
 
-/** The time of day that the page shows, and the way back to live. */
-function Instant() {
+/** Shows the playhead's time of day, and a button that returns to live. */
+function PlayheadTime() {
   const { playback, hello } = store;
   const shown = useSignal({ atUs: -1, behindUs: 0 });
   useEffect(() => {
-    let renewedMs = 0;
-    let renewed: unknown;
+    let refreshedMs = 0;
+    let lastSnapshot: unknown;
     let moved = 0;
     return everyFrame((nowMs) => {
-      const numbers = store.shown.peek();
-      const isDue = playback.motion.peek() === 'live' ? numbers !== renewed : nowMs - renewedMs >= renewMs;
+      const snapshot = store.shown.peek();
+      const isDue = playback.motion.peek() === 'live' ? snapshot !== lastSnapshot : nowMs - refreshedMs >= refreshMs;
       if (!isDue && moved === playback.moved.peek()) return;
       moved = playback.moved.peek();
-      renewedMs = nowMs;
-      renewed = numbers;
+      refreshedMs = nowMs;
+      lastSnapshot = snapshot;
       const atUs = playback.at(nowMs);
       shown.value = { atUs, behindUs: playback.live(nowMs) - atUs };
     });
@@ -100,24 +100,24 @@ function Instant() {
     <p class="instant">
       <time>{atUs < 0 ? '–' : format.timeOfDay((hello.value?.wallUs ?? 0) + atUs, east())}</time>
       {store.connection.value.is === 'reconnecting' ? (
-        <LastHeard />
-      ) : playback.motion.value === 'live' || behindUs < leastUs ? (
+        <LastUpdate />
+      ) : playback.motion.value === 'live' || behindUs < minLagUs ? (
         <span class="soft">{playback.motion.value === 'still' ? 'paused' : 'live'}</span>
       ) : (
         <button type="button" class="to-live" onClick={() => playback.toLive()} title="End">
-          {format.behind(behindUs)} behind · to live
+          {format.behind(behindUs)} behind · go live
         </button>
       )}
     </p>
   );
 }
 
-/** Since when nothing was heard: what is shown is as old as that. */
-function LastHeard() {
+/** Shows the time since the connection was lost, which is the age of the displayed data. */
+function LastUpdate() {
   const since = useSignal({ lostMs: performance.now(), nowMs: performance.now() });
   useEffect(() => {
     const timer = setInterval(() => (since.value = { ...since.peek(), nowMs: performance.now() }), 1_000);
     return () => clearInterval(timer);
   }, []);
-  return <span class="unheard">last heard {format.behind((since.value.nowMs - since.value.lostMs) * 1_000)} ago</span>;
+  return <span class="unheard">last update {format.behind((since.value.nowMs - since.value.lostMs) * 1_000)} ago</span>;
 }

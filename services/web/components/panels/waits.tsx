@@ -1,4 +1,4 @@
-/** Who waits for whom: without a circle somebody can always go on. Beneath it lies the structure by which the lock asks, if it has one. */
+/** The wait-for graph. A cycle in it is a deadlock. The lock's tree or quorum, if it has one, is drawn in the background. */
 
 import { stuckOf, waitingOf, waitsOf } from '../../analysis/waits.ts';
 import { onCircle } from '../../charts/scale.ts';
@@ -7,28 +7,28 @@ import { outline } from '../../topology/hull.ts';
 import type { Point } from '../../topology/layout.ts';
 import { quorumOf, treeOf } from '../../topology/structure.ts';
 
-/** Members on a circle, and an arrow from each who waits to those whose word is missing. */
+/** Draws the members on a circle, with an arrow from each waiting member to every member whose permission it needs. */
 export function Waits() {
   const nodes = (store.shown.value?.nodes ?? []).filter(({ role }) => role === 'member');
   const waits = waitsOf(nodes);
   const atUs = store.shownUs();
-  const circle = stuckOf(nodes, (id) => store.lanes.at(id, 'wanted', atUs)?.fromUs, atUs);
+  const cycle = stuckOf(nodes, (id) => store.lanes.at(id, 'wanted', atUs)?.fromUs, atUs);
   const state = store.shown.value;
   const hello = store.hello.value;
-  const place = (name: string): readonly [number, number] => onCircle((360 * nodes.findIndex((node) => node.name === name)) / nodes.length, 68);
-  const point = (id: number): Point => {
-    const [x, y] = place(nodes.find((node) => node.id === id)?.name ?? '');
+  const positionOf = (name: string): readonly [number, number] => onCircle((360 * nodes.findIndex((node) => node.name === name)) / nodes.length, 68);
+  const pointOf = (id: number): Point => {
+    const [x, y] = positionOf(nodes.find((node) => node.id === id)?.name ?? '');
     return { x, y };
   };
-  const asking = nodes.find(({ name }) => name === store.selected.value)?.id;
-  const quorum = state === undefined ? [] : quorumOf(state, hello, asking);
+  const selectedId = nodes.find(({ name }) => name === store.selected.value)?.id;
+  const quorum = state === undefined ? [] : quorumOf(state, hello, selectedId);
   return (
     <section class="panel" aria-labelledby="waits-title">
       <div class="panel-head">
         <h2 id="waits-title">
-          Who waits for whom{' '}
+          Wait-for graph{' '}
           <span class="soft">
-            {circle.size > 0 ? `${[...circle].join(', ')} wait in a circle` : waitingOf(nodes).length === 0 ? 'nobody waits' : 'no circle'}
+            {cycle.size > 0 ? `${[...cycle].join(', ')} wait in a cycle` : waitingOf(nodes).length === 0 ? 'no node is waiting' : 'no cycle'}
           </span>
         </h2>
       </div>
@@ -51,16 +51,16 @@ export function Waits() {
             </marker>
           ))}
         </defs>
-        {quorum.length > 0 && <path class="quorum" d={outline(quorum.map(point))} stroke-width="38" />}
+        {quorum.length > 0 && <path class="quorum" d={outline(quorum.map(pointOf))} stroke-width="38" />}
         {state !== undefined &&
           treeOf(state, hello).map(([a, b]) => (
-            <line key={`${a} ${b}`} class="tree" x1={point(a).x} y1={point(a).y} x2={point(b).x} y2={point(b).y} />
+            <line key={`${a} ${b}`} class="tree" x1={pointOf(a).x} y1={pointOf(a).y} x2={pointOf(b).x} y2={pointOf(b).y} />
           ))}
         {waits.map(([from, to]) => {
-          const [[x1, y1], [x2, y2]] = [place(from), place(to)];
+          const [[x1, y1], [x2, y2]] = [positionOf(from), positionOf(to)];
           const length = Math.hypot(x2 - x1, y2 - y1) || 1;
           const [dx, dy] = [(16 * (x2 - x1)) / length, (16 * (y2 - y1)) / length];
-          const isStuck = circle.has(from) && circle.has(to);
+          const isStuck = cycle.has(from) && cycle.has(to);
           return (
             <line
               key={`${from} ${to}`}
@@ -74,7 +74,7 @@ export function Waits() {
           );
         })}
         {nodes.map(({ name, mutex, up }) => {
-          const [x, y] = place(name);
+          const [x, y] = positionOf(name);
           return (
             <g key={name} class={`${mutex?.state ?? ''} ${up ? '' : 'gone'}`} transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`}>
               <circle r="11" />

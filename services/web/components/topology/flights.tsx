@@ -1,7 +1,4 @@
-/**
- * The messages that pass at the playhead's instant, and the same as a list for those who read rather than look. Each is an event of the
- * history; none is drawn for its own sake.
- */
+/** Draws the messages that are in transit at the playhead, and lists them for screen readers. Every drawn message is a real event of the history. */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { prefersStillness, store } from '../../state/model.ts';
@@ -11,25 +8,25 @@ import { flightAt } from '../../topology/flight.ts';
 import type { Layout } from '../../topology/layout.ts';
 import { type Drawn, most, paintFlights, wayOf } from '../../topology/paint.ts';
 
-/** Slower than this, names can be read. */
-const readable = 0.05;
-/** Further back than this nothing is still seen, at any speed up to the usual. */
+/** At this playback speed or slower, messages get labels. */
+const maxLabelledSpeed = 0.05;
+/** At normal speed or slower, a message older than this is no longer visible. */
 const lookBackUs = 1_000_000;
-/** From one renewal of the list to the next, in milliseconds: live, nobody could follow it sooner. */
-const listMs = { live: 1_000, playing: 250, still: 0 } as const;
+/** The interval between updates of the list, in milliseconds. In live mode, a reader could not follow faster updates. */
+const listIntervalMs = { live: 1_000, playing: 250, still: 0 } as const;
 
-interface Seen {
+interface VisibleMessages {
   readonly drawn: readonly Drawn[];
   readonly atUs: number;
-  /** How many messages of the last second are known here, and how many there were, where these are more. */
-  readonly crowd?: readonly [known: number, sent: number] | undefined;
+  /** Set if messages were omitted: how many messages of the last second the web UI received, and how many were sent. */
+  readonly sample?: readonly [known: number, sent: number] | undefined;
 }
 
 export function Flights({ layout, width, height }: { readonly layout: Layout; readonly width: number; readonly height: number }) {
   const canvas = useRef<HTMLCanvasElement>(null);
-  const seen = useSignal<Seen>({ drawn: [], atUs: 0 });
+  const visible = useSignal<VisibleMessages>({ drawn: [], atUs: 0 });
 
-  // They are in the first picture that has the nodes.
+  // A layout effect, so that the messages appear in the same frame as the nodes.
   useLayoutEffect(() => {
     const ctx = canvas.current?.getContext('2d');
     if (canvas.current === null || ctx === null || ctx === undefined) return;
@@ -38,16 +35,16 @@ export function Flights({ layout, width, height }: { readonly layout: Layout; re
     canvas.current.height = height * ratio;
     let listedMs = Number.NEGATIVE_INFINITY;
     let wasEmpty = false;
-    let numbersUs = 0;
+    let snapshotUs = 0;
     return everyFrame((nowMs) => {
       const { playback, messages } = store;
       const atUs = playback.at(nowMs);
       const speed = playback.speed.peek();
       const motion = playback.motion.peek();
-      const isStill = motion === 'still';
+      const isPaused = motion === 'still';
       const drawn: Drawn[] = [];
       for (const message of messages.between(atUs - lookBackUs * Math.max(1, speed), atUs)) {
-        const flight = flightAt(message, atUs, speed, isStill);
+        const flight = flightAt(message, atUs, speed, isPaused);
         if (flight !== undefined) drawn.push({ message, flight });
       }
       if (drawn.length === 0 && wasEmpty) return;
@@ -55,50 +52,50 @@ export function Flights({ layout, width, height }: { readonly layout: Layout; re
       ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
       ctx.clearRect(0, 0, width, height);
       const shown = drawn.slice(-most);
-      paintFlights(ctx, layout, prefersStillness() ? shown.map(unfading) : shown, speed <= readable);
-      const isWithNumbers = numbersUs !== store.shownUs();
-      numbersUs = store.shownUs();
-      if (nowMs - listedMs < listMs[motion] || (isSparing() && !isWithNumbers)) return;
+      paintFlights(ctx, layout, prefersStillness() ? shown.map(withoutFade) : shown, speed <= maxLabelledSpeed);
+      const hasNewSnapshot = snapshotUs !== store.shownUs();
+      snapshotUs = store.shownUs();
+      if (nowMs - listedMs < listIntervalMs[motion] || (isSparing() && !hasNewSnapshot)) return;
       listedMs = nowMs;
       const omitted = messages.omittedBefore(atUs);
       const known = messages.between(atUs - 1e6, atUs).filter(({ sentUs }) => sentUs > atUs - 1e6).length;
-      seen.value = { drawn: shown, atUs, crowd: omitted > 0 ? [known, known + omitted] : undefined };
+      visible.value = { drawn: shown, atUs, sample: omitted > 0 ? [known, known + omitted] : undefined };
     });
   }, [layout, width, height]);
 
   return (
     <>
       <canvas ref={canvas} class="flights" />
-      {seen.value.crowd !== undefined && (
+      {visible.value.sample !== undefined && (
         <p class="crowd">
-          showing {count(seen.value.crowd[0])} of {count(seen.value.crowd[1])} messages a second
+          showing {count(visible.value.sample[0])} of {count(visible.value.sample[1])} messages a second
         </p>
       )}
-      <Listed seen={seen.value} layout={layout} />
+      <MessageList seen={visible.value} layout={layout} />
     </>
   );
 }
 
-/** For those who are spared motion, what has passed is there or is not. */
-const unfading = (drawn: Drawn): Drawn => ({ ...drawn, flight: { ...drawn.flight, strength: 1 } });
+/** For users who prefer reduced motion: a message is fully visible or hidden, and does not fade. */
+const withoutFade = (drawn: Drawn): Drawn => ({ ...drawn, flight: { ...drawn.flight, strength: 1 } });
 
-function Listed({ seen: { drawn, atUs }, layout }: { readonly seen: Seen; readonly layout: Layout }) {
+function MessageList({ seen: { drawn, atUs }, layout }: { readonly seen: VisibleMessages; readonly layout: Layout }) {
   const nameOf = (id: number): string => store.hello.value?.cluster.find((node) => node.id === id)?.name ?? `${id}`;
   return (
-    <ul class="unseen" aria-label="Messages under way">
-      {drawn.map((one, i) => {
-        const { message, flight } = one;
-        const { x, y } = wayOf(layout, one)?.at ?? {};
-        const far =
+    <ul class="unseen" aria-label="Messages in transit">
+      {drawn.map((item, i) => {
+        const { message, flight } = item;
+        const { x, y } = wayOf(layout, item)?.at ?? {};
+        const progress =
           flight.is === 'dot'
             ? `${Math.round(flight.part * 100)} % of the way`
             : flight.is === 'streak'
               ? `arrived after ${span(message.delayUs)}`
               : flight.is;
-        // One text each, and elements that stay: the browser lays out as much for this list as for all that is seen.
+        // Use one text node per item and reuse the elements. The layout of this hidden list costs as much as that of everything visible.
         return (
           <li key={i} data-id={message.id} data-part={flight.part} data-at={atUs} data-x={x} data-y={y}>
-            {`${message.kind} from ${nameOf(message.from)} to ${nameOf(message.to)}: ${far}`}
+            {`${message.kind} from ${nameOf(message.from)} to ${nameOf(message.to)}: ${progress}`}
           </li>
         );
       })}

@@ -1,8 +1,8 @@
 /**
- * The stage: every node at its place, and what passes between them.
+ * The topology: the nodes, their links and the messages between them.
  *
- * Nodes are buttons, since they have focus; links are drawn beneath them. What operators do to nodes and links hangs on the same
- * places (`stage/layout.ts`).
+ * Nodes are buttons, so that they can take the focus. Links are drawn below them. All layers, including the partition tool, take their positions from
+ * services/web/topology/layout.ts.
  */
 import { computed, useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
@@ -30,24 +30,24 @@ export function Stage() {
     store.wantsMessages.value = true;
     const { current } = host;
     if (current === null) return;
-    const resized = new ResizeObserver(() => {
+    const resizeObserver = new ResizeObserver(() => {
       size.value = { width: current.clientWidth, height: current.clientHeight, text: Number.parseFloat(getComputedStyle(current).fontSize) };
     });
-    resized.observe(current);
-    return () => resized.disconnect();
+    resizeObserver.observe(current);
+    return () => resizeObserver.disconnect();
   }, []);
 
   return (
-    <section class="stage" ref={host} aria-label="Stage">
+    <section class="stage" ref={host} aria-label="Topology">
       {width > 0 && cluster.length > 0 && (
         <>
           <Links layout={layout} />
           <Scissors layout={layout} />
           <Flights layout={layout} width={width} height={height} />
-          <Families />
+          <ColourLegend />
           <ul class="nodes">
             {cluster.map((node) => (
-              <StageNode key={node.name} node={node} layout={layout} />
+              <TopologyNode key={node.name} node={node} layout={layout} />
             ))}
           </ul>
         </>
@@ -56,8 +56,8 @@ export function Stage() {
   );
 }
 
-/** What the colours of messages say. */
-const Families = () => (
+/** The legend of message colours. */
+const ColourLegend = () => (
   <ul class="families" aria-label="Messages by colour">
     {families.map((family) => (
       <li key={family} style={{ '--hue': `var(--${family})` }}>
@@ -67,63 +67,62 @@ const Families = () => (
   </ul>
 );
 
-interface StageNodeProps {
+interface TopologyNodeProps {
   readonly node: HelloFrame['cluster'][number];
   readonly layout: Layout;
 }
 
-function StageNode({ node: { id, name, role }, layout: { places, radius } }: StageNodeProps) {
+function TopologyNode({ node: { id, name, role }, layout: { places, radius } }: TopologyNodeProps) {
   const is = usePlayhead((atUs) => standingOf(store.lanes, id, atUs, sectionsAt(atUs)).is, [id]);
-  const leads = usePlayhead((atUs) => standingOf(store.lanes, id, atUs).leads, [id]);
-  // What stands for the same face need not be compared with it.
-  const face = useMemo(() => (role === 'ledger' ? <Book /> : <ClockFace name={name} />), [role, name]);
-  const place = places.get(id);
-  if (place === undefined) return null;
+  const isLeader = usePlayhead((atUs) => standingOf(store.lanes, id, atUs).leads, [id]);
+  // Reusing the same element lets Preact skip the diff of the clock face.
+  const face = useMemo(() => (role === 'ledger' ? <LedgerIcon /> : <ClockFace name={name} />), [role, name]);
+  const position = places.get(id);
+  if (position === undefined) return null;
   const hue = everybody.value.find((n) => n.id === id)?.hue ?? 0;
   return (
-    <li class={`node ${role} hue-${hue} ${is}`} style={{ left: `${place.x}px`, top: `${place.y - radius}px` }}>
+    <li class={`node ${role} hue-${hue} ${is}`} style={{ left: `${position.x}px`, top: `${position.y - radius}px` }}>
       <button type="button" style={{ top: `${-radius}px` }} aria-pressed={store.selected.value === name} onClick={() => (store.chosen.value = name)}>
         <span class="body" style={{ width: `${radius * 2}px`, height: `${radius * 2}px` }}>
           {face}
-          {leads && <Crown />}
+          {isLeader && <Crown />}
           {is === 'inside' && <Padlock />}
         </span>
         <span class="name">{name}</span>
-        <State id={id} is={is} />
+        <StatusLabel id={id} is={is} />
       </button>
     </li>
   );
 }
 
-/** The numbers are renewed several times a second, and the word rarely changes with them. */
-function State({ id, is }: { readonly id: number; readonly is: Standing['is'] }) {
-  const word = (state: StateView | undefined): string => {
+/** The status label of a node. It is a computed signal, because snapshots arrive several times a second and the label rarely changes. */
+function StatusLabel({ id, is }: { readonly id: number; readonly is: Standing['is'] }) {
+  const labelIn = (state: StateView | undefined): string => {
     const view = state?.nodes.find((node) => node.id === id);
-    return view === undefined ? '' : wordFor(is, view, state);
+    return view === undefined ? '' : formatStatus(is, view, state);
   };
-  return <span class="state">{useMemo(() => computed(() => word(store.shown.value)), [id, is]).value}</span>;
+  return <span class="state">{useMemo(() => computed(() => labelIn(store.shown.value)), [id, is]).value}</span>;
 }
 
-/** What it is at, in a word or two. */
-function wordFor(is: Standing['is'], { name, role, leader, clock }: NodeView, state: StateView | undefined): string {
-  if (is === 'down' && isPaused(state, name)) return 'stands still';
-  if (is !== 'idle') return words[is];
-  if (role === 'ledger') return state?.ledger?.value == null ? 'empty' : `holds ${state.ledger.value}`;
-  if (leader === null) return 'follows nobody';
-  return clock.status !== 'synchronized' ? clock.status : Math.abs(clock.trueOffsetUs ?? 0) > farUs ? 'out of step' : 'in step';
+function formatStatus(is: Standing['is'], { name, role, leader, clock }: NodeView, state: StateView | undefined): string {
+  if (is === 'down' && isPaused(state, name)) return 'paused';
+  if (is !== 'idle') return statusLabels[is];
+  if (role === 'ledger') return state?.ledger?.value == null ? 'empty' : `value ${state.ledger.value}`;
+  if (leader === null) return 'no leader';
+  return clock.status !== 'synchronized' ? clock.status : Math.abs(clock.trueOffsetUs ?? 0) > outOfSyncUs ? 'out of sync' : 'in sync';
 }
-/** So far from its leader a clock is in step with nobody, whatever it knows of that. */
-const farUs = 100_000;
-const words: Readonly<Record<Exclude<Standing['is'], 'idle'>, string>> = {
+/** A clock that is further than this from the leader's is shown as out of sync, whatever status the node reports. */
+const outOfSyncUs = 100_000;
+const statusLabels: Readonly<Record<Exclude<Standing['is'], 'idle'>, string>> = {
   down: 'down',
-  electing: 'calls an election',
-  inside: 'inside',
-  wanting: 'wants to enter',
-  leading: 'leads',
+  electing: 'in an election',
+  inside: 'holds the lock',
+  wanting: 'wants the lock',
+  leading: 'leader',
 };
 
-/** The ledger: what the critical section protects. */
-const Book = () => (
+/** The icon of the ledger, the shared resource that the critical section protects. */
+const LedgerIcon = () => (
   <svg class="book" viewBox="-50 -50 100 100" aria-hidden="true" focusable="false">
     <rect x="-34" y="-40" width="68" height="80" rx="8" />
     <path d="M-18 -18H18M-18 0H18M-18 18H6" />

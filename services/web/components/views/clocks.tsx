@@ -1,4 +1,4 @@
-/** Every clock, how wrong it truly was, and what it claimed. */
+/** The Clocks view: each node's clock, its true error and its error bound. */
 import { clocks } from '../../state/model.ts';
 import { ClaimPanel } from '../panels/claim-panel.tsx';
 import { ErrorPanel } from '../panels/error-panel.tsx';

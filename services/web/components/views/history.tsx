@@ -1,4 +1,4 @@
-/** The history as a table: filtered, read back from the playhead, and saved for other programs. */
+/** The History view: a table of the events up to the playhead, with filters and export buttons. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
@@ -13,17 +13,17 @@ import { describe } from '../../text/words.ts';
 import { reasonFor } from '../panels/deeds.tsx';
 import { SaveHistory } from '../panels/save-history.tsx';
 
-const rowHeights = { phone: 44, otherwise: 26 };
-/** Rows that are drawn above and below what is seen. */
-const spare = 6;
-const renewMs = 1_000;
+const rowHeights = { phone: 44, desktop: 26 };
+/** The number of extra rows rendered above and below the visible ones. */
+const overscanRows = 6;
+const refreshMs = 1_000;
 
-const wordsOf = {
+const formatters = {
   event: (event: ConsoleEvent): string => describe(event, nameOf)?.text ?? why(event, { nameOf, cause: undefined, setup: null }) ?? '',
   message: ({ to, delayUs, fate }: Message): string => `to ${nameOf(to)}, ${fate === 'received' ? `arrived after ${span(delayUs)}` : fate}`,
 };
 
-/** Rows are made anew whenever the playhead moves. */
+/** Rows are rebuilt whenever the playhead moves, so they are compared by key. */
 const keyOf = ({ event, message }: Row): string => (event ? `e${event.seq}` : `m${message?.id} ${message?.fate}`);
 
 export function History() {
@@ -31,47 +31,47 @@ export function History() {
   const node = useSignal('');
   const withMessages = useSignal(true);
   const rows = useSignal<readonly Row[]>([]);
-  const chosen = useSignal<Row | undefined>(undefined);
+  const selectedRow = useSignal<Row | undefined>(undefined);
   const scrolled = useSignal({ top: 0, height: 600 });
   const host = useRef<HTMLElement>(null);
 
-  function renew(): void {
-    const sought = text.peek().toLowerCase();
-    const isWanted = (row: Row): boolean =>
+  function refreshRows(): void {
+    const query = text.peek().toLowerCase();
+    const matchesFilter = (row: Row): boolean =>
       (node.peek() === '' || `${row.node}` === node.peek()) &&
-      (sought === '' || `${nameOf(row.node)} ${row.kind} ${row.text}`.toLowerCase().includes(sought));
+      (query === '' || `${nameOf(row.node)} ${row.kind} ${row.text}`.toLowerCase().includes(query));
     const messages = withMessages.peek() ? store.messages.all : undefined;
-    rows.value = rowsOf(store.events.all, messages, store.playback.at(performance.now()), wordsOf, isWanted);
+    rows.value = rowsOf(store.events.all, messages, store.playback.at(performance.now()), formatters, matchesFilter);
   }
   useEffect(() => {
     store.wantsMessages.value = true;
-    return every(renewMs, () => store.playback.motion.peek() !== 'still' && renew());
+    return every(refreshMs, () => store.playback.motion.peek() !== 'still' && refreshRows());
   }, []);
-  // Another instant, or another filter, shows at once.
-  useEffect(renew, [text.value, node.value, withMessages.value, store.playback.moved.value]);
+  // Update at once if the playhead or a filter changes.
+  useEffect(refreshRows, [text.value, node.value, withMessages.value, store.playback.moved.value]);
 
   const wallUs = store.hello.value?.wallUs ?? 0;
   const { top, height } = scrolled.value;
-  const rowHeight = innerWidth <= 560 ? rowHeights.phone : rowHeights.otherwise;
-  const first = Math.max(0, Math.floor(top / rowHeight) - spare);
-  const last = Math.min(rows.value.length, Math.ceil((top + height) / rowHeight) + spare);
+  const rowHeight = innerWidth <= 560 ? rowHeights.phone : rowHeights.desktop;
+  const first = Math.max(0, Math.floor(top / rowHeight) - overscanRows);
+  const last = Math.min(rows.value.length, Math.ceil((top + height) / rowHeight) + overscanRows);
   const hueOf = (id: number): number => everybody.value.find((one) => one.id === id)?.hue ?? 0;
-  const show = (row: Row): void => {
-    chosen.value = row;
+  const selectRow = (row: Row): void => {
+    selectedRow.value = row;
     store.chosen.value = nameOf(row.node);
     store.playback.seek(row.atUs);
-    // The room then shows what it has to do with the others.
+    // Select the message too, so that the Overview shows its causal past and future.
     void choose(row.message);
   };
   return (
     <section class="panel history" aria-labelledby="history-title">
       <div class="panel-head">
         <h2 id="history-title">
-          History <span class="soft">back from the playhead</span>
+          History <span class="soft">up to the playhead, newest first</span>
         </h2>
         <input type="search" placeholder="Filter" aria-label="Filter" value={text.value} onInput={(e) => (text.value = e.currentTarget.value)} />
         <select aria-label="Node" value={node.value} onChange={(e) => (node.value = e.currentTarget.value)}>
-          <option value="">everybody</option>
+          <option value="">all nodes</option>
           {everybody.value.map(({ id, name }) => (
             <option key={name} value={id}>
               {name}
@@ -96,15 +96,15 @@ export function History() {
               <th scope="col">time</th>
               <th scope="col">node</th>
               <th scope="col">kind</th>
-              <th scope="col">what</th>
+              <th scope="col">description</th>
             </tr>
           </thead>
           <tbody>
             <tr class="spacer" style={{ height: `${first * rowHeight}px` }} />
             {rows.value.slice(first, last).map((row) => (
-              <tr key={keyOf(row)} class={chosen.value !== undefined && keyOf(row) === keyOf(chosen.value) ? 'chosen' : ''}>
+              <tr key={keyOf(row)} class={selectedRow.value !== undefined && keyOf(row) === keyOf(selectedRow.value) ? 'chosen' : ''}>
                 <td>
-                  <button type="button" onClick={() => show(row)} title="The playhead goes there">
+                  <button type="button" onClick={() => selectRow(row)} title="Move the playhead here">
                     {timeOfDay(wallUs + row.atUs, east())}
                   </button>
                 </td>
@@ -116,9 +116,9 @@ export function History() {
             <tr class="spacer" style={{ height: `${(rows.value.length - last) * rowHeight}px` }} />
           </tbody>
         </table>
-        {rows.value.length === 0 && <p class="soft">Nothing of that kind is kept.</p>}
+        {rows.value.length === 0 && <p class="soft">No retained event matches.</p>}
       </section>
-      {chosen.value !== undefined && <Details row={chosen.value} />}
+      {selectedRow.value !== undefined && <Details row={selectedRow.value} />}
     </section>
   );
 }
@@ -126,7 +126,7 @@ export function History() {
 function Details({ row: { event, message } }: { readonly row: Row }) {
   const reason = event === undefined ? undefined : reasonFor(event);
   return (
-    <aside class="details" aria-label="The chosen event">
+    <aside class="details" aria-label="Selected event">
       {reason !== undefined && <p>{reason}</p>}
       <code>{JSON.stringify(event ?? message)}</code>
     </aside>

@@ -1,4 +1,4 @@
-/** The lock: who waits for whom, in which order they are let in, how long they were inside, and what the ledger made of it. */
+/** The Lock view: the wait-for graph, the order and duration of critical sections, and the state of the ledger. */
 
 import { tokenWay } from '../../analysis/token-path.ts';
 import { waitingOf } from '../../analysis/waits.ts';
@@ -9,7 +9,7 @@ import { MutexPanel } from '../panels/mutex-panel.tsx';
 import { Waits } from '../panels/waits.tsx';
 import { Ribbons } from '../widgets/ribbons.tsx';
 
-const passed = 12;
+const maxHolders = 12;
 const lookBackUs = 60_000_000;
 
 export const Lock = () => (
@@ -17,14 +17,14 @@ export const Lock = () => (
     <section class="panel wide" aria-labelledby="sections-title">
       <div class="panel-head">
         <h2 id="sections-title">
-          Critical sections <span class="soft">in the last minute; pale while waiting, red where two were inside at once</span>
+          Critical sections <span class="soft">in the last minute; pale while waiting, red if two nodes held the lock at once</span>
         </h2>
       </div>
       <Ribbons label="Critical sections of the last minute" kinds={['wanted', 'held', 'lapsed']} exclusive="held" />
     </section>
     <div class="column">
       <MutexPanel />
-      <Passed />
+      <RecentHolders />
       <Quorums />
     </div>
     <div class="column">
@@ -34,7 +34,7 @@ export const Lock = () => (
   </div>
 );
 
-/** Each member that waits, the longest first. */
+/** Lists the waiting members, longest wait first. */
 function Queue() {
   const atUs = store.shownUs();
   const waiting = waitingOf(store.shown.value?.nodes ?? [])
@@ -44,7 +44,7 @@ function Queue() {
     <section class="panel" aria-labelledby="queue-title">
       <div class="panel-head">
         <h2 id="queue-title">
-          Waiting <span class="soft">the longest first</span>
+          Waiting <span class="soft">longest wait first</span>
         </h2>
       </div>
       <ol class="moments">
@@ -54,26 +54,26 @@ function Queue() {
             <span class="soft">{span(atUs - sinceUs)}</span>
           </li>
         ))}
-        {waiting.length === 0 && <li class="soft">Nobody waits at this instant.</li>}
+        {waiting.length === 0 && <li class="soft">No node is waiting.</li>}
       </ol>
     </section>
   );
 }
 
-/** The way of the lock from one holder to the next, with the fencing token that each had. */
-function Passed() {
+/** Lists the recent lock holders with their fencing tokens. */
+function RecentHolders() {
   store.shown.value;
   const atUs = store.shownUs();
   const wallUs = store.hello.value?.wallUs ?? 0;
   const holders = everybody.value
     .flatMap(({ id }) => store.lanes.between(id, 'held', atUs - lookBackUs, atUs))
     .sort((a, b) => b.fromUs - a.fromUs)
-    .slice(0, passed);
+    .slice(0, maxHolders);
   return (
     <section class="panel" aria-labelledby="passed-title">
       <div class="panel-head">
         <h2 id="passed-title">
-          From hand to hand <span class="soft">the newest first, with fencing tokens</span>
+          Lock holders <span class="soft">newest first, with fencing tokens</span>
         </h2>
       </div>
       <ol class="passed">
@@ -86,24 +86,24 @@ function Passed() {
             {nameOf(node)} <span class="soft">{label}</span>
           </li>
         ))}
-        {holders.length === 0 && <li class="soft">Nobody was inside yet.</li>}
+        {holders.length === 0 && <li class="soft">No node has held the lock yet.</li>}
       </ol>
-      <Token atUs={atUs} />
+      <TokenPath atUs={atUs} />
     </section>
   );
 }
 
-/** Where a token lets in, it may pass by others on its way. */
-function Token({ atUs }: { readonly atUs: number }) {
-  const way = tokenWay(store.messages, atUs);
-  return way.length === 0 ? null : (
+/** The path of the token in a token-based algorithm. The token may pass through nodes that do not enter. */
+function TokenPath({ atUs }: { readonly atUs: number }) {
+  const path = tokenWay(store.messages, atUs);
+  return path.length === 0 ? null : (
     <p class="soft">
-      The token itself: <strong>{way.map(nameOf).join(' → ')}</strong>
+      Path of the token: <strong>{path.map(nameOf).join(' → ')}</strong>
     </p>
   );
 }
 
-/** Whom each member asks, where Maekawa's lock runs. */
+/** Lists each member's quorum, if Maekawa's algorithm is running. */
 function Quorums() {
   const { quorums = {} } = store.hello.value?.structure ?? {};
   if (!runsOn('quorums', store.shown.value)) return null;
@@ -111,11 +111,11 @@ function Quorums() {
     <section class="panel" aria-labelledby="quorums-title">
       <div class="panel-head">
         <h2 id="quorums-title">
-          Quorums <span class="soft">any two have a member in common, who lets one in at a time</span>
+          Quorums <span class="soft">any two share a member, which grants one request at a time</span>
         </h2>
       </div>
       <ul class="quorums">
-        {Object.entries(quorums).map(([member, asked]) => (
+        {Object.entries(quorums).map(([member, quorum]) => (
           <li key={member}>
             <button
               type="button"
@@ -124,7 +124,7 @@ function Quorums() {
             >
               {nameOf(Number(member))}
             </button>{' '}
-            asks {asked.map(nameOf).join(', ')}
+            asks {quorum.map(nameOf).join(', ')}
           </li>
         ))}
       </ul>

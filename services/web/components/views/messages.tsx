@@ -1,4 +1,4 @@
-/** How many messages of each kind were sent, and what became of them; of the last election also what it should have cost. */
+/** Message counts by kind and outcome. For the last election, the table also shows the counts that theory predicts. */
 import type { ElectionView, VerdictView } from '../../../console/protocol/live-frames.ts';
 import { store } from '../../state/model.ts';
 import { allowed, count, term } from '../../text/format.ts';
@@ -6,19 +6,19 @@ import { words } from './verdicts.tsx';
 
 export function Messages() {
   const last = store.shown.value?.elections.last ?? null;
-  /** Those of the last election first. */
-  const place = (kind: string): string => `${last?.messages[kind] === undefined ? 1 : 0} ${kind}`;
-  const kinds = Object.entries(store.shown.value?.messages ?? {}).sort(([a], [b]) => (place(a) < place(b) ? -1 : 1));
+  /** Sorts the message kinds of the last election first. */
+  const sortKey = (kind: string): string => `${last?.messages[kind] === undefined ? 1 : 0} ${kind}`;
+  const kinds = Object.entries(store.shown.value?.messages ?? {}).sort(([a], [b]) => (sortKey(a) < sortKey(b) ? -1 : 1));
   return (
     <section class="panel messages" aria-labelledby="messages-title">
       <div class="panel-head">
         <h2 id="messages-title">
-          Messages <span class="soft">counted, and what theory allows</span>
+          Messages <span class="soft">measured and theoretical counts</span>
         </h2>
       </div>
       {last === null ? null : (
         <p class="sum">
-          Last election: {last.initiators.join(', ')} called, {last.leader ?? 'nobody'} leads in term {term(last.term)}.{' '}
+          Last election: started by {last.initiators.join(', ')}; {last.leader ?? 'no node'} won term {term(last.term)}.{' '}
           <strong>
             {count(last.delivered)} messages delivered, in theory {allowed(last.expected)}: {words[last.verdict.verdict].text}
           </strong>{' '}
@@ -39,15 +39,15 @@ export function Messages() {
             </tr>
           </thead>
           <tbody>
-            {kinds.map(([kind, c]) => (
+            {kinds.map(([kind, counts]) => (
               <tr key={kind} class={last?.messages[kind] === undefined ? 'soft' : ''}>
                 <th scope="row">{kind}</th>
-                <td>{count(c.attempted)}</td>
-                <td>{count(c.delivered)}</td>
-                <td>{count(c.dropped)}</td>
-                <td>{count(c.unanswered)}</td>
-                <td>{delivered(last, kind)}</td>
-                <td>{theory(last, kind)}</td>
+                <td>{count(counts.attempted)}</td>
+                <td>{count(counts.delivered)}</td>
+                <td>{count(counts.dropped)}</td>
+                <td>{count(counts.unanswered)}</td>
+                <td>{formatDelivered(last, kind)}</td>
+                <td>{formatExpected(last, kind)}</td>
               </tr>
             ))}
           </tbody>
@@ -57,16 +57,16 @@ export function Messages() {
   );
 }
 
-/** What the checker says behind the sum, which is said already. */
+/** Returns the verdict's detail without its first part, the total, which the panel already shows. */
 const reasonOf = ({ detail }: VerdictView): string => detail.split('; ').slice(1).join('; ');
 
-/** Delivered, as the forms count it. */
-const delivered = (last: ElectionView | null, kind: string): string => {
+/** Counts delivered messages only, as the formulas do. */
+const formatDelivered = (last: ElectionView | null, kind: string): string => {
   const counted = last?.messages[kind];
   return counted === undefined ? '' : count(counted.delivered);
 };
 
-const theory = (last: ElectionView | null, kind: string): string => {
+const formatExpected = (last: ElectionView | null, kind: string): string => {
   const counted = last?.messages[kind];
   return counted === undefined ? '' : allowed(counted.expected.delivered);
 };

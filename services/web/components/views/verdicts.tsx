@@ -1,11 +1,11 @@
-/** What the checkers say of the history so far. */
+/** The Verdicts view: the result of checking each invariant against the history so far. */
 import type { EvidenceView } from '../../../console/protocol/live-frames.ts';
 import { east, nameOf, store } from '../../state/model.ts';
 import { shortTerms, timeOfDay } from '../../text/format.ts';
 import { rules } from '../../text/rules.ts';
 import { shapes } from '../widgets/icons.tsx';
 
-/** The gravest first. */
+/** The icon and label of each verdict, most severe first. */
 export const words = {
   bug: { shape: shapes.bad, tone: 'bad', text: 'bug' },
   'expected-violation': { shape: shapes.warn, tone: 'warn', text: 'violated, as expected' },
@@ -14,29 +14,28 @@ export const words = {
   holds: { shape: shapes.good, tone: 'good', text: 'holds' },
 } as const;
 
-/** All of them in a few words. */
-function summed(verdicts: readonly (keyof typeof words)[]): string {
+function summariseVerdicts(verdicts: readonly (keyof typeof words)[]): string {
   const holding = verdicts.filter((verdict) => verdict === 'holds').length;
-  if (holding < verdicts.length) return `${holding} of ${verdicts.length} rules hold, checked against the truth`;
-  return holding === 0 ? 'checked against the truth' : `all ${holding} rules hold, checked against the truth`;
+  if (holding < verdicts.length) return `${holding} of ${verdicts.length} invariants hold, checked against the recorded history`;
+  return holding === 0 ? 'checked against the recorded history' : `all ${holding} invariants hold, checked against the recorded history`;
 }
 
-const order = Object.keys(words);
+const severityOrder = Object.keys(words);
 
-/** The playhead goes to what proves it, and the node concerned is selected. */
-function show({ node, trueUs }: EvidenceView): void {
+/** Moves the playhead to an event of the evidence, and selects its node. */
+function showEvidence({ node, trueUs }: EvidenceView): void {
   store.chosen.value = nameOf(node);
   store.playback.seek(trueUs);
 }
 
 export function Verdicts() {
   const wallUs = store.hello.value?.wallUs ?? 0;
-  const verdicts = (store.shown.value?.verdicts ?? []).toSorted((a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict));
+  const verdicts = (store.shown.value?.verdicts ?? []).toSorted((a, b) => severityOrder.indexOf(a.verdict) - severityOrder.indexOf(b.verdict));
   return (
     <section class="panel verdicts" aria-labelledby="verdicts-title">
       <div class="panel-head">
         <h2 id="verdicts-title">
-          Verdicts <span class="soft">{summed(verdicts.map(({ verdict }) => verdict))}</span>
+          Verdicts <span class="soft">{summariseVerdicts(verdicts.map(({ verdict }) => verdict))}</span>
         </h2>
       </div>
       <ul>
@@ -54,9 +53,9 @@ export function Verdicts() {
               {detail !== '' && <span class="detail">{shortTerms(detail)}</span>}
               {evidence.length > 0 && (
                 <span class="evidence">
-                  {evidence.map((proof) => (
-                    <button key={`${proof.node} ${proof.incarnation} ${proof.seq} ${proof.kind}`} type="button" onClick={() => show(proof)}>
-                      {nameOf(proof.node)}: {proof.kind} <span class="soft">{timeOfDay(wallUs + proof.trueUs, east())}</span>
+                  {evidence.map((item) => (
+                    <button key={`${item.node} ${item.incarnation} ${item.seq} ${item.kind}`} type="button" onClick={() => showEvidence(item)}>
+                      {nameOf(item.node)}: {item.kind} <span class="soft">{timeOfDay(wallUs + item.trueUs, east())}</span>
                     </button>
                   ))}
                 </span>
@@ -64,7 +63,7 @@ export function Verdicts() {
             </li>
           );
         })}
-        {verdicts.length === 0 && <li class="plain">Nothing has been judged yet.</li>}
+        {verdicts.length === 0 && <li class="plain">No invariant has been checked yet.</li>}
       </ul>
     </section>
   );

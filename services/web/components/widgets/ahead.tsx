@@ -1,4 +1,4 @@
-/** Covers what is still to come: bars that last have no end yet, and a run that the page computes is known before it is shown. */
+/** Hides the future part of the space-time diagram. Open bars have no end yet, and a simulated run is computed before it is shown. */
 import { useEffect, useRef } from 'preact/hooks';
 import { xOf } from '../../playback/viewport.ts';
 import { store, strip } from '../../state/model.ts';

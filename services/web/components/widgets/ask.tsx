@@ -1,17 +1,16 @@
-/** A question in a dialog of its own: Enter answers it, Esc leaves everything as it is. */
+/** A modal form dialog. Enter submits it, and Esc cancels it. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 
-interface Question {
+interface FormDialogProps {
   readonly title: string;
-  /** What its answer does. */
-  readonly does: string;
-  readonly answer: () => void;
+  readonly submitLabel: string;
+  readonly submit: () => void;
   readonly leave: () => void;
   readonly children: ComponentChildren;
 }
 
-export function Ask({ title, does, answer, leave, children }: Question) {
+export function Ask({ title, submitLabel, submit, leave, children }: FormDialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   return (
@@ -19,7 +18,7 @@ export function Ask({ title, does, answer, leave, children }: Question) {
       <form
         method="dialog"
         onSubmit={() => {
-          answer();
+          submit();
         }}
       >
         <h2 id="ask-title">{title}</h2>
@@ -29,7 +28,7 @@ export function Ask({ title, does, answer, leave, children }: Question) {
             Cancel
           </button>
           <button type="submit" class="acts">
-            {does}
+            {submitLabel}
           </button>
         </div>
       </form>
@@ -37,7 +36,7 @@ export function Ask({ title, does, answer, leave, children }: Question) {
   );
 }
 
-/** A value to choose or to type, with its name. */
+/** A form control with its label. */
 export const Field = ({ label, children }: { readonly label: string; readonly children: ComponentChildren }) => (
   // biome-ignore lint/a11y/noLabelWithoutControl: the control is its child
   <label class="field">

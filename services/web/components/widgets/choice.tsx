@@ -1,4 +1,4 @@
-/** A few buttons of which one is pressed. */
+/** A group of buttons of which exactly one is selected. */
 interface ChoiceProps {
   readonly label: string;
   readonly options: readonly { readonly value: number; readonly text: string }[];

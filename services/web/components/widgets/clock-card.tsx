@@ -1,4 +1,4 @@
-/** One node: its clock, how wrong it truly is, and what it claims. */
+/** The card of one node in the Clocks view: its clock, its true error and its error bound. */
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
 import { isLeading } from '../../analysis/standing.ts';
 import { east, store } from '../../state/model.ts';
@@ -7,7 +7,7 @@ import { ClockFace } from './clock-face.tsx';
 import { ClockFacts } from './clock-facts.tsx';
 import { Crown, Padlock, shapes } from './icons.tsx';
 
-interface Known {
+interface CardNode {
   readonly id: number;
   readonly name: string;
   readonly role: string;
@@ -22,14 +22,14 @@ const statuses = {
   unknown: { shape: shapes.plain, tone: 'plain' },
 } as const;
 
-export function ClockCard({ node, digit }: { readonly node: Known; readonly digit: number | undefined }) {
+export function ClockCard({ node, digit }: { readonly node: CardNode; readonly digit: number | undefined }) {
   const view = store.shown.value?.nodes.find((n) => n.name === node.name);
   const up = view?.up ?? false;
-  const leads = isLeading(view);
-  const inside = up && view?.mutex?.state === 'held';
+  const isLeader = isLeading(view);
+  const holdsLock = up && view?.mutex?.state === 'held';
   const selected = store.selected.value === node.name;
   return (
-    <article class={`card hue-${node.hue} ${up ? '' : 'down'} ${leads ? 'leads' : ''}`}>
+    <article class={`card hue-${node.hue} ${up ? '' : 'down'} ${isLeader ? 'leads' : ''}`}>
       <h2>
         <button
           type="button"
@@ -39,30 +39,30 @@ export function ClockCard({ node, digit }: { readonly node: Known; readonly digi
         >
           <span class="dot" aria-hidden="true" />
           {node.name}
-          {leads && <Crown />}
-          {leads && <span class="unseen">, the leader</span>}
-          {inside && <Padlock />}
-          {inside && <span class="unseen">, inside the critical section</span>}
+          {isLeader && <Crown />}
+          {isLeader && <span class="unseen">, the leader</span>}
+          {holdsLock && <Padlock />}
+          {holdsLock && <span class="unseen">, inside the critical section</span>}
         </button>
         {node.role === 'device' && <span class="role">device</span>}
       </h2>
       <div class="face-box">
         <ClockFace name={node.name} />
         {up && view?.clock.slewing && (
-          <p class="slewing" title="The clock is being corrected: it runs a little fast or slow for a while">
+          <p class="slewing" title="The clock is being corrected: it runs slightly faster or slower for a while">
             slewing
           </p>
         )}
       </div>
-      <p class="reading">{view === undefined || !up ? '–' : reading(view)}</p>
+      <p class="reading">{view === undefined || !up ? '–' : formatReading(view)}</p>
       <ClockFacts view={view} />
       <SyncBadge view={view} up={up} />
     </article>
   );
 }
 
-/** Every reading of one moment belongs to the same instant, so that the clocks can be compared. */
-function reading({ clock }: NodeView): string {
+/** All readings in a snapshot are for the same true time, so the clocks can be compared. */
+function formatReading({ clock }: NodeView): string {
   const wallUs = store.hello.peek()?.wallUs;
   return clock.clockUs === null || wallUs === undefined ? '–' : format.timeOfDay(wallUs + clock.clockUs, east());
 }

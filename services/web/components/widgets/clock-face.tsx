@@ -1,10 +1,10 @@
 /**
- * A node's clock as a clock. The second hand ticks: clocks that are apart tick apart, and one sees them fall into step.
+ * An analogue clock face for one node. The second hand ticks, so the user can see the clocks become synchronised.
  *
- * The ring around the face shows the error on a logarithmic scale, true time at the top, fast to the right. The
- * pale band on it is where the node claims the leader's clock to be, and the small triangle is where it is.
+ * The ring around the face is a gauge of the clock's error on a logarithmic scale: true time is at the top, and ahead is to the right. The pale band
+ * is the node's error bound for the leader's clock. The small triangle is the true position of the leader's clock.
  *
- * The drawing is made once. What moves is set on the elements in the page's one loop, past the renderer.
+ * The SVG is rendered once. The shared animation loop then sets the attributes of the moving parts directly, without Preact.
  */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { angle, arc, onCircle } from '../../charts/scale.ts';
@@ -12,28 +12,29 @@ import { east, prefersStillness, store } from '../../state/model.ts';
 import { everyFrame } from '../../state/motion.ts';
 import { inDay } from '../../text/format.ts';
 
-const gauge = 90;
-const at = (degrees: number, radius: number): string =>
+const gaugeRadius = 90;
+const formatPoint = (degrees: number, radius: number): string =>
   onCircle(degrees, radius)
     .map((n) => n.toFixed(2))
     .join(' ');
-/** Lines towards the middle of the face, as one path: a stage has many faces. */
-const ticks = (lines: readonly (readonly [degrees: number, from: number, to: number])[]): string =>
-  lines.map(([degrees, from, to]) => `M${at(degrees, from)}L${at(degrees, to)}`).join('');
-/** Outside the gauge, and pointing at it. */
-const triangle = (degrees: number): string => `M${at(degrees, gauge + 11)}L${at(degrees - 3, gauge + 21)}L${at(degrees + 3, gauge + 21)}Z`;
-const aroundGauge = (errorsUs: readonly number[]): string => ticks(errorsUs.map((us) => [angle(us), gauge - 4, gauge + 4]));
-const marks = aroundGauge([-100_000, -10_000, -1_000, 1_000, 10_000, 100_000]);
-const zero = aroundGauge([0]);
-const hours = ticks(Array.from({ length: 12 }, (_, hour) => [hour * 30, hour % 3 === 0 ? 60 : 65, 70]));
+/** Returns radial lines as one path, to save elements: the topology shows many faces. */
+const radialLines = (lines: readonly (readonly [degrees: number, from: number, to: number])[]): string =>
+  lines.map(([degrees, from, to]) => `M${formatPoint(degrees, from)}L${formatPoint(degrees, to)}`).join('');
+/** Returns a triangle outside the gauge that points at it. */
+const triangle = (degrees: number): string =>
+  `M${formatPoint(degrees, gaugeRadius + 11)}L${formatPoint(degrees - 3, gaugeRadius + 21)}L${formatPoint(degrees + 3, gaugeRadius + 21)}Z`;
+const gaugeMarks = (errorsUs: readonly number[]): string => radialLines(errorsUs.map((us) => [angle(us), gaugeRadius - 4, gaugeRadius + 4]));
+const marks = gaugeMarks([-100_000, -10_000, -1_000, 1_000, 10_000, 100_000]);
+const zero = gaugeMarks([0]);
+const hours = radialLines(Array.from({ length: 12 }, (_, hour) => [hour * 30, hour % 3 === 0 ? 60 : 65, 70]));
 
 export function ClockFace({ name }: { readonly name: string }) {
   const svg = useRef<SVGSVGElement>(null);
-  // With the first picture of the face, and not after it.
+  // A layout effect, so that the hands are set before the first paint.
   useLayoutEffect(() => (svg.current === null ? undefined : animate(svg.current, name)), [name]);
   return (
     <svg ref={svg} class="face" viewBox="-112 -112 224 212" aria-hidden="true" focusable="false">
-      <path class="track" d={arc(-150, 150, gauge)} />
+      <path class="track" d={arc(-150, 150, gaugeRadius)} />
       <path class="mark" d={marks} />
       <path class="mark zero" d={zero} />
       <path class="band" />
@@ -53,28 +54,31 @@ export function ClockFace({ name }: { readonly name: string }) {
   );
 }
 
-/** The part of a second in which the second hand moves on. */
-const moving = 0.14;
-/** How far a second hand has come: it rests on the second, and moves to the next with a little overshoot, where there are frames to show it. */
-function ticked(seconds: number, frameMs: number): number {
+/** The fraction of each second during which the second hand moves. */
+const tickFraction = 0.14;
+/**
+ * Returns the position of the second hand, in seconds. The hand rests, then moves to the next second with a small overshoot. It jumps instead if the
+ * frame rate is too low or the user prefers reduced motion.
+ */
+function secondHandPosition(seconds: number, frameMs: number): number {
   const whole = Math.floor(seconds);
-  const left = Math.max(0, 1 - (seconds - whole) / moving);
-  return prefersStillness() || frameMs > 500 * moving ? whole : whole - 2.2 * left ** 3 + 1.2 * left ** 2;
+  const left = Math.max(0, 1 - (seconds - whole) / tickFraction);
+  return prefersStillness() || frameMs > 500 * tickFraction ? whole : whole - 2.2 * left ** 3 + 1.2 * left ** 2;
 }
 
-/** By less than this, in degrees, nothing on a face moves by half a pixel: it is not drawn again for that. */
-const leastSeen = 0.5;
-/** The band is pale, and as it grows until the next reading it would be drawn again with each picture. */
-const leastSeenOfBand = 1.5;
-const seen = (degrees: number, least = leastSeen): number => Math.round(degrees / least) * least;
+/** Angles are rounded to this step, in degrees. A smaller change moves nothing by half a pixel, so it is not worth a redraw. */
+const angleStep = 0.5;
+/** The band uses a coarser step. It is pale, and it grows between readings, so it would otherwise be redrawn on every snapshot. */
+const bandAngleStep = 1.5;
+const roundAngle = (degrees: number, step = angleStep): number => Math.round(degrees / step) * step;
 
-/** In so many milliseconds a needle comes by two thirds closer to where it is to be. */
+/** The time constant of the needle: it covers about two thirds of the distance to its target in this time. */
 const glideMs = 100;
 
 type Part = 'second' | 'minute' | 'hour' | 'needle' | 'error' | 'band' | 'leader-mark';
 
-/** Sets attributes of the drawing's parts, and only those that differ from what was set last. */
-function puppet(svg: SVGSVGElement) {
+/** Returns a function that sets an attribute of a part of the face, unless the value is unchanged. */
+function createAttributeSetter(svg: SVGSVGElement) {
   const parts = new Map<Part, { readonly element: Element | null; readonly set: Map<string, string> }>();
   return (part: Part, attribute: string, value: string): void => {
     const { element, set } = parts.get(part) ?? { element: svg.querySelector(`.${part}`), set: new Map<string, string>() };
@@ -85,49 +89,50 @@ function puppet(svg: SVGSVGElement) {
 }
 
 function animate(svg: SVGSVGElement, name: string): () => void {
-  const set = puppet(svg);
+  const set = createAttributeSetter(svg);
   const show = (part: Part, visible: boolean): void => set(part, 'visibility', visible ? 'visible' : 'hidden');
-  // What rarely moves is drawn where it is: each element that has a transform costs the browser something in every frame.
-  const point = (part: Part, degrees: number, from: number, to: number): void => set(part, 'd', ticks([[seen(degrees), from, to]]));
-  const sweep = (part: Part, from: number, to: number, least?: number): void => set(part, 'd', arc(seen(from, least), seen(to, least), gauge));
-  let shown: number | undefined;
-  let beforeMs = 0;
-  let rested: { readonly view: unknown; readonly second: number } | undefined;
+  // Parts that rarely move get a new path, not a transform. Each transformed element costs the browser time in every frame.
+  const drawHand = (part: Part, degrees: number, from: number, to: number): void => set(part, 'd', radialLines([[roundAngle(degrees), from, to]]));
+  const drawArc = (part: Part, from: number, to: number, step?: number): void =>
+    set(part, 'd', arc(roundAngle(from, step), roundAngle(to, step), gaugeRadius));
+  let needleAngle: number | undefined;
+  let lastFrameMs = 0;
+  let atRest: { readonly view: unknown; readonly second: number } | undefined;
 
   return everyFrame((nowMs) => {
-    const passedMs = nowMs - beforeMs;
-    beforeMs = nowMs;
+    const elapsedMs = nowMs - lastFrameMs;
+    lastFrameMs = nowMs;
     const wallUs = store.hello.peek()?.wallUs;
     const atUs = store.playback.at(nowMs);
-    // Live, the gauge is renewed with the numbers beside it.
+    // In live mode, the gauge is updated together with the numbers next to it.
     const view = store.nodeAt(name, store.playback.motion.peek() === 'live' ? store.shownUs() : atUs);
     const { errorUs = null, offsetUs = null, trueOffsetUs = null, boundUs = null } = view?.up ? view.clock : {};
-    const known = errorUs !== null && wallUs !== undefined;
-    show('needle', known);
-    show('error', known);
-    show('band', known && offsetUs !== null && boundUs !== null);
-    show('leader-mark', known && trueOffsetUs !== null);
-    if (!known) {
-      shown = undefined;
+    const isKnown = errorUs !== null && wallUs !== undefined;
+    show('needle', isKnown);
+    show('error', isKnown);
+    show('band', isKnown && offsetUs !== null && boundUs !== null);
+    show('leader-mark', isKnown && trueOffsetUs !== null);
+    if (!isKnown) {
+      needleAngle = undefined;
       return;
     }
     const seconds = inDay(wallUs + atUs + errorUs, east()) / 1e6;
     const second = Math.floor(seconds);
-    const isBetweenTicks = seconds - second >= moving;
-    // Nothing moves then, unless there is another picture or the needle is on its way.
-    if (isBetweenTicks && rested?.view === view && rested?.second === second) return;
-    set('second', 'transform', `rotate(${seen((ticked(seconds, passedMs) % 60) * 6)})`);
-    point('minute', ((second / 60) % 60) * 6, -10, 58);
-    point('hour', ((second / 3600) % 12) * 30, -8, 38);
+    const isBetweenTicks = seconds - second >= tickFraction;
+    // Between ticks nothing moves, unless there is a new snapshot or the needle has not reached its target.
+    if (isBetweenTicks && atRest?.view === view && atRest?.second === second) return;
+    set('second', 'transform', `rotate(${roundAngle((secondHandPosition(seconds, elapsedMs) % 60) * 6)})`);
+    drawHand('minute', ((second / 60) % 60) * 6, -10, 58);
+    drawHand('hour', ((second / 3600) % 12) * 30, -8, 38);
 
     const target = angle(errorUs);
-    shown = shown === undefined || prefersStillness() ? target : target + (shown - target) * Math.exp(-passedMs / glideMs);
-    point('needle', shown, gauge - 11, gauge + 11);
-    sweep('error', Math.min(0, shown), Math.max(0, shown));
+    needleAngle = needleAngle === undefined || prefersStillness() ? target : target + (needleAngle - target) * Math.exp(-elapsedMs / glideMs);
+    drawHand('needle', needleAngle, gaugeRadius - 11, gaugeRadius + 11);
+    drawArc('error', Math.min(0, needleAngle), Math.max(0, needleAngle));
     if (offsetUs !== null && boundUs !== null) {
-      sweep('band', angle(errorUs + offsetUs - boundUs), angle(errorUs + offsetUs + boundUs), leastSeenOfBand);
+      drawArc('band', angle(errorUs + offsetUs - boundUs), angle(errorUs + offsetUs + boundUs), bandAngleStep);
     }
-    if (trueOffsetUs !== null) set('leader-mark', 'd', triangle(seen(angle(errorUs + trueOffsetUs))));
-    rested = isBetweenTicks && Math.abs(target - shown) < leastSeen / 4 ? { view, second } : undefined;
+    if (trueOffsetUs !== null) set('leader-mark', 'd', triangle(roundAngle(angle(errorUs + trueOffsetUs))));
+    atRest = isBetweenTicks && Math.abs(target - needleAngle) < angleStep / 4 ? { view, second } : undefined;
   });
 }

@@ -1,26 +1,26 @@
-/** What is true of a node's clock, and what the node claims of it. */
+/** The figures of a node's clock: its true values and the node's own estimates. */
 import type { ComponentChildren } from 'preact';
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
 import * as format from '../../text/format.ts';
 
-/** A node that is down has no clock to speak of. */
+/** Shows no values for a node that is down. */
 export function ClockFacts({ view, children }: { readonly view: NodeView | undefined; readonly children?: ComponentChildren }) {
   const clock = view?.up ? view.clock : undefined;
   return (
     <dl>
-      <Fact term="error" explained="This clock minus true time. Positive: it is fast." strong>
+      <Fact term="error" tooltip="This clock minus true time. Positive: it is ahead." strong>
         {format.signed(clock?.errorUs)}
       </Fact>
-      <Fact term="offset" explained="The leader’s clock minus this one, as this node estimates it. Positive: the leader is ahead.">
+      <Fact term="offset" tooltip="The leader’s clock minus this one, as this node estimates it. Positive: the leader is ahead.">
         {format.signed(clock?.offsetUs)}
       </Fact>
-      <Fact term="true offset" explained="The same difference as it truly is. No node knows it.">
+      <Fact term="true offset" tooltip="The actual value of the offset. No node knows it.">
         {format.signed(clock?.trueOffsetUs)}
       </Fact>
-      <Fact term="bound" explained="How far this node claims its offset may be from the true one.">
+      <Fact term="bound" tooltip="The maximum error of the offset, according to this node.">
         {format.bound(clock?.boundUs)}
       </Fact>
-      <Fact term="drift" explained="How fast the uncorrected clock gains or loses. Positive: it gains.">
+      <Fact term="drift" tooltip="The rate error of the uncorrected clock. Positive: it runs fast.">
         {format.ppm(clock?.driftPpm)}
       </Fact>
       {children}
@@ -30,15 +30,15 @@ export function ClockFacts({ view, children }: { readonly view: NodeView | undef
 
 interface FactProps {
   readonly term: string;
-  readonly explained: string;
+  readonly tooltip: string;
   readonly strong?: boolean;
-  /** It says more than fits beside another. */
+  /** The value needs a whole row. */
   readonly wide?: boolean;
   readonly children: ComponentChildren;
 }
 
-export const Fact = ({ term, explained, strong, wide, children }: FactProps) => (
-  <div class={strong ? 'strong' : wide ? 'wide' : ''} title={explained}>
+export const Fact = ({ term, tooltip, strong, wide, children }: FactProps) => (
+  <div class={strong ? 'strong' : wide ? 'wide' : ''} title={tooltip}>
     <dt>{term}</dt>
     <dd>{children}</dd>
   </div>

@@ -1,4 +1,4 @@
-/** The line that kills the selected node, or brings it back, ready to be copied into a terminal. */
+/** Shows the shell command that kills or restarts the selected node, with a Copy button. */
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { store } from '../../state/model.ts';
@@ -7,14 +7,14 @@ import { lineFor } from '../../text/commands.ts';
 export function CopyLine({ node, up }: { readonly node: string; readonly up: boolean }) {
   const code = useRef<HTMLElement>(null);
   const copied = useSignal('');
-  const world = store.hello.value?.world ?? 'processes';
-  const line = lineFor(world, up ? 'kill' : 'restart', node);
+  const runtime = store.hello.value?.world ?? 'processes';
+  const command = lineFor(runtime, up ? 'kill' : 'restart', node);
 
   async function copy(): Promise<void> {
-    // The clipboard is there only on loopback or over TLS. Elsewhere the line is at least selected.
+    // The Clipboard API is available only on loopback or over TLS. Without it, select the text instead.
     try {
-      await navigator.clipboard.writeText(line);
-      copied.value = line;
+      await navigator.clipboard.writeText(command);
+      copied.value = command;
     } catch {
       if (code.current !== null) getSelection()?.selectAllChildren(code.current);
     }
@@ -22,9 +22,9 @@ export function CopyLine({ node, up }: { readonly node: string; readonly up: boo
 
   return (
     <div class="copy-line">
-      <code ref={code}>{line}</code>
-      <button type="button" onClick={() => void copy()} aria-label={`Copy: ${line}`}>
-        {copied.value === line ? 'Copied' : 'Copy'}
+      <code ref={code}>{command}</code>
+      <button type="button" onClick={() => void copy()} aria-label={`Copy: ${command}`}>
+        {copied.value === command ? 'Copied' : 'Copy'}
       </button>
     </div>
   );

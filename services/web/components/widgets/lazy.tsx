@@ -1,9 +1,9 @@
-/** A part of the page that is fetched when it is first needed: a viewer who only watches the room does not load charts and exports. */
+/** Loads a component on first use, so that a user who only watches the Overview does not download the charts and exporters. */
 import { useSignal } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import { useEffect } from 'preact/hooks';
 
-/** `isHidden`: a dialog, of which nothing is seen until it opens. */
+/** `isHidden` suppresses the loading message. Use it for a dialog, which is invisible until it opens. */
 export function lazy(load: () => Promise<ComponentType>, isHidden = false): ComponentType {
   let loaded: ComponentType | undefined;
   return function Lazy() {

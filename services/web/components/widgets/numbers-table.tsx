@@ -1,4 +1,4 @@
-/** The charts' numbers as a table, once a second: for those who read rather than look. */
+/** The data of the clock charts as an accessible table, updated once a second. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { StateView } from '../../../console/protocol/live-frames.ts';

@@ -1,4 +1,4 @@
-/** Bars of the last minute, a line for each member: who led, or who was inside. Where two were at once, that part is red. */
+/** A timeline of the last minute with one row of bars per member, for leadership or critical sections. Overlaps are red. */
 
 import { overlapsOf } from '../../analysis/overlaps.ts';
 import type { BarKind } from '../../history/lanes.ts';
@@ -6,29 +6,29 @@ import { east, everybody, store } from '../../state/model.ts';
 import { useInstant } from '../../state/use-playhead.ts';
 import { timeOfDay } from '../../text/format.ts';
 
-const lastsUs = 60_000_000;
+const windowUs = 60_000_000;
 
-interface RibbonsProps {
+interface BarTimelineProps {
   readonly label: string;
   readonly kinds: readonly BarKind[];
-  /** What only one may be at a time. */
+  /** The kind of bar that only one member may have at a time. */
   readonly exclusive: BarKind;
 }
 
-export function Ribbons({ label, kinds, exclusive }: RibbonsProps) {
+export function Ribbons({ label, kinds, exclusive }: BarTimelineProps) {
   const toUs = useInstant();
-  const fromUs = toUs - lastsUs;
-  const part = (us: number): number => (100 * (Math.min(toUs, Math.max(fromUs, us)) - fromUs)) / lastsUs;
-  const place = (bar: { readonly fromUs: number; readonly toUs: number }) => ({
-    x: part(bar.fromUs),
+  const fromUs = toUs - windowUs;
+  const toPercent = (us: number): number => (100 * (Math.min(toUs, Math.max(fromUs, us)) - fromUs)) / windowUs;
+  const rectOf = (bar: { readonly fromUs: number; readonly toUs: number }) => ({
+    x: toPercent(bar.fromUs),
     y: 1,
-    width: Math.max(0.12, part(bar.toUs) - part(bar.fromUs)),
+    width: Math.max(0.12, toPercent(bar.toUs) - toPercent(bar.fromUs)),
     height: 8,
   });
   const wallUs = store.hello.value?.wallUs ?? 0;
   const members = everybody.value.filter(({ role }) => role === 'member');
   const lanes = members.map(({ id }) => kinds.flatMap((kind) => store.lanes.between(id, kind, fromUs, toUs)));
-  const rivals = lanes.flat().filter(({ kind }) => kind === exclusive);
+  const exclusiveBars = lanes.flat().filter(({ kind }) => kind === exclusive);
   return (
     <figure class="ribbons" aria-label={label}>
       {members.map(({ name, hue }, i) => (
@@ -37,10 +37,11 @@ export function Ribbons({ label, kinds, exclusive }: RibbonsProps) {
           <svg viewBox="0 0 100 10" preserveAspectRatio="none" role="img" aria-label={`${name}: ${lanes[i]?.length} in the last minute`}>
             {lanes[i]?.map((bar) => (
               <g key={`${bar.kind} ${bar.fromUs}`}>
-                <rect class={bar.kind} {...place(bar)}>
+                <rect class={bar.kind} {...rectOf(bar)}>
                   <title>{`${timeOfDay(wallUs + bar.fromUs, east())} ${bar.label}`}</title>
                 </rect>
-                {bar.kind === exclusive && overlapsOf(bar, rivals).map((both) => <rect key={both.fromUs} class="overlap" {...place(both)} />)}
+                {bar.kind === exclusive &&
+                  overlapsOf(bar, exclusiveBars).map((overlap) => <rect key={overlap.fromUs} class="overlap" {...rectOf(overlap)} />)}
               </g>
             ))}
           </svg>
