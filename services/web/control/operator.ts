@@ -37,8 +37,8 @@ export const doubted = signal<{ readonly command: Deed; readonly reason: string 
 
 export const asked = signal<Question | undefined>(undefined);
 export type Question =
-  | { readonly about: 'partition'; readonly beyond?: readonly string[] }
-  | { readonly about: 'links' | 'clock' | 'algorithms' | 'trouble' };
+  | { readonly kind: 'partition'; readonly initialSide?: readonly string[] }
+  | { readonly kind: 'links' | 'clock' | 'algorithms' | 'nemesis' };
 
 const maxToasts = 3;
 const toastDurationMs = 10_000;

@@ -16,7 +16,7 @@ export const jumps: Story = {
   stations: [
     asItIs(
       'The clocks are synchronised.',
-      ({ now, cast }) => `${cast.members.length} drifting clocks are ${span(now.spreadUs)} apart. No node knows the true time.`,
+      ({ now, cast: roles }) => `${roles.members.length} drifting clocks are ${span(now.spreadUs)} apart. No node knows the true time.`,
     ),
     {
       ahead: ({ lowest }) => `The clock of ${lowest} jumps by half a second.`,

@@ -131,7 +131,7 @@ const partitionSides = ({ leader, second, members, others }: Cast): readonly [re
 const partitionStep: Station = {
   ahead: ({ leader }) => `The network is partitioned, with ${leader} on the smaller side.`,
   question: named('How many lead?'),
-  deeds: (cast) => [partition(partitionSides(cast), '2min', false)],
+  deeds: (roles) => [partition(partitionSides(roles), '2min', false)],
   reached: (context) => {
     const minority = partitionSides(context.cast)[1].join(' and ');
     return at(
@@ -189,11 +189,11 @@ export const majority: Story = {
     {
       ahead: () => 'From now on a winner needs the votes of a majority.',
       deeds: (_, now) => [change({ mode: 'safe' }, now)],
-      reached: ({ now, nowUs, cast }) =>
+      reached: ({ now, nowUs, cast: roles }) =>
         now.setup?.mode === 'safe' && now.leader !== null
           ? {
               atUs: nowUs,
-              says: `The leader now holds the votes of at least ${Math.floor(cast.members.length / 2) + 1} of ${cast.members.length} members. The votes are a lease: they expire.`,
+              says: `The leader now holds the votes of at least ${Math.floor(roles.members.length / 2) + 1} of ${roles.members.length} members. The votes are a lease: they expire.`,
             }
           : undefined,
     },
@@ -208,8 +208,8 @@ export const majority: Story = {
     {
       ahead: ({ setup }) => `The cluster returns to ${setup.mode} mode.`,
       deeds: ({ setup }, now) => [change({ mode: setup.mode }, now)],
-      reached: ({ now, nowUs, cast }) =>
-        now.setup?.mode === cast.setup.mode
+      reached: ({ now, nowUs, cast: roles }) =>
+        now.setup?.mode === roles.setup.mode
           ? {
               atUs: nowUs,
               says: 'Two leaders at once do no harm here. With majority votes there are never two, but without a majority there is no leader.',

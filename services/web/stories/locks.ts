@@ -101,9 +101,9 @@ export const permission: Story = {
     {
       ahead: ({ setup }) => `The lock switches back to ${setup.mutex}.`,
       deeds: ({ setup }, now) => [change({ mutex: setup.mutex ?? 'off' }, now)],
-      reached: ({ now, nowUs, cast }) =>
-        (now.mutex?.algorithm ?? null) === cast.setup.mutex
-          ? { atUs: nowUs, says: 'This algorithm needs no coordinator and no token, but every member must be up.' }
+      reached: ({ now, nowUs, cast: roles }) =>
+        (now.mutex?.algorithm ?? null) === roles.setup.mutex
+          ? { atUs: nowUs, says: 'Ricart–Agrawala needs no coordinator and no token, but every member must be up.' }
           : undefined,
     },
   ],

@@ -37,10 +37,10 @@ export interface Reached {
 
 export interface Station {
   /** Describes the expected event. It is shown while the story waits. */
-  readonly ahead: (cast: Cast) => string;
+  readonly ahead: (roles: Cast) => string;
   readonly question?: Question;
   /** The commands to send. Omitted if the step follows from earlier commands. */
-  readonly deeds?: (cast: Cast, now: StateView) => readonly Deed[];
+  readonly deeds?: (roles: Cast, now: StateView) => readonly Deed[];
   /** Returns `undefined` until the expected event has happened. */
   readonly reached: (context: Seen) => Reached | undefined;
 }

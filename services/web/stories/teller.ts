@@ -27,12 +27,12 @@ const newestUs = (): number => moments.last?.atUs ?? 0;
 export const nextStation = ({ story, reached }: Telling): Station | undefined => story.stations[reached.length];
 
 export function begin(story: Story): void {
-  const cast = moments.last && castOf(moments.last.state);
-  if (cast === undefined) return;
+  const roles = moments.last && castOf(moments.last.state);
+  if (roles === undefined) return;
   isChoosing.value = false;
   view.value = story.view;
   playback.toLive();
-  telling.value = { story, cast, reached: [], at: -1, phase: 'seen', sinceUs: newestUs() };
+  telling.value = { story, cast: roles, reached: [], at: -1, phase: 'seen', sinceUs: newestUs() };
   named.value = story.name;
   forward();
 }
@@ -124,22 +124,22 @@ function checkStep(): boolean {
   const moment = moments.at(nowUs);
   if (progress === undefined || step === undefined || moment === undefined) return true;
   const context: Seen = { cast: progress.cast, now: moment.state, nowUs, told: events.between(progress.sinceUs, nowUs), nameOf };
-  const reached = step.reached(context);
-  if (reached !== undefined) completeStep(progress, reached, reached.atUs === nowUs);
-  return reached !== undefined;
+  const result = step.reached(context);
+  if (result !== undefined) completeStep(progress, result, result.atUs === nowUs);
+  return result !== undefined;
 }
 
 /** Records a step's result. `isNow` means that the result is the current state, which needs no replay. */
-function completeStep(progress: Telling, reached: Reached, isNow: boolean): void {
+function completeStep(progress: Telling, result: Reached, isNow: boolean): void {
   clearInterval(pollTimer);
   const fromUs = Math.max(progress.reached.at(-1)?.atUs ?? 0, progress.sinceUs);
-  showStep({ ...progress, reached: [...progress.reached, { ...reached, fromUs }] }, progress.reached.length, isNow);
+  showStep({ ...progress, reached: [...progress.reached, { ...result, fromUs }] }, progress.reached.length, isNow);
 }
 
 /** Replays the events that led to a step's result. A slow step is not replayed in live mode, because the user has just watched it. */
-function showStep(progress: Telling, at: number, isNow = false): void {
-  telling.value = { ...progress, at, phase: 'seen' };
-  const { atUs: toUs = 0, fromUs = 0 } = progress.reached[at] ?? {};
+function showStep(progress: Telling, stepIndex: number, isNow = false): void {
+  telling.value = { ...progress, at: stepIndex, phase: 'seen' };
+  const { atUs: toUs = 0, fromUs = 0 } = progress.reached[stepIndex] ?? {};
   const elapsedUs = toUs - fromUs;
   if (isNow || (elapsedUs > maxReplayedUs && playback.motion.peek() === 'live')) return;
   if (elapsedUs <= 0 || elapsedUs > maxReplayedUs || prefersStillness()) playback.seek(toUs);

@@ -25,10 +25,10 @@ export const worstCase: Story = {
   view: 'room',
   stations: [
     {
-      ahead: (cast) =>
-        `${initiatorsOf(cast).length === 1 ? `${initiatorsOf(cast)}${initiatorsOf(cast)[0] === cast.lowest ? ', the lowest id,' : ''} starts` : 'All members start'} an election: at most ${formatWorstCase(cast)}.`,
+      ahead: (roles) =>
+        `${initiatorsOf(roles).length === 1 ? `${initiatorsOf(roles)}${initiatorsOf(roles)[0] === roles.lowest ? ', the lowest id,' : ''} starts` : 'All members start'} an election: at most ${formatWorstCase(roles)}.`,
       question: named('How many messages?'),
-      deeds: (cast) => initiatorsOf(cast).map(elect),
+      deeds: (roles) => initiatorsOf(roles).map(elect),
       reached: (context) =>
         leadsOn(context.cast.setup)
           ? at(
@@ -42,13 +42,13 @@ export const worstCase: Story = {
     },
     {
       ahead: () => 'All messages are counted.',
-      reached({ now, told: events, cast, nowUs }) {
+      reached({ now, told: events, cast: roles, nowUs }) {
         const { last } = now.elections;
         const startedUs = events.find(({ kind }) => kind === 'election.started')?.trueUs;
         if (last === null || startedUs === undefined || last.beganUs + last.durationUs < startedUs) return undefined;
         return {
           atUs: nowUs,
-          says: `${last.delivered} messages arrived within ${span(last.durationUs)}. The worst case is ${formatWorstCase(cast)}. For this election, theory predicts ${allowed(last.expected)}.`,
+          says: `${last.delivered} messages arrived within ${span(last.durationUs)}. The worst case is ${formatWorstCase(roles)}. For this election, theory predicts ${allowed(last.expected)}.`,
         };
       },
     },

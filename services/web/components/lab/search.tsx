@@ -12,7 +12,7 @@ import { Field } from '../widgets/ask.tsx';
 type SearchStatus = { readonly is: 'idle' } | { readonly is: 'searching'; readonly worker: Worker } | { readonly is: 'found'; readonly found: Found };
 const searchStatus = signal<SearchStatus>({ is: 'idle' });
 
-function startSearch(wanted: Wanted): void {
+function startSearch(options: Wanted): void {
   stopSearch();
   const worker = startWorker();
   searchStatus.value = { is: 'searching', worker };
@@ -21,7 +21,7 @@ function startSearch(wanted: Wanted): void {
     worker.terminate();
     searchStatus.value = { is: 'found', found: data.found };
   };
-  worker.postMessage({ is: 'search', wanted });
+  worker.postMessage({ is: 'search', wanted: options });
 }
 
 function stopSearch(): void {
@@ -30,9 +30,9 @@ function stopSearch(): void {
 }
 
 export function Search() {
-  const wanted = useSignal<Wanted>({ name: 'bully', mode: 'classic', nodes: 3, timers: 1, yields: true });
+  const options = useSignal<Wanted>({ name: 'bully', mode: 'classic', nodes: 3, timers: 1, yields: true });
   const set = (changed: Partial<Wanted>): void => {
-    wanted.value = { ...wanted.value, ...changed };
+    options.value = { ...options.value, ...changed };
   };
   const { election = [], mutex = [] } = store.hello.value?.choices ?? {};
   const status = searchStatus.value;
@@ -41,13 +41,13 @@ export function Search() {
       <summary>Model checking</summary>
       <p class="soft">Explores every order of events in a small cluster to find a violation.</p>
       <Field label="Cluster size">
-        <select value={wanted.value.nodes} onChange={({ currentTarget: { value } }) => set({ nodes: +value })}>
+        <select value={options.value.nodes} onChange={({ currentTarget: { value } }) => set({ nodes: +value })}>
           <option value="2">two nodes</option>
           <option value="3">three nodes</option>
         </select>
       </Field>
       <Field label="Algorithm">
-        <select value={wanted.value.name} onChange={({ currentTarget: { value } }) => set({ name: value as Wanted['name'] })}>
+        <select value={options.value.name} onChange={({ currentTarget: { value } }) => set({ name: value as Wanted['name'] })}>
           {/* Leave out `off`, which is not a lock, and the token ring, which depends on a timer. */}
           {[...election, ...mutex.filter((name) => name !== 'off' && algorithm(name)?.topology !== 'ring')].map((name) => (
             <option key={name}>{name}</option>
@@ -56,18 +56,18 @@ export function Search() {
       </Field>
       <Checkbox
         label="Majority votes"
-        isOn={wanted.value.mode === 'safe'}
+        isOn={options.value.mode === 'safe'}
         set={(on) => set({ mode: on ? 'safe' : 'classic' })}
-        isVisible={algorithm(wanted.value.name)?.safe === true}
+        isVisible={algorithm(options.value.name)?.safe === true}
       />
       <Checkbox
         label="Inquire and yield"
-        isOn={wanted.value.yields}
+        isOn={options.value.yields}
         set={(on) => set({ yields: on })}
-        isVisible={algorithm(wanted.value.name)?.topology === 'quorums'}
+        isVisible={algorithm(options.value.name)?.topology === 'quorums'}
       />
-      <Checkbox label="One early timeout" isOn={wanted.value.timers > 0} set={(on) => set({ timers: on ? 1 : 0 })} isVisible />
-      <button type="button" onClick={() => (status.is === 'searching' ? stopSearch() : startSearch(wanted.value))}>
+      <Checkbox label="One early timeout" isOn={options.value.timers > 0} set={(on) => set({ timers: on ? 1 : 0 })} isVisible />
+      <button type="button" onClick={() => (status.is === 'searching' ? stopSearch() : startSearch(options.value))}>
         {status.is === 'searching' ? 'Searching… stop' : 'Search'}
       </button>
       {status.is === 'found' && <Result {...status.found} />}

@@ -8,7 +8,7 @@ import { Ask, Field } from '../widgets/ask.tsx';
 const settingLabels = { election: 'Elections', mode: 'Mode', clock: 'Clocks', discipline: 'Discipline', mutex: 'Lock' } as const;
 type Setting = keyof typeof settingLabels;
 
-export function AlgorithmsDialog({ leave }: { readonly leave: () => void }) {
+export function AlgorithmsDialog({ onClose }: { readonly onClose: () => void }) {
   const state = store.shown.peek();
   const currentValue = (setting: Setting): string => state?.setup?.[setting] ?? 'off';
   const chosen = useSignal<Readonly<Partial<Record<Setting, string>>>>({});
@@ -19,7 +19,7 @@ export function AlgorithmsDialog({ leave }: { readonly leave: () => void }) {
       submitLabel="Switch"
       // This dialog already is the confirmation that a switch requires, so send the command directly.
       submit={() => state !== undefined && Object.keys(changed).length > 0 && void send(change(changed, state))}
-      leave={leave}
+      onClose={onClose}
     >
       {(Object.entries(settingLabels) as [Setting, string][]).map(([setting, text]) => (
         <Field key={setting} label={text}>

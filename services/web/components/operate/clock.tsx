@@ -12,7 +12,7 @@ const faults = {
 } as const;
 type FaultKind = keyof typeof faults;
 
-export function ClockDialog({ node, leave }: { readonly node: string; readonly leave: () => void }) {
+export function ClockDialog({ node, onClose }: { readonly node: string; readonly onClose: () => void }) {
   const fault = useSignal<FaultKind>('step');
   const value = useSignal<number>(faults.step.initial);
   const { limit } = faults[fault.value];
@@ -30,7 +30,7 @@ export function ClockDialog({ node, leave }: { readonly node: string; readonly l
         const command = buildCommand();
         if (command !== undefined) perform(command);
       }}
-      leave={leave}
+      onClose={onClose}
     >
       <Field label="Fault">
         <select

@@ -13,7 +13,7 @@ const faults = {
 } as const;
 type FaultKind = keyof typeof faults;
 
-export function LinksDialog({ leave }: { readonly leave: () => void }) {
+export function LinksDialog({ onClose }: { readonly onClose: () => void }) {
   const names = ['all', ...(store.hello.value?.cluster ?? []).map(({ name }) => name)];
   const from = useSignal(store.selected.peek() ?? 'all');
   const to = useSignal('all');
@@ -30,7 +30,7 @@ export function LinksDialog({ leave }: { readonly leave: () => void }) {
     </select>
   );
   return (
-    <Ask title="Link fault" submitLabel="Inject" submit={() => perform(shape(fault.value, link, value.value, duration.value))} leave={leave}>
+    <Ask title="Link fault" submitLabel="Inject" submit={() => perform(shape(fault.value, link, value.value, duration.value))} onClose={onClose}>
       <Field label="Messages from">{nodeSelect(from.value, (name) => (from.value = name))}</Field>
       <Field label="to">{nodeSelect(to.value, (name) => (to.value = name))}</Field>
       <label class="tick">

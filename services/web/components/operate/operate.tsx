@@ -20,7 +20,7 @@ import { TroubleDialog } from './trouble.tsx';
 import './operate.css';
 
 export function Operate() {
-  const leave = (): void => {
+  const onClose = (): void => {
     asked.value = undefined;
   };
   useEffect(
@@ -29,7 +29,7 @@ export function Operate() {
         k: killLeader,
         e: startElection,
         n: () => perform(enter(selectedNode())),
-        p: () => (asked.value = { about: 'partition' }),
+        p: () => (asked.value = { kind: 'partition' }),
         b: undoAll,
       }),
     [],
@@ -47,30 +47,30 @@ export function Operate() {
           <button type="button" onClick={startElection} aria-keyshortcuts="e">
             Elect <kbd>e</kbd>
           </button>
-          <button type="button" onClick={() => (asked.value = { about: 'partition' })} aria-keyshortcuts="p">
+          <button type="button" onClick={() => (asked.value = { kind: 'partition' })} aria-keyshortcuts="p">
             Partition <kbd>p</kbd>
           </button>
           <button type="button" onClick={() => perform(scramble)} disabled={!store.shown.value?.leader}>
             Scramble clocks
           </button>
-          <button type="button" onClick={() => (asked.value = { about: 'links' })}>
+          <button type="button" onClick={() => (asked.value = { kind: 'links' })}>
             Links
           </button>
-          <button type="button" onClick={() => (asked.value = { about: 'algorithms' })}>
+          <button type="button" onClick={() => (asked.value = { kind: 'algorithms' })}>
             Algorithms
           </button>
-          <button type="button" onClick={() => (asked.value = { about: 'trouble' })}>
+          <button type="button" onClick={() => (asked.value = { kind: 'nemesis' })}>
             Nemesis
           </button>
-          <NodeCommands node={node} openClockDialog={() => (asked.value = { about: 'clock' })} />
+          <NodeCommands node={node} openClockDialog={() => (asked.value = { kind: 'clock' })} />
           <InForce />
         </section>
       )}
-      {dialog?.about === 'partition' && <PartitionDialog beyond={dialog.beyond} leave={leave} />}
-      {dialog?.about === 'links' && <LinksDialog leave={leave} />}
-      {dialog?.about === 'algorithms' && <AlgorithmsDialog leave={leave} />}
-      {dialog?.about === 'trouble' && <TroubleDialog leave={leave} />}
-      {dialog?.about === 'clock' && <ClockDialog node={node} leave={leave} />}
+      {dialog?.kind === 'partition' && <PartitionDialog initialSide={dialog.initialSide} onClose={onClose} />}
+      {dialog?.kind === 'links' && <LinksDialog onClose={onClose} />}
+      {dialog?.kind === 'algorithms' && <AlgorithmsDialog onClose={onClose} />}
+      {dialog?.kind === 'nemesis' && <TroubleDialog onClose={onClose} />}
+      {dialog?.kind === 'clock' && <ClockDialog node={node} onClose={onClose} />}
       <ConfirmDialog />
       <Toasts />
     </>
@@ -139,7 +139,7 @@ function ConfirmDialog() {
   const pending = doubted.value;
   if (pending === undefined) return null;
   return (
-    <Ask title="Are you sure?" submitLabel="Continue" submit={() => void send(pending.command)} leave={() => (doubted.value = undefined)}>
+    <Ask title="Are you sure?" submitLabel="Continue" submit={() => void send(pending.command)} onClose={() => (doubted.value = undefined)}>
       <p>{pending.reason}</p>
     </Ask>
   );

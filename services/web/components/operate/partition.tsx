@@ -6,9 +6,9 @@ import { firstSplit, linksBetween } from '../../control/sides.ts';
 import { store } from '../../state/model.ts';
 import { Ask, Field } from '../widgets/ask.tsx';
 
-export function PartitionDialog({ beyond, leave }: { readonly beyond?: readonly string[] | undefined; readonly leave: () => void }) {
+export function PartitionDialog({ initialSide, onClose }: { readonly initialSide?: readonly string[] | undefined; readonly onClose: () => void }) {
   const nodes = store.hello.value?.cluster ?? [];
-  const secondSide = useSignal<readonly string[]>(beyond ?? firstSplit(nodes, store.shown.peek()?.leader ?? null));
+  const secondSide = useSignal<readonly string[]>(initialSide ?? firstSplit(nodes, store.shown.peek()?.leader ?? null));
   const duration = useSignal('30s');
   const oneWay = useSignal(false);
   const sides = [nodes.filter(({ name }) => !secondSide.value.includes(name)), nodes.filter(({ name }) => secondSide.value.includes(name))] as const;
@@ -22,7 +22,7 @@ export function PartitionDialog({ beyond, leave }: { readonly beyond?: readonly 
       title="Partition"
       submitLabel={`Cut ${cutCount} ${cutCount === 1 ? 'link' : 'links'}`}
       submit={() => sides[0].length > 0 && sides[1].length > 0 && perform(partition(names, duration.value, oneWay.value))}
-      leave={leave}
+      onClose={onClose}
     >
       <fieldset class="sides">
         <legend>Tick the nodes of the second side</legend>

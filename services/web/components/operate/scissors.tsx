@@ -28,7 +28,7 @@ export function Scissors({ layout: { places, radius } }: { readonly layout: Layo
   };
   function finish(): void {
     stroke.value = undefined;
-    if (cut?.cuts === 'nodes') asked.value = { about: 'partition', beyond: namesOf(cut.beyond) };
+    if (cut?.cuts === 'nodes') asked.value = { kind: 'partition', initialSide: namesOf(cut.beyond) };
     else if (cut?.cuts === 'link') {
       const [a, b] = cut.ends.map((id) => namesOf([id]));
       if (a !== undefined && b !== undefined) perform(partition([a, b], '30s', false));

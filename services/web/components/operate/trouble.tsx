@@ -9,7 +9,7 @@ import { Spell } from './partition.tsx';
 /** The value of the "random faults" option. No scenario has an empty name. */
 const randomOption = '';
 
-export function TroubleDialog({ leave }: { readonly leave: () => void }) {
+export function TroubleDialog({ onClose }: { readonly onClose: () => void }) {
   const chosen = useSignal(randomOption);
   const seed = useSignal(7);
   const duration = useSignal('2min');
@@ -19,7 +19,7 @@ export function TroubleDialog({ leave }: { readonly leave: () => void }) {
       title="Nemesis: inject a series of faults"
       submitLabel="Start"
       submit={() => void send(chosen.value === randomOption ? nemesis(seed.value, duration.value) : scenario(chosen.value))}
-      leave={leave}
+      onClose={onClose}
     >
       <Field label="Faults">
         <select value={chosen.value} onChange={(event) => (chosen.value = event.currentTarget.value)}>

@@ -78,7 +78,7 @@ export function ErrorPanel() {
           True error <span class="soft">clock minus true time</span>
         </h2>
         <Choice label="Time shown" options={spans} chosen={span.value} choose={(value) => (span.value = value)} />
-        <Choice label="Scale fits" options={fits} chosen={fit.value} choose={choose} />
+        <Choice label="Fit the y-axis to" options={fits} chosen={fit.value} choose={choose} />
       </div>
       <div class="chart" ref={host} role="img" aria-label={describeChart(ranges)} />
       <ul class="legend">

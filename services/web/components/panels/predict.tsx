@@ -14,21 +14,21 @@ interface PendingPrediction {
 }
 
 export function Predict() {
-  const asked = useSignal<PendingPrediction | undefined>(undefined);
-  const host = useFocus(asked.value);
+  const pending = useSignal<PendingPrediction | undefined>(undefined);
+  const host = useFocus(pending.value);
   const state = store.shown.value;
   if (!isPredicting.value || state === undefined) return null;
   return (
     <section class="panel predict" aria-label="Predict" ref={host}>
-      {asked.value === undefined ? (
+      {pending.value === undefined ? (
         <Questions
           state={state}
           choose={(question, prediction) => {
-            asked.value = { question, prediction, since: state, sinceUs: store.shownUs() };
+            pending.value = { question, prediction, since: state, sinceUs: store.shownUs() };
           }}
         />
       ) : (
-        <Answer {...asked.value} reset={() => (asked.value = undefined)} />
+        <Answer {...pending.value} reset={() => (pending.value = undefined)} />
       )}
     </section>
   );
@@ -43,13 +43,13 @@ function Questions({ state, choose }: QuestionsProps) {
   const index = useSignal(0);
   const available = questions.filter((question) => question.ask(state) !== undefined);
   const question = available[index.value % Math.max(1, available.length)];
-  const asked = question?.ask(state);
-  if (question === undefined || asked === undefined) return <p>No question is available while there is no leader.</p>;
+  const prompt = question?.ask(state);
+  if (question === undefined || prompt === undefined) return <p>No question is available while there is no leader.</p>;
   return (
     <>
-      <p class="question">{asked.text}</p>
+      <p class="question">{prompt.text}</p>
       <div class="options">
-        {asked.options.map((option) => (
+        {prompt.options.map((option) => (
           <button key={option} type="button" onClick={() => choose(question, option)}>
             {option}
           </button>
@@ -65,9 +65,9 @@ function Questions({ state, choose }: QuestionsProps) {
   );
 }
 
-function Answer({ reset, ...asked }: PendingPrediction & { readonly reset: () => void }) {
-  const { question, since, prediction } = asked;
-  const outcome = useOutcome(asked);
+function Answer({ reset, ...pending }: PendingPrediction & { readonly reset: () => void }) {
+  const { question, since, prediction } = pending;
+  const outcome = useOutcome(pending);
   return (
     <>
       <p class="soft">{question.ask(since)?.text}</p>
@@ -90,17 +90,17 @@ function Answer({ reset, ...asked }: PendingPrediction & { readonly reset: () =>
 
 /** Returns the answer to the question once the playhead has reached it. The first answer is final; later events do not change it. */
 export function useOutcome({ question, since, sinceUs }: Pick<PendingPrediction, 'question' | 'since' | 'sinceUs'>): Outcome | undefined {
-  const cached = useSignal<{ readonly of: number; readonly is: Outcome | undefined }>({ of: sinceUs, is: undefined });
+  const cached = useSignal<{ readonly sinceUs: number; readonly answer: Outcome | undefined }>({ sinceUs, answer: undefined });
   // Subscribe to both signals. The first changes as the playhead moves, the second if it stops between two snapshots.
   store.shown.value;
   store.playback.moved.value;
   const atUs = store.playback.at(performance.now());
   // An event at exactly this time appears in the next snapshot.
   const state = store.moments.between(atUs, atUs).at(-1)?.state;
-  const known = cached.value.of === sinceUs ? cached.value.is : undefined;
-  const is = known ?? (state && question.answer(since, state, store.events.between(sinceUs, atUs), nameOf));
-  if (is !== known) cached.value = { of: sinceUs, is };
-  return is;
+  const known = cached.value.sinceUs === sinceUs ? cached.value.answer : undefined;
+  const answer = known ?? (state && question.answer(since, state, store.events.between(sinceUs, atUs), nameOf));
+  if (answer !== known) cached.value = { sinceUs, answer };
+  return answer;
 }
 
 export const Found = ({ is, because, prediction }: Outcome & { readonly prediction: string }) => (

@@ -71,7 +71,7 @@ export function Flights({ layout, width, height }: { readonly layout: Layout; re
           showing {count(visible.value.sample[0])} of {count(visible.value.sample[1])} messages a second
         </p>
       )}
-      <MessageList seen={visible.value} layout={layout} />
+      <MessageList visible={visible.value} layout={layout} />
     </>
   );
 }
@@ -79,7 +79,7 @@ export function Flights({ layout, width, height }: { readonly layout: Layout; re
 /** For users who prefer reduced motion: a message is fully visible or hidden, and does not fade. */
 const withoutFade = (drawn: Drawn): Drawn => ({ ...drawn, flight: { ...drawn.flight, strength: 1 } });
 
-function MessageList({ seen: { drawn, atUs }, layout }: { readonly seen: VisibleMessages; readonly layout: Layout }) {
+function MessageList({ visible: { drawn, atUs }, layout }: { readonly visible: VisibleMessages; readonly layout: Layout }) {
   const nameOf = (id: number): string => store.hello.value?.cluster.find((node) => node.id === id)?.name ?? `${id}`;
   return (
     <ul class="unseen" aria-label="Messages in transit">

@@ -73,7 +73,7 @@ interface TopologyNodeProps {
 }
 
 function TopologyNode({ node: { id, name, role }, layout: { places, radius } }: TopologyNodeProps) {
-  const is = usePlayhead((atUs) => standingOf(store.lanes, id, atUs, sectionsAt(atUs)).is, [id]);
+  const activity = usePlayhead((atUs) => standingOf(store.lanes, id, atUs, sectionsAt(atUs)).is, [id]);
   const isLeader = usePlayhead((atUs) => standingOf(store.lanes, id, atUs).leads, [id]);
   // Reusing the same element lets Preact skip the diff of the clock face.
   const face = useMemo(() => (role === 'ledger' ? <LedgerIcon /> : <ClockFace name={name} />), [role, name]);
@@ -81,32 +81,32 @@ function TopologyNode({ node: { id, name, role }, layout: { places, radius } }: 
   if (position === undefined) return null;
   const hue = everybody.value.find((n) => n.id === id)?.hue ?? 0;
   return (
-    <li class={`node ${role} hue-${hue} ${is}`} style={{ left: `${position.x}px`, top: `${position.y - radius}px` }}>
+    <li class={`node ${role} hue-${hue} ${activity}`} style={{ left: `${position.x}px`, top: `${position.y - radius}px` }}>
       <button type="button" style={{ top: `${-radius}px` }} aria-pressed={store.selected.value === name} onClick={() => (store.chosen.value = name)}>
         <span class="body" style={{ width: `${radius * 2}px`, height: `${radius * 2}px` }}>
           {face}
           {isLeader && <Crown />}
-          {is === 'inside' && <Padlock />}
+          {activity === 'inside' && <Padlock />}
         </span>
         <span class="name">{name}</span>
-        <StatusLabel id={id} is={is} />
+        <StatusLabel id={id} activity={activity} />
       </button>
     </li>
   );
 }
 
 /** The status label of a node. It is a computed signal, because snapshots arrive several times a second and the label rarely changes. */
-function StatusLabel({ id, is }: { readonly id: number; readonly is: Standing['is'] }) {
+function StatusLabel({ id, activity }: { readonly id: number; readonly activity: Standing['is'] }) {
   const labelIn = (state: StateView | undefined): string => {
     const view = state?.nodes.find((node) => node.id === id);
-    return view === undefined ? '' : formatStatus(is, view, state);
+    return view === undefined ? '' : formatStatus(activity, view, state);
   };
-  return <span class="state">{useMemo(() => computed(() => labelIn(store.shown.value)), [id, is]).value}</span>;
+  return <span class="state">{useMemo(() => computed(() => labelIn(store.shown.value)), [id, activity]).value}</span>;
 }
 
-function formatStatus(is: Standing['is'], { name, role, leader, clock }: NodeView, state: StateView | undefined): string {
-  if (is === 'down' && isPaused(state, name)) return 'paused';
-  if (is !== 'idle') return statusLabels[is];
+function formatStatus(activity: Standing['is'], { name, role, leader, clock }: NodeView, state: StateView | undefined): string {
+  if (activity === 'down' && isPaused(state, name)) return 'paused';
+  if (activity !== 'idle') return statusLabels[activity];
   if (role === 'ledger') return state?.ledger?.value == null ? 'empty' : `value ${state.ledger.value}`;
   if (leader === null) return 'no leader';
   return clock.status !== 'synchronized' ? clock.status : Math.abs(clock.trueOffsetUs ?? 0) > outOfSyncUs ? 'out of sync' : 'in sync';

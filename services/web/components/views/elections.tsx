@@ -95,7 +95,7 @@ function MessagesBySender() {
     <section class="panel" aria-labelledby="said-title">
       <div class="panel-head">
         <h2 id="said-title">
-          Messages sent in the last election <span class="soft">which took {span(last.durationUs)}</span>
+          Messages sent in the last election <span class="soft">duration {span(last.durationUs)}</span>
         </h2>
       </div>
       <table>

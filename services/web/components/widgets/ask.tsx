@@ -6,15 +6,15 @@ interface FormDialogProps {
   readonly title: string;
   readonly submitLabel: string;
   readonly submit: () => void;
-  readonly leave: () => void;
+  readonly onClose: () => void;
   readonly children: ComponentChildren;
 }
 
-export function Ask({ title, submitLabel, submit, leave, children }: FormDialogProps) {
+export function Ask({ title, submitLabel, submit, onClose, children }: FormDialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   return (
-    <dialog ref={dialog} class="ask" aria-labelledby="ask-title" onClose={leave}>
+    <dialog ref={dialog} class="ask" aria-labelledby="ask-title" onClose={onClose}>
       <form
         method="dialog"
         onSubmit={() => {
