@@ -1,4 +1,7 @@
-/** The errors of the last file, URL or edit that the Lab view refused. This is apart from `source.ts`, which starts the worker when imported. */
+/**
+ * The errors of the last file, URL or edit that the Lab view refused. They are not in services/web/simulation/source.ts, because importing that file
+ * starts the worker.
+ */
 import { signal } from '@preact/signals';
 
 export const labErrors = signal<readonly string[]>([]);

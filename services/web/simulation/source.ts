@@ -1,6 +1,6 @@
 /**
- * The page's side of the cluster that runs in it: fills the store from the worker, as the socket does from the control room, and takes
- * commands, each of which is a line more in what was done. The run is played again from its start, so that it can be taken back as well.
+ * The web UI's side of the simulation. It fills the store with the worker's frames, as the WebSocket does with the console's. Each command adds an
+ * edit and runs the experiment again from the start, so any command can be undone.
  */
 
 import { batch, computed, effect, signal } from '@preact/signals';
@@ -21,89 +21,91 @@ import type { Outcome } from './experiment/outcome.ts';
 import { firstWorker } from './workers.ts';
 
 export const experiment = signal<Experiment>({ scenario: 'split-classic', edits: [] });
-/** What runs in the frame beside it, where two are compared. */
+/** The second experiment of a comparison. */
 export const beside = signal<Experiment | undefined>(undefined);
-/** What came out; nothing while it is still computed. */
+/** `undefined` while the run is being computed. */
 export const outcome = signal<Outcome | undefined>(undefined);
-/** The scenarios that there are. */
+/** The built-in scenarios. */
 export const catalogue = signal<Extract<FromWorker, { is: 'ready' }>['scenarios']>([]);
-/** What the person who shared the run saw of it. */
-const promised = signal<Provenance | undefined>(undefined);
+/** The version and digest that were recorded when the run was shared. */
+const sharedProvenance = signal<Provenance | undefined>(undefined);
 /** How this run relates to the one that was shared. */
-export const comparison = computed(() => promised.value && outcome.value && compareWithRecorded(promised.value, outcome.value.digest));
+export const comparison = computed(
+  () => sharedProvenance.value && outcome.value && compareWithRecorded(sharedProvenance.value, outcome.value.digest),
+);
 
 const worker = firstWorker();
-const asked = new Map<number, (found: Extract<FromWorker, { is: 'history' }>) => void>();
-/** Play again what was asked for last, and what could be played last. */
-let wanted: (() => void) | undefined;
-let good: typeof wanted;
-/** Whether that is a file, which is shown from its beginning as soon as it turns out to be one. */
+const historyRequests = new Map<number, (found: Extract<FromWorker, { is: 'history' }>) => void>();
+/** These repeat the last requested run, and the last run that worked. */
+let repeatRequested: (() => void) | undefined;
+let repeatLastGood: typeof repeatRequested;
+/** Whether the requested run is from a file. Playback moves to its start only when its first frames arrive. */
 let isFile = false;
 let run = 0;
-let asks = 0;
-const ask = (message: ToWorker): void => worker.postMessage(message);
+let historyRequestCount = 0;
+const sendToWorker = (message: ToWorker): void => worker.postMessage(message);
 
 worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => {
   if (data.is === 'history') {
-    asked.get(data.ask)?.(data);
-    asked.delete(data.ask);
-  } else if (data.is !== 'searched' && data.is !== 'awake' && (data.is === 'ready' || data.run === run)) hear(data);
+    historyRequests.get(data.ask)?.(data);
+    historyRequests.delete(data.ask);
+  } else if (data.is !== 'searched' && data.is !== 'awake' && (data.is === 'ready' || data.run === run)) handleWorkerMessage(data);
 });
 
-function hear(message: Exclude<FromWorker, { is: 'awake' | 'history' | 'searched' }>): void {
+function handleWorkerMessage(message: Exclude<FromWorker, { is: 'awake' | 'history' | 'searched' }>): void {
   const nowMs = performance.now();
   switch (message.is) {
     case 'ready':
       catalogue.value = message.scenarios;
       break;
     case 'frames':
-      good = wanted;
-      if (isFile) toStart();
+      repeatLastGood = repeatRequested;
+      if (isFile) seekToStart();
       isFile = false;
       batch(() => {
         for (const frame of message.frames) store.apply(frame, nowMs);
         store.connection.value = { is: 'live' };
-        if (drawn !== run) store.look(nowMs);
+        if (drawnRun !== run) store.look(nowMs);
       });
       reach.uptoUs = message.uptoUs;
       wake();
-      if (drawn !== run) sayDrawn(run);
+      if (drawnRun !== run) reportDrawn(run);
       break;
     case 'over':
       reach.isOver = true;
       outcome.value = message.outcome;
       break;
     case 'wrong':
-      // What cannot be done is said, and all else stays as it was.
-      // A run that fails after its first frames is not played again: it would fail for ever.
-      if (good === wanted) good = undefined;
-      good?.();
+      // Show the errors and return to the last run that worked. A run that fails after its first frames is not repeated, because it would fail in a
+      // loop.
+      if (repeatLastGood === repeatRequested) repeatLastGood = undefined;
+      repeatLastGood?.();
       labErrors.value = message.errors;
-      askForCatalogue();
+      requestScenarios();
       break;
   }
 }
 
-/** Which scenarios there are. It is asked once the first run is on the screen, which would have to wait for the answer otherwise. */
-const askForCatalogue = (): void => {
-  if (catalogue.peek().length === 0) ask({ is: 'hello' });
+/** Call this after the first run is on the screen. Otherwise that run would wait until the scenarios are loaded. */
+const requestScenarios = (): void => {
+  if (catalogue.peek().length === 0) sendToWorker({ is: 'hello' });
 };
 
-/** The run of which the worker knows that it is on the screen. */
-let drawn = 0;
-function sayDrawn(of: number): void {
-  drawn = of;
+/** The last run that was reported to the worker as drawn. */
+let drawnRun = 0;
+function reportDrawn(runId: number): void {
+  drawnRun = runId;
   requestAnimationFrame(() =>
     setTimeout(() => {
-      ask({ is: 'drawn', run: of });
-      askForCatalogue();
+      sendToWorker({ is: 'drawn', run: runId });
+      requestScenarios();
     }),
   );
 }
 
-function begin(again: () => void): void {
+function startRun(repeat: () => void): void {
   run += 1;
-  wanted = again;
+  repeatRequested = repeat;
   isFile = false;
   reach.isOver = false;
   batch(() => {
@@ -113,42 +115,42 @@ function begin(again: () => void): void {
   });
 }
 
-function beginning(): Beginning {
+function createRunRequest(): Beginning {
   const showUs = store.playback.at(performance.now());
   return { run, showUs, untilUs: neededUs(showUs, store.playback.speed.peek()), eastMinutes: east() };
 }
 
-/** Plays an experiment, and goes on from the instant that is shown. */
-function play(next: Experiment): void {
-  const recorded = promised.peek();
-  begin(() => {
-    promised.value = recorded;
-    play(next);
+/** Runs an experiment and leaves the playhead where it is. */
+function runExperiment(next: Experiment): void {
+  const recorded = sharedProvenance.peek();
+  startRun(() => {
+    sharedProvenance.value = recorded;
+    runExperiment(next);
   });
   experiment.value = next;
-  ask({ is: 'run', ...beginning(), experiment: next });
+  sendToWorker({ is: 'run', ...createRunRequest(), experiment: next });
 }
 
-function toStart(): void {
+function seekToStart(): void {
   reach.seenUs = 0;
   store.playback.play(0, 1, performance.now());
 }
 
-/** Another one, from its beginning. */
+/** Opens a run and moves the playhead to its start. */
 export function open(shared: Shared): void {
-  toStart();
-  load(shared);
+  seekToStart();
+  loadRun(shared);
 }
 
-/** Another one, from the instant that is shown. */
-function load(shared: Shared): void {
+/** Opens a run and leaves the playhead where it is. */
+function loadRun(shared: Shared): void {
   const { recorded, ...next } = shared;
-  promised.value = recorded;
+  sharedProvenance.value = recorded;
   beside.value = undefined;
-  play(next);
+  runExperiment(next);
 }
 
-/** A file of a run that was saved, or of a history that was recorded. One that is neither leaves all as it was. */
+/** Opens a saved run or a history. Any other file gives an error and changes nothing. */
 export async function openFile(file: File): Promise<void> {
   if (file.size > maxHistoryBytes) return showError(fileTooLarge(file.name));
   try {
@@ -158,7 +160,7 @@ export async function openFile(file: File): Promise<void> {
       showError(read.error);
       return;
     }
-    if ('shared' in read) load(read.shared);
+    if ('shared' in read) loadRun(read.shared);
     else playRecording(file.name, read.file);
     isFile = true;
   } catch (error) {
@@ -170,48 +172,48 @@ function showError(error: string): void {
   labErrors.value = [error];
 }
 
-/** The reader brings every event schema with it, so it is not part of the first page. */
+/** The reader imports every event schema, so it is loaded on demand. */
 export const loadHistoryReader = (): Promise<typeof import('../../../shared/formats/history-reader.ts')> =>
   import('../../../shared/formats/history-reader.ts');
 
-/** A history that was recorded: it can be looked at, but nothing can be done to it. */
+/** Plays a recorded history. It accepts no commands. */
 function playRecording(name: string, file: HistoryFile): void {
-  begin(() => playRecording(name, file));
+  startRun(() => playRecording(name, file));
   recording.value = name;
-  ask({ is: 'recording', ...beginning(), file });
+  sendToWorker({ is: 'recording', ...createRunRequest(), file });
 }
 
-/** What was done is changed, also in the run beside this one, where it was the same: the two stay one thing apart. */
-function redo(edits: Experiment['edits']): void {
-  promised.value = undefined;
+/** Replaces the edits. If the compared run has the same edits, it changes too, so that the two runs still differ in only one setting. */
+function setEdits(edits: Experiment['edits']): void {
+  sharedProvenance.value = undefined;
   const [now, other] = [experiment.peek(), beside.peek()];
   if (other?.edits.join() === now.edits.join()) beside.value = { ...other, edits };
-  play({ ...now, edits });
+  runExperiment({ ...now, edits });
 }
-export const undo = (): void => redo(experiment.peek().edits.slice(0, -1));
-export const without = (line: number): void => redo(experiment.peek().edits.toSpliced(line, 1));
+export const undo = (): void => setEdits(experiment.peek().edits.slice(0, -1));
+export const without = (line: number): void => setEdits(experiment.peek().edits.toSpliced(line, 1));
 
-/** Something is done, in the words of the command line, at the instant that is shown or at another. Answers its number. */
+/** Adds a command at `atUs`, by default at the playhead. Returns the number of the edit, counted from 1. */
 export function edit(line: string, atUs = store.playback.at(performance.now())): number {
   const { edits } = experiment.peek();
-  redo([...edits, `${Math.round(atUs)}us ${line}`]);
+  setEdits([...edits, `${Math.round(atUs)}us ${line}`]);
   return edits.length + 1;
 }
 
-/** The worker gets ready for what may be done next, and follows the playhead for that. */
-let toldUs = 0;
+/** The playhead position last sent to the worker, which keeps a standby simulation just behind it. */
+let reportedUs = 0;
 setInterval(() => {
   const showUs = store.playback.at(performance.now());
-  if (showUs === toldUs || document.hidden) return;
-  toldUs = showUs;
-  ask({ is: 'shown', showUs });
+  if (showUs === reportedUs || document.hidden) return;
+  reportedUs = showUs;
+  sendToWorker({ is: 'shown', showUs });
 }, 500);
 
 inPage.history = (fromUs, toUs) =>
   new Promise((resolve) => {
-    asks += 1;
-    asked.set(asks, resolve);
-    ask({ is: 'history', ask: asks, fromUs, toUs });
+    historyRequestCount += 1;
+    historyRequests.set(historyRequestCount, resolve);
+    sendToWorker({ is: 'history', ask: historyRequestCount, fromUs, toUs });
   });
 
 inPage.command = ({ verb, args, atUs }) => {
@@ -222,42 +224,42 @@ inPage.command = ({ verb, args, atUs }) => {
   return { ok: true };
 };
 
-/** Opens what the address says, now and whenever another one is pasted, and keeps the address true. */
-export async function followRun(otherwise: Shared): Promise<void> {
-  /** The run that is played in place of an unreadable URL. That URL stays in the address bar, so that it can be opened elsewhere. */
+/** Opens the run in the URL, now and whenever the URL changes, and writes later edits back to the URL. */
+export async function followRun(fallback: Shared): Promise<void> {
+  /** The run that replaces an unreadable URL. That URL stays in the address bar, so that it can be opened elsewhere. */
   let unreadableRun: number | undefined;
-  // If the first run is refused by the worker, there is no earlier one to go back to.
-  good = () => {
-    load(otherwise);
+  // If the worker refuses the first run, there is no earlier run to return to.
+  repeatLastGood = () => {
+    loadRun(fallback);
     unreadableRun = run;
   };
-  const go = async (begins: (shared: Shared) => void, fragment: string): Promise<void> => {
+  const openFragment = async (openAtStart: (shared: Shared) => void, fragment: string): Promise<void> => {
     const { run: text, atUs } = parsePlace(fragment);
     if (text !== undefined && text === runText.peek() && run > 0) return;
-    // Until it is computed the address is written all the same, and would lose the run.
+    // The URL is rewritten while the run is still being computed, and must not lose the run.
     runText.value = text;
     const read = text === undefined ? undefined : await unpacked(text);
     batch(() => {
-      (atUs === undefined ? begins : load)(read?.ok ? read.shared : otherwise);
+      (atUs === undefined ? openAtStart : loadRun)(read?.ok ? read.shared : fallback);
       if (read?.ok !== false) return;
       showError(read.error);
       unreadableRun = run;
     });
   };
-  // The page may have written its own address since then.
-  addEventListener('hashchange', ({ newURL }) => void go(open, new URL(newURL).hash));
-  await go(load, location.hash);
+  // Use the event's URL, because the web UI may have rewritten `location` since the event.
+  addEventListener('hashchange', ({ newURL }) => void openFragment(open, new URL(newURL).hash));
+  await openFragment(loadRun, location.hash);
   effect(() => {
-    let isPast = false;
-    // What was done is in it at once, also while it is still computed what comes of it.
-    const shared = { ...experiment.value, recorded: outcome.value === undefined ? promised.value : provenanceOf(outcome.value.digest) };
+    let isStale = false;
+    // The URL gets the edits at once, and the digest when the run has finished.
+    const shared = { ...experiment.value, recorded: outcome.value === undefined ? sharedProvenance.value : provenanceOf(outcome.value.digest) };
     if (recording.value !== undefined) runText.value = undefined;
     else if (run !== unreadableRun)
       void packed(shared).then((text) => {
-        if (!isPast) runText.value = text;
+        if (!isStale) runText.value = text;
       });
     return () => {
-      isPast = true;
+      isStale = true;
     };
   });
 }

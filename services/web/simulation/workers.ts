@@ -1,4 +1,4 @@
-/** Starts the program in which a cluster runs. The first is started with the page, and loads while the rest of the page does. */
+/** Starts simulation workers. The first one starts on import, so that it loads in parallel with the rest of the web UI. */
 import { isSimulated } from '../state/simulated.ts';
 
 export const startWorker = (): Worker => new Worker(new URL('./worker/worker.ts', import.meta.url), { type: 'module' });

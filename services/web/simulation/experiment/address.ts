@@ -1,6 +1,6 @@
 /**
- * The shared URL and the saved run: two encodings of what was run and what was done to it. docs/reference/formats.md describes both. The
- * run is in the URL's fragment, which no server sees.
+ * The shared URL and the saved run: two encodings of an experiment. docs/reference/formats.md describes both. The experiment is in the URL's
+ * fragment, which no server sees.
  */
 import { parseJson } from '../../../../shared/formats/json.ts';
 import { groupDigits, isNestedTooDeeply, maxNesting, maxRunEdits, maxRunLength, maxRunNodes } from '../../../../shared/formats/limits.ts';
@@ -8,7 +8,7 @@ import { savedRunFormat, versionError } from '../../../../shared/formats/version
 import { release } from '../../../../shared/release.ts';
 import type { Experiment } from './experiment.ts';
 
-/** Which version played the run when it was shared, and with what result. */
+/** The version that ran the experiment when it was shared, and the digest of its history. */
 export interface Provenance {
   readonly release: string;
   readonly digest?: string | undefined;
@@ -30,7 +30,7 @@ const damaged: SharedRead = { ok: false, error: 'This URL holds no run that Lock
 const tooLong = `this run is longer than ${groupDigits(maxRunLength)} characters, the limit for a run.`;
 const refuseUrl = (error: string): SharedRead => ({ ok: false, error: `Cannot open this URL: ${error}` });
 
-/** The value of `run=` in a URL. */
+/** Returns the value of `run=` in a URL. */
 export async function packed(shared: Shared): Promise<string> {
   const compressed = new Blob([JSON.stringify(shared)]).stream().pipeThrough(new CompressionStream('deflate-raw'));
   const bytes = new Uint8Array(await new Response(compressed).arrayBuffer());
@@ -78,7 +78,7 @@ function limitError(shared: Shared): string | undefined {
 
 export const writeSavedRun = (shared: Shared): string => JSON.stringify({ format: savedRunFormat.id, version: savedRunFormat.version, ...shared });
 
-/** Tells a saved run that is too long to parse from a history. */
+/** Distinguishes a saved run that is too long to parse from a history. */
 const startOfSavedRun = /^\s*\{\s*"(?:format"\s*:\s*"lockstep-run|scenario|edits)"/;
 
 /** `undefined` if the text is not a saved run at all: it may be a history. */
@@ -112,9 +112,9 @@ function isExperiment(value: unknown): value is Shared {
 
 export const provenanceOf = (digest: string): Provenance => ({ release, digest });
 
-/** How the run that was just played relates to the shared one. Another version may play it differently, which is not an error. */
+/** Compares the run that just finished with the shared one. Another version may give a different history, which is not an error. */
 export function compareWithRecorded(recorded: Provenance, digest: string): { readonly text: string; readonly isWarning: boolean } {
   if (recorded.digest === digest) return { text: 'the same run', isWarning: false };
-  if (recorded.release !== release) return { text: `recorded with ${recorded.release}, played with this version`, isWarning: false };
+  if (recorded.release !== release) return { text: `recorded with ${recorded.release}, run with this version`, isWarning: false };
   return { text: 'not the same run as the one that was shared', isWarning: true };
 }

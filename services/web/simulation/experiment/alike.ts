@@ -1,13 +1,13 @@
-/** A simulated cluster like a live one. */
+/** Builds an experiment that resembles the live cluster. */
 import type { HelloFrame, StateView } from '../../../console/protocol/live-frames.ts';
 import type { Experiment } from './experiment.ts';
 
-/** How often members of the live lab want the critical section, where nothing else is configured. */
+/** The default think time of the live cluster: the mean time between two requests for the critical section. */
 const thinkMs = 2_000;
-/** What the control room carries out itself, deed by deed. */
-const timelines: readonly string[] = ['nemesis', 'profile', 'scenario'];
+/** Commands that the console expands into single faults. Those faults are listed separately. */
+const timelineCommands: readonly string[] = ['nemesis', 'profile', 'scenario'];
 
-/** The same nodes with their clocks as they are, the same algorithms, and what is in force from the third second on. */
+/** Copies the nodes, their current clocks and the algorithms. The active faults start at 3 s. */
 export function alike({ cluster }: Pick<HelloFrame, 'cluster'>, { nodes, setup, faults }: Pick<StateView, 'nodes' | 'setup' | 'faults'>): Experiment {
   const clockOf = (name: string) => nodes.find((node) => node.name === name)?.clock;
   const { clock, election, mode, mutex } = setup ?? {};
@@ -19,6 +19,6 @@ export function alike({ cluster }: Pick<HelloFrame, 'cluster'>, { nodes, setup, 
       thinkMs,
     },
     instead: { ...(clock && { clock }), ...(election && { election }), ...(mode && { mode }), ...(mutex === undefined ? {} : { mutex }) },
-    edits: faults.filter(({ verb }) => !timelines.includes(verb)).map(({ verb, args }) => ['3s', verb, ...args].join(' ')),
+    edits: faults.filter(({ verb }) => !timelineCommands.includes(verb)).map(({ verb, args }) => ['3s', verb, ...args].join(' ')),
   };
 }

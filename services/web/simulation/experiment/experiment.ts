@@ -1,9 +1,8 @@
 /**
- * What is run in the page: a scenario, what runs instead of what it says, and what the viewer did to it, as lines.
+ * An experiment in the web UI: a scenario, settings that override it, and the user's edits.
  *
- * A line says when, and then what in the words of the command line (`3s kill master`). One thing is said here alone:
- * what becomes of a single message: `3204113us drop bully.ok kmc:mit 3112us` is the one that was sent at
- * that instant and would have taken so long.
+ * An edit is a timeline line, such as `3s kill master`. One form exists only here, for a single message: `3204113us drop bully.ok kmc:mit 3112us`
+ * drops the message that was sent at 3204113 µs and would have taken 3112 µs.
  */
 import type { Intervene } from '../../../../shared/faults/links.ts';
 import { parseSwitch } from '../../../../shared/node/switching.ts';
@@ -14,15 +13,15 @@ import { type Duration, later, parseDuration, type TrueTime } from '../../../../
 import { type Setup, scenarioOf } from './setup.ts';
 
 export interface Experiment {
-  /** The name of one, or a cluster that the viewer has set up. */
+  /** The name of a built-in scenario, or a custom cluster. */
   readonly scenario: string | Setup;
   readonly seed?: number | undefined;
-  /** From the start, and not only from some instant on. */
+  /** Settings that override the scenario's from the start of the run. */
   readonly instead?: Partial<Choice> & { readonly fencing?: boolean };
   readonly edits: readonly string[];
 }
 
-/** A command for the node that leads at that instant. */
+/** A command for the node that is the leader at time `at`. */
 export interface LeaderCommand {
   readonly at: TrueTime;
   readonly command: Node['command'];
@@ -30,58 +29,65 @@ export interface LeaderCommand {
 
 export interface Prepared {
   readonly ok: true;
-  /** Without the edits. */
+  /** The scenario without the edits. */
   readonly scenario: Scenario;
   readonly edits: readonly Edit[];
 }
 
-type Wrong = { readonly ok: false; readonly errors: readonly string[] };
-const wrong = (...errors: readonly string[]): Wrong => ({ ok: false, errors });
+type Invalid = { readonly ok: false; readonly errors: readonly string[] };
+const invalid = (...errors: readonly string[]): Invalid => ({ ok: false, errors });
 
-/** `scenarios` are those that may be named. */
-export function prepared({ scenario: asked, seed, instead = {}, edits }: Experiment, scenarios: readonly Scenario[]): Prepared | Wrong {
-  const found = typeof asked === 'string' ? (scenarios.find(({ name }) => name === asked) ?? `there is no scenario ${asked}`) : scenarioOf(asked);
-  if (typeof found === 'string') return wrong(found);
-  const scenario = changed(found, instead, seed);
-  const told = edits.map((line) => editOf(line, scenario));
-  const errors = told.filter((edit) => typeof edit === 'string');
-  if (errors.length > 0) return wrong(...errors);
-  const isAsItWas = edits.length === 0 && Object.keys(instead).length === 0;
+/** Resolves the scenario and parses the edits. `scenarios` are the built-in scenarios that the experiment may name. */
+export function prepared({ scenario: requested, seed, instead = {}, edits }: Experiment, scenarios: readonly Scenario[]): Prepared | Invalid {
+  const found =
+    typeof requested === 'string' ? (scenarios.find(({ name }) => name === requested) ?? `unknown scenario: ${requested}`) : scenarioOf(requested);
+  if (typeof found === 'string') return invalid(found);
+  const scenario = applyOverrides(found, instead, seed);
+  const parsedEdits = edits.map((line) => editOf(line, scenario));
+  const errors = parsedEdits.filter((edit) => typeof edit === 'string');
+  if (errors.length > 0) return invalid(...errors);
+  const isUnchanged = edits.length === 0 && Object.keys(instead).length === 0;
   return {
     ok: true,
-    // What was expected of the run was expected of another one.
-    scenario: isAsItWas ? scenario : { ...scenario, expectations: [] },
-    edits: told.filter((edit) => typeof edit !== 'string'),
+    // The scenario's expectations do not apply to a changed run.
+    scenario: isUnchanged ? scenario : { ...scenario, expectations: [] },
+    edits: parsedEdits.filter((edit) => typeof edit !== 'string'),
   };
 }
 
-/** What is done to single messages; there may be more of them later. */
+/** Returns the simulator hook that applies faults to single messages. The caller may add to `faults` later. */
 export const interventions =
-  (frames: readonly Frame[]): Intervene =>
-  (packet, now, fate) => {
-    const [arrives] = typeof fate === 'string' ? [] : fate;
-    const one = frames.find(
+  (faults: readonly Frame[]): Intervene =>
+  (packet, now, outcome) => {
+    const [arrives] = typeof outcome === 'string' ? [] : outcome;
+    const fault = faults.find(
       ({ sent, kind, from, to, took }) =>
         sent === now && kind === packet.kind && from === packet.from && to === packet.to && arrives === later(sent, took),
     );
-    if (one === undefined || arrives === undefined) return fate;
-    return one.does === 'drop' ? 'lost' : one.does === 'delay' ? [later(arrives, one.by)] : [arrives, later(arrives, one.by)];
+    if (fault === undefined || arrives === undefined) return outcome;
+    return fault.does === 'drop' ? 'lost' : fault.does === 'delay' ? [later(arrives, fault.by)] : [arrives, later(arrives, fault.by)];
   };
 
-function changed(scenario: Scenario, { clock, election, mode, mutex, fencing }: Experiment['instead'] & object, seed = scenario.seed): Scenario {
-  const elects = { ...(election && { algorithm: election }), ...(mode && { mode }) };
+function applyOverrides(
+  scenario: Scenario,
+  { clock, election, mode, mutex, fencing }: Experiment['instead'] & object,
+  seed = scenario.seed,
+): Scenario {
+  const electionOverrides = { ...(election && { algorithm: election }), ...(mode && { mode }) };
   const { mutex: lock, ...rest } = scenario;
   return {
     ...rest,
     seed,
     clock: clock ?? scenario.clock,
-    ...(scenario.election === undefined && Object.keys(elects).length === 0 ? {} : { election: { ...scenario.election, ...elects } }),
+    ...(scenario.election === undefined && Object.keys(electionOverrides).length === 0
+      ? {}
+      : { election: { ...scenario.election, ...electionOverrides } }),
     ...(mutex === null || (lock === undefined && mutex === undefined) ? {} : { mutex: { ...lock, ...(mutex && { algorithm: mutex }) } }),
     ...(fencing === undefined ? {} : { fencing }),
   };
 }
 
-/** One message, and what becomes of it. */
+/** A fault for one message. */
 export interface Frame {
   readonly sent: TrueTime;
   readonly does: 'drop' | 'delay' | 'duplicate';
@@ -89,21 +95,21 @@ export interface Frame {
   readonly from: number;
   readonly to: number;
   readonly took: Duration;
-  /** How much later it arrives, or its copy. */
+  /** The extra delay of the message, or of its duplicate. */
   readonly by: Duration;
 }
 export type Edit = { readonly frame: Frame } | { readonly deeds: readonly Deed[] } | { readonly order: LeaderCommand };
 
-const single = /^(\S+) (drop|delay|duplicate) ([\w-]+\.[\w-]+) ([\w-]+):([\w-]+) (\S+)(?: (\S+))?$/;
-const usualDelay = '100ms';
+const messageFaultPattern = /^(\S+) (drop|delay|duplicate) ([\w-]+\.[\w-]+) ([\w-]+):([\w-]+) (\S+)(?: (\S+))?$/;
+const defaultDelay = '100ms';
 
-/** What a line says, or what is wrong with it. */
+/** Returns the edit, or an error message. */
 export function editOf(line: string, scenario: Scenario): Edit | string {
-  const frame = single.exec(line);
-  if (frame !== null) return frameOf(line, frame, scenario);
-  const [when = '', verb, ...args] = line.split(' ');
+  const frame = messageFaultPattern.exec(line);
+  if (frame !== null) return parseMessageFault(line, frame, scenario);
+  const [when = '', command, ...args] = line.split(' ');
   const at = parseDuration(when) as Duration & TrueTime;
-  if (verb === 'switch' && at !== undefined && args.every((arg) => /^\w+=/.test(arg))) {
+  if (command === 'switch' && at !== undefined && args.every((arg) => /^\w+=/.test(arg))) {
     const parsed = parseSwitch(args);
     return parsed.ok ? { order: { at, command: parsed.command } } : `${line}: ${parsed.error}`;
   }
@@ -111,14 +117,16 @@ export function editOf(line: string, scenario: Scenario): Edit | string {
   return parsed.ok ? { deeds: parsed.deeds } : `${line}: ${parsed.error}`;
 }
 
-function frameOf(
+function parseMessageFault(
   line: string,
-  [, when = '', does, kind = '', from, to, took = '', by = usualDelay]: readonly string[],
+  [, when = '', does, kind = '', from, to, took = '', by = defaultDelay]: readonly string[],
   { nodes }: Scenario,
 ): Edit | string {
-  const [sent, lasted, longer] = [when, took, by].map(parseDuration);
+  const [sent, latency, extraDelay] = [when, took, by].map(parseDuration);
   const [sender, receiver] = [from, to].map((name) => nodes.find((node) => node.name === name)?.id);
-  if (sent === undefined || lasted === undefined || longer === undefined || sender === undefined || receiver === undefined)
+  if (sent === undefined || latency === undefined || extraDelay === undefined || sender === undefined || receiver === undefined)
     return `${line}: there is no such message`;
-  return { frame: { sent: sent as number as TrueTime, does: does as Frame['does'], kind, from: sender, to: receiver, took: lasted, by: longer } };
+  return {
+    frame: { sent: sent as number as TrueTime, does: does as Frame['does'], kind, from: sender, to: receiver, took: latency, by: extraDelay },
+  };
 }

@@ -1,9 +1,9 @@
-/** What the front page shows, and from which instant on. */
+/** The experiment on the site's landing page, and its playback settings. */
 import type { Experiment } from './experiment.ts';
 
 /**
- * A token that goes round all the time, over links so long that where time passes slowly it is always on its way. By this seed no fifth of a
- * second of the viewer's passes in the first half minute in which no message is.
+ * A token ring over slow links, so that slow playback nearly always shows a message in flight. With this seed, the first 30 s of playback have no gap
+ * of 0.2 s without a message.
  */
 export const front: Experiment = {
   scenario: { nodes: 5, thinkMs: 2_000, delay: 'uniform:20ms:60ms' },
@@ -11,14 +11,14 @@ export const front: Experiment = {
   instead: { mutex: 'token-ring' },
   edits: [],
 };
-/** Somebody leads by then, and has just asked all the others for their clocks. */
+/** At this time a leader exists and has just asked the other nodes for their clocks. */
 export const beginsUs = 1_002_000;
-/** Slow enough to follow a message on its way. */
+/** Slow enough to follow a message with the eye. */
 export const slow = 0.05;
 
-/** It goes on for about so long, in seconds of the viewer's, while the rest of a run is still computed. */
-const aheadS = 0.3;
-/** By then it is known of most messages under way what becomes of them. */
-const knownUs = 60_000;
-/** Up to which instant a page that shows `showUs` has to know a run. */
-export const neededUs = (showUs: number, speed: number): number => showUs + Math.max(knownUs, 1e6 * aheadS * Math.min(1, speed));
+/** The seconds of playback that are computed before anything is shown. The rest of the run is computed meanwhile. */
+const bufferS = 0.3;
+/** After this time, most messages in flight have been delivered or dropped. */
+const minLookaheadUs = 60_000;
+/** Returns the time up to which a run must be computed in order to show `showUs`. */
+export const neededUs = (showUs: number, speed: number): number => showUs + Math.max(minLookaheadUs, 1e6 * bufferS * Math.min(1, speed));

@@ -1,6 +1,6 @@
 /**
- * Guided runs: a question, the run that answers it, and where to stop and look. Answers are read off the run, and written down nowhere. Each has
- * a sheet of the same name in `docs/guide`, for a class with a real cluster.
+ * Guided runs: a question, the run that answers it, and the steps at which playback stops. Each answer is computed from the run. Each guide has a
+ * lesson with the same title in docs/guide, for a class with a real cluster.
  */
 
 import type { ConsoleEvent, StateView } from '../../../console/protocol/live-frames.ts';
@@ -10,7 +10,7 @@ import type { Outcome } from './outcome.ts';
 
 export interface Seen {
   readonly outcome: Outcome;
-  /** Every tenth of a second. */
+  /** One state for every 100 ms. */
   readonly states: readonly StateView[];
   readonly told: readonly ConsoleEvent[];
 }
@@ -21,204 +21,211 @@ export interface Station {
 }
 
 export interface Guide {
-  /** That of its scenario. */
+  /** The name of the guide's scenario. */
   readonly name: string;
   readonly title: string;
   readonly minutes: number;
   readonly ask: string;
   readonly options: readonly string[];
-  /** Which of the options it was, or what else, and why. */
-  readonly answer: (seen: Seen) => { readonly is: string; readonly because: string };
+  /** Returns the option that the run shows (or another answer, if none fits), and the reason. */
+  readonly answer: (result: Seen) => { readonly is: string; readonly because: string };
   readonly stations: readonly Station[];
 }
 
-const kind =
-  (wanted: string, of?: string, also: (event: ConsoleEvent) => boolean = () => true): Station['reached'] =>
+const matchEvent =
+  (wanted: string, nodeName?: string, extraCheck: (event: ConsoleEvent) => boolean = () => true): Station['reached'] =>
   (event, nameOf) =>
-    event.kind === wanted && (of === undefined || nameOf(event.node) === of) && also(event);
-const wins = (event: ConsoleEvent): boolean => event.leader === event.node;
+    event.kind === wanted && (nodeName === undefined || nameOf(event.node) === nodeName) && extraCheck(event);
+const isWinner = (event: ConsoleEvent): boolean => event.leader === event.node;
 const clockOf = (state: StateView | undefined, name: string) => state?.nodes.find((node) => node.name === name)?.clock;
-/** Messages that arrived of one algorithm. */
-const delivered = ({ outcome }: Seen, name: string): number =>
-  Object.entries(outcome.figures.messages).reduce((sum, [of, count]) => sum + (senderOf(of) === algorithm(name) ? count : 0), 0);
+/** Counts the delivered messages of one algorithm. */
+const countDelivered = ({ outcome }: Seen, name: string): number =>
+  Object.entries(outcome.figures.messages).reduce((sum, [messageKind, count]) => sum + (senderOf(messageKind) === algorithm(name) ? count : 0), 0);
 
 export const guides: readonly Guide[] = [
   {
     name: 'holdover',
-    title: 'A clock that nobody sets',
+    title: 'A clock without corrections',
     minutes: 3,
-    ask: 'A device is cut off from its server. What does it claim of its clock a minute later?',
-    options: ['as much as before', 'less, but something', 'nothing any more'],
+    ask: 'A device is cut off from its server. What error bound does it report a minute later?',
+    options: ['the same bound', 'a wider bound', 'no bound'],
     answer({ states }) {
       const bounds = states.map((state) => clockOf(state, 'mobile')?.boundUs ?? null);
       const [first, widest] = [bounds.find((bound) => bound !== null), Math.max(...bounds.map((bound) => bound ?? 0))];
-      const is = bounds.at(-1) === null ? 'nothing any more' : (bounds.at(-1) ?? 0) > (first ?? 0) ? 'less, but something' : 'as much as before';
-      return { is, because: `It claimed to be right within ${span(first ?? 0)}, then within ${span(widest)}, and every claim was true.` };
+      const is = bounds.at(-1) === null ? 'no bound' : (bounds.at(-1) ?? 0) > (first ?? 0) ? 'a wider bound' : 'the same bound';
+      return { is, because: `The bound grew from ${span(first ?? 0)} to ${span(widest)}, and it always contained the true offset.` };
     },
     stations: [
-      { says: 'The device has read the clock of its server, and says how wrong it may be.', reached: kind('clock.status', 'mobile') },
-      { says: 'The network is cut. The crystal goes on, a little too fast or too slow.', reached: kind('link.shaped', 'mobile') },
-      { says: 'Three readings in a row have failed. It runs free, and its bound grows.', reached: kind('clock.status', 'mobile') },
-      { says: 'The bound would be of no use any more, and it is withdrawn.', reached: kind('clock.status', 'mobile') },
+      { says: 'The device reads the clock of its server and reports an error bound.', reached: matchEvent('clock.status', 'mobile') },
+      {
+        says: 'The network is cut. The clock of the device keeps running, slightly too fast or too slow.',
+        reached: matchEvent('link.shaped', 'mobile'),
+      },
+      {
+        says: 'Three readings in a row have failed. The clock runs without corrections, and its bound grows.',
+        reached: matchEvent('clock.status', 'mobile'),
+      },
+      { says: 'The bound is too wide to be useful, so the device withdraws it.', reached: matchEvent('clock.status', 'mobile') },
     ],
   },
   {
     name: 'asymmetry',
     title: 'The path that is slower one way',
     minutes: 3,
-    ask: 'Answers take 20 ms longer than questions. By how much of that does Cristian’s algorithm err?',
+    ask: 'Replies take 20 ms longer than requests. How much of that becomes clock error under Cristian’s algorithm?',
     options: ['none of it', 'about half of it', 'all of it'],
     answer({ states }) {
       const errors = states.slice(states.length >> 1).map((state) => Math.abs(clockOf(state, 'mobile')?.errorUs ?? 0));
       const mean = errors.reduce((sum, error) => sum + error, 0) / errors.length;
       const is = mean < 5_000 ? 'none of it' : mean < 15_000 ? 'about half of it' : 'all of it';
-      return { is, because: `The clock was off by ${span(mean)} in the mean. A round trip does not tell how it is divided.` };
+      return { is, because: `The clock was off by ${span(mean)} on average. A round-trip time does not show how long each direction took.` };
     },
     stations: [
-      { says: 'The device asks eight times, and takes the quickest answer.', reached: kind('cristian.read', 'mobile') },
+      { says: 'The device sends eight requests and uses the fastest reply.', reached: matchEvent('cristian.read', 'mobile') },
       {
-        says: 'It has set its clock by it, and claims a bound. The claim is true; the clock is off all the same.',
-        reached: kind('clock.status', 'mobile'),
+        says: 'The device sets its clock. The clock is still off, but the error is within the reported bound.',
+        reached: matchEvent('clock.status', 'mobile'),
       },
-      { says: 'It asks again, and errs in the same direction: no filter can see it.', reached: kind('cristian.read', 'mobile') },
+      { says: 'The next reading has the same error. No filter can detect it.', reached: matchEvent('cristian.read', 'mobile') },
     ],
   },
   {
     name: 'outlier',
     title: 'One clock is a minute ahead',
     minutes: 3,
-    ask: 'Berkeley’s algorithm averages four clocks. One of them is a minute ahead. Where do the other three go?',
-    options: ['a quarter of the way to it', 'nowhere'],
+    ask: 'Berkeley’s algorithm averages four clocks. One of them is a minute ahead. How far do the other three move towards it?',
+    options: ['a quarter of the way', 'not at all'],
     answer({ states }) {
       const errors = (states.at(-1)?.nodes ?? []).map(({ clock }) => Math.abs(clock.errorUs ?? 0)).sort((a, b) => a - b);
       const third = errors[2] ?? 0;
       return {
-        is: third > 1e6 ? 'a quarter of the way to it' : 'nowhere',
+        is: third > 1e6 ? 'a quarter of the way' : 'not at all',
         because: `Three of them end within ${span(third)} of true time. Only clocks near the majority are averaged.`,
       };
     },
     stations: [
-      { says: 'All clocks agree.', reached: kind('berkeley.round-finished') },
-      { says: 'The clocks are set apart, one of them by a minute.', reached: kind('clock.fault', 'tapmi') },
-      { says: 'The coordinator has read them all, and averages those near the majority.', reached: kind('berkeley.round-finished') },
-      { says: 'Only the one that was ahead had far to go, and stepped back.', reached: kind('berkeley.adjusted', 'tapmi') },
+      { says: 'All clocks agree.', reached: matchEvent('berkeley.round-finished') },
+      { says: 'The clocks are set apart, one of them by a minute.', reached: matchEvent('clock.fault', 'tapmi') },
+      { says: 'The coordinator reads all clocks and averages those near the majority.', reached: matchEvent('berkeley.round-finished') },
+      { says: 'Only the clock that was ahead needs a large correction. It steps back.', reached: matchEvent('berkeley.adjusted', 'tapmi') },
     ],
   },
   {
     name: 'bully-10-crashed',
-    title: 'Bully: the highest is killed',
+    title: 'Bully: the highest node crashes',
     minutes: 4,
-    ask: 'Ten processes. The tenth has crashed, and the fifth notices. How many messages arrive until everybody knows who leads?',
+    ask: 'There are ten nodes. Node 10 has crashed, and node 5 notices. How many messages are delivered until all nodes know the new leader?',
     options: ['9', '14', '28', '45'],
-    answer: (seen) => ({
-      is: `${delivered(seen, 'bully')}`,
-      because: 'Everybody above a caller calls as well: the higher the caller, the cheaper the election.',
+    answer: (result) => ({
+      is: `${countDelivered(result, 'bully')}`,
+      because: 'Every node above the initiator starts an election too. The higher the initiator, the fewer messages are needed.',
     }),
     stations: [
-      { says: 'The tenth has crashed.', reached: kind('node.stopped') },
-      { says: 'The fifth asks all above it.', reached: kind('election.started') },
-      { says: 'They answer, and ask all above themselves.', reached: kind('election.started', 'p9') },
-      { says: 'Nobody has answered the ninth.', reached: kind('election.elected', undefined, wins) },
+      { says: 'Node 10 crashes.', reached: matchEvent('node.stopped') },
+      { says: 'Node 5 sends ELECTION to all higher nodes.', reached: matchEvent('election.started') },
+      { says: 'They answer OK, and each starts its own election.', reached: matchEvent('election.started', 'p9') },
+      { says: 'Node 9 gets no answer and becomes the leader.', reached: matchEvent('election.elected', undefined, isWinner) },
     ],
   },
   {
     name: 'ring-678-crashed',
-    title: 'Ring: the three highest are killed',
+    title: 'Ring: the three highest nodes crash',
     minutes: 4,
-    ask: 'Eight processes on a ring. 6, 7 and 8 have crashed, and 5 (master) notices. Who leads?',
+    ask: 'Eight nodes form a ring. Nodes 6, 7 and 8 have crashed, and node 5 (master) notices. Which node becomes the leader?',
     options: ['kmc, the lowest', 'master', 'p8'],
-    answer({ states, ...seen }) {
-      const leader = states.at(-1)?.leader ?? 'nobody';
-      const sum = delivered({ states, ...seen }, 'ring');
+    answer({ states, ...result }) {
+      const leader = states.at(-1)?.leader ?? 'none';
+      const sum = countDelivered({ states, ...result }, 'ring');
       return {
         is: leader === 'kmc' ? 'kmc, the lowest' : leader,
-        because: `The list went round once, and its highest name leads: ${sum} messages for two laps.`,
+        because: `The highest node on the list wins. One lap collects the list and one announces the leader: ${sum} messages.`,
       };
     },
     stations: [
-      { says: 'Three have crashed.', reached: kind('node.stopped', 'p8') },
-      { says: 'The fifth sends a list round, with its own name in it.', reached: kind('election.started') },
-      { says: 'Who does not answer is passed over.', reached: kind('election.skipped', undefined) },
-      { says: 'The list is back, and the highest on it leads.', reached: kind('election.elected', undefined, wins) },
+      { says: 'Three nodes crash.', reached: matchEvent('node.stopped', 'p8') },
+      { says: 'Node 5 sends a list with its own id round the ring.', reached: matchEvent('election.started') },
+      { says: 'A node that does not answer is skipped.', reached: matchEvent('election.skipped', undefined) },
+      { says: 'The list returns, and the highest node on it becomes the leader.', reached: matchEvent('election.elected', undefined, isWinner) },
     ],
   },
   {
     name: 'split-classic',
     title: 'Split brain',
     minutes: 4,
-    ask: 'The network is cut into three and two. How many lead meanwhile?',
-    options: ['nobody', 'one', 'two'],
+    ask: 'The network is partitioned into three nodes and two nodes. How many leaders are there during the partition?',
+    options: ['none', 'one', 'two'],
     answer({ states }) {
-      const most = Math.max(...states.map(({ nodes }) => nodes.filter(({ name, up, leader }) => up && leader === name).length));
+      const maxLeaders = Math.max(...states.map(({ nodes }) => nodes.filter(({ name, up, leader }) => up && leader === name).length));
       return {
-        is: ['nobody', 'one', 'two'][most] ?? `${most}`,
-        because: 'Neither side can tell a cut from a crash. Their terms differ, so that everybody knows afterwards whom to obey.',
+        is: ['none', 'one', 'two'][maxLeaders] ?? `${maxLeaders}`,
+        because:
+          'Neither side can distinguish a partition from a crash. The leaders have different terms, and after the partition the higher term wins.',
       };
     },
     stations: [
-      { says: 'The network is cut.', reached: kind('link.shaped') },
-      { says: 'On the larger side the leader is missed.', reached: kind('heartbeat.suspected', 'kmc') },
-      { says: 'They elect another one, in a higher term.', reached: kind('election.elected', undefined, wins) },
-      { says: 'The network is whole again, and the old leader hears of the new term.', reached: kind('election.stepped-down') },
-      { says: 'The highest takes over again, and the other one steps down.', reached: kind('election.stepped-down') },
+      { says: 'The network is partitioned.', reached: matchEvent('link.shaped') },
+      { says: 'The larger side suspects that the leader has crashed.', reached: matchEvent('heartbeat.suspected', 'kmc') },
+      { says: 'It elects a new leader, with a higher term.', reached: matchEvent('election.elected', undefined, isWinner) },
+      { says: 'The partition heals. The old leader sees the higher term and steps down.', reached: matchEvent('election.stepped-down') },
+      { says: 'The highest node wins a new election, and the other leader steps down.', reached: matchEvent('election.stepped-down') },
     ],
   },
   {
     name: 'mutual-exclusion-ricart-agrawala',
-    title: 'Everyone’s permission',
+    title: 'Permission from every node',
     minutes: 4,
-    ask: 'Five processes, and no coordinator: who wants to enter asks all others. How many messages does an entry take?',
+    ask: 'There are five nodes and no coordinator. To enter the critical section, a node asks all the others. How many messages does one entry take?',
     options: ['3', '4', '8', '20'],
-    answer(seen) {
-      const { entries } = seen.outcome.figures;
-      const each = delivered(seen, 'ricart-agrawala') / Math.max(1, entries);
-      return { is: `${+each.toFixed(1)}`, because: `${entries} entries, with a request to each of the others and a reply from each.` };
+    answer(result) {
+      const { entries } = result.outcome.figures;
+      const each = countDelivered(result, 'ricart-agrawala') / Math.max(1, entries);
+      return { is: `${+each.toFixed(1)}`, because: `${entries} entries, each with one request to every other node and one reply from it.` };
     },
     stations: [
-      { says: 'All want to enter at once, and each asks the others.', reached: kind('mutex.requested') },
-      { says: 'All have agreed.', reached: kind('mutex.entered') },
-      { says: 'It leaves, and answers those whom it has kept waiting.', reached: kind('mutex.exited') },
-      { says: 'The next one is inside.', reached: kind('mutex.entered') },
+      { says: 'All nodes request the critical section at the same time.', reached: matchEvent('mutex.requested') },
+      { says: 'One node has all the replies and enters.', reached: matchEvent('mutex.entered') },
+      { says: 'It leaves and sends the replies that it deferred.', reached: matchEvent('mutex.exited') },
+      { says: 'The next node enters.', reached: matchEvent('mutex.entered') },
     ],
   },
   {
     name: 'holder-paused',
-    title: 'A pause is not a death',
+    title: 'A pause is not a crash',
     minutes: 4,
-    ask: 'kmc is inside by a lease of 2 s, and stands still for 5 s. Then it goes on, and writes. What becomes of that?',
+    ask: 'kmc holds the lock with a lease of 2 s and is paused for 5 s. Then it resumes and writes to the ledger. What happens to the write?',
     options: ['it is accepted', 'it is refused'],
-    answer({ told }) {
-      const refused = told.find(({ kind: what }) => what === 'mutex.fenced');
+    answer({ told: events }) {
+      const refused = events.find(({ kind: eventKind }) => eventKind === 'mutex.fenced');
       return {
         is: refused === undefined ? 'it is accepted' : 'it is refused',
-        because: 'The ledger had seen a higher token by then. Run it without fencing beside this one, and an update is lost.',
+        because: 'The ledger has already seen a higher fencing token. Compare the same run without fencing: there an update is lost.',
       };
     },
     stations: [
-      { says: 'kmc is inside.', reached: kind('mutex.entered', 'kmc') },
-      { says: 'It stands still. To the others that looks like a crash.', reached: kind('heartbeat.suspected') },
-      { says: 'Its lease is over, and the next one enters with a higher token.', reached: kind('mutex.entered', 'mit') },
-      { says: 'kmc goes on, and believes that it is still inside.', reached: kind('heartbeat.stalled', 'kmc') },
-      { says: 'Its late write meets the ledger.', reached: kind('mutex.fenced') },
+      { says: 'kmc enters the critical section.', reached: matchEvent('mutex.entered', 'kmc') },
+      { says: 'kmc is paused. To the other nodes this looks like a crash.', reached: matchEvent('heartbeat.suspected') },
+      { says: 'Its lease expires, and the next node enters with a higher fencing token.', reached: matchEvent('mutex.entered', 'mit') },
+      { says: 'kmc resumes and believes that it still holds the lock.', reached: matchEvent('heartbeat.stalled', 'kmc') },
+      { says: 'Its late write reaches the ledger.', reached: matchEvent('mutex.fenced') },
     ],
   },
 ];
 
-/** So long after a station was reached it is looked at. */
+/** Playback stops this long after the event of a step. */
 export const afterUs = 2_000;
 
-/** When each station is reached, one after the other; those that never are, are left out. */
+/** Returns the time of each step, in order. Steps that the run never reaches are left out. */
 export function instantsOf(
-  { stations }: Guide,
-  told: readonly ConsoleEvent[],
+  { stations: steps }: Guide,
+  events: readonly ConsoleEvent[],
   nameOf: (id: number) => string,
 ): readonly { readonly atUs: number; readonly station: Station; readonly event: ConsoleEvent }[] {
   let from = 0;
-  return stations.flatMap((station) => {
-    const place = told.findIndex((event, i) => i >= from && station.reached(event, nameOf));
-    const event = told[place];
+  return steps.flatMap((step) => {
+    const index = events.findIndex((event, i) => i >= from && step.reached(event, nameOf));
+    const event = events[index];
     if (event === undefined) return [];
-    from = place + 1;
-    return [{ atUs: event.trueUs, station, event }];
+    from = index + 1;
+    return [{ atUs: event.trueUs, station: step, event }];
   });
 }

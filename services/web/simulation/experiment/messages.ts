@@ -1,4 +1,4 @@
-/** What the page and its worker say to each other. */
+/** The messages between the web UI and its simulation worker. */
 import type { HistoryFile, HistoryHeader } from '../../../../shared/formats/history.ts';
 import type { RunInfo } from '../../../../shared/formats/run-record.ts';
 import type { ConsoleEvent, ServerFrame } from '../../../console/protocol/live-frames.ts';
@@ -8,24 +8,24 @@ import type { Found, Wanted } from './search.ts';
 
 export interface Beginning {
   readonly run: number;
-  /** The instant that the page shows, and a little later: it wants to hear of nothing before all up to there can be told. */
+  /** The time on the screen. The worker sends no frames until it has computed the run up to `untilUs`, which is a little later. */
   readonly showUs: number;
   readonly untilUs: number;
   readonly eastMinutes: number;
 }
-/** Of a run that the page will ask for, all up to an instant. */
+/** A run that the web UI is about to request, and how far to compute it in advance. */
 export interface Expected {
   readonly experiment: Experiment;
   readonly untilUs: number;
 }
 export type ToWorker =
-  /** Answered by `ready`. */
+  /** The worker answers with `ready`. */
   | { readonly is: 'hello' }
-  /** Answered by `awake`. What the page will want to see first is computed before the page can ask for it. */
+  /** The worker answers with `awake`, and starts to compute `first` before the web UI requests it. */
   | { readonly is: 'wake'; readonly first?: Expected }
-  /** The instant that the page shows by now. */
+  /** The current position of the playhead. */
   | { readonly is: 'shown'; readonly showUs: number }
-  /** What it was told first of a run is on the screen. */
+  /** The first frames of the run are on the screen. */
   | { readonly is: 'drawn'; readonly run: number }
   | { readonly is: 'search'; readonly wanted: Wanted }
   | (Beginning & { readonly is: 'run'; readonly experiment: Experiment })
@@ -33,7 +33,7 @@ export type ToWorker =
   | { readonly is: 'history'; readonly ask: number; readonly fromUs: number; readonly toUs: number };
 
 export type FromWorker =
-  /** It runs, and needs the page for nothing more. */
+  /** The worker has started, so the web UI may now block its own thread. */
   | { readonly is: 'awake' }
   | { readonly is: 'searched'; readonly found: Found }
   | { readonly is: 'ready'; readonly scenarios: readonly { readonly name: string; readonly title: string }[] }

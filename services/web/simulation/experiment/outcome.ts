@@ -1,4 +1,4 @@
-/** What came out of a run that is over. */
+/** The result of a finished run. */
 
 import { type Figures, figuresOf } from '../../../../shared/report/figures.ts';
 import type { Judgement } from '../../../../shared/scenario/scenario.ts';
@@ -8,14 +8,14 @@ import type { Played } from './played.ts';
 export interface Outcome extends Judgement {
   readonly title: string;
   readonly spanUs: number;
-  /** Over the whole history: where two runs agree in it, they were the same. */
+  /** The digest of the whole history. Equal digests mean equal runs. */
   readonly digest: string;
   readonly figures: Figures;
 }
 
-export function outcomeOf(played: Pick<Played, 'run' | 'judge'>): Outcome {
-  const { run } = played;
-  const judgement = played.judge();
+export function outcomeOf(source: Pick<Played, 'run' | 'judge'>): Outcome {
+  const { run } = source;
+  const checked = source.judge();
   const { title, span } = run.scenario;
-  return { title, spanUs: span, digest: digestOf(run.history), figures: figuresOf(run, judgement), ...judgement };
+  return { title, spanUs: span, digest: digestOf(run.history), figures: figuresOf(run, checked), ...checked };
 }

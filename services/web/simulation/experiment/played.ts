@@ -1,4 +1,4 @@
-/** A run as the page gets it: computed here, or recorded elsewhere. */
+/** A source of frames for the web UI: a simulation in the worker, or a recorded history. */
 import type { HistoryHeader } from '../../../../shared/formats/history.ts';
 import type { RunInfo } from '../../../../shared/formats/run-record.ts';
 import type { Judgement, Run } from '../../../../shared/scenario/scenario.ts';
@@ -7,14 +7,14 @@ import type { ConsoleEvent, ServerFrame } from '../../../console/protocol/live-f
 export interface Played {
   readonly uptoUs: number;
   readonly isOver: boolean;
-  /** What there is to judge once it is over. */
+  /** The input for the checkers, complete when `isOver` is true. */
   readonly run: Run;
-  /** For a history that is saved from this run. */
+  /** The header of a history that is saved from this run. */
   readonly header: HistoryHeader<RunInfo>;
   judge(): Judgement;
   hello(epoch: number, eastMinutes: number): ServerFrame;
-  /** The next tenth of a second, and what a page is told of it. */
+  /** Advances by up to 100 ms and returns the frames for the web UI. */
   tick(): readonly ServerFrame[];
-  /** All that was told of a span of true time. */
+  /** Returns all events in a span of true time. */
   between(fromUs: number, toUs: number): readonly ConsoleEvent[];
 }

@@ -1,4 +1,4 @@
-/** Every interleaving of two or three processes, and the shortest way to a violation as a run that can be played. */
+/** Model-checks two or three nodes, and turns the shortest counterexample into an experiment. */
 import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
 
 import type { MutexAlgorithm } from '../../../../shared/locks/config.ts';
@@ -15,15 +15,15 @@ export interface Wanted {
   readonly name: Algorithm | MutexAlgorithm;
   readonly mode: Mode;
   readonly nodes: number;
-  /** So many time-outs run out earlier than they should. */
+  /** The number of timeouts that may expire too early. */
   readonly timers: number;
-  /** Whether Maekawa's arbiters ask grants back. */
+  /** Whether Maekawa's arbiters ask for their votes back. */
   readonly yields: boolean;
 }
 export type Found = Searched & { readonly run?: Experiment | undefined };
 
-/** More than this a viewer does not wait for. */
-const mostStates = 200_000;
+/** A larger search would take too long in a browser. */
+const maxBrowserStates = 200_000;
 const isElection = (name: string): name is Algorithm => (choices.election as readonly string[]).includes(name);
 
 function scenarioOf(experiment: Experiment): Scenario {
@@ -33,20 +33,20 @@ function scenarioOf(experiment: Experiment): Scenario {
 }
 
 export function search({ name, mode, nodes, timers, yields }: Wanted): Found {
-  const bounds = { nodes, timers, crashes: 0, losses: 0, mostStates };
-  const elects = isElection(name);
-  const { states, complete, violation, timelines } = elects
+  const bounds = { nodes, timers, crashes: 0, losses: 0, mostStates: maxBrowserStates };
+  const checksElection = isElection(name);
+  const { states, complete, violation, timelines } = checksElection
     ? searchElection(name, mode, bounds)
     : searchLock(name, { ...bounds, entries: 1, yields });
   const members = Array.from({ length: nodes }, (_, i) => [`p${i + 1}`, 'member', 0, 0] as const);
   const experimentOf = (timeline: Timeline): Experiment => ({
-    scenario: { nodes: members, delay: 'constant:1ms', spanS: elects ? 12 : 20, searched: true, yields },
-    instead: elects ? { election: name, mode, mutex: null } : { mutex: name },
-    edits: [...(elects ? [`2s kill p${nodes}`] : []), ...timeline],
+    scenario: { nodes: members, delay: 'constant:1ms', spanS: checksElection ? 12 : 20, searched: true, yields },
+    instead: checksElection ? { election: name, mode, mutex: null } : { mutex: name },
+    edits: [...(checksElection ? [`2s kill p${nodes}`] : []), ...timeline],
   });
   const found = violation === null ? undefined : reproduce(violation.rule, timelines, (timeline) => scenarioOf(experimentOf(timeline)));
   const run = typeof found === 'object' ? { ...experimentOf(found.timeline), seed: found.seed } : undefined;
-  // By the names that they have in the run.
+  // The model numbers its nodes; the run calls them p1, p2 and so on.
   const steps = violation?.steps.map((step) => step.replaceAll(/(?<![\w.-])\d+(?![\w.-])/g, 'p$&')) ?? [];
   return { states, complete, violation: violation && { ...violation, steps }, run };
 }

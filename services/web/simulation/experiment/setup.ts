@@ -1,7 +1,4 @@
-/**
- * A cluster that the viewer sets up, as short as it travels in an address, and the scenario that it stands for. What is not said is as in the
- * live lab.
- */
+/** A custom cluster, in a form that is short enough for a URL, and the scenario for it. Omitted fields have the defaults of the live cluster. */
 import { parseDelay, uniform } from '../../../../shared/faults/delay.ts';
 import type { Role } from '../../../../shared/node.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
@@ -9,39 +6,39 @@ import type { Scenario, ScenarioNode } from '../../../../shared/scenario/scenari
 import { microseconds, milliseconds, ppm, seconds } from '../../../../shared/time.ts';
 
 export interface Setup {
-  /** So many members; or everybody, each with a name, a role, how far its clock is ahead in milliseconds, and its drift in ppm. */
+  /** The number of members, or a list of all nodes. */
   readonly nodes: number | readonly (readonly [name: string, role: Role, offsetMs: number, driftPpm: number])[];
-  /** How many times as wrong as usual their clocks are, where only their number is said. */
+  /** Scales the default offsets and drifts. It applies only if `nodes` is a number. */
   readonly apart?: number;
-  /** As in `uniform:2ms:8ms`, and the share that is lost. */
+  /** The link delay, such as `uniform:2ms:8ms`. `loss` is the fraction of messages that are lost. */
   readonly delay?: string;
   readonly loss?: number;
-  /** From leaving the critical section to wanting it again, in the mean; without it nobody wants to enter by itself. */
+  /** The mean time from leaving the critical section to the next request. If it is omitted, nodes make no requests of their own. */
   readonly thinkMs?: number;
   readonly spanS?: number;
   /**
-   * As a search has it: elections begin when they are told to, a node that is inside stays there, and locks say their messages over links as they
-   * are.
+   * Uses the model checker's conditions: elections start only on command, a node stays in the critical section for 500 ms, and locks use fair-loss
+   * links.
    */
   readonly searched?: boolean;
-  /** Whether Maekawa's arbiters ask grants back. */
+  /** Whether Maekawa's arbiters ask for their votes back. */
   readonly yields?: boolean;
 }
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'ada', 'grace', 'edsger', 'leslie', 'barbara', 'nancy', 'jim'];
-/** Clocks begin apart, as those of the live lab do, and no two of them drift alike. */
-const usual = (count: number, apart: number): Exclude<Setup['nodes'], number> => [
+/** As in the live cluster, every clock has a different offset and drift. */
+const defaultNodes = (count: number, apart: number): Exclude<Setup['nodes'], number> => [
   ...names.slice(0, count).map((name, i) => [name, 'member', (((i * 397) % 900) - 450) * apart, (((i * 67) % 180) - 90) * apart] as const),
   ['ledger', 'ledger', 0, 0],
 ];
-const fewest = 2;
-const most = names.length;
-const longestS = 120;
-const first: Readonly<Record<Role, number>> = { member: 1, device: 101, ledger: 103 };
+const minMembers = 2;
+const maxMembers = names.length;
+const maxSpanS = 120;
+const firstIds: Readonly<Record<Role, number>> = { member: 1, device: 101, ledger: 103 };
 
-/** What is wrong with it, in a sentence, where something is. */
+/** Returns the scenario, or an error message. */
 export function scenarioOf({
-  nodes: asked,
+  nodes: requested,
   apart = 1,
   delay = 'uniform:2ms:8ms',
   loss = 0,
@@ -50,14 +47,15 @@ export function scenarioOf({
   searched = false,
   yields = true,
 }: Setup): Scenario | string {
-  const all = typeof asked === 'number' ? usual(Math.min(most, Math.max(fewest, Math.round(asked))), Number(apart)) : asked;
-  if (!all?.every?.((node) => node?.[1] in first)) return 'a cluster needs nodes: say how many, 2 to 12';
-  const drawn = parseDelay(delay);
-  if (drawn === undefined) return `${delay} is no delay: give one such as uniform:2ms:8ms`;
-  const next = { ...first };
+  const all =
+    typeof requested === 'number' ? defaultNodes(Math.min(maxMembers, Math.max(minMembers, Math.round(requested))), Number(apart)) : requested;
+  if (!all?.every?.((node) => node?.[1] in firstIds)) return 'a cluster needs nodes: give a number from 2 to 12';
+  const parsedDelay = parseDelay(delay);
+  if (parsedDelay === undefined) return `${delay} is not a delay: use a form such as uniform:2ms:8ms`;
+  const nextIds = { ...firstIds };
   const nodes = all.map(
     ([name, role, offsetMs, drift]): ScenarioNode => ({
-      id: nodeId(next[role]++),
+      id: nodeId(nextIds[role]++),
       name: `${name}`,
       role,
       offset: microseconds(Number(offsetMs) * 1_000),
@@ -67,7 +65,7 @@ export function scenarioOf({
   const think = thinkMs === undefined ? 'off' : milliseconds(Math.max(1, Number(thinkMs)));
   return {
     name: 'your-own',
-    title: 'A cluster of your own.',
+    title: 'A custom cluster.',
     seed: 1,
     nodes,
     clock: 'berkeley',
@@ -75,9 +73,9 @@ export function scenarioOf({
     mutex: searched
       ? { links: 'fair-loss', yields, workload: { think, shortest: milliseconds(500), longest: milliseconds(500) } }
       : { workload: { think, shortest: milliseconds(50), longest: milliseconds(200) } },
-    delay: drawn ?? uniform(milliseconds(2), milliseconds(8)),
+    delay: parsedDelay ?? uniform(milliseconds(2), milliseconds(8)),
     loss: Math.min(1, Math.max(0, Number(loss))),
-    span: seconds(Math.min(longestS, Math.max(1, Number(spanS)))),
+    span: seconds(Math.min(maxSpanS, Math.max(1, Number(spanS)))),
     timeline: [],
     expectations: [],
   };

@@ -1,4 +1,4 @@
-/** A simulated cluster, and the control room that listens to it. */
+/** A simulated cluster with its monitor. */
 import { overlapOf } from '../../../../shared/faults/overlap.ts';
 import { headerOf } from '../../../../shared/formats/history.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
@@ -20,45 +20,45 @@ import { isTurn, Listener, tickAfter } from './listener.ts';
 export class SimulatedCluster implements Played {
   readonly history: HistoryEvent[] = [];
   readonly #scenario: Scenario;
-  readonly #listener: Listener;
+  readonly #feed: Listener;
   readonly #sim: Simulator;
   readonly #awaits: ReturnType<typeof awaitedBy>;
-  readonly #frames: Frame[] = [];
-  #heard = 0;
-  /** Whether something has happened that is to be seen at once. */
-  #hasTurned = false;
+  readonly #messageFaults: Frame[] = [];
+  #deliveredCount = 0;
+  /** Whether an event needs a snapshot before the next regular tick. */
+  #needsSnapshot = false;
 
   constructor({ scenario, edits }: Pick<Prepared, 'scenario' | 'edits'>) {
     const { seed, timeline } = scenario;
     this.#scenario = scenario;
     this.#awaits = awaitedBy(mutexOf(configOf(scenario, 'member').mutex ?? {}));
-    this.#listener = new Listener(scenario);
+    this.#feed = new Listener(scenario);
     const observe = (event: HistoryEvent): void => {
       this.history.push(event);
-      this.#hasTurned ||= isTurn(event);
+      this.#needsSnapshot ||= isTurn(event);
     };
-    this.#sim = staged(scenario, { seed, vectors: true, intervene: interventions(this.#frames), observe });
-    this.#rememberAll(timeline);
+    this.#sim = staged(scenario, { seed, vectors: true, intervene: interventions(this.#messageFaults), observe });
+    this.#trackFaults(timeline);
     for (const edit of edits) this.suffer(edit);
   }
 
-  /** Something more is done, at an instant that is yet to come: it makes no difference when it was said. */
+  /** Schedules an edit. Its time must be in the future; the result is then the same as if it had been there from the start. */
   suffer(edit: Edit): void {
-    if ('frame' in edit) this.#frames.push(edit.frame);
+    if ('frame' in edit) this.#messageFaults.push(edit.frame);
     else if ('deeds' in edit) {
       intrude(this.#sim, this.#scenario, edit.deeds);
-      this.#rememberAll(edit.deeds);
+      this.#trackFaults(edit.deeds);
     } else {
       const { at, command } = edit.order;
       this.#sim.intrude(at, () => {
-        const leader = this.#scenario.nodes.find(({ name }) => name === this.#listener.room.picture.state.leader);
+        const leader = this.#scenario.nodes.find(({ name }) => name === this.#feed.room.picture.state.leader);
         if (leader !== undefined) this.#sim.process(leader.id).deliver({ kind: 'command', command });
       });
     }
   }
 
-  #rememberAll(deeds: readonly Deed[]): void {
-    for (const deed of deeds) this.#sim.intrude(later(0 as TrueTime, deed.at), () => this.#remember(deed));
+  #trackFaults(entries: readonly Deed[]): void {
+    for (const entry of entries) this.#sim.intrude(later(0 as TrueTime, entry.at), () => this.#trackFault(entry));
   }
 
   get uptoUs(): number {
@@ -74,7 +74,7 @@ export class SimulatedCluster implements Played {
   }
 
   get header(): Played['header'] {
-    return headerOf(this.#listener.room.runInfo);
+    return headerOf(this.#feed.room.runInfo);
   }
 
   judge(): Judgement {
@@ -82,28 +82,28 @@ export class SimulatedCluster implements Played {
   }
 
   hello(epoch: number, eastMinutes: number): ServerFrame {
-    return this.#listener.hello(epoch, eastMinutes, ways);
+    return this.#feed.hello(epoch, eastMinutes, ways);
   }
 
   between(fromUs: number, toUs: number): ReturnType<Played['between']> {
-    return this.#listener.between(fromUs, toUs);
+    return this.#feed.between(fromUs, toUs);
   }
 
   tick(): readonly ServerFrame[] {
     const sim = this.#sim;
-    this.#hasTurned = false;
-    sim.run(elapsed(sim.now(), tickAfter(sim.now())), () => this.#hasTurned);
-    // All else of that instant.
+    this.#needsSnapshot = false;
+    sim.run(elapsed(sim.now(), tickAfter(sim.now())), () => this.#needsSnapshot);
+    // Finish the remaining events of this instant.
     sim.run(none);
-    for (; this.#heard < this.history.length; this.#heard += 1) {
-      const event = this.history[this.#heard] as HistoryEvent;
-      this.#listener.hear(event, event.kind === 'node.started' ? this.#setupOf(event.node) : undefined);
+    for (; this.#deliveredCount < this.history.length; this.#deliveredCount += 1) {
+      const event = this.history[this.#deliveredCount] as HistoryEvent;
+      this.#feed.hear(event, event.kind === 'node.started' ? this.#setupOf(event.node) : undefined);
     }
-    for (const node of this.#listener.room.nodes) {
+    for (const node of this.#feed.room.nodes) {
       const { up, paused, state } = sim.process(node.id);
-      if (up && !paused) this.#listener.vouch(node, sim.now(), state && this.#awaits(state));
+      if (up && !paused) this.#feed.vouch(node, sim.now(), state && this.#awaits(state));
     }
-    return this.#listener.frames(sim.now(), sim.counts);
+    return this.#feed.frames(sim.now(), sim.counts);
   }
 
   #setupOf(id: NodeId): SetupView | undefined {
@@ -113,15 +113,16 @@ export class SimulatedCluster implements Played {
     return { number, election, mode, clock, discipline, mutex };
   }
 
-  /** What was done, and lasts, is shown as long as it does. */
-  #remember(deed: Deed): void {
-    const { room } = this.#listener;
-    const { verb, args } = commandOf(deed);
-    const told = (untilUs: number | null) => (untilUs === null ? args : args.filter((arg) => !/^\d+us$/.test(arg))).map(shorter);
-    const untilUs = 'lasts' in deed && deed.lasts !== undefined ? later(this.#sim.now(), deed.lasts) : null;
-    const outside = outsideVerbs.find((one) => one === verb);
-    if (outside !== undefined && !isUse(deed) && 'node' in deed) remember(room, outside, deed.node, untilUs);
+  /** Records a fault in the monitor's list of active faults. */
+  #trackFault(entry: Deed): void {
+    const { room } = this.#feed;
+    const { verb, args } = commandOf(entry);
+    const shownArgs = (untilUs: number | null) => (untilUs === null ? args : args.filter((arg) => !/^\d+us$/.test(arg))).map(shorter);
+    const untilUs = 'lasts' in entry && entry.lasts !== undefined ? later(this.#sim.now(), entry.lasts) : null;
+    const outside = outsideVerbs.find((name) => name === verb);
+    if (outside !== undefined && !isUse(entry) && 'node' in entry) remember(room, outside, entry.node, untilUs);
     else if (verb === 'heal') room.inForce.end(({ undo }) => undo.verb === 'heal');
-    else if (!isUse(deed) && !('node' in deed) && verb !== 'break') room.inForce.begin({ verb, args: told(untilUs), untilUs }, overlapOf(deed));
+    else if (!isUse(entry) && !('node' in entry) && verb !== 'break')
+      room.inForce.begin({ verb, args: shownArgs(untilUs), untilUs }, overlapOf(entry));
   }
 }

@@ -1,28 +1,28 @@
-/** The last runs that were played to their end. What is taken back is one of them, and is shown again at once. */
+/** A cache of the last finished runs, so that an undo is shown at once. */
 import type { ServerFrame } from '../../../console/protocol/live-frames.ts';
 import type { Experiment } from '../experiment/experiment.ts';
 import type { Outcome } from '../experiment/outcome.ts';
 import type { Played } from '../experiment/played.ts';
 
-interface Run {
+interface CachedRun {
   readonly played: Played;
-  /** All that a page is told of it, after its greeting. */
+  /** All frames of the run after the hello frame. */
   readonly frames: readonly ServerFrame[];
   readonly outcome: Outcome;
 }
 
-/** Each takes some megabytes. */
-const most = 4;
+/** Each run takes several megabytes. */
+const maxRuns = 4;
 
 export class Finished {
-  readonly #runs = new Map<string, Run>();
+  readonly #runs = new Map<string, CachedRun>();
 
-  keep(experiment: Experiment, run: Run): void {
+  keep(experiment: Experiment, run: CachedRun): void {
     this.#runs.set(JSON.stringify(experiment), run);
-    for (const oldest of this.#runs.keys()) if (this.#runs.size > most) this.#runs.delete(oldest);
+    for (const oldest of this.#runs.keys()) if (this.#runs.size > maxRuns) this.#runs.delete(oldest);
   }
 
-  find(experiment: Experiment): Run | undefined {
+  find(experiment: Experiment): CachedRun | undefined {
     return this.#runs.get(JSON.stringify(experiment));
   }
 }

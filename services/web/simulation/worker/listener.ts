@@ -1,7 +1,4 @@
-/**
- * A control room that hears a history, and the frames that it has for a page: the very ones that the live control room sends. It is told of
- * each node what a real one would tell, and judges it as it does there.
- */
+/** Feeds a history into a monitor, as real nodes would, and builds the same frames that the live console sends to the web UI. */
 import type { ElectionConfig } from '../../../../shared/elections/config.ts';
 import { scenarioConfigOf } from '../../../../shared/formats/run-record.ts';
 import { type HistoryEvent, isNote, type MessageCount, type Note } from '../../../../shared/history.ts';
@@ -18,15 +15,12 @@ import type { Watched } from '../../../console/monitor/watched.ts';
 import type { ConsoleEvent, HelloFrame, ServerFrame, SetupView, VerdictView } from '../../../console/protocol/live-frames.ts';
 import { WholeHistory } from './whole-history.ts';
 
-/** A picture is drawn so often at least. */
+/** The longest time between two snapshots. */
 const tickUs = milliseconds(100);
 export const tickAfter = (now: TrueTime): TrueTime => later(now, (tickUs - (now % tickUs)) as Duration);
 
-/**
- * Who is up, leads or is inside, and what is in force, has a picture of its own as soon as it changes, for a viewer who goes from event to event or
- * slowly.
- */
-const turns = new Set<HistoryEvent['kind']>([
+/** Events that get a snapshot of their own, so that slow or stepwise playback shows each change at its exact time. */
+const snapshotKinds = new Set<HistoryEvent['kind']>([
   'node.started',
   'node.stopped',
   'election.elected',
@@ -38,17 +32,18 @@ const turns = new Set<HistoryEvent['kind']>([
   'clock.fault',
   'heartbeat.stalled',
 ]);
-export const isTurn = (event: HistoryEvent): boolean => turns.has(event.kind) && (event.kind !== 'election.elected' || event.leader === event.node);
+export const isTurn = (event: HistoryEvent): boolean =>
+  snapshotKinds.has(event.kind) && (event.kind !== 'election.elected' || event.leader === event.node);
 
-/** In every tenth frame stands what changes slowly. */
-const whole = 10;
+/** Every tenth frame carries the full state, including the parts that change slowly. */
+const fullStateInterval = 10;
 /**
- * The live control room waits for this long until it gives up who says nothing. Here it is known that a process stands still, and so it is
- * heard as if nearly all of that had passed.
+ * The monitor waits a little longer than this before it treats a node as silent. A simulated node is never late, so its watermarks are backdated by
+ * this much and a paused node shows at once.
  */
-const longestWaitUs = 1_450_000;
-const mostEvents = 10_000;
-/** Times of day begin at midnight, wherever the viewer is. */
+const backdateUs = 1_450_000;
+const maxEvents = 10_000;
+/** The run starts at midnight in the user's time zone. */
 const midnight = 86_400_000_000;
 
 type Qualify = (verdicts: readonly VerdictView[]) => readonly VerdictView[];
@@ -57,48 +52,48 @@ export class Listener {
   readonly room: ControlRoom;
   readonly #scenario: Scenario;
   readonly #qualify: Qualify;
-  /** How much of the room's history the page has been told, and of single messages. */
-  #told = 0;
+  /** The position in the monitor's history, and the time of the last message, that have been sent to the web UI. */
+  #sentSeq = 0;
   #messagesUs = 0;
-  #frames = 0;
-  #shown = '';
+  #frameCount = 0;
+  #lastSummary = '';
 
   /** `qualify` weakens the verdicts that a recorded history cannot prove. */
   constructor(scenario: Scenario, qualify: Qualify = (verdicts) => verdicts) {
     const { nodes, election, mutex, fencing = true } = scenario;
-    const elects: ElectionConfig | undefined = election && electionOf(scenario);
+    const electionConfig: ElectionConfig | undefined = election && electionOf(scenario);
     this.#scenario = scenario;
     this.#qualify = qualify;
-    this.room = new ControlRoom(nodes, 'browser', assumedBy(scenario), elects, mutex && { ...mutexOf(mutex, delaysOf(scenario)), fencing }, {
+    this.room = new ControlRoom(nodes, 'browser', assumedBy(scenario), electionConfig, mutex && { ...mutexOf(mutex, delaysOf(scenario)), fencing }, {
       history: new WholeHistory(),
       origin: { release, config: scenarioConfigOf(scenario) },
     });
   }
 
-  /** `setup` is what the node runs, where it starts. */
+  /** `setup` holds the node's algorithms, for a `node.started` event. */
   hear(event: HistoryEvent, setup?: SetupView): void {
-    const { room } = this;
-    const node = room.nodes.find(({ id }) => id === event.node);
+    const { room: monitor } = this;
+    const node = monitor.nodes.find(({ id }) => id === event.node);
     if (node === undefined) return;
     const { incarnation, trueUs } = event;
     if (isNote(event.kind)) {
-      room.note(node, event.kind as Note, { ...event }, trueUs);
+      monitor.note(node, event.kind as Note, { ...event }, trueUs);
       return;
     }
     if (event.kind === 'node.started') {
       const { name, role } = node;
-      room.hear(node, { type: 'hello', bootId: 'browser', name, role, incarnation, trueUs, ...(setup && { setup }) }, trueUs);
+      monitor.hear(node, { type: 'hello', bootId: 'browser', name, role, incarnation, trueUs, ...(setup && { setup }) }, trueUs);
     }
-    // A simulated cluster numbers its events over all nodes, as a control room does, and a real node its own.
-    room.hear(node, { type: 'events', events: [{ ...event, seq: node.seq + 1 }] }, trueUs);
+    // The simulator numbers events across all nodes, but the monitor expects each node to number its own.
+    monitor.hear(node, { type: 'events', events: [{ ...event, seq: node.seq + 1 }] }, trueUs);
     if (event.kind !== 'node.stopped') return;
     this.vouch(node, trueUs);
-    room.lost(node);
+    monitor.lost(node);
   }
 
-  /** The node has told everything up to this instant, and waits for the word of these. */
+  /** Reports that all events of the node up to `trueUs` have been delivered. `awaits` are the nodes whose replies it waits for. */
   vouch(node: Watched, trueUs: TrueTime, awaits: readonly number[] = []): void {
-    this.room.hear(node, { type: 'upto', trueUs, messages: {}, awaits }, trueUs - longestWaitUs);
+    this.room.hear(node, { type: 'upto', trueUs, messages: {}, awaits }, trueUs - backdateUs);
   }
 
   hello(epoch: number, eastMinutes: number, can: HelloFrame['can']): ServerFrame {
@@ -108,37 +103,48 @@ export class Listener {
       this.room.lock,
       this.#scenario.nodes.flatMap(({ id, role }) => (role === 'member' ? [id] : [])),
     );
-    const said = { cluster, world: 'browser', wallUs, grafana: null, epoch, can, choices: switchable, catalogue, scenarios: [], structure } as const;
-    return this.#frame({ type: 'hello', ...said });
+    const fields = {
+      cluster,
+      world: 'browser',
+      wallUs,
+      grafana: null,
+      epoch,
+      can,
+      choices: switchable,
+      catalogue,
+      scenarios: [],
+      structure,
+    } as const;
+    return this.#frame({ type: 'hello', ...fields });
   }
 
-  /** What has happened since the last time, and the picture of this instant; `counts` are the messages up to now. */
+  /** Returns the snapshot at `now` and the events since the last call. `counts` are the message totals up to `now`. */
   frames(now: TrueTime, counts: ReadonlyMap<string, MessageCount>): readonly ServerFrame[] {
-    const { room } = this;
-    const { atUs, state: drawn } = room.tick(now);
-    const state = { ...drawn, verdicts: this.#qualify(drawn.verdicts), messages: Object.fromEntries(counts) };
-    const shown = JSON.stringify([state.nodes.map(({ up }) => up), state.faults.length]);
-    const isWhole = shown !== this.#shown || this.#frames % whole === 0 || now >= this.#scenario.span;
-    this.#shown = shown;
-    const { events, next } = room.history.after(this.#told, mostEvents);
-    this.#told = next;
-    const messages = room.messages.after(this.#messagesUs);
+    const { room: monitor } = this;
+    const { atUs, state: snapshotState } = monitor.tick(now);
+    const state = { ...snapshotState, verdicts: this.#qualify(snapshotState.verdicts), messages: Object.fromEntries(counts) };
+    const summary = JSON.stringify([state.nodes.map(({ up }) => up), state.faults.length]);
+    const isFullState = summary !== this.#lastSummary || this.#frameCount % fullStateInterval === 0 || now >= this.#scenario.span;
+    this.#lastSummary = summary;
+    const { events, next } = monitor.history.after(this.#sentSeq, maxEvents);
+    this.#sentSeq = next;
+    const messages = monitor.messages.after(this.#messagesUs);
     this.#messagesUs = messages?.uptoUs ?? this.#messagesUs;
     return [
-      this.#frame(isWhole ? { type: 'state', atUs, state } : { type: 'tick', atUs, state: parted(state).moment }),
+      this.#frame(isFullState ? { type: 'state', atUs, state } : { type: 'tick', atUs, state: parted(state).moment }),
       this.#frame({ type: 'events', events: shownOf(events) }),
       ...(messages === undefined ? [] : [this.#frame({ type: 'messages', ...messages })]),
     ];
   }
 
-  /** What was told of a span of true time, with single messages and lines of clocks. */
+  /** Returns all events in a span of true time, including messages and clock segments. */
   between(fromUs: number, toUs: number): readonly ConsoleEvent[] {
     return this.room.history.between(fromUs, toUs, 0, Number.POSITIVE_INFINITY).events;
   }
 
   #frame(frame: Unnumbered): ServerFrame {
-    this.#frames += 1;
-    return { v: 1, seq: this.#frames, ...frame };
+    this.#frameCount += 1;
+    return { v: 1, seq: this.#frameCount, ...frame };
   }
 }
 

@@ -1,22 +1,22 @@
 /**
- * The same run again, as far as the page shows it and no further. What a viewer does next goes on from there, instead of from the start: the
- * simulator cannot be turned back, but a second one can be kept behind the playhead.
+ * A second simulation of the same experiment, kept just behind the playhead. The simulator cannot go back in time, so the next edit continues from
+ * this copy instead of from the start.
  */
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import type { ServerFrame } from '../../../console/protocol/live-frames.ts';
 import { type Experiment, editOf, prepared } from '../experiment/experiment.ts';
 import { SimulatedCluster } from './cluster.ts';
 
-/** So far behind the playhead it is kept that what was sent a moment ago can still be dropped. */
+/** The distance to the playhead. It lets the user still drop a message that was sent a moment ago. */
 export const behindUs = 300_000;
 
 export class Ready {
   readonly #experiment: Experiment;
   readonly #cluster: SimulatedCluster;
-  /** What a page has to be told of it, after its greeting. */
+  /** The frames so far, after the hello frame. */
   readonly #frames: ServerFrame[] = [];
 
-  /** Of an experiment that can be played. */
+  /** Throws if the experiment is invalid. */
   constructor(experiment: Experiment, scenarios: readonly Scenario[]) {
     const found = prepared(experiment, scenarios);
     if (!found.ok) throw new Error(found.errors.join());
@@ -28,29 +28,26 @@ export class Ready {
     return this.#cluster.uptoUs;
   }
 
-  /** Plays on towards an instant while `mayGoOn`, and says whether it is there. */
-  follow(untilUs: number, mayGoOn: () => boolean): boolean {
+  /** Advances towards `untilUs` while `hasTime` returns true. Returns whether it got there. */
+  follow(untilUs: number, hasTime: () => boolean): boolean {
     while (this.uptoUs < untilUs && !this.#cluster.isOver) {
-      if (!mayGoOn()) return false;
+      if (!hasTime()) return false;
       this.#frames.push(...this.#cluster.tick());
     }
     return true;
   }
 
-  /**
-   * The cluster, and what was to be told of it, where `next` is the same run, or the same with one line more, of an instant that is yet to
-   * come.
-   */
+  /** Returns the cluster and its frames if `next` is the same experiment, or adds one edit at a time that has not been reached yet. */
   continued(next: Experiment): { readonly cluster: SimulatedCluster; readonly frames: readonly ServerFrame[] } | undefined {
     if (JSON.stringify(next) === JSON.stringify(this.#experiment)) return { cluster: this.#cluster, frames: this.#frames };
     const line = next.edits.at(-1);
     if (line === undefined || JSON.stringify({ ...next, edits: next.edits.slice(0, -1) }) !== JSON.stringify(this.#experiment)) return undefined;
     const edit = editOf(line, this.#cluster.run.scenario);
-    if (typeof edit === 'string' || beginsUs(edit) <= this.uptoUs) return undefined;
+    if (typeof edit === 'string' || startTimeOf(edit) <= this.uptoUs) return undefined;
     this.#cluster.suffer(edit);
     return { cluster: this.#cluster, frames: this.#frames };
   }
 }
 
-const beginsUs = (edit: Exclude<ReturnType<typeof editOf>, string>): number =>
+const startTimeOf = (edit: Exclude<ReturnType<typeof editOf>, string>): number =>
   'frame' in edit ? edit.frame.sent : 'order' in edit ? edit.order.at : Math.min(...edit.deeds.map(({ at }) => at));

@@ -1,4 +1,4 @@
-/** A history that was recorded, of a real cluster or of a simulated one, played to a control room again. */
+/** Replays a recorded history, from a real or a simulated cluster, into a monitor. */
 
 import type { HistoryFile } from '../../../../shared/formats/history.ts';
 import { addSwitch, type Switch, switchesIn } from '../../../../shared/formats/run-record.ts';
@@ -18,18 +18,18 @@ export class Recording implements Played {
   readonly #switches: readonly Switch[];
   readonly #events: readonly HistoryEvent[];
   readonly #endUs: number;
-  /** What a member runs when it starts. */
+  /** The algorithms that a member runs when it starts. */
   readonly #setup: SetupView;
-  readonly #listener: Listener;
+  readonly #feed: Listener;
   readonly #counts = new Map<string, { -readonly [K in keyof MessageCount]: number }>();
   readonly #running = new Set<number>();
-  #heard = 0;
+  #deliveredCount = 0;
   #now = 0 as TrueTime;
 
   constructor(file: HistoryFile) {
     const replay = replayOf(file);
     const { scenario, history, from } = replay.run;
-    // The page's time starts at zero; a real cluster's starts at the uptime of its host.
+    // Time in the web UI starts at zero; a real cluster's starts at the uptime of its host.
     const originUs = Math.min(from, history[0]?.trueUs ?? from) as TrueTime;
     const shiftTime = (trueUs: TrueTime): TrueTime => elapsed(originUs, trueUs) as number as TrueTime;
     const shift = (event: HistoryEvent): HistoryEvent => ({ ...event, trueUs: shiftTime(event.trueUs) });
@@ -37,17 +37,17 @@ export class Recording implements Played {
     this.#replay = { ...replay, run: this.run };
     this.#file = file;
     // A switch before the first event gets time 0, because a stored time cannot be negative.
-    const recorded = (file.run?.switches ?? []).map((one) => ({ ...one, trueUs: Math.max(0, shiftTime(one.trueUs)) as TrueTime }));
+    const recorded = (file.run?.switches ?? []).map((change) => ({ ...change, trueUs: Math.max(0, shiftTime(change.trueUs)) as TrueTime }));
     this.#switches = switchesIn(this.run.history).reduce(addSwitch, recorded);
     const { algorithm: election, mode } = electionOf(scenario);
     const { clock, mutex, ...settings } = configOf(scenario, 'member');
     const discipline = file.version === 1 ? 'offset' : settings[clock].discipline;
     this.#setup = { number: 0, election, mode, clock, discipline, mutex: mutex?.algorithm ?? null };
-    // The console notes by itself that a node is silent or heard again.
+    // Of the console's notes, only command results are replayed. The monitor detects silent nodes by itself.
     const commands = file.events.filter(({ kind }) => (kind as string) === 'command.result');
     this.#events = [...this.run.history, ...commands.map(shift)].sort((a, b) => a.trueUs - b.trueUs);
     this.#endUs = Math.max(later(this.run.from, scenario.span), this.#events.at(-1)?.trueUs ?? 0);
-    this.#listener = new Listener({ ...scenario, span: this.#endUs as Duration }, (verdicts) => qualifyVerdicts(verdicts, replay));
+    this.#feed = new Listener({ ...scenario, span: this.#endUs as Duration }, (verdicts) => qualifyVerdicts(verdicts, replay));
   }
 
   get header(): Played['header'] {
@@ -69,9 +69,9 @@ export class Recording implements Played {
     return this.#now >= this.#endUs;
   }
 
-  /** Nothing can be done to what is over. */
+  /** A recording accepts no commands. */
   hello(epoch: number, eastMinutes: number): ServerFrame {
-    return this.#listener.hello(epoch, eastMinutes, null);
+    return this.#feed.hello(epoch, eastMinutes, null);
   }
 
   between(fromUs: number, toUs: number): ReturnType<Played['between']> {
@@ -79,23 +79,23 @@ export class Recording implements Played {
     const inferred = new Set(
       this.run.history.flatMap(({ kind, seq, node, trueUs }) => (kind === 'node.started' && seq === 0 ? [`${node} ${trueUs}`] : [])),
     );
-    const events = this.#listener.between(fromUs, toUs);
+    const events = this.#feed.between(fromUs, toUs);
     return events.map((event) => (event.kind === 'node.started' && inferred.has(`${event.node} ${event.trueUs}`) ? { ...event, seq: 0 } : event));
   }
 
   tick(): readonly ServerFrame[] {
     this.#now = tickAfter(this.#now);
     const history = this.#events;
-    for (; (history[this.#heard]?.trueUs ?? Number.POSITIVE_INFINITY) <= this.#now; this.#heard += 1) {
-      const event = history[this.#heard] as HistoryEvent;
+    for (; (history[this.#deliveredCount]?.trueUs ?? Number.POSITIVE_INFINITY) <= this.#now; this.#deliveredCount += 1) {
+      const event = history[this.#deliveredCount] as HistoryEvent;
       if (isTurn(event)) this.#now = event.trueUs;
-      this.#listener.hear(event, event.kind === 'node.started' && event.role === 'member' ? this.#setup : undefined);
+      this.#feed.hear(event, event.kind === 'node.started' && event.role === 'member' ? this.#setup : undefined);
       this.#count(event);
       if (event.kind === 'node.started') this.#running.add(event.node);
       if (event.kind === 'node.stopped') this.#running.delete(event.node);
     }
-    for (const node of this.#listener.room.nodes) if (this.#running.has(node.id)) this.#listener.vouch(node, this.#now);
-    return this.#listener.frames(this.#now, this.#counts);
+    for (const node of this.#feed.room.nodes) if (this.#running.has(node.id)) this.#feed.vouch(node, this.#now);
+    return this.#feed.frames(this.#now, this.#counts);
   }
 
   #count(event: HistoryEvent): void {

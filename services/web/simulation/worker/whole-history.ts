@@ -1,4 +1,4 @@
-/** The history of a run that ends: all of it, as objects, where a control room that runs for weeks keeps text within a budget. */
+/** Holds every event of a finite run as an object. The live console, which may run for weeks, holds text within a memory budget instead. */
 
 import type { HistoryPage, Kept } from '../../../console/monitor/history-ring.ts';
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';

@@ -1,4 +1,4 @@
-/** The worker in which a cluster runs: it plays an experiment to its end, in slices, and tells the page of it as it goes. */
+/** The simulation worker. It runs an experiment in short slices and sends the frames to the web UI. */
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import type { ServerFrame } from '../../../console/protocol/live-frames.ts';
 import { type Experiment, prepared } from '../experiment/experiment.ts';
@@ -9,193 +9,193 @@ import { SimulatedCluster } from './cluster.ts';
 import { Finished } from './finished.ts';
 import { behindUs, Ready } from './ready.ts';
 
-/** So long it computes, in milliseconds, before it looks whether the page wants something else. */
+/** The worker checks for new messages after computing for this long. */
 const sliceMs = 16;
-/** No longer than this, in milliseconds, the rest of a run waits until the page has drawn what it shows first. */
-const drawingMs = 500;
+/** The longest wait for the web UI to draw the first frames, before the rest of the run is computed. */
+const drawTimeoutMs = 500;
 
-/** Up to here it takes no time worth mentioning to play it again from the start. */
-const worthwhileUs = 2_000_000;
+/** Before this time a standby simulation is not worth keeping, because running again from the start is quick. */
+const standbyFromUs = 2_000_000;
 
-/** Fetched when the page asks which there are, or for one of them: a cluster that was set up is there before. */
+/** The built-in scenarios, loaded on demand. A custom cluster does not need them. */
 let scenarios: readonly Scenario[] = [];
-const catalogue = async (): Promise<readonly Scenario[]> => {
+const loadScenarios = async (): Promise<readonly Scenario[]> => {
   ({ scenarios } = await import('./later.ts'));
   return scenarios;
 };
 
-let played: Played | undefined;
-/** What is played, unless it was recorded, and the same for what comes next. */
+let source: Played | undefined;
+/** The current experiment; `undefined` for a recording. */
 let experiment: Experiment | undefined;
-let ready: Ready | undefined;
-const finished = new Finished();
-/** What was told of the run that is played, after its greeting. */
-let told: ServerFrame[] = [];
+let standby: Ready | undefined;
+const cache = new Finished();
+/** The frames of the current run after the hello frame. */
+let sentFrames: ServerFrame[] = [];
 let shownUs = 0;
 let isIdle = false;
-let current = 0;
-/** What goes on once the page has drawn, and when it does so anyway. */
-let rest: { readonly goOn: () => void; readonly timer: ReturnType<typeof setTimeout> } | undefined;
-const tell = (message: FromWorker): void => postMessage(message);
+let currentRun = 0;
+/** The work that waits for the web UI to draw, and its timeout. */
+let deferred: { readonly resume: () => void; readonly timer: ReturnType<typeof setTimeout> } | undefined;
+const send = (message: FromWorker): void => postMessage(message);
 
 addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
   if (data.is === 'hello') {
-    void catalogue().then((all) => tell({ is: 'ready', scenarios: all.map(({ name, title }) => ({ name, title })) }));
+    void loadScenarios().then((all) => send({ is: 'ready', scenarios: all.map(({ name, title }) => ({ name, title })) }));
     return;
   }
   if (data.is === 'history') {
-    tell({ is: 'history', ask: data.ask, events: played?.between(data.fromUs, data.toUs) ?? [], header: played?.header ?? { version: 2 } });
+    send({ is: 'history', ask: data.ask, events: source?.between(data.fromUs, data.toUs) ?? [], header: source?.header ?? { version: 2 } });
     return;
   }
   if (data.is === 'search') {
-    const { wanted } = data;
-    void import('./later.ts').then(({ search }) => tell({ is: 'searched', found: search(wanted) }));
+    const { wanted: request } = data;
+    void import('./later.ts').then(({ search }) => send({ is: 'searched', found: search(request) }));
     return;
   }
   if (data.is === 'drawn') {
-    if (data.run === current) rest?.goOn();
+    if (data.run === currentRun) deferred?.resume();
     return;
   }
   if (data.is === 'wake') {
-    tell({ is: 'awake' });
+    send({ is: 'awake' });
     const { first } = data;
     if (first === undefined) return;
-    ready = new Ready(first.experiment, scenarios);
-    return expect(ready, first.untilUs);
+    standby = new Ready(first.experiment, scenarios);
+    return precompute(standby, first.untilUs);
   }
   shownUs = data.showUs;
-  if (data.is === 'shown') return prepare();
+  if (data.is === 'shown') return advanceStandby();
   const { run } = data;
-  current = run;
+  currentRun = run;
   experiment = data.is === 'run' ? data.experiment : undefined;
-  const before = experiment && finished.find(experiment);
-  if (before !== undefined) return again(data, before);
+  const before = experiment && cache.find(experiment);
+  if (before !== undefined) return sendCachedRun(data, before);
   if (data.is === 'recording') {
     const { file } = data;
-    void import('./later.ts').then(({ Recording }) => reportingErrors(run, () => begin(data, new Recording(file))));
+    void import('./later.ts').then(({ Recording }) => withErrorReport(run, () => startRun(data, new Recording(file))));
     return;
   }
-  if (typeof data.experiment.scenario === 'string' && scenarios.length === 0) void catalogue().then(() => play(data));
-  else play(data);
+  if (typeof data.experiment.scenario === 'string' && scenarios.length === 0) void loadScenarios().then(() => runExperiment(data));
+  else runExperiment(data);
 });
 
-/** Plays what the page will ask for as far as it is to be seen first, unless the page asks before that. */
-function expect(early: Ready, untilUs: number): void {
-  if (ready !== early) return;
+/** Computes the start of a run in advance. It stops when the web UI requests a run. */
+function precompute(run: Ready, untilUs: number): void {
+  if (standby !== run) return;
   const endMs = performance.now() + sliceMs;
-  if (!early.follow(untilUs, () => performance.now() < endMs)) setTimeout(() => expect(early, untilUs));
+  if (!run.follow(untilUs, () => performance.now() < endMs)) setTimeout(() => precompute(run, untilUs));
 }
 
-/** The page would draw nothing before it has taken whatever has come. */
-function onceDrawn(run: number, then: () => void): void {
-  const goOn = (): void => {
-    clearTimeout(rest?.timer);
-    rest = undefined;
-    if (run === current) then();
+/** Defers `then` until the web UI has drawn. Otherwise the web UI would process all further frames before it draws anything. */
+function afterDrawn(run: number, then: () => void): void {
+  const resume = (): void => {
+    clearTimeout(deferred?.timer);
+    deferred = undefined;
+    if (run === currentRun) then();
   };
-  clearTimeout(rest?.timer);
-  rest = { goOn, timer: setTimeout(goOn, drawingMs) };
+  clearTimeout(deferred?.timer);
+  deferred = { resume: resume, timer: setTimeout(resume, drawTimeoutMs) };
 }
 
-function play(asked: Extract<ToWorker, { is: 'run' }>): void {
-  reportingErrors(asked.run, () => {
-    const begun = ready?.continued(asked.experiment);
-    begin(asked, begun?.cluster ?? ofExperiment(asked.experiment), begun?.frames);
+function runExperiment(request: Extract<ToWorker, { is: 'run' }>): void {
+  withErrorReport(request.run, () => {
+    const continued = standby?.continued(request.experiment);
+    startRun(request, continued?.cluster ?? createCluster(request.experiment), continued?.frames);
   });
 }
 
-/** A file or a URL can hold values that no check foresaw. Without a report the page would wait for the run for ever. */
-function reportingErrors(run: number, work: () => void): void {
+/** A file or a URL can hold values that no check foresaw. Without an error message the web UI would wait for the run for ever. */
+function withErrorReport(run: number, work: () => void): void {
   try {
     work();
   } catch (error) {
-    tell({ is: 'wrong', run, errors: [`Cannot play this run: ${(error as Error).message}`] });
+    send({ is: 'wrong', run, errors: [`Cannot start this run: ${(error as Error).message}`] });
   }
 }
 
-/** `found` is what there is to play, or what is wrong; `before` what is known of it already. */
-function begin({ run, untilUs, eastMinutes }: Beginning, found: Played | readonly string[], before: readonly ServerFrame[] = []): void {
-  if (run !== current) return;
-  ready = undefined;
+/** `found` is the run, or its errors. `before` holds the frames that are already computed. */
+function startRun({ run, untilUs, eastMinutes }: Beginning, found: Played | readonly string[], before: readonly ServerFrame[] = []): void {
+  if (run !== currentRun) return;
+  standby = undefined;
   if (Array.isArray(found)) {
-    tell({ is: 'wrong', run, errors: found });
+    send({ is: 'wrong', run, errors: found });
     return;
   }
-  played = found as Played;
-  told = [];
-  slice(run, played, [played.hello(run, eastMinutes), ...before], untilUs);
+  source = found as Played;
+  sentFrames = [];
+  computeSlice(run, source, [source.hello(run, eastMinutes), ...before], untilUs);
 }
 
-/** Shows a run that is over already. */
-function again({ run, untilUs, eastMinutes }: Beginning, before: NonNullable<ReturnType<Finished['find']>>): void {
+/** Sends a finished run from the cache. */
+function sendCachedRun({ run, untilUs, eastMinutes }: Beginning, before: NonNullable<ReturnType<Finished['find']>>): void {
   const { frames, outcome } = before;
-  played = before.played;
-  // What is shown first, for it not to wait for the rest.
-  const isPicture = (frame: ServerFrame): boolean => 'atUs' in frame && typeof frame.atUs === 'number' && frame.atUs >= untilUs;
-  const last = frames.findIndex(isPicture);
-  const rest = frames.findIndex((frame, i) => i > last && isPicture(frame));
-  const first = rest === -1 ? frames.length : rest;
-  tell({
+  source = before.played;
+  // Send the frames that are shown first on their own, so that they do not wait for the rest.
+  const isSnapshot = (frame: ServerFrame): boolean => 'atUs' in frame && typeof frame.atUs === 'number' && frame.atUs >= untilUs;
+  const last = frames.findIndex(isSnapshot);
+  const nextSnapshot = frames.findIndex((frame, i) => i > last && isSnapshot(frame));
+  const first = nextSnapshot === -1 ? frames.length : nextSnapshot;
+  send({
     is: 'frames',
     run,
-    uptoUs: Math.min(played.uptoUs, untilUs),
-    frames: [played.hello(run, eastMinutes), ...frames.slice(0, first)],
+    uptoUs: Math.min(source.uptoUs, untilUs),
+    frames: [source.hello(run, eastMinutes), ...frames.slice(0, first)],
   });
-  ready = undefined;
+  standby = undefined;
   isIdle = false;
-  const { uptoUs } = played;
-  onceDrawn(run, () => {
-    tell({ is: 'frames', run, uptoUs, frames: frames.slice(first) });
-    tell({ is: 'over', run, outcome });
+  const { uptoUs } = source;
+  afterDrawn(run, () => {
+    send({ is: 'frames', run, uptoUs, frames: frames.slice(first) });
+    send({ is: 'over', run, outcome });
     isIdle = true;
-    prepare();
+    advanceStandby();
   });
 }
 
-/** Gets ready for what the viewer may do next, while there is nothing else to compute. */
-function prepare(): void {
-  if (experiment === undefined || !isIdle || shownUs < worthwhileUs) return;
-  if (ready === undefined || ready.uptoUs > shownUs) ready = new Ready(experiment, scenarios);
+/** Advances the standby simulation while the worker is idle. */
+function advanceStandby(): void {
+  if (experiment === undefined || !isIdle || shownUs < standbyFromUs) return;
+  if (standby === undefined || standby.uptoUs > shownUs) standby = new Ready(experiment, scenarios);
   const endMs = performance.now() + sliceMs;
-  if (ready.follow(shownUs - behindUs, () => performance.now() < endMs)) return;
+  if (standby.follow(shownUs - behindUs, () => performance.now() < endMs)) return;
   isIdle = false;
-  const run = current;
+  const run = currentRun;
   setTimeout(() => {
-    if (run !== current) return;
+    if (run !== currentRun) return;
     isIdle = true;
-    prepare();
+    advanceStandby();
   });
 }
 
-function ofExperiment(experiment: Experiment): Played | readonly string[] {
+function createCluster(experiment: Experiment): Played | readonly string[] {
   const found = prepared(experiment, scenarios);
   return found.ok ? new SimulatedCluster(found) : found.errors;
 }
 
-function slice(run: number, playing: Played, before: readonly ServerFrame[], untilUs: number): void {
-  if (run !== current) return;
+function computeSlice(run: number, runSource: Played, before: readonly ServerFrame[], untilUs: number): void {
+  if (run !== currentRun) return;
   isIdle = false;
   const frames = [...before];
   const endMs = performance.now() + sliceMs;
-  // What is waited for is told as soon as it is there.
-  const isWaitedFor = (): boolean => untilUs === 0 || playing.uptoUs < untilUs;
-  while (!playing.isOver && isWaitedFor() && performance.now() < endMs) frames.push(...playing.tick());
-  const { uptoUs, isOver } = playing;
+  // End the slice as soon as the first frames that the web UI waits for are ready.
+  const shouldContinue = (): boolean => untilUs === 0 || runSource.uptoUs < untilUs;
+  while (!runSource.isOver && shouldContinue() && performance.now() < endMs) frames.push(...runSource.tick());
+  const { uptoUs, isOver } = runSource;
   if (uptoUs < untilUs && !isOver) {
-    setTimeout(() => reportingErrors(run, () => slice(run, playing, frames, untilUs)));
+    setTimeout(() => withErrorReport(run, () => computeSlice(run, runSource, frames, untilUs)));
     return;
   }
-  tell({ is: 'frames', run, uptoUs, frames });
-  if (experiment !== undefined) for (const frame of frames) if (frame.type !== 'hello') told.push(frame);
+  send({ is: 'frames', run, uptoUs, frames });
+  if (experiment !== undefined) for (const frame of frames) if (frame.type !== 'hello') sentFrames.push(frame);
   if (!isOver) {
-    const goOn = (): void => reportingErrors(run, () => slice(run, playing, [], 0));
-    if (untilUs > 0) onceDrawn(run, goOn);
-    else setTimeout(goOn);
+    const resume = (): void => withErrorReport(run, () => computeSlice(run, runSource, [], 0));
+    if (untilUs > 0) afterDrawn(run, resume);
+    else setTimeout(resume);
     return;
   }
-  const outcome = outcomeOf(playing);
-  tell({ is: 'over', run, outcome });
-  if (experiment !== undefined) finished.keep(experiment, { played: playing, frames: told, outcome });
+  const outcome = outcomeOf(runSource);
+  send({ is: 'over', run, outcome });
+  if (experiment !== undefined) cache.keep(experiment, { played: runSource, frames: sentFrames, outcome });
   isIdle = true;
-  prepare();
+  advanceStandby();
 }
