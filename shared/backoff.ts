@@ -1,4 +1,4 @@
-/** Exponential back-off with jitter, so that clients that lost the same server do not reconnect at the same time. */
+/** Exponential backoff with jitter, so that clients that lost the same server do not reconnect at the same time. */
 
 interface BackoffLimits {
   readonly minMs: number;

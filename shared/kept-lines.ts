@@ -1,45 +1,48 @@
 /**
- * The newest lines of a record that is written for as long as its program runs: as many as a budget of bytes has room for.
+ * A buffer that retains the newest lines of an endless log, within a memory budget.
  *
- * Bytes are counted and not lines, because lines differ in length a thousandfold, and what fills a memory is their sum. Text is also
- * the smallest way to keep an event: the same fields as an object take about four times as much.
+ * The budget counts bytes, not lines, because line lengths differ by a factor of a thousand. Text is also the most compact form of an event: the same
+ * fields as an object need about four times as much memory.
  */
 
 export interface Page {
   readonly lines: readonly string[];
-  /** The number of the last of them, or the one asked for where there is none after it. */
+  /** The number of the last line scanned. If there are no newer lines, the requested number, capped at the newest line. */
   readonly last: number;
 }
 
-/** What a string takes beside its characters, with its place in the list. */
+/** The memory that a string and its array slot need in addition to the characters, in bytes. */
 const overhead = 32;
-/** By how much the budget may be exceeded before the oldest lines go, in bulk: to take the first of a long list is to move all others. */
-const slack = 1.1;
+/** The buffer may exceed its budget by this factor. Old lines are then evicted in bulk, because removing the first element moves all the others. */
+const overshootFactor = 1.1;
 
 export class KeptLines {
   readonly #budget: number;
   #lines: string[] = [];
-  /** The number of the oldest line that is kept. */
+  /** The number of the oldest retained line. */
   #first = 1;
   #bytes = 0;
 
-  /** `budget` in bytes of memory. */
+  /** `budget` is in bytes of memory. */
   constructor(budget: number) {
     this.#budget = budget;
   }
 
-  /** The number of the newest line; 0 before the first. */
+  /** The number of the newest line, or 0 before the first one. */
   get last(): number {
     return this.#first + this.#lines.length - 1;
   }
 
   push(line: string): void {
     this.#lines.push(line);
-    this.#bytes += weight(line);
-    if (this.#bytes > this.#budget * slack) this.#forget();
+    this.#bytes += memoryOf(line);
+    if (this.#bytes > this.#budget * overshootFactor) this.#evictOldest();
   }
 
-  /** The first lines after number `since` that are `wanted`: at most `count`, and together at most `characters`, but at least one. */
+  /**
+   * Returns the first `wanted` lines after line number `since`, up to `count` lines and `characters` in total. The first line may exceed
+   * `characters`.
+   */
   after(since: number, characters: number, count = Number.POSITIVE_INFINITY, wanted: (line: string) => boolean = () => true): Page {
     const from = Math.max(since + 1, this.#first) - this.#first;
     const lines: string[] = [];
@@ -54,7 +57,7 @@ export class KeptLines {
     return { lines, last: to > from ? this.#first + to - 1 : Math.min(since, this.last) };
   }
 
-  /** After which number the newest lines have, together, at most so many characters. */
+  /** The earliest line number such that the lines after it total at most `characters`. */
   before(characters: number): number {
     let from = this.#lines.length;
     for (let size = 0; from > 0; from--) {
@@ -64,13 +67,13 @@ export class KeptLines {
     return this.#first + from - 1;
   }
 
-  #forget(): void {
-    let surplus = 0;
-    for (; this.#bytes > this.#budget && surplus < this.#lines.length; surplus++) this.#bytes -= weight(this.#lines[surplus] ?? '');
-    this.#lines = this.#lines.slice(surplus);
-    this.#first += surplus;
+  #evictOldest(): void {
+    let evicted = 0;
+    for (; this.#bytes > this.#budget && evicted < this.#lines.length; evicted++) this.#bytes -= memoryOf(this.#lines[evicted] ?? '');
+    this.#lines = this.#lines.slice(evicted);
+    this.#first += evicted;
   }
 }
 
-/** V8 keeps a string in one byte a character where all of them fit, and else in two. */
-const weight = (line: string): number => line.length * (/[^ -~]/.test(line) ? 2 : 1) + overhead;
+/** The memory of a line in bytes. V8 uses one byte per character if all characters fit in one, and two otherwise. */
+const memoryOf = (line: string): number => line.length * (/[^ -~]/.test(line) ? 2 : 1) + overhead;

@@ -1,11 +1,11 @@
 /**
- * Logarithm, power, sine and median, the same to the last bit in every engine.
+ * Logarithm, power, sine and median, with bit-identical results in every JavaScript engine.
  *
- * ECMAScript leaves their accuracy to the engine, and a delay that is a microsecond longer makes another run. Here stands nothing but
- * what IEEE 754 fixes: sums, products, quotients and roots.
+ * ECMAScript leaves the accuracy of `Math.log` and similar functions to the engine, and a delay that differs by one microsecond changes a run. These
+ * versions use only operations that IEEE 754 defines exactly: sums, products, quotients and square roots.
  */
 
-/** The natural logarithm: a power of two is split off, and the rest is twice the series of artanh((m - 1) / (m + 1)). */
+/** The natural logarithm. Factors out a power of two, then sums the series of 2 artanh((m - 1) / (m + 1)). */
 export function log(x: number): number {
   if (!(x > 0 && x < Number.POSITIVE_INFINITY)) return x === 0 ? Number.NEGATIVE_INFINITY : x < 0 ? Number.NaN : x;
   let m = x;
@@ -18,7 +18,7 @@ export function log(x: number): number {
   return doublings * Math.LN2 + 2 * s * series;
 }
 
-/** e to the power of `x`: a power of two is split off, and the rest is Taylor's series. */
+/** e to the power of `x`. Factors out a power of two, then sums the Taylor series. */
 export function exp(x: number): number {
   const doublings = Math.round(x / Math.LN2);
   const rest = x - doublings * Math.LN2;
@@ -27,7 +27,7 @@ export function exp(x: number): number {
   return series * 2 ** doublings;
 }
 
-/** `base` above nought. */
+/** `base` must be positive. */
 export const power = (base: number, exponent: number): number => exp(exponent * log(base));
 export const square = (x: number): number => x * x;
 
@@ -37,7 +37,7 @@ export function median(values: readonly number[]): number {
   return ((sorted[Math.floor((sorted.length - 1) / 2)] as number) + (sorted[Math.floor(sorted.length / 2)] as number)) / 2;
 }
 
-/** The sine of an angle in turns: folded into a quarter to each side of nought, where Taylor's series is short. */
+/** The sine of an angle given in turns. The angle is reduced to ±1/4 turn, where the Taylor series converges quickly. */
 export function sine(turns: number): number {
   const turn = turns - Math.round(turns);
   const folded = Math.abs(turn) > 0.25 ? Math.sign(turn) / 2 - turn : turn;

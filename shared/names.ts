@@ -4,8 +4,8 @@
 export const foldName = (text: string): string => text.normalize('NFKC').trim().toLowerCase().replaceAll('_', '-');
 
 /**
- * The name that `text` stands for, in any letter case and with `_` for `-`. An exact match wins, so two names that differ only in this
- * way can both be reached. Text that fits several names and equals none matches nothing.
+ * Finds the name that `text` stands for, ignoring letter case and accepting `_` for `-`. An exact match wins, so two names that differ only in this
+ * way can both be selected. Returns `undefined` if several names match and none exactly.
  */
 export function matchName<T extends string>(text: string, names: readonly T[]): T | undefined {
   if (names.includes(text as T)) return text as T;
@@ -32,7 +32,7 @@ export function didYouMean(text: string, names: readonly string[]): string {
   return suggestions.length === 0 ? '' : ` (did you mean ${listChoices(suggestions)}?)`;
 }
 
-/** `a, b or c`. */
+/** Formats names as `a, b or c`. */
 export const listChoices = (names: readonly string[]): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} or ${names.at(-1)}`;
 

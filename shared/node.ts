@@ -1,7 +1,7 @@
 /**
- * One node of the cluster, as one protocol, in one of three roles: a member elects, keeps time and takes its turn in the
- * critical section; a device is a client of the leader's clock; the ledger keeps the register that critical sections
- * write to. What each is put together from is in its own file beside this one.
+ * A whole node as one protocol, in one of three roles. A member takes part in elections, clock synchronisation and mutual exclusion. A device is a
+ * client of the leader's clock. The ledger stores the register that critical sections write to. Each role is composed in its own file in
+ * `shared/node/`.
  */
 import { type SyncState, unheard } from './clocks/sync-state.ts';
 import { isPassedOn } from './elections/index.ts';
@@ -29,7 +29,7 @@ export function node(config: NodeConfig): Protocol<Node> {
 type InRole<R extends State['role']> = Extract<State, { role: R }>;
 type RoleProtocol<R extends State['role']> = Protocol<Omit<Node, 'state'> & { readonly state: InRole<R> }>;
 
-/** A node is started in its role, and so never meets a state of another. */
+/** Widens a role's protocol to the type of any node. A node never changes its role, so a state of another role is a bug. */
 function inRole<R extends State['role']>(role: R, { start, step }: RoleProtocol<R>): Protocol<Node> {
   return {
     start,
@@ -40,21 +40,21 @@ function inRole<R extends State['role']>(role: R, { start, step }: RoleProtocol<
   };
 }
 
-/** What this node may say of its clock; a ledger says nothing. */
+/** The node's synchronisation state. A ledger does not synchronise, and always has the initial state. */
 export const syncStateOf = (state: State): SyncState => (state.role === 'ledger' ? unheard : state.clock.state.sync);
 
-/** Messages that go from one to the next, and come back to the sender where they cannot be delivered. */
+/** Whether a message is forwarded from node to node, and returned to its sender if it cannot be delivered. */
 export const isForwarded = ({ kind }: Node['message']): boolean => isPassedOn(kind);
 
-/** What a frame carries, for rules that concern a kind of message: one that is sent again is still the same message. */
+/** The kind of a message for matching link rules. A resent message has the kind of the original. */
 export const carriedKind = (message: Node['message']): string => (message.kind === 'session.resent' ? message.message.kind : message.kind);
 
-/** A message as its protocol has it, without what its link adds. */
-function unlinked(message: Node['message']): Node['message'] {
+/** Removes the field that the link layer adds to a message. */
+function stripLinkField(message: Node['message']): Node['message'] {
   if (!('link' in message)) return message;
   const { link: _, ...bare } = message;
   return bare as Node['message'];
 }
 
-/** A message as histories tell it. What keeps the cluster together is neither told nor counted: it would drown everything else. */
-export const toldOf = (message: Node['message']): Node['message'] | null => (isHousekeeping(message.kind) ? null : unlinked(message));
+/** The form in which a history records a message. Returns `null` for housekeeping messages, which are too frequent to record or count. */
+export const toldOf = (message: Node['message']): Node['message'] | null => (isHousekeeping(message.kind) ? null : stripLinkField(message));

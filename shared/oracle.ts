@@ -1,33 +1,33 @@
 /**
- * What only the oracle knows: every clock's true error, at every instant.
+ * The oracle: the true error of every clock at every instant.
  *
- * A node's clock is a straight line between bends, so a world publishes a line at each bend, and the oracle evaluates
- * it wherever it is asked. No algorithm may import this file, and a test proves that none does.
+ * A node's clock is linear between breakpoints. The runtime publishes a clock segment at each breakpoint, and the oracle evaluates it at any time.
+ * Algorithms must not import this file; a test enforces that.
  */
 import type { Status } from './clocks/sync-state.ts';
 import type { NodeId } from './protocol.ts';
 import { type Duration, elapsed, gained, type Ppm, ppm, type TrueTime } from './time.ts';
 
-/** One node's clock from `trueUs` on, until its next line. Times in microseconds, rates against true time. */
+/** One node's clock from `trueUs` until its next segment. Times are in microseconds, and rates are relative to true time. */
 export interface ClockLine {
   readonly trueUs: TrueTime;
-  /** Disciplined clock minus true time: positive, the clock is fast. */
+  /** The disciplined clock minus true time. Positive means that the clock is ahead. */
   readonly errorUs: Duration;
   readonly ratePpm: Ppm;
-  /** The rate of the raw clock: positive is fast. */
+  /** The drift of the raw clock. Positive means fast. */
   readonly driftPpm: Ppm;
-  /** What makes up for it: how fast the disciplined clock gains on the raw one beside its slews. */
+  /** The frequency correction: how fast the disciplined clock gains on the raw one, not counting slews. */
   readonly frequencyPpm: Ppm;
-  /** Correction that is not yet slewed in. */
+  /** The correction that remains to be slewed. */
   readonly pendingUs: Duration;
   readonly slewing: boolean;
-  /** The leader's clock minus this one, as the node estimates it; `null` where it claims nothing. */
+  /** The node's estimate of the leader's clock minus its own, or `null` if it has no error bound. */
   readonly offsetUs: Duration | null;
   readonly offsetPpm: Ppm;
-  /** How far the node claims `offsetUs` may be from the truth. */
+  /** The error bound that the node reports for `offsetUs`. */
   readonly boundUs: Duration | null;
   readonly boundPpm: Ppm;
-  /** A narrower claim beside it, which rests on steady crystals as well; left out where there is none. */
+  /** A narrower error bound that also assumes steady oscillators, if the node has one. */
   readonly steadyUs?: Duration | undefined;
   readonly steadyPpm?: Ppm | undefined;
   readonly status: Status;
@@ -44,34 +44,34 @@ export interface ClockAt {
   readonly steadyUs?: Duration;
 }
 
-/** What of the correction is not yet slewed in: it shrinks as fast as the disciplined clock departs from where its frequency takes it. */
-export function pendingAt(line: ClockLine, at: TrueTime): Duration {
-  const { driftPpm: drift, frequencyPpm: frequency, ratePpm } = line;
-  return extrapolated(line, line.pendingUs, ppm(drift + frequency * (1 + drift / 1e6) - ratePpm), at);
+/** The correction that remains to be slewed at `at`. The slew rate is the part of the clock's rate that drift and frequency do not explain. */
+export function pendingAt(segment: ClockLine, at: TrueTime): Duration {
+  const { driftPpm: drift, frequencyPpm: frequency, ratePpm } = segment;
+  return extrapolate(segment, segment.pendingUs, ppm(drift + frequency * (1 + drift / 1e6) - ratePpm), at);
 }
 
-export const errorAt = (line: ClockLine, at: TrueTime): Duration => extrapolated(line, line.errorUs, line.ratePpm, at);
+export const errorAt = (segment: ClockLine, at: TrueTime): Duration => extrapolate(segment, segment.errorUs, segment.ratePpm, at);
 
 /**
- * `leader` is the line of the clock that `line` follows, in force at the same instant; its own for the leader itself. A
- * claim about one term says nothing of the same node's clock in another, so there is no true offset then.
+ * Evaluates `segment` at `at`. `leader` is the current segment of the node's leader, which may be the node itself. An error bound applies to one term
+ * only, so there is no true offset if the terms differ.
  */
-export function clockAt(line: ClockLine, leader: ClockLine | undefined, at: TrueTime): ClockAt {
+export function clockAt(segment: ClockLine, leader: ClockLine | undefined, at: TrueTime): ClockAt {
   return {
-    errorUs: errorAt(line, at),
-    offsetUs: line.offsetUs === null ? null : extrapolated(line, line.offsetUs, line.offsetPpm, at),
+    errorUs: errorAt(segment, at),
+    offsetUs: segment.offsetUs === null ? null : extrapolate(segment, segment.offsetUs, segment.offsetPpm, at),
     trueOffsetUs:
-      leader === undefined || leader.term !== line.term
+      leader === undefined || leader.term !== segment.term
         ? null
-        : elapsed(errorAt(line, at) as number as TrueTime, errorAt(leader, at) as number as TrueTime),
-    boundUs: line.boundUs === null ? null : extrapolated(line, line.boundUs, line.boundPpm, at),
-    ...(line.steadyUs === undefined ? {} : { steadyUs: extrapolated(line, line.steadyUs, line.steadyPpm ?? ppm(0), at) }),
+        : elapsed(errorAt(segment, at) as number as TrueTime, errorAt(leader, at) as number as TrueTime),
+    boundUs: segment.boundUs === null ? null : extrapolate(segment, segment.boundUs, segment.boundPpm, at),
+    ...(segment.steadyUs === undefined ? {} : { steadyUs: extrapolate(segment, segment.steadyUs, segment.steadyPpm ?? ppm(0), at) }),
   };
 }
 
 /**
- * Whether a claim is true, where one is made. Each of the readings compared is rounded to a microsecond, the claim
- * included, so they may disagree by as much in total without any clock being wrong.
+ * Whether the true offset is within the error bound, or `undefined` if either is unknown. Each of the three values is rounded to a microsecond, so
+ * the comparison tolerates three microseconds.
  */
 export function holds({ offsetUs, trueOffsetUs, boundUs }: Pick<ClockAt, 'offsetUs' | 'trueOffsetUs' | 'boundUs'>): boolean | undefined {
   if (offsetUs === null || trueOffsetUs === null || boundUs === null) return undefined;
@@ -80,5 +80,5 @@ export function holds({ offsetUs, trueOffsetUs, boundUs }: Pick<ClockAt, 'offset
 
 const rounding = 3;
 
-const extrapolated = (line: ClockLine, value: Duration, rate: Ppm, at: TrueTime): Duration =>
-  (value + gained(elapsed(line.trueUs, at), rate)) as Duration;
+const extrapolate = (segment: ClockLine, value: Duration, rate: Ppm, at: TrueTime): Duration =>
+  (value + gained(elapsed(segment.trueUs, at), rate)) as Duration;

@@ -1,16 +1,15 @@
 /**
- * What a distributed algorithm is, in this lab: a pure function from an input to a new state and a list of effects.
+ * The interface of a distributed algorithm: a pure function from a state and an input to a new state and a list of effects.
  *
- * It has no clock, socket, timer, logger or random source of its own. A driver reads the clocks, calls `step`, and
- * carries the effects out. The same protocol therefore runs in a container, in a simulator and in a browser, and every
- * interleaving of a small cluster can be searched.
+ * A protocol has no clock, socket, timer, logger or random source of its own. A driver reads the clocks, calls `step`, and executes the effects. So
+ * the same protocol runs in a container, in the simulator and in a browser, and a model checker can explore every interleaving of a small cluster.
  */
 import type { ClockTime, Duration, MonoTime, Ppm, RawTime } from './time.ts';
 
 declare const brand: unique symbol;
-/** A number, never a string: compared as strings, "10" < "9". */
+/** Node ids are numbers, because as strings "10" would sort before "9". */
 export type NodeId = number & { readonly [brand]: 'NodeId' };
-/** One start of one process; a later start has a larger number. */
+/** Identifies one start of a node. Each restart has a larger number. */
 export type Incarnation = number & { readonly [brand]: 'Incarnation' };
 
 /** The largest number of members that a message can list. */
@@ -19,35 +18,37 @@ export const mostMembers = 64;
 export const nodeId = (n: number): NodeId => n as NodeId;
 export const incarnation = (n: number): Incarnation => n as Incarnation;
 
-/** One leadership. Ordered by number, then node, then incarnation, so that no two leaderships are ever equal. */
+/** One period of leadership. Terms are ordered by number, then node, then incarnation, so two leaders never have the same term. */
 export interface Term {
   readonly number: number;
   readonly node: NodeId;
   readonly incarnation: Incarnation;
 }
 
-/** Positive where `a` is the newer leadership. */
+/** Positive if `a` is the newer term. */
 export const compareTerms = (a: Term, b: Term): number => a.number - b.number || a.node - b.node || a.incarnation - b.incarnation;
 export const formatTerm = (t: Term): string => `${t.number}.${t.node}.${t.incarnation}`;
 
-/** Reads what `formatTerm` writes. */
+/** Parses the output of `formatTerm`. */
 export function parseTerm(text: string): Term | undefined {
   const [, number, node, incarnation] = /^(\d+)\.(\d+)\.(\d+)$/.exec(text) ?? [];
   if (number === undefined) return undefined;
   return { number: Number(number), node: Number(node) as NodeId, incarnation: Number(incarnation) as Incarnation };
 }
 
-/** Rises with each grant of a lock, also across leaders: first by term, then by count. The resource refuses a lower one than it has seen. */
+/**
+ * Increases with each grant of a lock, even across leaders: by term, then by count. The resource rejects a token below the highest that it has seen.
+ */
 export interface FencingToken {
   readonly term: Term;
   readonly count: number;
 }
 
-/** Positive where `a` was granted later. */
+/** Positive if `a` was granted later. */
 export const compareTokens = (a: FencingToken, b: FencingToken): number => compareTerms(a.term, b.term) || a.count - b.count;
 export const formatToken = ({ term, count }: FencingToken): string => `${formatTerm(term)}/${count}`;
 
-/** The five vocabularies of one protocol. Kinds carry the protocol's name, so that protocols compose by union. */
+/** The five types of a protocol. Each kind is prefixed with the protocol's name, so protocols can be composed as unions. */
 export interface Vocabulary {
   readonly state: unknown;
   readonly message: { readonly kind: string };
@@ -56,77 +57,80 @@ export interface Vocabulary {
   readonly event: { readonly kind: string };
 }
 
-/** What a node's own instruments show at the moment an input arrives. True time is not among them. */
+/** The node's local clocks at the moment when an input arrives. A protocol never sees true time. */
 export interface ClockReadings {
   readonly mono: MonoTime;
   readonly raw: RawTime;
   /** The disciplined clock. */
   readonly clock: ClockTime;
-  /** Correction that is decided but not yet slewed in; positive: the clock is still to move forward. */
+  /** The correction that remains to be slewed. Positive means that the clock still has to move forward. */
   readonly pending: Duration;
-  /** How fast `pending` is being slewed in at most; 0 where nothing is pending. */
+  /** The maximum rate at which `pending` is being slewed, or 0 if nothing is pending. */
   readonly slewing: Ppm;
-  /** How fast the disciplined clock gains on the raw one beside that: what corrects its rate. */
+  /** The frequency correction: how fast the disciplined clock gains on the raw one, not counting slews. */
   readonly frequency: Ppm;
-  /** Uniform in [0, 1), drawn for this input: a protocol's only source of chance. */
+  /** A number drawn uniformly from [0, 1) for this input. It is a protocol's only source of randomness. */
   readonly chance: number;
 }
 
-/** All that a protocol is told of the time: the world reads the instruments, and the driver adds where the process is in logical time. */
+/** All time information that a protocol gets. The runtime reads the clocks, and the driver adds the logical time. */
 export interface Reading extends ClockReadings {
-  /** The Lamport time of the process's last event; where the input is a message, its receipt is that event. */
+  /** The Lamport time of the node's last event. If the input is a message, that event is its receipt. */
   readonly lamport: number;
 }
 
-/** Who I am, and who else there is. */
+/** A node's identity and the membership of its cluster. */
 export interface Member {
   readonly self: NodeId;
   readonly incarnation: Incarnation;
-  /** Everyone who votes, leads and counts, in ascending order; a device is not among them. */
+  /** The nodes that vote and can lead, in ascending order. Devices are not members. */
   readonly members: readonly NodeId[];
 }
 
-/** Members other than oneself. */
+/** The members other than this node. */
 export const peers = ({ self, members }: Member): readonly NodeId[] => members.filter((id) => id !== self);
 
-/** The ledger's register. Tokens of an earlier generation, from before the lock was switched, are lower than all of this one. */
+/** The ledger's register. Switching the lock algorithm starts a new generation, whose tokens rank above all earlier ones. */
 export interface Register {
   readonly value: number;
   readonly generation: number;
   readonly highest: FencingToken | null;
 }
 
-/** What a process keeps through a crash. */
+/** The state that survives a crash. */
 export interface PersistentState {
-  /** The newest leadership that it agreed to, `null` for none yet. */
+  /** The newest term that the node has accepted, or `null` if there is none yet. */
   readonly term: Term | null;
   /** The ledger's register, and the highest token that it was written with. */
   readonly register?: Register;
 }
 
-/** Everything that can happen to a protocol. */
+/** Every input that a protocol can receive. */
 export type Input<P extends Vocabulary> =
-  /** `departed`: what the sender's raw clock showed when the message left it, as late as its world can tell. */
+  /** `departed` is the sender's raw clock when the message left, read as late as the runtime can. */
   | { readonly kind: 'message'; readonly from: NodeId; readonly message: P['message']; readonly departed: RawTime }
   | { readonly kind: 'timer'; readonly timer: P['timer'] }
   | { readonly kind: 'command'; readonly command: P['command'] }
   | Signal
   | Returned<P>;
 
-/** What passes between the parts of one node, or comes from the links and concerns no message. */
+/** A notification from another part of the same node, or from the link layer, that is not about a message. */
 export type Signal =
   | { readonly kind: 'leader'; readonly leader: NodeId; readonly term: Term }
-  /** This node led, and does not any more, and knows no other leader yet. */
+  /** This node has stepped down, and knows no other leader yet. */
   | { readonly kind: 'deposed' }
-  /** The failure detector: a peer is alive, as this start of it, and may have missed what was said to it, or has given no sign for too long. */
+  /**
+   * From the failure detector. `trusted`: this incarnation of the peer is alive, and may have missed messages. `suspected`: it was silent for too
+   * long.
+   */
   | { readonly kind: 'trusted'; readonly peer: NodeId; readonly incarnation: Incarnation }
   | { readonly kind: 'suspected'; readonly peer: NodeId }
-  /** This process itself stood still for `gap`: whatever it believed may have changed meanwhile. */
+  /** This node was paused for `gap`, so its view of the cluster may be out of date. */
   | { readonly kind: 'stalled'; readonly gap: Duration }
-  /** A hint: the connection to a peer closed, and could not be opened again. */
+  /** A hint: the connection to a peer closed, and could not be reopened. */
   | { readonly kind: 'unreachable'; readonly peer: NodeId };
 
-/** A message that could not be handed to anyone comes back. */
+/** A message that could not be delivered, returned to its sender. */
 export interface Returned<P extends Vocabulary> {
   readonly kind: 'undelivered';
   readonly to: NodeId;
@@ -134,21 +138,21 @@ export interface Returned<P extends Vocabulary> {
 }
 
 /**
- * A change of the disciplined clock. Positive moves it forward. `frequency` is how fast it is to gain on the raw clock from now on; it stays
- * as it is where nothing is said of it.
+ * A correction of the disciplined clock. A positive `by` moves it forward. `frequency` sets how fast it gains on the raw clock from now on; if
+ * omitted, the frequency is unchanged.
  */
 export type Adjustment = { readonly by: Duration; readonly frequency?: Ppm } & (
   | { readonly how: 'step' }
   | { readonly how: 'slew'; readonly rate: Ppm }
 );
 
-/** Everything a protocol can ask for. */
+/** Every action that a protocol can request from its driver. */
 export type Effect<P extends Vocabulary> =
   | { readonly kind: 'send'; readonly to: NodeId; readonly message: P['message'] }
   | { readonly kind: 'set-timer'; readonly timer: P['timer']; readonly after: Duration }
   | { readonly kind: 'clear-timer'; readonly timer: P['timer'] }
   | { readonly kind: 'adjust-clock'; readonly adjustment: Adjustment }
-  /** Kept before any effect that follows it in the same list is carried out. */
+  /** Persists `keep` before any later effect in the same list is executed. */
   | { readonly kind: 'persist'; readonly keep: PersistentState }
   | { readonly kind: 'emit'; readonly event: P['event'] };
 
@@ -157,29 +161,29 @@ export interface Step<P extends Vocabulary> {
   readonly effects: readonly Effect<P>[];
 }
 
-/** What a part of a protocol makes of an input, with effects in words of its own. */
+/** Like `Step`, for a part of a protocol that has its own effect type. */
 export interface Turn<S, E> {
   readonly state: S;
   readonly effects: readonly E[];
 }
 
-/** An input that changes nothing, and asks for nothing. */
+/** A transition to `state` without effects. */
 export const unchanged = <S>(state: S): Turn<S, never> => ({ state, effects: [] });
 
-/** One thing after another: what `next` makes of where `turn` leads. Most turns ask for nothing, and cost no list. */
-export function inTurn<S, E>(turn: Turn<S, E>, next: (state: S) => Turn<S, E>): Turn<S, E> {
-  const after = next(turn.state);
-  if (turn.effects.length === 0) return after;
-  return { state: after.state, effects: after.effects.length === 0 ? turn.effects : [...turn.effects, ...after.effects] };
+/** Applies `next` to the state after `first`, and concatenates the effects. Most transitions have no effects, so it avoids allocating a list. */
+export function inTurn<S, E>(first: Turn<S, E>, next: (state: S) => Turn<S, E>): Turn<S, E> {
+  const after = next(first.state);
+  if (first.effects.length === 0) return after;
+  return { state: after.state, effects: after.effects.length === 0 ? first.effects : [...first.effects, ...after.effects] };
 }
 
 export interface Protocol<P extends Vocabulary> {
-  /** `stored` is what an earlier start of this process kept; without it, the process has lost its memory. */
+  /** `stored` is the state that an earlier incarnation persisted, if there is any. */
   start(member: Member, now: Reading, stored?: PersistentState): Step<P>;
   step(state: P['state'], input: Input<P>, now: Reading): Step<P>;
 }
 
-/** Compiles only where every case is handled. */
+/** Exhaustiveness check: a call compiles only if every case has been handled. */
 export function unreachable(value: never): never {
   throw new Error(`unreachable: ${JSON.stringify(value)}`);
 }

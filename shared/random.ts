@@ -1,8 +1,8 @@
 /**
- * Chance, from a seed. The same seed gives the same numbers on every machine, so every run can be replayed.
+ * Seeded random numbers. The same seed gives the same numbers on every machine, so every run can be replayed.
  *
- * Each purpose has a stream of its own, named by labels: what one link draws must not depend on how much another
- * link has drawn, or a single added message would change the whole run.
+ * Each purpose has its own stream, named by labels. Otherwise one link's numbers would depend on how many another link has drawn, and a single extra
+ * message would change the whole run.
  */
 
 import { uniformFloat64 } from 'pure-rand/distribution/uniformFloat64';
@@ -19,8 +19,8 @@ export function stream(seed: number, ...labels: readonly (string | number)[]): R
 }
 
 /**
- * FNV-1a, then the finaliser of MurmurHash3. Without the latter, labels that differ in one character make seeds that
- * differ in few bits, and the first numbers of their streams then agree too much: two links would share their luck.
+ * FNV-1a, followed by the finaliser of MurmurHash3. Without the finaliser, labels that differ in one character give seeds that differ in few bits,
+ * and the first numbers of their streams are correlated.
  */
 function hash(text: string): number {
   let h = 0x811c9dc5;

@@ -1,14 +1,14 @@
 /**
  * Time, in whole microseconds.
  *
- * Four timescales are read in this lab, and their readings must never be mixed:
- * - `true`:  what an ideal clock shows. Only worlds, the oracle and the checkers may see it.
- * - `mono`:  a node's monotonic counter, which never jumps or freezes. Timers, leases and failure detectors live on it.
- * - `raw`:   a node's free-running oscillator. It drifts and may be faulty, but is never set. Clock samples are taken on it.
+ * Lockstep has four timescales, whose readings must never be mixed:
+ * - `true`:  an ideal clock. Only runtimes, the oracle and the checkers may read it.
+ * - `mono`:  a node's monotonic counter, which never jumps or freezes. Timers, leases and failure detectors use it.
+ * - `raw`:   a node's free-running oscillator. It drifts and may be faulty, but is never set. Clock samples use it.
  * - `clock`: the node's disciplined clock, `raw` plus every correction so far. Messages carry it.
  *
- * Instants and durations are branded numbers, so that mixing timescales does not compile, while frames stay plain JSON.
- * A microsecond count since 1970 fits a double exactly until the year 2255.
+ * Instants and durations are branded numbers, so mixing timescales does not compile, while frames stay plain JSON. A double holds a count of
+ * microseconds since 1970 exactly until the year 2255.
  */
 declare const timescale: unique symbol;
 declare const quantity: unique symbol;
@@ -20,19 +20,20 @@ export type MonoTime = Instant<'mono'>;
 export type RawTime = Instant<'raw'>;
 export type ClockTime = Instant<'clock'>;
 
-/** A signed length of time. The same unit on every timescale. */
+/** A signed length of time. The unit is the same on every timescale. */
 export type Duration = number & { readonly [quantity]: 'microseconds' };
 /** A rate error in parts per million: at +50 ppm a clock gains 50 microseconds each second. */
 export type Ppm = number & { readonly [quantity]: 'ppm' };
 
-/** Rounds to the nearest whole microsecond. Adding zero turns -0 into 0, which would compare differently and is no time at all. */
+/** Rounds to the nearest whole microsecond. Adding zero turns -0 into 0, because some comparisons distinguish the two. */
 export const microseconds = (n: number): Duration => (Math.round(n) + 0) as Duration;
 export const milliseconds = (n: number): Duration => microseconds(n * 1_000);
 export const seconds = (n: number): Duration => microseconds(n * 1_000_000);
 export const ppm = (n: number): Ppm => n as Ppm;
+/** The zero duration. */
 export const none = 0 as Duration;
 
-/** How long from `earlier` to `later`; both must be readings of the same timescale. */
+/** The time from `earlier` to `later`, which must be on the same timescale. */
 export const elapsed = <S extends Timescale>(earlier: Instant<S>, later: NoInfer<Instant<S>>): Duration => (later - earlier) as Duration;
 export const later = <S extends Timescale>(at: Instant<S>, by: Duration): Instant<S> => (at + by) as Instant<S>;
 
@@ -46,14 +47,14 @@ export const magnitude = (d: Duration): Duration => Math.abs(d) as Duration;
 export const shortest = (...ds: readonly Duration[]): Duration => Math.min(...ds) as Duration;
 export const longest = (...ds: readonly Duration[]): Duration => Math.max(...ds) as Duration;
 
-/** What a clock that is wrong by `rate` gains over `span`, rounded to the nearest microsecond. */
+/** The time that a clock with a rate error of `rate` gains over `span`, rounded to the nearest microsecond. */
 export const gained = (span: Duration, rate: Ppm): Duration => microseconds((span * rate) / 1e6);
-/** The most that a clock whose rate is wrong by up to `rate` can gain over `span`, rounded up: for bounds. */
+/** Like `driftOver`, but for error bounds: it uses the magnitude of `span` and rounds up. */
 export const atMost = (span: Duration, rate: Ppm): Duration => Math.ceil((Math.abs(span) * rate) / 1e6) as Duration;
 
-/** `+1.250ms`: always signed, always milliseconds, so that columns of offsets line up. */
+/** Formats as `+1.250ms`: always signed and in milliseconds, so that columns of offsets line up. */
 export const format = (d: Duration): string => `${d < 0 ? '-' : '+'}${(Math.abs(d) / 1_000).toFixed(3)}ms`;
-/** `±0.850ms`. */
+/** Formats as `±0.850ms`. */
 export const formatBound = (d: Duration): string => `±${(d / 1_000).toFixed(3)}ms`;
 
 const unitNames: readonly (readonly [factor: number, names: RegExp])[] = [
@@ -67,7 +68,7 @@ const factorOf = (unit: string): number | undefined => unitNames.find(([, names]
 /** Whether `word` is a unit of time, so that a parser of lines can join `6` and `s`. */
 export const isTimeUnit = (word: string): boolean => factorOf(word) !== undefined;
 
-/** The number and the unit. Word processors write the minus sign as U+2212 or U+2013. */
+/** Splits the text into number and unit. Word processors write the minus sign as U+2212 or U+2013. */
 function splitDuration(text: string): readonly [number: string, unit: string] {
   const [, number = '', unit = ''] = /^([+-]?[\d.,]*)\s*(.*)$/s.exec(text.trim().replace(/^[−–]/, '-')) ?? [];
   return [number, unit];
@@ -75,8 +76,8 @@ function splitDuration(text: string): readonly [number: string, unit: string] {
 const decimal = /^[+-]?(?:\d+(?:\.\d+)?|\.\d+)$/;
 
 /**
- * Reads `500ms`, `-1.5s`, `250us`, `10min`, `6 s` or `2 Seconds`. Returns `undefined` if the text is no duration, or one too long to be
- * counted exactly; `explainDuration` gives the cause.
+ * Parses `500ms`, `-1.5s`, `250us`, `10min`, `6 s` or `2 Seconds`. Returns `undefined` if the text is not a duration, or is too long to represent
+ * exactly; `explainDuration` gives the cause.
  */
 export function parseDuration(text: string): Duration | undefined {
   const [number, unit] = splitDuration(text);
@@ -85,7 +86,9 @@ export function parseDuration(text: string): Duration | undefined {
   return Number.isSafeInteger(count) ? (count as Duration) : undefined;
 }
 
-/** Why `parseDuration` refuses text that starts like a duration, with the fix. `undefined` for a valid duration and for other text. */
+/**
+ * Explains why `parseDuration` rejects text that starts like a duration, and how to fix it. Returns `undefined` for valid durations and other text.
+ */
 export function explainDuration(text: string): string | undefined {
   const [number, unit] = splitDuration(text);
   if (!/\d/.test(number) || parseDuration(text) !== undefined) return undefined;

@@ -1,7 +1,4 @@
-/**
- * What a node runs where little is said of it: the live defaults, and time-outs that are long enough for its links. Scenarios and real nodes are
- * set up by it alike.
- */
+/** Builds a node's configuration from the defaults, with timeouts that are long enough for its links. Scenarios and real nodes both use it. */
 import { type Config as BerkeleyConfig, defaults as berkeleyDefaults } from './clocks/berkeley/berkeley.ts';
 import { type Config as CristianConfig, defaults as cristianDefaults } from './clocks/cristian/cristian.ts';
 import { type Config as MarzulloConfig, defaults as marzulloDefaults } from './clocks/marzullo/marzullo.ts';
@@ -13,16 +10,16 @@ import { matchName } from './names.ts';
 import type { ClockRule, NodeConfig, Role } from './node.ts';
 import { type Duration, longest, microseconds, none } from './time.ts';
 
-/** How a cluster departs from the live defaults. */
+/** A cluster's overrides of the default clock settings. */
 export interface Tuning {
   readonly cristian?: Partial<CristianConfig>;
   readonly berkeley?: Partial<BerkeleyConfig>;
   readonly marzullo?: Partial<MarzulloConfig>;
-  /** Whom devices ask. */
+  /** The time servers that devices query. */
   readonly servers?: 'leader' | 'all';
 }
 
-/** Scenarios run with the live defaults where they say nothing else, so that what holds here is what the live lab does. */
+/** Scenarios use the same defaults as a live cluster, so that their results apply to it. */
 export const nodeConfig = (
   role: Role,
   clock: ClockRule,
@@ -45,8 +42,8 @@ export interface Network {
 }
 
 /**
- * The delays that time-outs must allow for. A delay that is limited to some messages or to some time is an injected fault, and
- * time-outs do not follow it.
+ * The delays that timeouts must allow for. A delay that is limited to some messages or to some time is an injected fault, and does not affect
+ * timeouts.
  */
 export const delaysOf = ({ delay, links = [] }: Network): readonly Delay[] => [
   ...(delay === undefined ? [] : [delay]),
@@ -54,40 +51,47 @@ export const delaysOf = ({ delay, links = [] }: Network): readonly Delay[] => [
 ];
 
 type Delays = Delay | readonly Delay[];
-const slowest = (delays: Delays, measure: (delay: Delay) => Duration): Duration => longest(none, ...[delays].flat().map(measure));
+const maxDelay = (delays: Delays, measure: (delay: Delay) => Duration): Duration => longest(none, ...[delays].flat().map(measure));
 
 /**
- * Clocks wait for answers as long as links usually take, and ask no more often than they are answered. What `tuning` says stays as it is, and
- * so does everything where links are fast.
+ * Lengthens the timeouts and periods of the clock algorithms to suit the usual delay of the slowest link. Values set in `tuning` take precedence.
+ * Nothing changes if the links are fast.
  */
 export function atPaceOf(delays: Delays, tuning: Tuning = {}): Tuning {
-  const wait = answeredWithin(slowest(delays, usualOf));
+  const wait = answeredWithin(maxDelay(delays, usualOf));
   if (wait <= cristianDefaults.acceptWithin) return tuning;
   const { cristian, berkeley, marzullo } = tuning;
-  const every = (defaults: { readonly period: Duration }, asked: number): Duration => longest(defaults.period, microseconds(asked * wait));
+  const periodFor = (defaults: { readonly period: Duration }, requests: number): Duration => longest(defaults.period, microseconds(requests * wait));
   return {
     ...tuning,
-    cristian: { answerWithin: wait, acceptWithin: wait, period: every(cristianDefaults, cristian?.samples ?? cristianDefaults.samples), ...cristian },
-    berkeley: { gather: wait, period: every(berkeleyDefaults, berkeley?.probes ?? berkeleyDefaults.probes), ...berkeley },
-    marzullo: { gather: wait, period: every(marzulloDefaults, 2), ...marzullo },
+    cristian: {
+      answerWithin: wait,
+      acceptWithin: wait,
+      period: periodFor(cristianDefaults, cristian?.samples ?? cristianDefaults.samples),
+      ...cristian,
+    },
+    berkeley: { gather: wait, period: periodFor(berkeleyDefaults, berkeley?.probes ?? berkeleyDefaults.probes), ...berkeley },
+    marzullo: { gather: wait, period: periodFor(marzulloDefaults, 2), ...marzullo },
   };
 }
 
-/** Time-outs that are not said are long enough for its links. */
+/** The election configuration. Timeouts are lengthened to suit the links, unless `answerWithin` is set. */
 export function electionOf({ election, ...network }: Network & { readonly election?: Partial<ElectionConfig> }): ElectionConfig {
   const config = { ...electionDefaults, ...election };
-  return election?.answerWithin !== undefined ? config : allowingFor(slowest(delaysOf(network), longestOf), config);
+  return election?.answerWithin !== undefined ? config : allowingFor(maxDelay(delaysOf(network), longestOf), config);
 }
 
-/** A grant that took longer than the margin of its lease would count for longer than its coordinator waits. */
+/**
+ * The lock configuration. The lease margin must exceed the longest delay, or a late grant would stay valid after the coordinator reclaims the lock.
+ */
 export function mutexOf(mutex: Partial<MutexConfig>, delays: Delays = []): MutexConfig {
-  const margin = microseconds(1.25 * slowest(delays, longestOf));
+  const margin = microseconds(1.25 * maxDelay(delays, longestOf));
   return { ...mutexDefaults, leaseMargin: longest(mutexDefaults.leaseMargin, margin), ...mutex };
 }
 
 const electionStarts = { auto: 'by-itself', manual: 'when-told', 'by-itself': 'by-itself', 'when-told': 'when-told' } as const;
 
-/** Reads `auto` or `manual`, in any letter case. Histories store the old names, which are accepted too. */
+/** Parses `auto` or `manual`, in any letter case. Histories store the old names, which are accepted too. */
 export function parseElectionStart(text: string): ElectionConfig['begins'] | undefined {
   const name = matchName(text, Object.keys(electionStarts) as (keyof typeof electionStarts)[]);
   return name && electionStarts[name];

@@ -1,4 +1,4 @@
-/** What can be read off a node's state, beside what it says of its clock: for the code that shows or measures it. */
+/** Read-only queries on a node's state, for displays and metrics. */
 import { type Drift, estimateDrift } from './clocks/estimation/drift.ts';
 import { type Interval, interval } from './clocks/estimation/interval.ts';
 import type { MutexAlgorithm, MutexConfig } from './locks/config.ts';
@@ -8,15 +8,15 @@ import { pathBetween } from './locks/raymond/trees.ts';
 import { type State, syncStateOf } from './node.ts';
 import type { ClockReadings, NodeId } from './protocol.ts';
 
-/** When it is on the leader's clock, as an interval that contains it; nothing where the node claims nothing. */
+/** An interval that contains the leader's time, or `undefined` if the node has no error bound. */
 export const leaderTimeOf = (state: State, now: ClockReadings): Interval | undefined => interval(syncStateOf(state), now);
 
-/** How fast its raw clock drifts against the leader's, as far as its samples tell. */
+/** The estimated drift of the node's raw clock against the leader's. */
 export const driftOf = (state: State): Drift | undefined => estimateDrift(syncStateOf(state).samples);
 
-/** For whose answer a node waits, wanting the critical section: only the algorithm that guards it can say. */
+/** Returns a function that lists the nodes whose replies a node still needs to enter the critical section. The lock algorithm computes the list. */
 export function awaitedBy(config: MutexConfig): (state: State) => readonly NodeId[] {
-  // Another one may be switched on.
+  // One protocol per algorithm, because the algorithm can be switched at run time.
   const locks = new Map<MutexAlgorithm, MutexProtocol>();
   return (state) => {
     if (state.role !== 'member' || state.mutex === undefined || state.setup.mutex === null) return [];
@@ -27,9 +27,9 @@ export function awaitedBy(config: MutexConfig): (state: State) => readonly NodeI
   };
 }
 
-/** Who asks whom by design, under the locks that have a fixed structure: all are ids of members. */
+/** The fixed structures of Maekawa's and Raymond's algorithms. All numbers are member ids. */
 export interface LockStructure {
-  /** Maekawa's quorums: whom each member asks, itself among them. */
+  /** Maekawa's quorum of each member, which includes the member itself. */
   readonly quorums: Readonly<Record<number, readonly number[]>>;
   /** The edges of Raymond's tree. */
   readonly tree: readonly (readonly [number, number])[];
@@ -37,10 +37,10 @@ export interface LockStructure {
 
 export function structureOf({ quorums, tree }: Pick<MutexConfig, 'quorums' | 'tree'>, members: readonly NodeId[]): LockStructure {
   const sorted = members.toSorted((a, b) => a - b);
-  const asked = quorumsOf(quorums, sorted);
+  const memberQuorums = quorumsOf(quorums, sorted);
   const areNeighbours = (a: NodeId, b: NodeId): boolean => pathBetween(tree, sorted, a, b).length === 2;
   return {
-    quorums: Object.fromEntries(sorted.map((id, i) => [id, asked[i] ?? []])),
+    quorums: Object.fromEntries(sorted.map((id, i) => [id, memberQuorums[i] ?? []])),
     tree: sorted.flatMap((a, i) => sorted.slice(i + 1).flatMap((b) => (areNeighbours(a, b) ? [[a, b] as const] : []))),
   };
 }

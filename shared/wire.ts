@@ -1,9 +1,9 @@
 /**
- * What travels between nodes, and the only place where bytes become messages.
+ * Encodes and decodes the frames between nodes. This is the only place where bytes become messages.
  *
- * A frame is one JSON object in one WebSocket message. Whatever arrives is checked here against the schema of its kind,
- * strictly: the decoder never throws, and says whether a frame was malformed or merely of a kind that this version does
- * not know. The oracle's fields travel beside the message; drivers strip them, and protocols never see them.
+ * A frame is one JSON object in one WebSocket message. Every incoming frame is validated strictly against the schema of its kind. The decoder never
+ * throws, and distinguishes a malformed frame from one of a kind that this version does not know. The oracle's fields travel next to the message;
+ * drivers strip them, so protocols never see them.
  */
 import { z } from 'zod';
 import type { Stamp } from './logical/stamp.ts';
@@ -23,52 +23,52 @@ export type Frame =
       readonly seq: number;
       readonly stamp: Stamp;
       readonly message: Node['message'];
-      /** What the sender's raw clock showed when the frame left it. */
+      /** The sender's raw clock when the frame left. */
       readonly departed: RawTime;
       readonly oracle: { readonly sentUs: TrueTime };
     }
-  /** The oracle's line of the sender's clock, sent whenever it bends. */
+  /** The sender's clock segment for the oracle, sent at every breakpoint. */
   | { readonly type: 'line'; readonly line: ClockLine };
 
 export type Decoded =
-  /** `left`: how many fields were left out that only a newer version knows. */
+  /** `left` is the number of fields that were dropped because only a newer version knows them. */
   | { readonly ok: true; readonly frame: Frame; readonly left?: number }
   | { readonly ok: false; readonly reason: 'malformed' | 'unknown_kind'; readonly detail: string };
 
-/** The most bytes of one frame between peers. */
+/** The maximum size of a frame between peers, in bytes. */
 export const largestFrame = 64 * 1024;
-const deepest = 6;
-/** What is said of a malformed frame may quote it, and frames are long. */
-const longestDetail = 200;
+const maxDepth = 6;
+/** Error details are truncated to this length, because they may quote a long frame. */
+const maxDetailLength = 200;
 
 export const encode = (frame: Frame): string => JSON.stringify(frame);
 
-/** The text of a message, but for its departure: that is put in last, since it takes time to put the rest into words. */
+/** Serialises a message frame, and returns a function that adds the departure time. That time is read last, because serialising takes time. */
 export function unstamped(frame: Omit<Extract<Frame, { type: 'message' }>, 'departed'>): (departed: RawTime) => string {
   const text = JSON.stringify(frame).slice(1);
   return (departed) => `{"departed":${departed},${text}`;
 }
 
-/** `isNewer`: whether the build that sent it speaks a newer version than this one. */
+/** `isNewer` is true if the sender uses a newer wire version than this node. */
 export function decode(text: string, isNewer = false): Decoded {
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    return { ok: false, reason: 'malformed', detail: 'no JSON' };
+    return { ok: false, reason: 'malformed', detail: 'not valid JSON' };
   }
-  if (nests(value, deepest)) return { ok: false, reason: 'malformed', detail: `nested deeper than ${deepest}` };
-  if (namesPrototype(value)) return { ok: false, reason: 'malformed', detail: 'a field is called __proto__' };
+  if (isNestedDeeperThan(value, maxDepth)) return { ok: false, reason: 'malformed', detail: `nested deeper than ${maxDepth}` };
+  if (hasProtoField(value)) return { ok: false, reason: 'malformed', detail: 'a field is called __proto__' };
   const parsed = frame.safeParse(value);
   if (parsed.success) return { ok: true, frame: parsed.data as Frame };
   const known = isNewer ? knownPart(value, parsed.error.issues) : undefined;
-  const again = known && frame.safeParse(known.value);
-  if (again?.success === true) return { ok: true, frame: again.data as Frame, left: known?.left ?? 0 };
+  const reparsed = known && frame.safeParse(known.value);
+  if (reparsed?.success === true) return { ok: true, frame: reparsed.data as Frame, left: known?.left ?? 0 };
   const kind = unknownKind(value);
   if (kind !== undefined) return { ok: false, reason: 'unknown_kind', detail: kind };
   const [issue] = parsed.error.issues;
-  const detail = issue === undefined ? 'no frame' : `${issue.path.join('.') || 'frame'}: ${issue.message}`;
-  return { ok: false, reason: 'malformed', detail: detail.slice(0, longestDetail) };
+  const detail = issue === undefined ? 'not a frame' : `${issue.path.join('.') || 'frame'}: ${issue.message}`;
+  return { ok: false, reason: 'malformed', detail: detail.slice(0, maxDetailLength) };
 }
 
 /** Every kind of message, for the code that counts them. */
@@ -79,7 +79,7 @@ export { choices, isVariant, whichIsSafe } from './node/switching.ts';
 export { furthest, type Roles } from './wire/plausible.ts';
 export { common, type Versions, wireVersions } from './wire/version.ts';
 
-const line = z.strictObject({ trueUs: whole, ...clockLine });
+const segmentSchema = z.strictObject({ trueUs: whole, ...clockLine });
 
 const stamp = z.strictObject({
   lamport: count,
@@ -96,10 +96,10 @@ export const frame = z.discriminatedUnion('type', [
     departed: whole,
     oracle: z.strictObject({ sentUs: count }),
   }),
-  z.strictObject({ type: z.literal('line'), line }),
+  z.strictObject({ type: z.literal('line'), line: segmentSchema }),
 ]);
 
-/** The kind that a well-formed frame names and this version does not know. */
+/** Returns the frame type or message kind if this version does not know it. */
 function unknownKind(value: unknown): string | undefined {
   const type = field(value, 'type');
   if (typeof type !== 'string') return undefined;
@@ -109,29 +109,29 @@ function unknownKind(value: unknown): string | undefined {
 }
 
 /**
- * Why a frame that is well-formed cannot be true, if it cannot: see `wire/plausible.ts`. `from` is who its sender has proven to be,
- * `wallUs` what the host's wall clock shows, in microseconds since 1970.
+ * Returns a reason if a well-formed frame has impossible contents: see `shared/wire/plausible.ts`. `from` is the authenticated sender, and `wallUs`
+ * is the host's wall clock in microseconds since 1970.
  */
 export function implausible(frame: Frame, cluster: Roles, from: Sender, wallUs: number): string | undefined {
-  const far = beyond(frame, furthest(wallUs));
-  if (far !== undefined) return `nobody has counted to ${far}`;
-  if (frame.type === 'line') return stranger(line, frame.line, cluster, from);
+  const tooLarge = beyond(frame, furthest(wallUs));
+  if (tooLarge !== undefined) return `the counter ${tooLarge} is implausibly large`;
+  if (frame.type === 'line') return stranger(segmentSchema, frame.line, cluster, from);
   if (frame.type !== 'message') return undefined;
   const { kind } = frame.message;
   const role = cluster.get(from.id);
-  if (!says(role, kind)) return `a ${role} says no ${kind}`;
+  if (!says(role, kind)) return `a ${role} must not send ${kind}`;
   return stranger(stamp, frame.stamp, cluster, from) ?? stranger(messages[kind], frame.message, cluster, from);
 }
 
 const field = (value: unknown, name: string): unknown =>
   typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[name] : undefined;
 
-/** Asks no further down than it must, or a frame of brackets alone would overflow the stack. */
-function nests(value: unknown, levels: number): boolean {
+/** Whether `value` is nested more than `levels` deep. The recursion stops at that depth, so a frame full of brackets cannot overflow the stack. */
+function isNestedDeeperThan(value: unknown, levels: number): boolean {
   if (typeof value !== 'object' || value === null) return false;
-  return levels === 0 || Object.values(value).some((v) => nests(v, levels - 1));
+  return levels === 0 || Object.values(value).some((v) => isNestedDeeperThan(v, levels - 1));
 }
 
-/** Schemas of records pass over a field of this name without a word. */
-const namesPrototype = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null && (Object.hasOwn(value, '__proto__') || Object.values(value).some(namesPrototype));
+/** Record schemas silently skip a field named `__proto__`, so it needs its own check. */
+const hasProtoField = (value: unknown): boolean =>
+  typeof value === 'object' && value !== null && (Object.hasOwn(value, '__proto__') || Object.values(value).some(hasProtoField));

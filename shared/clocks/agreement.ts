@@ -1,8 +1,8 @@
 /**
- * What a group of clocks agrees on: the averaging rules of Berkeley's algorithm.
+ * The averaging rules of Berkeley's algorithm.
  *
- * Gusella and Zatti (1989) average the largest set of clocks that lie within gamma of each other, so that one wild clock
- * does not move the rest. The other rules stand beside it to be compared with it.
+ * Gusella and Zatti (1989) average the largest set of clocks that lie within gamma of each other, so that one faulty clock does not move the others.
+ * The other rules exist for comparison.
  */
 import { median as exactMedian } from '../maths.ts';
 import { type Duration, mean, microseconds, minus } from '../time.ts';
@@ -14,60 +14,60 @@ export type Agreement =
   | { readonly kind: 'agreed'; readonly average: Duration; readonly agreeing: number }
   | { readonly kind: 'refused'; readonly reason: string };
 
-/** How many clocks the trimmed mean and the median are to survive. */
+/** The number of faulty clocks that the trimmed mean and the median tolerate. */
 export const liars = 1;
 
-/** How few clocks the rule can do with. */
+/** The minimum number of clocks that the rule needs. */
 export const fewest = (rule: Average): number => (rule === 'median' || rule === 'trimmed' ? 2 * liars + 1 : 1);
 
-/** The average of `offsets` by the named rule, or why there is none. `gamma` is the tolerance of the rule `gamma`. */
+/** Averages `offsets` with the given rule, or returns the reason for refusing. `gamma` is the tolerance of the rules `gamma` and `historical`. */
 export function agree(rule: Average, offsets: readonly Duration[], gamma: Duration): Agreement {
   switch (rule) {
     case 'mean':
       return { kind: 'agreed', average: mean(offsets), agreeing: offsets.length };
     case 'gamma':
-      return majorityWithin(offsets, gamma);
+      return averageMajority(offsets, gamma);
     case 'historical':
-      return { kind: 'agreed', average: mean(timed(offsets, gamma)), agreeing: timed(offsets, gamma).length };
+      return { kind: 'agreed', average: mean(selectLikeTimed(offsets, gamma)), agreeing: selectLikeTimed(offsets, gamma).length };
     case 'median':
-      return enough(rule, offsets, median);
+      return averageIfEnough(rule, offsets, median);
     case 'trimmed':
-      return enough(rule, offsets, (all) => mean(ascending(all).slice(liars, -liars)));
+      return averageIfEnough(rule, offsets, (all) => mean(sortAscending(all).slice(liars, -liars)));
   }
 }
 
 /** The median, rounded to the nearest microsecond. */
 export const median = (offsets: readonly Duration[]): Duration => microseconds(exactMedian(offsets));
 
-/** The most offsets that lie within `gamma` of each other; of several such sets the latest, as timed has it. */
+/** The largest set of offsets within `gamma` of each other. On a tie, the set with the highest offsets wins, as in BSD's `timed`. */
 export function largestSubset(offsets: readonly Duration[], gamma: Duration): readonly Duration[] {
-  const sorted = ascending(offsets);
+  const sorted = sortAscending(offsets);
   return sorted
     .map((low, i) => sorted.slice(i).filter((o) => minus(o, low) <= gamma))
     .reduce((best, set) => (set.length >= best.length ? set : best), []);
 }
 
 /**
- * The averaging of the `timed` of 4.3BSD, which asks for no majority: two clocks that happen to agree outvote the rest, and
- * where none do, the two slowest are averaged. Made from its published results; kept to show why the majority is asked for.
+ * Selects the offsets that the `timed` daemon of 4.3BSD averages. It needs no majority: two clocks that happen to agree outvote the others, and if no
+ * two agree, the two slowest are averaged. Reconstructed from its published results, to show why a majority is needed.
  */
-function timed(offsets: readonly Duration[], gamma: Duration): readonly Duration[] {
+function selectLikeTimed(offsets: readonly Duration[], gamma: Duration): readonly Duration[] {
   const set = largestSubset(offsets, gamma);
-  return set.length > 1 ? set : ascending(offsets).slice(0, 2);
+  return set.length > 1 ? set : sortAscending(offsets).slice(0, 2);
 }
 
-function majorityWithin(offsets: readonly Duration[], gamma: Duration): Agreement {
+function averageMajority(offsets: readonly Duration[], gamma: Duration): Agreement {
   const set = largestSubset(offsets, gamma);
   return set.length * 2 > offsets.length
     ? { kind: 'agreed', average: mean(set), agreeing: set.length }
     : { kind: 'refused', reason: `no majority of clocks agree (${set.length} of ${offsets.length})` };
 }
 
-function enough(rule: Average, offsets: readonly Duration[], average: (offsets: readonly Duration[]) => Duration): Agreement {
+function averageIfEnough(rule: Average, offsets: readonly Duration[], average: (offsets: readonly Duration[]) => Duration): Agreement {
   const needed = fewest(rule);
   return offsets.length >= needed
     ? { kind: 'agreed', average: average(offsets), agreeing: offsets.length }
     : { kind: 'refused', reason: `too few clocks were read (${offsets.length}, at least ${needed} are needed)` };
 }
 
-const ascending = (offsets: readonly Duration[]): Duration[] => offsets.toSorted((a, b) => a - b);
+const sortAscending = (offsets: readonly Duration[]): Duration[] => offsets.toSorted((a, b) => a - b);

@@ -1,53 +1,52 @@
 /**
- * How a decided correction reaches the clock: slowly, or at once, or not at all.
+ * Decides whether a clock correction is slewed (applied gradually), stepped (applied at once) or refused.
  *
- * Time should never jump under a program that reads it. So a correction is slewed in, except early after the start, when the clock
- * may be hopelessly wrong and nobody has relied on it yet. A leader that others may follow is never stepped: whatever they
- * claim of its clock would be false at once.
+ * Programs should never see time jump, so corrections are slewed. The exception is shortly after the start, when the clock may be far off and no
+ * program relies on it yet. A leader that may have followers is never stepped, because that would invalidate their error bounds.
  */
 import type { Adjustment, Reading } from '../protocol.ts';
 import { type Duration, magnitude, milliseconds, none, type Ppm, ppm, seconds } from '../time.ts';
 import type { Discipline } from './disciplines/index.ts';
 import type { SyncState } from './sync-state.ts';
 
-/** How fast corrections may be made, and when they may be made at once. */
+/** The slew rates, and the conditions for a step. */
 export interface CorrectionPolicy {
   readonly follower: Ppm;
-  /** A leader that others follow must not run away from them. */
+  /** The leader slews slowly, so that its followers can track it. */
   readonly leader: Ppm;
   readonly stepAbove: Duration;
-  /** Only the first few corrections may be steps; afterwards time never jumps. */
+  /** Only this many initial corrections may be steps. After them, the clock never jumps. */
   readonly stepsWithin: number;
 }
 
 export const defaultPolicy: CorrectionPolicy = { follower: ppm(50_000), leader: ppm(500), stepAbove: milliseconds(100), stepsWithin: 3 };
 
-/** Beyond this a correction after the first few is not believed. */
-const panic = seconds(1000);
-/** Nor is one of the first few beyond a day: clocks of this lab start at most two hours apart. */
-const panicWhileEarly = seconds(24 * 3_600);
+/** After the first few corrections, a larger one is refused. */
+const panicLimit = seconds(1000);
+/** The limit for the first few corrections. Clocks in Lockstep start at most two hours apart. */
+const earlyPanicLimit = seconds(24 * 3_600);
 
 export const beyondPanicLimit = 'a correction beyond the panic limit was refused';
 
-/** How a correction of `by` is to be made; `undefined` where it is too large to be believed. */
+/** Chooses how to apply a correction of `by`. Returns `undefined` if it exceeds the panic limit. */
 export function correction(s: SyncState, by: Duration, policy: CorrectionPolicy): Adjustment | undefined {
-  const early = s.updates < policy.stepsWithin;
-  if (magnitude(by) > panicWhileEarly) return undefined;
+  const isEarly = s.updates < policy.stepsWithin;
+  if (magnitude(by) > earlyPanicLimit) return undefined;
   if (s.leading) {
-    // Nobody follows a leader before its first round is completed; afterwards others do, and it must not run away from them.
-    if (s.status !== 'synchronized' && early) return { how: 'step', by };
-    return magnitude(by) > panic ? undefined : { how: 'slew', by, rate: policy.leader };
+    // A leader has no followers until it completes its first round. After that it must slew, so that they can track it.
+    if (s.status !== 'synchronized' && isEarly) return { how: 'step', by };
+    return magnitude(by) > panicLimit ? undefined : { how: 'slew', by, rate: policy.leader };
   }
-  if (early && magnitude(by) > policy.stepAbove) return { how: 'step', by };
-  if (!early && magnitude(by) > panic) return undefined;
+  if (isEarly && magnitude(by) > policy.stepAbove) return { how: 'step', by };
+  if (!isEarly && magnitude(by) > panicLimit) return undefined;
   return { how: 'slew', by, rate: policy.follower };
 }
 
-/** The same correction, and a clock that gains on its raw one by `frequency` from then on. */
+/** Adds a new frequency correction to the adjustment, unless the clock already has that frequency. */
 export const steered = (adjustment: Adjustment, frequency: Ppm, now: Pick<Reading, 'frequency'>): Adjustment =>
   frequency === now.frequency ? adjustment : { ...adjustment, frequency };
 
-/** A clock that is run by offsets alone has no frequency: what another discipline gave it is given up. */
+/** The effects that clear a frequency correction left by another discipline. The `offset` discipline corrects only the time. */
 export const unsteered = (discipline: Discipline, now: Pick<Reading, 'frequency'>) =>
   discipline !== 'offset' || now.frequency === 0
     ? []

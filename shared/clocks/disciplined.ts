@@ -1,11 +1,11 @@
 /**
- * A clock that can be corrected, laid over a raw one that cannot: `clock = raw + applied`.
+ * The disciplined clock: a correction on top of the raw clock, which cannot be set. `clock = raw + applied correction`.
  *
- * `target` is the correction decided so far, and `applied` follows it, either at once (a step) or by running a little
- * fast or slow (a slew). Where the slew rate stays below 1,000,000 ppm the clock never goes backwards between steps.
- * The amortisation is Cristian's (1989, section 5), with the rate fixed and the period following from it.
+ * The target is the sum of all corrections decided so far. The applied correction reaches it either at once (a step) or by running slightly fast or
+ * slow (a slew). With a slew rate below 1,000,000 ppm, the clock never goes backwards between steps. This is Cristian's amortisation (1989, section
+ * 5), except that the rate is fixed and the period follows from it.
  *
- * A frequency makes up for the rate of the raw clock: target and clock alike gain on it steadily.
+ * A frequency correction compensates for the drift of the raw clock. It moves the target and the clock alike.
  */
 import type { Adjustment } from '../protocol.ts';
 import {
@@ -27,66 +27,67 @@ import {
 } from '../time.ts';
 
 export interface Discipline {
-  /** The correction in force at `since`. */
+  /** The correction already applied at `since`. */
   readonly base: Duration;
   readonly since: RawTime;
-  /** What was still to be slewed in at `since`, at `rate`. */
+  /** The correction that remained to be slewed at `since`. It is slewed at `rate`. */
   readonly slewing: Duration;
   readonly rate: Ppm;
-  /** How fast the target gains on the raw clock. */
+  /** The frequency correction: how fast the target gains on the raw clock. */
   readonly frequency: Ppm;
 }
 
-/** A clock that runs backwards is no clock: the largest slew rate the lab allows. */
+/** The maximum slew rate, far below the rate at which a clock would run backwards. */
 export const fastestSlew = ppm(100_000);
-/** No crystal is as wrong as that: the largest frequency that a clock is given, to either side. */
-const largestFrequency = ppm(1_000);
+/** The maximum frequency correction in either direction. No real crystal drifts this much. */
+const maxFrequency = ppm(1_000);
 
 export const undisciplined: Discipline = { base: none, since: 0 as RawTime, slewing: none, rate: ppm(0), frequency: ppm(0) };
 
-/** The disciplined clock, when the raw one shows `raw`. */
-export const read = (d: Discipline, raw: RawTime): ClockTime => (raw + applied(d, raw)) as ClockTime;
+/** Reads the disciplined clock at raw time `raw`. */
+export const read = (d: Discipline, raw: RawTime): ClockTime => (raw + appliedCorrection(d, raw)) as ClockTime;
 
-/** The correction that is decided but not yet applied; positive: the clock is still to move forward. */
-export const pending = (d: Discipline, raw: RawTime): Duration => minus(d.slewing, slewed(d, raw));
+/** The correction that is decided but not yet applied. Positive means that the clock still has to move forward. */
+export const pending = (d: Discipline, raw: RawTime): Duration => minus(d.slewing, slewedAmount(d, raw));
 
-/** The rate at which the clock gains on the raw one just after `raw`; 0 once the slew is over. */
+/** The signed slew rate just after `raw`, or 0 once the slew has ended. */
 export const slewRate = (d: Discipline, raw: RawTime): Ppm => (pending(d, raw) === 0 ? ppm(0) : ppm(Math.sign(d.slewing) * d.rate));
 
 /**
- * When the slew is over, as the raw clock will show it; `undefined` where none goes on. What is pending rounds to nothing a
- * little earlier, up to a millisecond for a slow slew, so it cannot be asked instead.
+ * The raw time at which the slew ends, or `undefined` if there is no slew. `pendingCorrection` cannot answer this: it rounds to zero slightly
+ * earlier, by up to a millisecond for a slow slew.
  */
 export function settlesAt(d: Discipline, raw: RawTime): RawTime | undefined {
   if (d.slewing === 0) return undefined;
-  const over = later(d.since, Math.ceil((magnitude(d.slewing) * 1e6) / d.rate) as Duration);
-  return raw < over ? over : undefined;
+  const end = later(d.since, Math.ceil((magnitude(d.slewing) * 1e6) / d.rate) as Duration);
+  return raw < end ? end : undefined;
 }
 
-/** Changes the target. A slew that is not finished stays part of it; only a step is applied at once. */
+/** Changes the target. An unfinished slew continues; only a step is applied at once. */
 export function adjust(d: Discipline, raw: RawTime, adjustment: Adjustment): Discipline {
   const { by } = adjustment;
-  const frequency = ppm(Math.min(Math.max(adjustment.frequency ?? d.frequency, -largestFrequency), largestFrequency));
+  const frequency = ppm(Math.min(Math.max(adjustment.frequency ?? d.frequency, -maxFrequency), maxFrequency));
   const now = { ...d, since: raw, frequency };
-  if (adjustment.how === 'step') return { ...now, base: sum(applied(d, raw), by), slewing: pending(d, raw) };
+  if (adjustment.how === 'step') return { ...now, base: sum(appliedCorrection(d, raw), by), slewing: pending(d, raw) };
   const rate = ppm(Math.min(adjustment.rate, fastestSlew));
-  return { ...now, base: applied(d, raw), slewing: sum(pending(d, raw), by), rate };
+  return { ...now, base: appliedCorrection(d, raw), slewing: sum(pending(d, raw), by), rate };
 }
 
-/** The raw clock jumped from `from` to `to`: what was slewed in stays so, and the rest goes on from there. */
+/** Handles a jump of the raw clock from `from` to `to`. The applied correction stays, and the remaining slew continues from `to`. */
 export const carried = (d: Discipline, from: RawTime, to: RawTime): Discipline => ({
   ...d,
-  base: applied(d, from),
+  base: appliedCorrection(d, from),
   since: to,
   slewing: pending(d, from),
 });
 
-/** What of all corrections is in the clock. */
-const applied = (d: Discipline, raw: RawTime): Duration => (d.base + slewed(d, raw) + gained(elapsed(d.since, raw), d.frequency)) as Duration;
+/** The part of all corrections that has been applied to the clock. */
+const appliedCorrection = (d: Discipline, raw: RawTime): Duration =>
+  (d.base + slewedAmount(d, raw) + gained(elapsed(d.since, raw), d.frequency)) as Duration;
 
-function slewed(d: Discipline, raw: RawTime): Duration {
+function slewedAmount(d: Discipline, raw: RawTime): Duration {
   if (d.slewing === 0) return none;
-  // Before a correction was made, nothing of it was slewed in.
-  const most = longest(none, gained(elapsed(d.since, raw), d.rate));
-  return d.slewing < 0 ? negated(shortest(magnitude(d.slewing), most)) : shortest(d.slewing, most);
+  // Nothing has been slewed if `raw` is earlier than the correction.
+  const maxSlewed = longest(none, gained(elapsed(d.since, raw), d.rate));
+  return d.slewing < 0 ? negated(shortest(magnitude(d.slewing), maxSlewed)) : shortest(d.slewing, maxSlewed);
 }

@@ -1,9 +1,9 @@
 /**
- * Holdover: after a change of leader, a clock keeps the time and rate that it had, until the new measurements are better.
+ * Holdover: after a change of leader, a clock keeps its time and rate until the new measurements are better.
  *
- * The first exchanges with a new leader give a poor line, but the group's clocks still agree from the old one. These are two independent
- * estimates of the same clock. They are combined like a prediction and a measurement in a Kalman filter, each weighted by its precision. The
- * error bounds do not depend on this: they come from `track.ts`, and are computed for wherever the clock is put.
+ * The first exchanges with a new leader give a poor fit, but the group's clocks still agree from the old leader. These are two independent estimates
+ * of the same clock. They are combined like a prediction and a measurement in a Kalman filter, each weighted by its precision. The error bounds do
+ * not depend on this: they come from `shared/clocks/estimation/track.ts`, and are computed for whichever estimate is used.
  */
 import { median, square } from '../maths.ts';
 import type { Reading } from '../protocol.ts';
@@ -15,7 +15,7 @@ import { keepingUp, type Told, targetAt } from './estimation/remote-target.ts';
 import { maxExchanges, type Track } from './estimation/track.ts';
 import { type SyncState, targetOf } from './sync-state.ts';
 
-/** The measurements behind the group's time: so many exchanges, one every `spacing`, the last at `until` on our raw clock. */
+/** The measurements behind the group's time: a number of exchanges, one every `spacing`, the last at `until` on our raw clock. */
 export interface Evidence {
   readonly exchanges: number;
   readonly spacing: Duration;
@@ -43,7 +43,7 @@ export const evidenceOf = ({ period, perPeriod }: Schedule, corrections: number,
   until,
 });
 
-/** `undefined` for a clock that was never corrected, or that is known to be faulty. */
+/** Returns `undefined` for a clock that was never corrected, or that is known to be faulty. */
 export function holdoverOf({ status, updates, corrected }: SyncState, schedule: Schedule, now: Reading): Holdover | undefined {
   if (updates === 0 || corrected === undefined || status === 'disrupted') return undefined;
   const clock = { corrected: (targetOf(now) - now.raw) as Duration, frequency: now.frequency, asOf: now.raw };
@@ -59,10 +59,10 @@ export const aheadAt = ({ at, ahead, rate }: ClockEstimate, when: RawTime): numb
 export const ownEstimate = ({ asOf, corrected, frequency }: Told): ClockEstimate => ({ at: asOf, ahead: corrected, rate: frequency });
 
 /** Another node's target clock, if its raw clock follows `line`. */
-export const remoteEstimate = (told: Told, line: ClockEstimate): ClockEstimate => ({
+export const remoteEstimate = (remote: Told, line: ClockEstimate): ClockEstimate => ({
   at: line.at,
-  ahead: targetAt(told, line.at, line.ahead),
-  rate: keepingUp(told.frequency, line.rate),
+  ahead: targetAt(remote, line.at, line.ahead),
+  rate: keepingUp(remote.frequency, line.rate),
 });
 
 /** The median time and the median rate, so that a minority of wrong clocks has no influence. `estimates` must not be empty. */
@@ -72,21 +72,21 @@ export const medianEstimate = (estimates: readonly ClockEstimate[], at: RawTime)
   rate: ppm(median(estimates.map(({ rate }) => rate))),
 });
 
-/** What holdover predicts: the remote node's target clock, `remote`, shows the time of the `group`. */
+/** The holdover prediction: the remote node's target clock, `remote`, shows the time of the `group`. */
 export interface Prediction {
   readonly remote: Told;
   readonly group: ClockEstimate;
   readonly evidence: Evidence;
-  /** The measurement counts as at most so many exchanges, because the remote clock itself is still settling. */
+  /** The measurement counts as at most this many exchanges, because the remote clock itself is still settling. */
   readonly maxWeight?: number;
 }
 
-/** The squared Mahalanobis distance beyond which a measurement contradicts the prediction: by chance, about one in three thousand does. */
-const implausible = 16;
-/** A contradicted prediction is trusted less, by this factor of its variance at a time. After so many steps it is dropped. */
-const [distrust, maxDistrustSteps] = [4, 12];
+/** The squared Mahalanobis distance beyond which a measurement contradicts the prediction. About 1 in 3000 exceeds it by chance. */
+const maxDistanceSquared = 16;
+/** The variance of a contradicted prediction is multiplied by this factor until it fits. After the maximum number of steps it is dropped. */
+const [inflationFactor, maxInflations] = [4, 12];
 
-/** Moves `line`, the measured line of a remote raw clock, towards what holdover predicts. */
+/** Moves `line`, the measured line of a remote raw clock, towards the holdover prediction. */
 export function withHoldover(
   { scatter }: AboutDiscipline,
   line: Line,
@@ -95,7 +95,7 @@ export function withHoldover(
 ): Line {
   const used = exchanges.slice(-line.exchanges);
   const span = elapsed((used[0] as Exchange).at, line.at);
-  // The exchanges of one burst all suffer from the same stall, and nodes are busiest just after an election. So a burst counts as one exchange.
+  // One stall delays all exchanges of a burst, and nodes are busiest just after an election. So a burst counts as one exchange.
   const independent = Math.min(used.length, maxWeight, 1 + Math.max(0, span) / evidence.spacing);
   const jitter = jitterOf(used, line.rate, independent);
   const measured = lineCovariance(scatter(independent) * jitter, span / 1e6, 0);
@@ -104,22 +104,22 @@ export function withHoldover(
     lineCovariance(scatter(evidence.exchanges) * jitter, (evidence.exchanges * evidence.spacing) / 1e6, age),
     wanderCovariance(age),
   );
-  const seen = remoteEstimate(remote, line);
-  const surprise: Pair = [seen.ahead - aheadAt(group, line.at), seen.rate - group.rate];
+  const observed = remoteEstimate(remote, line);
+  const innovation: Pair = [observed.ahead - aheadAt(group, line.at), observed.rate - group.rate];
   // Both clocks followed the old leader, each with an error of its own.
-  for (let steps = 0, predicted = scaled(oneClock, 2); steps <= maxDistrustSteps; steps += 1, predicted = scaled(predicted, distrust)) {
-    const weighted = solve(sum(predicted, measured), surprise);
-    if (surprise[0] * weighted[0] + surprise[1] * weighted[1] > implausible) continue;
-    const [timeNoise, rateNoise] = times(measured, weighted);
-    // The rate stays between the measured and the predicted one. A clock that has jumped would otherwise be taken for one that races.
-    const rateChange = median([0, rateNoise, surprise[1]]);
+  for (let steps = 0, predicted = scale(oneClock, 2); steps <= maxInflations; steps += 1, predicted = scale(predicted, inflationFactor)) {
+    const weighted = solve(sum(predicted, measured), innovation);
+    if (innovation[0] * weighted[0] + innovation[1] * weighted[1] > maxDistanceSquared) continue;
+    const [timeNoise, rateNoise] = multiply(measured, weighted);
+    // Clamp the rate between the measured and the predicted one. Otherwise a clock jump would be mistaken for a large drift.
+    const rateChange = median([0, rateNoise, innovation[1]]);
     return { ...line, ahead: line.ahead - timeNoise, rate: ppm(line.rate - rateChange) };
   }
   return line;
 }
 
 /**
- * How much longer a typical message takes than the fastest one, in microseconds. A few exchanges may all be slow, so a share of their
+ * The delay of a typical message above that of the fastest one, in microseconds. If there are few exchanges, all may be slow, so a fraction of their
  * delay is added.
  */
 function jitterOf(exchanges: readonly Exchange[], rate: Ppm, independent: number): number {
@@ -139,23 +139,23 @@ interface Covariance {
   readonly rate: number;
 }
 
-/** Exchanges that span less than this many seconds say nothing about a rate. */
+/** Exchanges that span less than this many seconds give no information about the rate. */
 const minSpan = 0.001;
 
-/** The covariance of a line, `age` seconds after the last of its exchanges. They span `span` seconds, and its middle is wrong by about `error`. */
+/** The covariance of a fit, `age` seconds after its last exchange. The exchanges span `span` seconds, and `error` is the error at their midpoint. */
 function lineCovariance(error: number, span: number, age: number): Covariance {
   const rate = (12 * square(error)) / square(Math.max(span, minSpan));
   const lever = span / 2 + age;
   return { time: square(error) + rate * square(lever), both: rate * lever, rate };
 }
 
-/** What a rate that follows a random walk adds in `age` seconds. */
-const wanderCovariance = (age: number): Covariance => scaled({ time: (square(age) * age) / 3, both: square(age) / 2, rate: age }, square(wander));
+/** The covariance that a random walk of the rate adds in `age` seconds. */
+const wanderCovariance = (age: number): Covariance => scale({ time: (square(age) * age) / 3, both: square(age) / 2, rate: age }, square(wander));
 
 const sum = (a: Covariance, b: Covariance): Covariance => ({ time: a.time + b.time, both: a.both + b.both, rate: a.rate + b.rate });
-const scaled = ({ time, both, rate }: Covariance, by: number): Covariance => ({ time: time * by, both: both * by, rate: rate * by });
-const times = ({ time, both, rate }: Covariance, [x, y]: Pair): Pair => [time * x + both * y, both * x + rate * y];
+const scale = ({ time, both, rate }: Covariance, by: number): Covariance => ({ time: time * by, both: both * by, rate: rate * by });
+const multiply = ({ time, both, rate }: Covariance, [x, y]: Pair): Pair => [time * x + both * y, both * x + rate * y];
 
 function solve({ time, both, rate }: Covariance, pair: Pair): Pair {
-  return times(scaled({ time: rate, both: -both, rate: time }, 1 / (time * rate - square(both))), pair);
+  return multiply(scale({ time: rate, both: -both, rate: time }, 1 / (time * rate - square(both))), pair);
 }

@@ -1,4 +1,4 @@
-/** The clock rules, one a line. Whatever else knows their names, messages and timers has them from here. */
+/** The registry of clock algorithms. All other code takes their names, message kinds and timers from here. */
 import type { KindOf } from '../model/descriptor.ts';
 import { berkeley } from './berkeley/about.ts';
 import { cristian } from './cristian/about.ts';

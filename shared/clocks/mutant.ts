@@ -1,20 +1,20 @@
 /**
- * A planted bug: a clock rule that is told, remembers or does one thing wrongly, as somebody has written it. Whole clusters run it, and a
- * checker must name it: one that never failed has proven nothing.
+ * Mutants of clock algorithms: each has one realistic bug in its input, state or effects. Mutation testing runs whole clusters with a mutant, and a
+ * checker must detect it. This shows that the checker can fail.
  */
 import type { Effect, Input, Protocol, Reading, Step, Vocabulary } from '../protocol.ts';
 
 export interface Mutant<P extends Vocabulary> {
   readonly name: string;
-  /** What it does wrong. */
+  /** A description of the bug. */
   readonly says: string;
-  /** The rule that must find a bug. */
+  /** The invariant that must detect the bug. */
   readonly rule: string;
-  readonly plant: (rule: Protocol<P>) => Protocol<P>;
+  readonly plant: (protocol: Protocol<P>) => Protocol<P>;
 }
 
-/** What is changed before a step, in its state and its input, and afterwards in its effects and in what is remembered. */
-interface Spoil<P extends Vocabulary> {
+/** Hooks around a step: `state` and `input` run before it, `effects` and `after` (on the new state) run after it. */
+interface MutationHooks<P extends Vocabulary> {
   readonly state?: (state: P['state'], input: Input<P>, now: Reading) => P['state'];
   readonly input?: (input: Input<P>, state: P['state'], now: Reading) => Input<P>;
   readonly effects?: (step: Step<P>, now: Reading) => readonly Effect<P>[];
@@ -22,22 +22,27 @@ interface Spoil<P extends Vocabulary> {
 }
 
 export const spoilt =
-  <P extends Vocabulary>({ state: before = (s) => s, input: heard = (i) => i, effects: done = (s) => s.effects, after = (s) => s }: Spoil<P>) =>
-  (rule: Protocol<P>): Protocol<P> => ({
+  <P extends Vocabulary>({
+    state: mutateState = (s) => s,
+    input: mutateInput = (i) => i,
+    effects: mutateEffects = (s) => s.effects,
+    after = (s) => s,
+  }: MutationHooks<P>) =>
+  (protocol: Protocol<P>): Protocol<P> => ({
     start(member, now, stored) {
-      const step = rule.start(member, now, stored);
-      return { state: step.state, effects: done(step, now) };
+      const step = protocol.start(member, now, stored);
+      return { state: step.state, effects: mutateEffects(step, now) };
     },
     step(state, input, now) {
-      const changed = before(state, input, now);
-      const step = rule.step(changed, heard(input, changed, now), now);
-      return { state: after(step.state), effects: done(step, now) };
+      const changed = mutateState(state, input, now);
+      const step = protocol.step(changed, mutateInput(input, changed, now), now);
+      return { state: after(step.state), effects: mutateEffects(step, now) };
     },
   });
 
 export const sent = <P extends Vocabulary>(effects: readonly Effect<P>[], change: (message: P['message']) => P['message']): readonly Effect<P>[] =>
   effects.map((e) => (e.kind === 'send' ? { ...e, message: change(e.message) } : e));
 
-/** The correction is told, and never made. */
+/** Drops the clock adjustments, but keeps the events that report them. */
 export const withoutCorrections = <P extends Vocabulary>({ effects }: Step<P>): readonly Effect<P>[] =>
   effects.filter((e) => e.kind !== 'adjust-clock');

@@ -1,4 +1,4 @@
-/** What a clock rule is: the steps of its paper, by the inputs that it has a use for. All others change nothing. */
+/** Builds a protocol from the handlers of a clock algorithm. Inputs without a handler change nothing. */
 import { type Member, type NodeId, type Protocol, type Reading, type Step, type Term, unchanged, type Vocabulary } from '../protocol.ts';
 import type { Duration, RawTime } from '../time.ts';
 import { type SyncState, silence } from './sync-state.ts';
@@ -10,26 +10,32 @@ export interface Leader {
 
 export interface Paper<P extends Vocabulary> {
   initial(member: Member): P['state'];
-  /** The election has named a leader, this node perhaps. */
+  /** Called when the election has chosen a leader, which may be this node. */
   led(state: P['state'], leader: Leader, now: Reading): Step<P>;
-  /** This node leads no more, and knows no other leader yet. */
+  /** Called when this node has stepped down and knows no other leader yet. */
   deposed?(state: P['state']): Step<P>;
-  /** `departed` is what the sender's raw clock showed when the message left it. */
+  /** `departed` is the sender's raw clock when the message left. */
   receive(state: P['state'], from: NodeId, message: P['message'], departed: RawTime, now: Reading): Step<P>;
   readonly timers: Readonly<Record<P['timer'], (state: P['state'], now: Reading) => Step<P>>>;
 }
 
-export const clockRule = <P extends Vocabulary>({ initial, led, deposed = unchanged, receive, timers }: Paper<P>): Protocol<P> => ({
+export const clockRule = <P extends Vocabulary>({
+  initial,
+  led: onLeader,
+  deposed: onDeposed = unchanged,
+  receive,
+  timers,
+}: Paper<P>): Protocol<P> => ({
   start: (member) => unchanged(initial(member)),
   step(state, input, now) {
     if (input.kind === 'message') return receive(state, input.from, input.message, input.departed, now);
     if (input.kind === 'timer') return timers[input.timer](state, now);
-    if (input.kind === 'leader') return led(state, input, now);
-    return input.kind === 'deposed' ? deposed(state) : unchanged(state);
+    if (input.kind === 'leader') return onLeader(state, input, now);
+    return input.kind === 'deposed' ? onDeposed(state) : unchanged(state);
   },
 });
 
-/** No correction has come until `timer` fired: the clock runs free, and after `voidAfter` claims nothing any more. */
+/** Handles `timer`, which fires if no correction arrives. The clock becomes free-running, and loses its error bound after `voidAfter`. */
 export function uncorrected<S extends { readonly sync: SyncState }, T extends string>(state: S, timer: T, voidAfter: Duration) {
   const { sync, effects } = silence(state.sync, timer, voidAfter);
   return { state: { ...state, sync }, effects };

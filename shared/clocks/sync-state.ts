@@ -1,9 +1,8 @@
 /**
- * What a node may say of its clock: its status, and a claim about how far the leader's clock is from its own.
+ * A node's synchronisation state: its status, its estimated offset from the leader's clock, and the error bound of that estimate.
  *
- * The claim is about the *disciplined* clocks, as one would read them, so unfinished slews of both sides are part of
- * it; leaving them out is a common bug. A claim ages: both clocks drift, and the leader may be slewing itself, so the
- * bound grows until the next sample. Where nothing can be claimed there is no claim, rather than a false one.
+ * The bound applies to the disciplined clocks, which programs read, so it includes the unfinished slews of both sides. Omitting them is a common bug.
+ * The bound grows until the next sample, because both clocks drift and the leader may slew. A node that cannot guarantee a bound reports none.
  */
 import { compareTerms, type NodeId, type Reading, type Term } from '../protocol.ts';
 import {
@@ -27,32 +26,29 @@ import { type DriftSample, estimateDrift, isWithin, kept } from './estimation/dr
 
 export type Status = 'unknown' | 'synchronized' | 'free-running' | 'disrupted';
 
-/** Made when a sample is accepted, and true from then on. */
+/** Computed when a sample is accepted, and valid from then on. */
 export interface ErrorBound {
-  /**
-   * The leader's own correction that was not yet slewed in. Its target clock and ours agree, since every accepted
-   * sample corrects ours to it.
-   */
+  /** The correction that the leader has not yet slewed. The two target clocks agree, because every accepted sample corrects ours to the leader's. */
   readonly leaderPending: Duration;
-  /** How far the sample may be from the truth, at `asOf` on our raw clock. */
+  /** The maximum error of the sample, at `asOf` on our raw clock. */
   readonly error: Duration;
   readonly asOf: RawTime;
-  /** How fast the bound grows: twice rho, and the leader's fastest slew of itself. */
+  /** The growth rate of the bound: twice rho, plus the leader's maximum slew rate. */
   readonly growth: Ppm;
-  /** What is claimed beside it if crystals are steady, from the same instant on. */
+  /** A narrower bound from the same instant, which assumes steady oscillators. */
   readonly steady?: SteadyBound | undefined;
 }
 
 export type SteadyBound = Pick<ErrorBound, 'error' | 'growth'>;
 
-/** How far the target clock may have been from the leader's once it was corrected by it, at `asOf` on our raw clock. */
+/** The last correction: it left our target clock within `error` of the leader's, at `asOf` on our raw clock. */
 export interface Corrected {
   readonly error: Duration;
   readonly asOf: RawTime;
   readonly in: Round | undefined;
 }
 
-/** A round of corrections: the term of the leader, and its number in that; nought where the leader counts none. */
+/** Identifies a round of corrections. `round` is 0 if the algorithm has no rounds. */
 export interface Round {
   readonly term: Term;
   readonly round: number;
@@ -60,24 +56,24 @@ export interface Round {
 
 export interface SyncState {
   readonly status: Status;
-  /** Why the status is what it is, for people. */
+  /** A human-readable reason for the status. */
   readonly why: string;
   readonly leader: NodeId | undefined;
-  /** The newest term heard of; commands of an older one are refused. */
+  /** The newest known term. Messages from older terms are ignored. */
   readonly term: Term | undefined;
   readonly leading: boolean;
   readonly errorBound: ErrorBound | undefined;
-  /** Corrections since this process started, for the step policy. */
+  /** The number of corrections since this node started. It decides whether a step is allowed. */
   readonly updates: number;
-  /** What the last correction was worth; unlike the claim it outlives the leader whose clock it was read from. */
+  /** The last correction. Unlike the error bound, it survives a change of leader. */
   readonly corrected: Corrected | undefined;
-  /** What the drift of our raw clock against this leader is estimated from. */
+  /** The samples for estimating the drift of our raw clock against this leader. */
   readonly samples: readonly DriftSample[];
 }
 
 export const unheard: SyncState = {
   status: 'unknown',
-  why: 'no leader was heard of yet',
+  why: 'no leader is known yet',
   leader: undefined,
   term: undefined,
   leading: false,
@@ -87,17 +83,17 @@ export const unheard: SyncState = {
   samples: [],
 };
 
-/** A new leader, or a new term of the same one: what was claimed of the old one is withdrawn until the first sample. */
+/** Switches to a new leader, or a new term of the same one. There is no error bound until the first sample. */
 export function ledBy(s: SyncState, leader: NodeId, term: Term, self: NodeId): SyncState {
   const leading = leader === self;
   const status = s.status === 'synchronized' && !leading ? 'free-running' : s.status;
   return { ...s, leader, term, leading, status, why: 'a new leader was named, or the same one started anew', errorBound: undefined, samples: [] };
 }
 
-/** How long to wait after hearing of a leader: a cluster that starts needs a moment to meet, one that changes its leader does not. */
+/** The wait after learning of a leader. Nodes need time to connect when a cluster starts, but not after a change of leader. */
 export const settling = (s: SyncState, settle: Duration): Duration => (s.updates > 0 ? none : settle);
 
-/** Led until now, and nobody is known to lead instead: the clock serves nobody, and follows nobody. */
+/** The state after this node has stepped down and knows no other leader. Its clock neither serves nor follows another. */
 export const unled = (s: SyncState): SyncState => ({
   ...s,
   status: s.status === 'synchronized' ? 'free-running' : s.status,
@@ -108,34 +104,34 @@ export const unled = (s: SyncState): SyncState => ({
   samples: [],
 });
 
-/** Whether a command of `term` must be refused: the highest term seen is a later one. */
+/** Whether `term` is older than the newest known term, so that its messages must be ignored. */
 export const isStale = (s: SyncState, term: Term): boolean => s.term !== undefined && compareTerms(term, s.term) < 0;
 export const isNewer = (s: SyncState, term: Term): boolean => s.term === undefined || compareTerms(term, s.term) > 0;
 
-/** Why `sample` and the last one cannot both be true, if so: both say what the leader's clock shows now, each as sure as it still is. */
+/** Returns a reason if `sample` contradicts the previous sample. Both estimate the leader's clock, so they must agree within their current errors. */
 export function contradiction(s: SyncState, sample: DriftSample, now: Pick<Reading, 'raw'>): string | undefined {
   const last = s.samples.at(-1);
   if (last === undefined) return undefined;
-  const moved = minus(minus(sample.correction, sample.pending), minus(last.correction, last.pending));
-  const possible = sum(stillSure(last, now.raw), stillSure(sample, now.raw), rounding);
-  if (magnitude(moved) <= possible) return undefined;
-  return `a clock jumped, stands still or races: ${format(moved)} against the leader, where ${formatBound(possible)} is possible`;
+  const change = minus(minus(sample.correction, sample.pending), minus(last.correction, last.pending));
+  const limit = sum(sampleErrorAt(last, now.raw), sampleErrorAt(sample, now.raw), rounding);
+  if (magnitude(change) <= limit) return undefined;
+  return `a clock jumped, froze or drifts too fast: the offset to the leader changed by ${format(change)}, but only ${formatBound(limit)} is possible`;
 }
 
-/** How far what `sample` says of the leader's clock may be from the truth at `raw`. */
-const stillSure = (sample: DriftSample, raw: RawTime): Duration => sum(sample.error, atMost(elapsed(sample.at, raw), sample.growth));
+/** The maximum error of `sample` at raw time `raw`. */
+const sampleErrorAt = (sample: DriftSample, raw: RawTime): Duration => sum(sample.error, atMost(elapsed(sample.at, raw), sample.growth));
 
 /**
- * A sample was accepted, and the clock corrected by it. Nothing is claimed where the samples prove that the two clocks
- * drift apart faster than the bound allows for: no bound rather than a false one.
+ * Records an accepted sample and its correction. If the samples prove that the clocks drift apart faster than the bound assumes, the status becomes
+ * `disrupted` and there is no bound.
  */
 export function sampled(s: SyncState, errorBound: ErrorBound, sample: DriftSample, round = 0): SyncState {
   const samples = kept(s.samples, sample);
   const corrected = correctedBy({ ...s, samples }, errorBound, round);
-  const possible = ppm(Math.max(...samples.map((each) => each.apart)));
-  const drift = isWithin(samples, possible) ? undefined : estimateDrift(samples);
-  if (drift !== undefined && Math.abs(drift.rate) - Math.max(drift.uncertainty, drift.worst) > possible) {
-    const why = `drift ${drift.rate.toFixed(0)} ppm measured against the leader, more than the ${possible} ppm that two sound clocks can have`;
+  const limit = ppm(Math.max(...samples.map((each) => each.apart)));
+  const drift = isWithin(samples, limit) ? undefined : estimateDrift(samples);
+  if (drift !== undefined && Math.abs(drift.rate) - Math.max(drift.uncertainty, drift.worst) > limit) {
+    const why = `the measured drift against the leader is ${drift.rate.toFixed(0)} ppm, but two correct clocks differ by at most ${limit} ppm`;
     return { ...corrected, status: 'disrupted', why, errorBound: undefined };
   }
   return { ...corrected, status: 'synchronized', why: 'a sample was accepted', errorBound };
@@ -151,27 +147,27 @@ export const correctedBy = (s: SyncState, { error, asOf }: Omit<Corrected, 'in'>
 export const reference = (s: SyncState): SyncState => ({
   ...s,
   status: 'synchronized',
-  why: 'it leads, and is the reference',
+  why: 'this node is the leader, so its clock is the reference',
   errorBound: undefined,
 });
 
-/** No sample for a while: the claim stands and its bound goes on growing. After a long while nothing is claimed any more. */
+/** Degrades the status after a time without samples: first to `free-running`, with a bound that keeps growing, then to `unknown`, without a bound. */
 export function silent(s: SyncState): SyncState {
   if (s.leading) return s;
   if (s.status === 'synchronized') return { ...s, status: 'free-running', why: 'no sample was accepted for three intervals' };
   return s.status === 'free-running' ? { ...s, status: 'unknown', why: 'no sample was accepted for too long', errorBound: undefined } : s;
 }
 
-/** What falling silent does: the change of status, and while anything is claimed still, the timer that ends that. */
+/** Degrades the status and returns the effects. A free-running clock sets the timer again, so that its bound expires after `voidAfter`. */
 export function silence<T extends string>(before: SyncState, timer: T, voidAfter: Duration) {
   const sync = silent(before);
-  const again = sync.status === 'free-running' ? [{ kind: 'set-timer', timer, after: voidAfter } as const] : [];
-  return { sync, effects: [...statusChange(before, sync), ...again] };
+  const expiryTimer = sync.status === 'free-running' ? [{ kind: 'set-timer', timer, after: voidAfter } as const] : [];
+  return { sync, effects: [...statusChange(before, sync), ...expiryTimer] };
 }
 
 /**
- * The raw clock or an assumption about it turned out to be faulty: nothing is claimed, and the old samples are dropped.
- * The one that showed it is kept, for the next to confirm: only two samples that agree make a claim again.
+ * Withdraws the error bound and drops the old samples, because a raw clock is faulty or an assumption is broken. The `sample` that revealed this is
+ * retained: a new bound needs two samples that agree.
  */
 export const disrupted = (s: SyncState, why: string, sample?: DriftSample): SyncState => ({
   ...s,
@@ -181,42 +177,42 @@ export const disrupted = (s: SyncState, why: string, sample?: DriftSample): Sync
   samples: sample === undefined ? [] : [sample],
 });
 
-/** Told whenever the status changes. */
+/** The event for a change of status. */
 export interface StatusChanged {
   readonly kind: 'clock.status';
   readonly status: Status;
   readonly why: string;
 }
 
-/** The change of status, as an effect; none where it stayed the same. */
+/** The effect that emits the change of status, or no effect if the status is unchanged. */
 export const statusChange = (before: SyncState, after: SyncState): readonly { readonly kind: 'emit'; readonly event: StatusChanged }[] =>
   before.status === after.status ? [] : [{ kind: 'emit', event: { kind: 'clock.status', status: after.status, why: after.why } }];
 
-/** Where the disciplined clock is going. Samples compare target clocks: one that is being slewed runs far outside rho. */
+/** The target clock: the disciplined clock plus its pending correction. Samples compare target clocks, because a slew is far faster than rho. */
 export const targetOf = (now: Pick<Reading, 'clock' | 'pending'>): ClockTime => later(now.clock, now.pending);
 
 /** The rate at which two clocks, each within rho of true time, can drift apart. */
 export const apart = (rho: Ppm): Ppm => ppm(2 * rho);
 
-/** How far off the claim may be for rounding alone: each clock reading and each slew is rounded to a microsecond. */
+/** Allowance for rounding: each clock reading and each slew is rounded to a microsecond. */
 const rounding = 2 as Duration;
 
-/** The leader's clock minus ours, as we estimate it; `undefined` where nothing is claimed. */
+/** Our estimate of the leader's clock minus ours, or `undefined` if there is no error bound. */
 export function offsetOf(s: SyncState, now: Pick<Reading, 'pending'>): Duration | undefined {
   if (s.leading) return s.status === 'synchronized' ? none : undefined;
   return s.errorBound && minus(now.pending, s.errorBound.leaderPending);
 }
 
-/** How far `offsetOf` may be from the truth. */
+/** The maximum error of `offsetOf`. */
 export function boundOf(s: SyncState, now: Pick<Reading, 'raw'>): Duration | undefined {
   if (s.leading) return s.status === 'synchronized' ? none : undefined;
-  return s.errorBound && grown(s.errorBound, s.errorBound.asOf, now.raw);
+  return s.errorBound && boundAt(s.errorBound, s.errorBound.asOf, now.raw);
 }
 
-/** The same, if crystals are steady: only of a leader that is heard, and never more than is sure anyway. */
+/** Like `boundOf`, but assuming steady oscillators. Only a synchronised follower has this bound, and it never exceeds the guaranteed one. */
 export function steadyBoundOf({ leading, status, errorBound }: SyncState, { raw }: Pick<Reading, 'raw'>): Duration | undefined {
   if (leading || status !== 'synchronized' || errorBound?.steady === undefined) return undefined;
-  return shortest(grown(errorBound.steady, errorBound.asOf, raw), grown(errorBound, errorBound.asOf, raw));
+  return shortest(boundAt(errorBound.steady, errorBound.asOf, raw), boundAt(errorBound, errorBound.asOf, raw));
 }
 
-const grown = ({ error, growth }: SteadyBound, asOf: RawTime, now: RawTime): Duration => sum(error, atMost(elapsed(asOf, now), growth), rounding);
+const boundAt = ({ error, growth }: SteadyBound, asOf: RawTime, now: RawTime): Duration => sum(error, atMost(elapsed(asOf, now), growth), rounding);

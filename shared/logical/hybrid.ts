@@ -1,9 +1,9 @@
 /**
  * Hybrid logical clocks (Kulkarni, Demirbas, Madappa, Avva and Leone 2014, "Logical Physical Clocks", figure 5).
  *
- * `l` is the largest physical time that an event has heard of, its own among them, and `c` counts the events that share it.
- * Like a Lamport time, the pair is smaller for what could have caused something. Unlike one, it also tells about when: `l` is
- * never behind the event's own clock, and ahead of it by at most the largest difference between two clocks of the system.
+ * `l` is the largest physical time in an event's causal past, including its own, and `c` orders the events with the same `l`. As with Lamport time,
+ * if one event happened before another, its timestamp is smaller. In addition, `l` stays close to physical time: it is never behind the node's own
+ * clock, and is ahead by at most the largest difference between two clocks.
  */
 import { type ClockTime, elapsed, seconds } from '../time.ts';
 
@@ -13,19 +13,18 @@ export interface HybridTime {
 }
 
 /**
- * A time further ahead than this is none that a clock of this lab shows: they start at most two hours apart. A process that took
- * it over would stay there until its own clock arrived, and so would everyone it talks to; so nobody does. The
- * receipt then counts as an event of the receiver alone.
+ * A received timestamp that is further ahead than this is ignored, and the receipt counts as a local event. Clocks in Lockstep start at most two
+ * hours apart, so it cannot be valid. Adopting it would hold `l` at that value until the physical clock caught up, and would spread to all peers.
  */
 export const furthest = seconds(24 * 3_600);
 
-/** The stamp of what comes before every event of a process that starts when its clock shows `physical`. */
+/** The timestamp before the first event of a node that starts at physical time `physical`. */
 export const origin = (physical: ClockTime): HybridTime => ({ l: physical, c: 0 });
 
-/** The stamp of the next event of a process whose last one was `own`, when its clock shows `physical`. */
+/** The timestamp of a local or send event. `own` is the node's previous timestamp. */
 export const tick = (own: HybridTime, physical: ClockTime): HybridTime => (physical > own.l ? { l: physical, c: 0 } : { l: own.l, c: own.c + 1 });
 
-/** The stamp of receiving, when the clock shows `physical`, a message that was stamped `received`. */
+/** The timestamp of a receive event, for a message with the timestamp `received`. */
 export function receive(own: HybridTime, received: HybridTime, physical: ClockTime): HybridTime {
   if (elapsed(physical, received.l) > furthest) return tick(own, physical);
   const l = Math.max(own.l, received.l, physical) as ClockTime;
@@ -34,5 +33,5 @@ export function receive(own: HybridTime, received: HybridTime, physical: ClockTi
   return { l, c: l === received.l ? received.c + 1 : 0 };
 }
 
-/** Negative where `a` is the earlier one. */
+/** Negative if `a` is earlier than `b`. */
 export const compare = (a: HybridTime, b: HybridTime): number => a.l - b.l || a.c - b.c;

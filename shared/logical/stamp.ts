@@ -1,4 +1,4 @@
-/** Where an event stands in logical time, on all three clocks. */
+/** The timestamps of an event on all three logical clocks. */
 import type { ClockTime } from '../time.ts';
 import * as hybrid from './hybrid.ts';
 import type { LamportTime } from './lamport.ts';
@@ -10,5 +10,5 @@ export interface Stamp {
   readonly hybrid: hybrid.HybridTime;
 }
 
-/** Where a process stands before its first event, when its clock shows `clock`. */
+/** The timestamps before a node's first event, when its clock reads `clock`. */
 export const unstamped = (clock: ClockTime): Stamp => ({ lamport: 0, vector: {}, hybrid: hybrid.origin(clock) });

@@ -1,5 +1,5 @@
 /**
- * Vector clocks (Fidge 1988, Mattern 1989): one event could have caused another exactly if its vector is the smaller.
+ * Vector clocks (Fidge 1988, Mattern 1989): one event happened before another if and only if its vector is smaller.
  *
  * Entries are keyed by node id; a missing entry is zero.
  */
@@ -7,10 +7,10 @@ import type { NodeId } from '../protocol.ts';
 
 export type VectorTime = Readonly<Record<NodeId, number>>;
 
-/** The stamp of the next event of `self`. */
+/** The timestamp of a local or send event of `self`. */
 export const tick = (own: VectorTime, self: NodeId): VectorTime => ({ ...own, [self]: (own[self] ?? 0) + 1 });
 
-/** The stamp of `self` receiving a message that was stamped `received`. */
+/** The timestamp of a receive event of `self`, for a message with the timestamp `received`. */
 export function receive(own: VectorTime, received: VectorTime, self: NodeId): VectorTime {
   const merged: Record<NodeId, number> = { ...own };
   for (const key in received) {
@@ -22,7 +22,7 @@ export function receive(own: VectorTime, received: VectorTime, self: NodeId): Ve
   return merged;
 }
 
-/** Whether the event stamped `a` happened before the one stamped `b`. */
+/** Whether the event with timestamp `a` happened before the event with timestamp `b`. */
 export function before(a: VectorTime, b: VectorTime): boolean {
   const ids = new Set([...Object.keys(a), ...Object.keys(b)].map(Number)) as Set<NodeId>;
   let less = false;

@@ -1,32 +1,32 @@
 /**
- * What a discipline is: a way to lay a line through what exchanges say of another clock, along which ours is then run.
+ * A discipline fits a line to the exchanges with another clock. Our clock then follows that line in time and rate.
  *
- * How right the line is decides how good our clock is, and nothing else: what is claimed of it rests on `track.ts`.
+ * The fit affects only the accuracy of our clock. The error bound does not depend on it: see `shared/clocks/estimation/track.ts`.
  */
 import type { Ppm, RawTime } from '../../time.ts';
 import type { Exchange } from '../estimation/exchange.ts';
 
-/** At `at` on our raw clock the other one was `ahead` of it, in microseconds, and gains on it by `rate`. */
+/** A fitted line. At `at` on our raw clock, the other raw clock was `ahead` of ours, in microseconds, and it gains on ours at `rate`. */
 export interface Line {
   readonly at: RawTime;
   readonly ahead: number;
   readonly rate: Ppm;
-  /** How far the exchanges leave room to both sides of the line, or scatter around it, in microseconds. */
+  /** The free space on each side of the line, or the scatter of the exchanges around it, in microseconds. */
   readonly margin: number;
-  /** How many of the newest exchanges it was laid through: older ones belong to another line. */
+  /** The number of most recent exchanges that the fit used. Older ones follow a different line. */
   readonly exchanges: number;
 }
 
-/** At least one exchange, the newest last. `expected` is the rate that the other clock was known to have before. */
+/** Fits a line to the exchanges, which are ordered oldest first. `expected` is the previous estimate of the other clock's rate. */
 export type Fit = (exchanges: readonly [Exchange, ...Exchange[]], expected: Ppm) => Line;
 
 export interface AboutDiscipline {
   readonly name: string;
-  /** As a heading. */
+  /** The name to show in headings. */
   readonly title: string;
-  /** Authors, year and place. */
+  /** Authors, year and publication. */
   readonly source: string;
   readonly fit: Fit;
-  /** The typical error in the middle of a line through so many exchanges, as a share of the mean delay beyond the minimum. */
+  /** The typical error at the midpoint of a fit to this many exchanges, as a fraction of the mean delay above the minimum. */
   readonly scatter: (exchanges: number) => number;
 }

@@ -1,4 +1,4 @@
-/** The lower edge of a cloud of points, seen along any slope, and where a concave function is highest. */
+/** Geometry for line fitting: the lower edge of a set of points along a slope, and the maximum of a concave function. */
 
 export interface Point {
   /** In seconds. */
@@ -6,47 +6,47 @@ export interface Point {
   readonly value: number;
 }
 
-/** The least of `value + slope * age`. */
+/** The minimum of `value + slope * age`. */
 export function edge(points: readonly Point[], slope: number): number {
-  let least = Number.POSITIVE_INFINITY;
-  for (const { age, value } of points) least = Math.min(least, value + slope * age);
-  return least;
+  let min = Number.POSITIVE_INFINITY;
+  for (const { age, value } of points) min = Math.min(min, value + slope * age);
+  return min;
 }
 
-/** Those of the points, in the order of their ages, that can be the least along any slope: the lower half of their convex hull (Andrew 1979). */
+/** The lower convex hull (Andrew 1979): the only points that can be the minimum along some slope. `points` must be ordered by age. */
 export function hull(points: readonly Point[]): readonly Point[] {
-  const kept: Point[] = [];
+  const vertices: Point[] = [];
   for (const next of points) {
-    const last = kept.at(-1);
+    const last = vertices.at(-1);
     if (last?.age === next.age && last.value <= next.value) continue;
-    if (last?.age === next.age) kept.pop();
-    while (kept.length > 1 && !turnsUp(kept.at(-2) as Point, kept.at(-1) as Point, next)) kept.pop();
-    kept.push(next);
+    if (last?.age === next.age) vertices.pop();
+    while (vertices.length > 1 && !isBelowChord(vertices.at(-2) as Point, vertices.at(-1) as Point, next)) vertices.pop();
+    vertices.push(next);
   }
-  return kept;
+  return vertices;
 }
 
-/** Whether `b` lies below the line from `a` to `c`, wherever time runs. */
-const turnsUp = (a: Point, b: Point, c: Point): boolean =>
+/** Whether `b` lies below the line from `a` to `c`. Ages may ascend or descend. */
+const isBelowChord = (a: Point, b: Point, c: Point): boolean =>
   ((b.age - a.age) * (c.value - a.value) - (b.value - a.value) * (c.age - a.age)) * Math.sign(c.age - a.age) > 0;
 
-const golden = (Math.sqrt(5) - 1) / 2;
-/** Enough for a hundredth of a part per million in a thousand to each side. */
+const goldenRatio = (Math.sqrt(5) - 1) / 2;
+/** Enough steps for a precision of 0.01 ppm in a range of ±1000 ppm. */
 const steps = 26;
 
-/** Where `f` is highest between `-reach` and `reach`, by golden section. */
-export function peak(f: (x: number) => number, reach: number): number {
-  let [low, high] = [-reach, reach];
-  let [left, right] = [high - golden * (high - low), low + golden * (high - low)];
+/** Finds the `x` in [-limit, limit] that maximises `f`, by golden-section search. */
+export function peak(f: (x: number) => number, limit: number): number {
+  let [low, high] = [-limit, limit];
+  let [left, right] = [high - goldenRatio * (high - low), low + goldenRatio * (high - low)];
   let [atLeft, atRight] = [f(left), f(right)];
   for (let i = 0; i < steps; i++) {
     if (atLeft < atRight) {
       [low, left, atLeft] = [left, right, atRight];
-      right = low + golden * (high - low);
+      right = low + goldenRatio * (high - low);
       atRight = f(right);
     } else {
       [high, right, atRight] = [right, left, atLeft];
-      left = high - golden * (high - low);
+      left = high - goldenRatio * (high - low);
       atLeft = f(left);
     }
   }

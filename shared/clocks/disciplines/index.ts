@@ -1,4 +1,4 @@
-/** The disciplines, one a line. Whatever else knows their names has them from here. */
+/** The registry of clock disciplines. All other code takes their names from here. */
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, microseconds, type Ppm, type RawTime } from '../../time.ts';
 import type { Exchange } from '../estimation/exchange.ts';
@@ -9,13 +9,13 @@ import { strip } from './strip/about.ts';
 
 export const disciplines = { strip, regression, kalman } as const satisfies Readonly<Record<string, AboutDiscipline>>;
 
-/** `offset`: each reading corrects the time alone, as the papers on clock synchronisation have it, and the rate of the clock stays as it is. */
+/** With `offset`, each reading corrects only the time and not the rate, as in the original papers. */
 export type Discipline = 'offset' | keyof typeof disciplines;
 export const disciplineNames = ['offset', ...(Object.keys(disciplines) as (keyof typeof disciplines)[])] as const satisfies readonly Discipline[];
 
 /**
- * A line was laid through what exchanges say of a node's raw clock: at `at` on our raw clock it was `ahead` of that, and gains on it by `rate`.
- * `heard` are the exchanges since the last line.
+ * Event: a line was fitted to the raw clock of node `of`. At `at` on our raw clock, that clock was `ahead` of ours, and it gains at `rate`. `heard`
+ * lists the exchanges since the previous fit.
  */
 export interface Fitted {
   readonly kind: 'clock.fitted';
@@ -25,12 +25,12 @@ export interface Fitted {
   readonly rate: Ppm;
   readonly margin: Duration;
   readonly exchanges: number;
-  readonly heard: readonly Heard[];
+  readonly heard: readonly RecordedExchange[];
 }
 
-type Heard = Pick<Exchange, 'at' | 'high' | 'low'>;
+type RecordedExchange = Pick<Exchange, 'at' | 'high' | 'low'>;
 
-export const fitted = (of: NodeId, { at, ahead, rate, margin, exchanges }: Line, heard: readonly Exchange[]): Fitted => ({
+export const fitted = (of: NodeId, { at, ahead, rate, margin, exchanges }: Line, newExchanges: readonly Exchange[]): Fitted => ({
   kind: 'clock.fitted',
   of,
   at,
@@ -38,5 +38,5 @@ export const fitted = (of: NodeId, { at, ahead, rate, margin, exchanges }: Line,
   rate,
   margin: microseconds(margin),
   exchanges,
-  heard: heard.map(({ at, high, low }) => ({ at, high, low })),
+  heard: newExchanges.map(({ at, high, low }) => ({ at, high, low })),
 });

@@ -1,22 +1,22 @@
 /**
- * A bug planted into a discipline. No checker can name one: claims rest on `track.ts`, and stay true along any line. It shows in how far the
- * line is from the truth, which `test/unit/shared/disciplines.test.ts` holds against that of the sound discipline.
+ * A mutant of a discipline. No checker can detect one, because the error bounds come from `shared/clocks/estimation/track.ts` and hold for any fit.
+ * Instead, `test/unit/shared/disciplines.test.ts` compares the error of its fit with that of the correct discipline.
  */
 import type { Exchange } from '../estimation/exchange.ts';
 import type { Fit } from './descriptor.ts';
 
 export interface Mutant {
   readonly name: string;
-  /** What it does wrong. */
+  /** A description of the bug. */
   readonly says: string;
   readonly plant: (fit: Fit) => Fit;
 }
 
-/** Lays the line through other exchanges than those that were heard. */
+/** Builds a mutant that alters the exchanges before the fit. */
 export const hearing =
   (change: (exchanges: readonly Exchange[]) => readonly Exchange[]): Mutant['plant'] =>
-  (sound) =>
+  (correctFit) =>
   (exchanges, expected) => {
     const [first = exchanges[0], ...rest] = change(exchanges);
-    return sound([first, ...rest], expected);
+    return correctFit([first, ...rest], expected);
   };

@@ -1,4 +1,4 @@
-/** Reads another node's raw clock along a line through what exchanges with it said. */
+/** Estimates another node's raw clock from a line fitted to the exchanges with it. */
 import type { Ppm, RawTime } from '../../time.ts';
 import type { Line } from '../disciplines/descriptor.ts';
 import { type Discipline, disciplines } from '../disciplines/index.ts';
@@ -7,28 +7,28 @@ import { type Steady, steadily } from './steady-rates.ts';
 import { aged, type Sure } from './sure.ts';
 import type { Track } from './track.ts';
 
-interface Along {
+interface FitEstimate {
   readonly line: Line;
-  /** What the same exchanges come to if crystals are steady. */
+  /** The narrower bounds from the same exchanges, assuming steady oscillators. */
   readonly steady: Steady | undefined;
-  /** What is sure of the other raw clock by now. */
+  /** The guaranteed bounds on the offset of the other raw clock, as of now. */
   readonly sure: Sure;
-  /** How far the other raw clock is ahead of ours by now, in microseconds. */
+  /** The estimated offset of the other raw clock as of now, in microseconds. */
   readonly ahead: number;
 }
 
-/** Fits a line to the track. There is none before the first exchange, or if readings correct only the time. */
+/** Fits a line to the track. Returns `undefined` before the first exchange, and for the `offset` discipline. */
 export function fitLine(discipline: Discipline, { exchanges: [first, ...rest], expected }: Track): Line | undefined {
   return discipline === 'offset' || first === undefined ? undefined : disciplines[discipline].fit([first, ...rest], expected);
 }
 
-/** Reads the other clock along `measured`, a result of `fitLine`. During holdover, the line is first combined with the `prediction`. */
-export function readAlong(discipline: Discipline, measured: Line, track: Track, now: RawTime, rho: Ppm, prediction?: Prediction): Along {
+/** Evaluates `measured`, a result of `fitLine`, at `now`. During holdover, the line is first combined with the `prediction`. */
+export function readAlong(discipline: Discipline, measured: Line, track: Track, now: RawTime, rho: Ppm, prediction?: Prediction): FitEstimate {
   const line = prediction === undefined || discipline === 'offset' ? measured : withHoldover(disciplines[discipline], measured, track, prediction);
-  const sure = aged(track.sure, now, rho);
-  const alongLine = aheadAt(line, now);
-  // No line is believed beyond what is sure, except while the remote clock is settling: then it is that clock which may be wrong, not the line.
+  const bounds = aged(track.sure, now, rho);
+  const fittedOffset = aheadAt(line, now);
+  // Clamp the estimate to the guaranteed bounds, except while the remote clock is settling: then that clock may be wrong, not the line.
   const isSettling = (prediction?.maxWeight ?? Number.POSITIVE_INFINITY) < track.exchanges.length;
-  const ahead = isSettling ? alongLine : Math.min(Math.max(alongLine, sure.low), sure.high);
-  return { line, sure, ahead, steady: steadily(track.exchanges, rho) };
+  const ahead = isSettling ? fittedOffset : Math.min(Math.max(fittedOffset, bounds.low), bounds.high);
+  return { line, sure: bounds, ahead, steady: steadily(track.exchanges, rho) };
 }

@@ -1,106 +1,106 @@
 /**
- * How fast a raw clock drifts against the leader, by weighted regression over the samples of the last minutes, as chrony does
- * it (its regress.c and sourcestats.c): the surer a sample, the more it weighs, and a runs test throws away what lies before
- * a bend of the line.
+ * Estimates the drift of a raw clock against the leader by weighted regression over the last few minutes, as in chrony (regress.c and sourcestats.c).
+ * More precise samples get more weight, and a runs test drops the samples from before a change of rate.
  */
 import { square } from '../../maths.ts';
 import { type Duration, elapsed, type Ppm, ppm, type RawTime } from '../../time.ts';
 import { isStraight, regress, sumOf } from './regression.ts';
 
-/**
- * At `at` on our raw clock the leader's target clock was `correction` ahead of it, give or take `error`, and the leader's
- * disciplined clock had `pending` still to go to its target.
- */
+/** At `at` on our raw clock, the leader's target clock was `correction` ± `error` ahead of it, and the leader still had `pending` to slew. */
 export interface DriftSample {
   readonly at: RawTime;
   readonly correction: Duration;
   readonly pending: Duration;
   readonly error: Duration;
-  /** How fast the leader's disciplined clock and our raw one can move apart from here on. */
+  /** The maximum rate at which the leader's disciplined clock and our raw clock diverge after `at`. */
   readonly growth: Ppm;
-  /** The leader's raw clock minus ours, in which no correction is, and how fast two sound raw clocks can move apart. */
+  /** `free` is the leader's raw (free-running) clock minus ours. `apart` is the maximum relative drift of two correct raw clocks. */
   readonly free: Duration;
   readonly apart: Ppm;
 }
 
 export interface Drift {
-  /** Our raw clock against the leader's clock: positive, ours is fast. */
+  /** The drift of our raw clock against the leader's clock. Positive means that ours is fast. */
   readonly rate: Ppm;
-  /** With 99.9 % confidence, if the residuals are normal, `rate` is not further off than this. */
+  /** The error of `rate` at 99.9 % confidence, assuming normal residuals. */
   readonly uncertainty: Ppm;
   /**
-   * If only every sample lies within its error, `rate` is not further off than this. Samples of a short while may happen to
-   * lie on a steep line; this says how steep a line they can make of clocks that do not drift at all.
+   * The worst-case error of `rate`, assuming only that each sample is within its error bound. Samples over a short time can lie on a steep line by
+   * chance, even if the clocks do not drift.
    */
   readonly worst: Ppm;
   readonly samples: number;
 }
 
-const fewest = 6;
-const most = 64;
+const minSamples = 6;
+const maxSamples = 64;
 
-/** The samples to keep when another one comes. */
-export const kept = (samples: readonly DriftSample[], next: DriftSample): readonly DriftSample[] => [...samples, next].slice(-most);
+/** Appends a sample, and drops the oldest ones beyond the limit. */
+export const kept = (samples: readonly DriftSample[], next: DriftSample): readonly DriftSample[] => [...samples, next].slice(-maxSamples);
 
-/** `undefined` where there are too few samples to tell. */
+/** Returns `undefined` if there are too few samples. */
 export function estimateDrift(samples: readonly DriftSample[]): Drift | undefined {
-  for (let from = 0; samples.length - from >= fewest; from++) {
+  for (let from = 0; samples.length - from >= minSamples; from++) {
     const recent = samples.slice(from);
-    const line = regression(recent);
+    const line = fitDrift(recent);
     if (line !== undefined && isStraight(line.residuals)) return { ...line.drift, samples: recent.length };
   }
   return undefined;
 }
 
 /**
- * Whether a line of less than `most` passes each sample within its error. Then no estimate over any of them is larger by more than it says
- * itself that it may be off (`worst`), and none need be made: a regression for each sample that is left out costs many times as much.
+ * Whether a line with a slope below `maxRate` passes within the error of every sample. If so, no estimate can exceed `maxRate` by more than its own
+ * `worst`, and the caller can skip `estimateDrift`, which may run one regression per sample.
  */
-export function isWithin(samples: readonly DriftSample[], most: Ppm): boolean {
+export function isWithin(samples: readonly DriftSample[], maxRate: Ppm): boolean {
   const [first] = samples;
   const last = samples.at(-1);
   if (first === undefined || last === undefined) return true;
   const slope = (last.free - first.free) / Math.max(1, elapsed(first.at, last.at));
-  const off = ({ at, free }: DriftSample): number => Math.abs(free - first.free - slope * elapsed(first.at, at));
-  return Math.abs(slope) * 1e6 < most && samples.every((sample) => off(sample) <= sample.error);
+  const residualOf = ({ at, free }: DriftSample): number => Math.abs(free - first.free - slope * elapsed(first.at, at));
+  return Math.abs(slope) * 1e6 < maxRate && samples.every((sample) => residualOf(sample) <= sample.error);
 }
 
-interface Line {
+interface DriftFit {
   readonly drift: Omit<Drift, 'samples'>;
   readonly residuals: readonly number[];
 }
 
-/** `undefined` where all samples were taken at one instant. */
-function regression(samples: readonly DriftSample[]): Line | undefined {
+/** Returns `undefined` if all samples have the same time. */
+function fitDrift(samples: readonly DriftSample[]): DriftFit | undefined {
   const [first] = samples;
   if (first === undefined) return undefined;
-  const w = weights(samples);
-  // The leader's corrections would bend the line; between raw clocks there are none.
+  const w = weightsOf(samples);
+  // Use the raw clocks, because the leader's corrections would distort the line.
   const points = samples.map((s, i) => ({ x: elapsed(first.at, s.at) as number, y: s.free as number, weight: w[i] ?? 0 }));
   const line = regress(points);
   if (line === undefined) return undefined;
   const { slope, residuals, meanX, spread } = line;
-  const freedom = samples.length - 2;
-  const variance = residuals.reduce((sum, r, i) => sum + (w[i] ?? 0) * square(r), 0) / freedom;
+  const degreesOfFreedom = samples.length - 2;
+  const variance = residuals.reduce((sum, r, i) => sum + (w[i] ?? 0) * square(r), 0) / degreesOfFreedom;
   const worst = points.reduce((sum, { x, weight }, i) => sum + weight * Math.abs(x - meanX) * (samples[i]?.error ?? 0), 0) / spread;
-  // The leader seems to run away from a clock that is slow, so the sign turns.
+  // If our clock is slow, the leader's offset grows, so the sign is inverted.
   return {
-    drift: { rate: ppm(-slope * 1e6), uncertainty: ppm(student(freedom) * Math.sqrt(variance / spread) * 1e6), worst: ppm(worst * 1e6) },
+    drift: {
+      rate: ppm(-slope * 1e6),
+      uncertainty: ppm(studentQuantile(degreesOfFreedom) * Math.sqrt(variance / spread) * 1e6),
+      worst: ppm(worst * 1e6),
+    },
     residuals,
   };
 }
 
-/** 1 / (1 + distance)^2, the distance from the surest sample counted in standard deviations of the corrections. */
-function weights(samples: readonly DriftSample[]): readonly number[] {
-  const surest = Math.min(...samples.map((s) => s.error));
+/** Each weight is 1 / (1 + distance)^2. The distance is the sample's error above the smallest one, in standard deviations of the corrections. */
+function weightsOf(samples: readonly DriftSample[]): readonly number[] {
+  const minError = Math.min(...samples.map((s) => s.error));
   const mean = sumOf(samples, (s) => s.correction) / samples.length;
   const deviation = Math.sqrt(sumOf(samples, (s) => square(s.correction - mean)) / (samples.length - 1));
-  return samples.map((s) => (deviation === 0 ? 1 : 1 / square(1 + (s.error - surest) / deviation)));
+  return samples.map((s) => (deviation === 0 ? 1 : 1 / square(1 + (s.error - minError) / deviation)));
 }
 
-/** Two-sided 99.9 % quantiles of Student's t, for 1, 2, ... degrees of freedom; the normal one beyond the table. */
+/** Two-sided 99.9 % quantiles of Student's t, for 1, 2, ... degrees of freedom. A constant is used beyond the table. */
 const quantiles = [
   636.6, 31.6, 12.92, 8.61, 6.869, 5.959, 5.408, 5.041, 4.781, 4.587, 4.437, 4.318, 4.221, 4.14, 4.073, 4.015, 3.965, 3.922, 3.883, 3.85, 3.819,
   3.792, 3.768, 3.745, 3.725, 3.707, 3.69, 3.674, 3.659, 3.646,
 ];
-const student = (freedom: number): number => quantiles[freedom - 1] ?? 3.551;
+const studentQuantile = (degreesOfFreedom: number): number => quantiles[degreesOfFreedom - 1] ?? 3.551;

@@ -1,7 +1,7 @@
-/** What one exchange with another node says of its raw clock, as seen from ours. */
+/** One request and reply, as bounds on the offset of the other node's raw clock from ours. */
 import type { Duration, RawTime } from '../../time.ts';
 
-/** The other raw clock was at most `high` ahead of ours at `asked`, and at least `low` at `at`. */
+/** The other raw clock was at most `high` ahead of ours at `asked` (the request), and at least `low` ahead at `at` (the reply). */
 export interface Exchange {
   readonly asked: RawTime;
   readonly at: RawTime;
@@ -9,6 +9,6 @@ export interface Exchange {
   readonly low: Duration;
 }
 
-/** In microseconds: the middle of what an exchange allows for, and how far that reaches to either side. */
+/** The midpoint and the half-width of the exchange's interval, in microseconds. */
 export const middle = ({ high, low }: Exchange): number => (high + low) / 2;
 export const width = ({ high, low }: Exchange): number => (high - low) / 2;

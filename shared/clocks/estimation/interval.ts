@@ -1,9 +1,8 @@
 /**
- * The leader's time as an interval that contains it, and what can be built on that: a `now` with bounds (the TrueTime of
- * Corbett et al. 2012, "Spanner", section 3).
+ * An interval that contains the leader's time, like TrueTime's `now` (Corbett et al. 2012, "Spanner", section 3).
  *
- * A transaction that takes the latest possible time as a timestamp and then waits until it is surely past, has given a timestamp that
- * lies after everything that ended before it began, on whatever node. That costs a wait of twice the bound.
+ * A transaction takes the latest possible time as its timestamp, and waits until that time has certainly passed (commit wait). Its timestamp is then
+ * later than that of every transaction that ended before it began, on any node. The wait is twice the error bound.
  */
 import type { Reading } from '../../protocol.ts';
 import { type ClockTime, later, minus, none } from '../../time.ts';
@@ -14,7 +13,7 @@ export interface Interval {
   readonly latest: ClockTime;
 }
 
-/** The leader's disciplined clock lies in it now; `undefined` where nothing is claimed. */
+/** The interval that contains the leader's disciplined clock now, or `undefined` if the node has no error bound. */
 export function interval(sync: SyncState, now: Pick<Reading, 'clock' | 'raw' | 'pending'>): Interval | undefined {
   const offset = offsetOf(sync, now);
   const bound = boundOf(sync, now);
@@ -23,5 +22,5 @@ export function interval(sync: SyncState, now: Pick<Reading, 'clock' | 'raw' | '
   return { earliest: later(middle, minus(none, bound)), latest: later(middle, bound) };
 }
 
-/** Whether `timestamp` is surely past on the leader's clock. */
+/** Whether `timestamp` has certainly passed on the leader's clock. */
 export const isPast = (timestamp: ClockTime, now: Interval): boolean => now.earliest > timestamp;

@@ -1,4 +1,4 @@
-/** A straight line through weighted points, and whether they lie along one: what chrony does with its samples (its regress.c). */
+/** Weighted linear regression and a runs test, as in chrony's regress.c. */
 import { square } from '../../maths.ts';
 
 export interface Point {
@@ -9,16 +9,16 @@ export interface Point {
 
 export interface Fitted {
   readonly slope: number;
-  /** The line at `x`. */
+  /** Evaluates the line at `x`. */
   readonly at: (x: number) => number;
-  /** How far each point lies above it. */
+  /** The height of each point above the line. */
   readonly residuals: readonly number[];
   readonly meanX: number;
   /** The weighted sum of squares of x around its mean. */
   readonly spread: number;
 }
 
-/** Weighted least squares; `undefined` where all points have one x. */
+/** Weighted least squares. Returns `undefined` if all points have the same x. */
 export function regress(points: readonly Point[]): Fitted | undefined {
   const total = sumOf(points, ({ weight }) => weight);
   const meanX = sumOf(points, ({ x, weight }) => weight * x) / total;
@@ -30,7 +30,7 @@ export function regress(points: readonly Point[]): Fitted | undefined {
   return { slope, at, residuals: points.map(({ x, y }) => y - at(x)), meanX, spread };
 }
 
-/** The runs test (5 %, one-sided): residuals that keep their sign for too long belong to a line that has bent. */
+/** The runs test (5 %, one-sided). Returns false if the residuals keep their sign for too long, which indicates a change of slope. */
 export function isStraight(residuals: readonly number[]): boolean {
   const signs = residuals.map((r) => r >= 0);
   const positive = signs.filter((s) => s).length;
@@ -42,4 +42,4 @@ export function isStraight(residuals: readonly number[]): boolean {
   return runs >= mean - 1.645 * Math.sqrt(variance);
 }
 
-export const sumOf = <T>(all: readonly T[], of: (one: T) => number): number => all.reduce((sum, one) => sum + of(one), 0);
+export const sumOf = <T>(items: readonly T[], valueFor: (item: T) => number): number => items.reduce((sum, item) => sum + valueFor(item), 0);

@@ -1,8 +1,8 @@
 /**
- * Where another node's target clock is against ours, by what it told of it and what is sure of its raw clock.
+ * Locates another node's target clock from the correction that it reported and the bounds on its raw clock.
  *
- * A target clock is the raw one plus a correction that grows steadily. Both are told, so that only the difference of the raw clocks is to be
- * found out, and no correction that either side makes disturbs that.
+ * A target clock is the raw clock plus a correction that grows at a constant frequency. The node reports both values, so only the offset between the
+ * raw clocks must be measured. Corrections on either side do not disturb that offset.
  */
 import { type ClockTime, type Duration, elapsed, later, type Ppm, ppm, type RawTime } from '../../time.ts';
 import type { SteadyBound } from '../sync-state.ts';
@@ -10,63 +10,77 @@ import type { Exchange } from './exchange.ts';
 import { ratesOf, type Steady, steadilyAged } from './steady-rates.ts';
 import { parting, type Sure } from './sure.ts';
 
-/** When the other raw clock showed `asOf`, its target clock was `corrected` ahead of it, and gains on it by `frequency`. */
+/** When the other raw clock read `asOf`, its target clock was `corrected` ahead of it, and was gaining on it at `frequency`. */
 export interface Told {
   readonly corrected: Duration;
   readonly frequency: Ppm;
   readonly asOf: RawTime;
 }
 
-/** What a node says of its clocks when it is asked: `origin` is when the request departed, on the raw clock of the node that asked. */
+/** The clock fields of a reply. `origin` is the departure time of the request, on the requester's raw clock. */
 export interface Answer {
   readonly origin: RawTime;
   readonly arrived: RawTime;
-  /** Its target clock when the request had arrived, and the target minus the raw one. */
+  /** The sender's target clock when the request arrived, and that target clock minus its raw clock. */
   readonly clock: ClockTime;
   readonly corrected: Duration;
   readonly frequency: Ppm;
 }
 
-/** What its raw clock showed as the request arrived, by the clock that it tells. */
+/** The sender's raw clock when the request arrived, derived from the reported target clock. */
 const rawOf = ({ clock, corrected }: Answer): RawTime => (clock - corrected) as number as RawTime;
 
-export const toldBy = (answer: Answer): Told => ({ corrected: answer.corrected, frequency: answer.frequency, asOf: rawOf(answer) });
+export const toldBy = (reply: Answer): Told => ({ corrected: reply.corrected, frequency: reply.frequency, asOf: rawOf(reply) });
 
-/** What a request and its answer, which departed at `departed` and had arrived at `received`, say of the two raw clocks. Either way took `leastDelay` at least. */
-export function exchangeOf(answer: Answer, departed: RawTime, received: RawTime, leastDelay: Duration): Exchange {
-  const arrived = rawOf(answer);
-  const held = elapsed(answer.arrived, departed);
-  const asked = later(answer.origin, leastDelay);
-  return { asked, at: received, high: (arrived - answer.origin - leastDelay) as Duration, low: (arrived + held - received + leastDelay) as Duration };
+/** Builds the exchange for a reply that left at `departed` and arrived at `received`. Each direction took at least `leastDelay`. */
+export function exchangeOf(reply: Answer, departed: RawTime, received: RawTime, leastDelay: Duration): Exchange {
+  const arrived = rawOf(reply);
+  const processingTime = elapsed(reply.arrived, departed);
+  const asked = later(reply.origin, leastDelay);
+  return {
+    asked,
+    at: received,
+    high: (arrived - reply.origin - leastDelay) as Duration,
+    low: (arrived + processingTime - received + leastDelay) as Duration,
+  };
 }
 
-/** How far the other target clock is ahead of our raw one at `at`, in microseconds, if the other raw clock is by `ahead`. */
+/** The other target clock minus our raw clock at `at`, in microseconds, given that the other raw clock is `ahead` of ours. */
 export const targetAt = ({ corrected, frequency, asOf }: Told, at: RawTime, ahead: number): number =>
   ahead + corrected + ((at + ahead - asOf) * frequency) / 1e6;
 
-/** Each of the two target clocks is read in whole microseconds, twice. */
+/** Allowance for rounding: each of the two target clocks is read twice, in whole microseconds. */
 const rounding = 2;
 
-/** How far our target clock can be from the other's, if it is `target` ahead of our raw one: the farther end of what is sure counts. */
-export function farthest(sure: Sure, told: Told, target: Duration): Duration {
-  const ends = [sure.low, sure.high].map((ahead) => Math.abs(targetAt(told, sure.at, ahead) - target));
+/** The maximum distance between the two target clocks, if ours is `target` ahead of our raw clock. The farther of the two bounds decides. */
+export function farthest(bounds: Sure, remote: Told, target: Duration): Duration {
+  const ends = [bounds.low, bounds.high].map((ahead) => Math.abs(targetAt(remote, bounds.at, ahead) - target));
   return (Math.ceil(Math.max(...ends)) + rounding) as Duration;
 }
 
 /**
- * How fast two disciplined clocks can part whose raw ones are within `rho`, where theirs gains on its raw clock by `theirs`, ours by `ours`,
- * and theirs may be slewed by up to `limit` beside that.
+ * The maximum rate at which two disciplined clocks diverge. Their raw clocks drift by at most `rho`, their frequency corrections are `theirs` and
+ * `ours`, and the other clock may also slew at up to `limit`.
  */
 export const growthOf = (rho: Ppm, theirs: Ppm, ours: Ppm, limit: Ppm): Ppm =>
   ppm(parting(rho) * (1 + (Math.abs(theirs) + limit) / 1e6) + Math.abs(theirs - ours) + limit);
 
-/** How far our target clock can be from the other's at `sure.at`, and how fast the two clocks can part, if crystals are steady; otherwise as above. */
-export function steadyBound(steady: Steady | undefined, sure: Sure, told: Told, target: Duration, ours: Ppm, limit: Ppm): SteadyBound | undefined {
-  const narrower = steady && steadilyAged(steady, sure);
+/** Like `maxTargetError` and `growthOf`, but assuming steady oscillators, which gives a narrower bound. */
+export function steadyBound(
+  steady: Steady | undefined,
+  bounds: Sure,
+  remote: Told,
+  target: Duration,
+  ours: Ppm,
+  limit: Ppm,
+): SteadyBound | undefined {
+  const narrower = steady && steadilyAged(steady, bounds);
   if (steady === undefined || narrower === undefined) return undefined;
-  const parted = ratesOf(steady).map((rate) => Math.abs(keepingUp(told.frequency, rate) - ours));
-  return { error: farthest(narrower, told, target), growth: ppm(Math.max(...parted) + limit + 1) };
+  const divergences = ratesOf(steady).map((rate) => Math.abs(keepingUp(remote.frequency, rate) - ours));
+  return { error: farthest(narrower, remote, target), growth: ppm(Math.max(...divergences) + limit + 1) };
 }
 
-/** The frequency at which our clock keeps up with another that gains on its own raw clock by `theirs`, and whose raw clock gains on ours by `rate`. */
+/**
+ * The frequency at which our clock matches another one, given its frequency correction `theirs` and the `rate` at which its raw clock gains on ours.
+ */
 export const keepingUp = (theirs: Ppm, rate: Ppm): Ppm => ppm(theirs + rate + (theirs * rate) / 1e6);

@@ -1,18 +1,18 @@
-/** An interval that surely contains another raw clock, and how it widens: two sound clocks part by at most twice rho. */
+/** Guaranteed bounds on the offset of another raw clock. They widen over time, because two correct clocks diverge at up to twice rho. */
 import { type Ppm, ppm, type RawTime } from '../../time.ts';
 
-/** How far the other raw clock is ahead of ours at `at`: surely no more than `high`, and no less than `low`, in microseconds. */
+/** At `at`, the other raw clock is between `low` and `high` microseconds ahead of ours. */
 export interface Sure {
   readonly at: RawTime;
   readonly high: number;
   readonly low: number;
 }
 
-/** How fast two raw clocks can part of which each is within `rho` of true time; one part per million is for readings in whole microseconds. */
+/** The maximum rate at which two raw clocks diverge, if each drifts by at most `rho`. The extra 1 ppm covers rounding to whole microseconds. */
 export const parting = (rho: Ppm): Ppm => ppm((2 * rho) / (1 - rho / 1e6) + 1);
 
-/** What was sure of the other clock, as it still is at `at`. */
+/** Widens the bounds so that they still hold at `at`. */
 export function aged({ at: before, high, low }: Sure, at: RawTime, rho: Ppm): Sure {
-  const parted = (Math.max(0, at - before) * parting(rho)) / 1e6;
-  return { at, high: high + parted, low: low - parted };
+  const divergence = (Math.max(0, at - before) * parting(rho)) / 1e6;
+  return { at, high: high + divergence, low: low - divergence };
 }

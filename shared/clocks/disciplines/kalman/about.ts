@@ -1,4 +1,4 @@
-/** The Kalman filter: whose it is. */
+/** Descriptor of the Kalman filter discipline. */
 import type { AboutDiscipline } from '../descriptor.ts';
 import { kalman as fit } from './kalman.ts';
 

@@ -1,4 +1,4 @@
-/** Weighted regression: whose it is. */
+/** Descriptor of the weighted regression discipline. */
 import type { AboutDiscipline } from '../descriptor.ts';
 import { regression as fit } from './regression.ts';
 

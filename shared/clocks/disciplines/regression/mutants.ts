@@ -1,24 +1,24 @@
-/** Bugs planted into the weighted regression. */
+/** Mutants of the weighted regression. */
 import { ppm } from '../../../time.ts';
 import { hearing, type Mutant } from '../mutant.ts';
 
 export const mutants: readonly Mutant[] = [
   {
     name: 'regression/hears-replies-only',
-    says: 'the line is laid through the replies, as if they had travelled in no time',
+    says: 'the fit uses only the replies, as if they had no delay',
     plant: hearing((all) => all.map((e) => ({ ...e, high: e.low }))),
   },
   {
     name: 'regression/regresses-on-age',
-    says: 'the slope is taken over the age of exchanges, and has the wrong sign',
-    plant: (sound) => (exchanges, expected) => {
-      const line = sound(exchanges, expected);
+    says: 'the fit uses the age of an exchange instead of its time, so the slope has the wrong sign',
+    plant: (correctFit) => (exchanges, expected) => {
+      const line = correctFit(exchanges, expected);
       return { ...line, rate: ppm(-line.rate) };
     },
   },
   {
     name: 'regression/sees-bends-everywhere',
-    says: 'the runs test leaves three exchanges',
+    says: 'the runs test discards all but three exchanges',
     plant: hearing((all) => all.slice(-3)),
   },
 ];

@@ -1,8 +1,8 @@
 /**
- * Weighted regression, as chrony does it (M. Lichvar, regress.c and sourcestats.c): the line of least squares through the middles of what
- * exchanges allow for, of which the quicker ones weigh more, and a runs test that drops what lies before a bend.
+ * Weighted regression, as in chrony (M. Lichvar, regress.c and sourcestats.c). It fits a least-squares line to the midpoints of the exchanges, and
+ * gives faster exchanges more weight. A runs test drops the exchanges from before a change of rate.
  *
- * An average of n errs by 1/sqrt(n). Where delays only ever add, the widest strip does better: that is what this one is for.
+ * The error of an average of n samples falls as 1/sqrt(n). With one-sided delays the widest strip does better; this discipline exists to show that.
  */
 import { square } from '../../../maths.ts';
 import { elapsed, type Ppm, ppm } from '../../../time.ts';
@@ -10,27 +10,27 @@ import { type Exchange, middle, width } from '../../estimation/exchange.ts';
 import { isStraight, regress, sumOf } from '../../estimation/regression.ts';
 import type { Line } from '../descriptor.ts';
 
-/** Of chrony: as many samples are kept, and a line needs so many. */
-const most = 64;
-const fewest = 3;
+/** The maximum and minimum number of samples in a fit, as in chrony. */
+const maxSamples = 64;
+const minSamples = 3;
 
 export function regression(exchanges: readonly [Exchange, ...Exchange[]], expected: Ppm): Line {
-  for (let newest = Math.min(exchanges.length, most); newest >= fewest; newest--) {
-    const { line, isBent } = through(exchanges.slice(-newest));
-    if (line !== undefined && !isBent) return line;
+  for (let count = Math.min(exchanges.length, maxSamples); count >= minSamples; count--) {
+    const { line, hasRateChange } = fitWeighted(exchanges.slice(-count));
+    if (line !== undefined && !hasRateChange) return line;
   }
   const last = exchanges.at(-1) ?? exchanges[0];
   return { at: last.at, ahead: middle(last), rate: expected, margin: width(last), exchanges: 1 };
 }
 
-function through(exchanges: readonly Exchange[]): { readonly line: Line | undefined; readonly isBent: boolean } {
+function fitWeighted(exchanges: readonly Exchange[]): { readonly line: Line | undefined; readonly hasRateChange: boolean } {
   const { at } = exchanges.at(-1) as Exchange;
-  const quickest = Math.min(...exchanges.map(width));
-  const usual = Math.max(1, sumOf(exchanges, (e) => width(e) - quickest) / exchanges.length);
-  const points = exchanges.map((e) => ({ x: -elapsed(e.at, at) / 1e6, y: middle(e), weight: 1 / square(1 + (width(e) - quickest) / usual) }));
-  const fitted = regress(points);
-  if (fitted === undefined) return { line: undefined, isBent: false };
-  const { slope, residuals } = fitted;
+  const minWidth = Math.min(...exchanges.map(width));
+  const meanExcess = Math.max(1, sumOf(exchanges, (e) => width(e) - minWidth) / exchanges.length);
+  const points = exchanges.map((e) => ({ x: -elapsed(e.at, at) / 1e6, y: middle(e), weight: 1 / square(1 + (width(e) - minWidth) / meanExcess) }));
+  const result = regress(points);
+  if (result === undefined) return { line: undefined, hasRateChange: false };
+  const { slope, residuals } = result;
   const margin = Math.sqrt(sumOf(residuals, (r) => square(r)) / exchanges.length);
-  return { line: { at, ahead: fitted.at(0), rate: ppm(slope), margin, exchanges: exchanges.length }, isBent: !isStraight(residuals) };
+  return { line: { at, ahead: result.at(0), rate: ppm(slope), margin, exchanges: exchanges.length }, hasRateChange: !isStraight(residuals) };
 }

@@ -1,4 +1,4 @@
-/** The widest strip: whose it is. */
+/** Descriptor of the widest strip discipline. */
 import type { AboutDiscipline } from '../descriptor.ts';
 import { widestStrip } from './strip.ts';
 

@@ -1,10 +1,10 @@
 /**
- * The widest strip between what exchanges say (Moon, Skelly and Towsley 1999, "Estimation and removal of clock skew from network delay
+ * Fits the widest strip between requests and replies (Moon, Skelly and Towsley 1999, "Estimation and removal of clock skew from network delay
  * measurements", INFOCOM; Jeske 2005, IEEE Trans. Reliability 54(3); Geng and others 2018, "Huygens", NSDI).
  *
- * A delay only ever adds: requests put the other clock too far ahead, replies too far behind, each by what it was under way. Drawn over time,
- * requests lie above the truth and replies below it, and the line in the middle of the widest strip that is free of both is the likeliest
- * where delays beyond the least one are exponential. It errs by 1/n of their mean, where an average of n errs by 1/sqrt(n).
+ * Delays are never negative, so a request overestimates the other clock's offset by its delay, and a reply underestimates it. Plotted over time,
+ * requests lie above the true offset and replies below it. If the delay above the minimum is exponential, the centre of the widest empty strip
+ * between them is the maximum-likelihood line. Its error is 1/n of the mean delay, compared with 1/sqrt(n) for an average of n samples.
  */
 import { elapsed, type Ppm, ppm } from '../../../time.ts';
 import type { Exchange } from '../../estimation/exchange.ts';
@@ -12,34 +12,39 @@ import type { Line } from '../descriptor.ts';
 import { edge, hull, type Point, peak } from '../edges.ts';
 import { between, largest, likelihood, mean, type Strip } from './likelihood.ts';
 
-/** A crystal's rate wanders: by so many parts per million in a second, and by the root of the time in longer. */
+/** The random walk of an oscillator's rate, in ppm per square root of a second. */
 export const wander = 0.5;
-/** A line has bent where its newest exchanges alone are so much likelier, as a logarithm; fewer than these cannot tell. */
-const bent = 24;
-const fewest = 8;
+/** The log-likelihood gain at which recent exchanges indicate a change of rate, and the minimum number of exchanges for that test. */
+const rateChangeThreshold = 24;
+const minExchanges = 8;
 
-/** The line through as many exchanges as lie along one. */
-export function widestStrip(exchanges: readonly [Exchange, ...Exchange[]], before: Ppm): Line {
-  // Rates are searched only up to `largest`. An expectation beyond it would make the weights of the mean overflow.
-  const expected = ppm(Math.min(Math.max(before, -largest), largest));
-  const strips = [widest(exchanges, expected)];
-  for (let newest = fewest; 2 * newest <= exchanges.length; newest *= 2) strips.push(widest(exchanges.slice(-newest), expected));
-  const straight = strips.filter((strip) => strips.every((recent) => recent.exchanges >= strip.exchanges || !isBent(strip, recent, exchanges)));
+/** Fits a line to the longest run of recent exchanges that shows no change of rate. */
+export function widestStrip(exchanges: readonly [Exchange, ...Exchange[]], previousRate: Ppm): Line {
+  // Rates are searched only up to `maxStripRate`. An expected rate beyond it would make the weights of the mean overflow.
+  const expected = ppm(Math.min(Math.max(previousRate, -largest), largest));
+  const strips = [findWidestStrip(exchanges, expected)];
+  for (let count = minExchanges; 2 * count <= exchanges.length; count *= 2) strips.push(findWidestStrip(exchanges.slice(-count), expected));
+  const straight = strips.filter((strip) =>
+    strips.every((recent) => recent.exchanges >= strip.exchanges || !hasRateChange(strip, recent, exchanges)),
+  );
   const longest = straight.reduce((one, other) => (other.exchanges > one.exchanges ? other : one));
   return mean(longest, expected);
 }
 
-/** Whether the newest exchanges press the longer line aside. Where they were only slower, as on a busy path, they leave it all the more room. */
-function isBent(line: Strip, recent: Strip, exchanges: readonly Exchange[]): boolean {
-  if ((2 * recent.exchanges * (recent.margin - line.margin)) / line.slack <= bent) return false;
-  const room = exchanges.slice(-recent.exchanges).map(({ at, high, low }) => {
+/**
+ * Whether the recent exchanges conflict with the longer fit. Exchanges that were only slower, as on a busy path, lie further from the line and do not
+ * conflict.
+ */
+function hasRateChange(line: Strip, recent: Strip, exchanges: readonly Exchange[]): boolean {
+  if ((2 * recent.exchanges * (recent.margin - line.margin)) / line.slack <= rateChangeThreshold) return false;
+  const clearances = exchanges.slice(-recent.exchanges).map(({ at, high, low }) => {
     const ahead = line.ahead - (line.rate * elapsed(at, line.at)) / 1e6;
     return Math.min(high - ahead, ahead - low);
   });
-  return Math.min(...room) < line.margin + line.slack;
+  return Math.min(...clearances) < line.margin + line.slack;
 }
 
-function widest(exchanges: readonly Exchange[], expected: Ppm): Strip {
+function findWidestStrip(exchanges: readonly Exchange[], expected: Ppm): Strip {
   const at = (exchanges.at(-1) as Exchange).at;
   const points = (value: (e: Exchange) => number): readonly Point[] =>
     hull(
@@ -49,9 +54,9 @@ function widest(exchanges: readonly Exchange[], expected: Ppm): Strip {
       }),
     );
   const [requests, replies] = [points((e) => e.high), points((e) => -e.low)];
-  // How much delays add to the least one in the mean, if the strip has the width that it has at this rate.
-  const apart = exchanges.reduce((sum, { high, low }) => sum + high - low, 0) / exchanges.length;
-  const slackAt = (rate: number): number => Math.max(1, (apart - edge(requests, rate) - edge(replies, -rate)) / 2);
+  // `slackAt` estimates the mean delay above the minimum, given the width of the strip at that rate.
+  const meanRoundTrip = exchanges.reduce((sum, { high, low }) => sum + high - low, 0) / exchanges.length;
+  const slackAt = (rate: number): number => Math.max(1, (meanRoundTrip - edge(requests, rate) - edge(replies, -rate)) / 2);
   const strip = { at, exchanges: exchanges.length, slack: slackAt(expected), requests, replies };
   const rate = peak(likelihood(strip, expected), largest);
   return { ...strip, ...between(strip, rate), slack: slackAt(rate) };
