@@ -1,4 +1,4 @@
-/** Judges the clocks of a run, simulated or real, by the oracle's lines. Events must come in the order of true time. */
+/** Checks the clocks of a simulated or real run against the oracle's clock segments. Events must arrive in order of true time. */
 import type { Average } from '../clocks/agreement.ts';
 import { defaults as berkeleyDefaults } from '../clocks/berkeley/vocabulary.ts';
 import type { HistoryEvent } from '../history.ts';
@@ -12,59 +12,59 @@ import { Observer } from './observer.ts';
 import { type Hears, type Rules, telling, together } from './rule.ts';
 import type { Verdict } from './verdict.ts';
 
-/** What the algorithms of a run assume of its clocks and links. */
+/** The assumptions that a run's algorithms make about its clocks and links. */
 export interface Assumed {
   readonly rho: Ppm;
-  /** No frame takes less. */
+  /** The minimum delay of a message. */
   readonly leastDelay?: Duration;
   readonly average?: Average;
-  /** Berkeley's tolerance: clocks within it of each other belong together. */
+  /** Berkeley's tolerance: clocks within gamma of each other agree. */
   readonly gamma?: Duration;
-  /** From one reading to the next; two seconds, where nothing is said. */
+  /** The time between readings. Default: two seconds. */
   readonly period?: Duration;
   /** Without these, `clock.progress` is not checked. */
   readonly progress?: ProgressLimits;
 }
 
-/** So many periods do readings last that were taken of a clock which something was wrong with. */
-const readingsLast = 10;
+/** The number of periods for which readings of a faulty clock still have an effect. */
+const aftermathPeriods = 10;
 
-/** Judges the clocks of one history or of several, event by event, each in the order of true time. */
+/** Checks the clock invariants event by event, for one history or several. Each must be in order of true time. */
 export class ClockJudge {
   readonly observer: Observer;
-  /** Where the processes run; on one host, unless it is told otherwise. */
+  /** The host of each node. By default, all nodes are on one host. */
   readonly hosts = new Hosts();
   readonly bound: ReturnType<typeof bounds>;
-  readonly #rules: Rules;
-  readonly #tell: Hears;
+  readonly #invariants: Rules;
+  readonly #dispatch: Hears;
   #now = 0 as TrueTime;
 
   constructor({ rho, leastDelay = none, average: rule = 'gamma', gamma = berkeleyDefaults.gamma, period = seconds(2), progress: limits }: Assumed) {
     const { hosts } = this;
     const observer = new Observer({
-      aftermath: microseconds(readingsLast * period),
+      aftermath: microseconds(aftermathPeriods * period),
       drift: rho,
       leastDelay,
       apart: (from, to) => hosts.apart(from, to),
-      without: unguarded.includes(rule) ? { 'guarded-average': `the rule ${rule} has no guard` } : {},
+      without: unguarded.includes(rule) ? { 'guarded-average': `the averaging rule ${rule} does not reject outliers` } : {},
     });
     this.observer = observer;
     this.bound = bounds(observer, hosts);
-    const { lines } = this.bound;
-    this.#rules = together([
-      monotonic(lines, observer),
-      ...(limits === undefined ? [] : [progress(lines, observer, limits)]),
-      average(lines, hosts, observer, { configured: rule, gamma }),
+    const { lines: segments } = this.bound;
+    this.#invariants = together([
+      monotonic(segments, observer),
+      ...(limits === undefined ? [] : [progress(segments, observer, limits)]),
+      average(segments, hosts, observer, { configured: rule, gamma }),
     ]);
-    this.#tell = telling([...observer.folds, ...this.#rules.folds, this.bound.on, observer.cluster.on]);
+    this.#dispatch = telling([...observer.folds, ...this.#invariants.folds, this.bound.on, observer.cluster.on]);
   }
 
   observe(event: HistoryEvent): void {
     this.#now = event.trueUs;
-    this.#tell(event);
+    this.#dispatch(event);
   }
 
   verdicts(at: TrueTime = this.#now): readonly Verdict[] {
-    return [...this.bound.verdicts(at), ...this.#rules.verdicts(at)];
+    return [...this.bound.verdicts(at), ...this.#invariants.verdicts(at)];
   }
 }

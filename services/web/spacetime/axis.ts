@@ -1,4 +1,4 @@
-/** The strip's axis: round instants of true time, as far apart as their names need. */
+/** The time axis of the space-time diagram: ticks at round times, far enough apart for their labels. */
 
 import { niceStep } from '../charts/scale.ts';
 import { type View, xOf } from '../playback/viewport.ts';
@@ -9,24 +9,24 @@ export interface Mark {
   readonly text: string;
 }
 
-/** Names need this much room. */
-const apart = 90;
+/** The minimum distance between two labels, in pixels. */
+const minLabelGapPx = 90;
 
-/** `wallUs` is the wall clock minus true time, and `east` how many minutes the viewer's time is ahead of UTC. */
-export function marksOf(view: View, wallUs: number, east: number): readonly Mark[] {
-  const step = niceStep(apart * view.usPerPx);
-  // Before true time began there was no time of day either.
+/** `wallUs` is the wall clock minus true time. `utcOffset` is the viewer's offset from UTC, in minutes. */
+export function marksOf(view: View, wallUs: number, utcOffset: number): readonly Mark[] {
+  const step = niceStep(minLabelGapPx * view.usPerPx);
+  // There are no ticks before true time zero.
   const first = Math.ceil((Math.max(0, view.fromUs) + wallUs) / step) * step;
-  const marks: Mark[] = [];
+  const ticks: Mark[] = [];
   for (let at = first; at < view.fromUs + wallUs + view.width * view.usPerPx; at += step) {
-    marks.push({ x: xOf(view, at - wallUs), text: name(at, step, east) });
+    ticks.push({ x: xOf(view, at - wallUs), text: formatTick(at, step, utcOffset) });
   }
-  return marks;
+  return ticks;
 }
 
-/** Whole seconds by the time of day, and parts of them by what they add. */
-function name(atUs: number, step: number, east: number): string {
-  const whole = timeOfDay(Math.round(atUs), east);
+/** Formats a whole second as the time of day, and any other tick as its fraction of a second. */
+function formatTick(atUs: number, step: number, utcOffset: number): string {
+  const whole = timeOfDay(Math.round(atUs), utcOffset);
   if (step >= 1_000_000 || Math.round(atUs) % 1_000_000 === 0) return whole.slice(0, 8);
   const digits = Math.min(6, Math.ceil(-Math.log10(step / 1_000_000) - 1e-9));
   return `.${String(Math.round(atUs) % 1_000_000)

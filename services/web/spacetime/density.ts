@@ -1,32 +1,32 @@
-/** Where more messages are sent than could be told apart: how many leave each lane, by family and column, instead of an arrow for each. */
+/** Message density, for views with too many arrows to draw: the number of messages sent from each lane, by message family and pixel column. */
 import { type Family, families, familyOf } from '../styles/message-style.ts';
 import type { Arrow } from './scene.ts';
 
 export interface Heap {
-  /** The left edge of its column, and the lane's line. */
+  /** The left edge of the column, and the y of the lane's line. */
   readonly x: number;
   readonly y: number;
   readonly family: Family;
-  /** From just above 0 to 1, where most leave. */
+  /** The count relative to that of the busiest cell, in (0, 1]. */
   readonly share: number;
 }
 
 /** In pixels. */
 export const columnWidth = 4;
-/** No lane lies further down. */
-const tallest = 4_096;
+/** An upper limit on a lane's y, used to pack a cell's position into one key. */
+const maxLaneY = 4_096;
 
 export function densityOf(arrows: readonly Arrow[]): readonly Heap[] {
-  const heaps = new Map<number, Omit<Heap, 'share'> & { n: number }>();
-  let most = 1;
+  const cells = new Map<number, Omit<Heap, 'share'> & { n: number }>();
+  let maxCount = 1;
   for (const { message, from } of arrows) {
     const column = Math.floor(from[0] / columnWidth);
     const family = familyOf(message.kind);
-    const key = (column * tallest + from[1]) * families.length + families.indexOf(family);
-    const heap = heaps.get(key) ?? { x: column * columnWidth, y: from[1], family, n: 0 };
-    if (heap.n === 0) heaps.set(key, heap);
-    heap.n += 1;
-    most = Math.max(most, heap.n);
+    const key = (column * maxLaneY + from[1]) * families.length + families.indexOf(family);
+    const cell = cells.get(key) ?? { x: column * columnWidth, y: from[1], family, n: 0 };
+    if (cell.n === 0) cells.set(key, cell);
+    cell.n += 1;
+    maxCount = Math.max(maxCount, cell.n);
   }
-  return [...heaps.values()].map(({ x, y, family, n }) => ({ x, y, family, share: n / most }));
+  return [...cells.values()].map(({ x, y, family, n }) => ({ x, y, family, share: n / maxCount }));
 }

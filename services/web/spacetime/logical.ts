@@ -1,6 +1,6 @@
 /**
- * The same messages by Lamport time: a process counts what it does, and takes over the count of the sender that it hears, if that is higher (Lamport 1978).
- * What could have caused something therefore stands left of it. Counted are the messages drawn, from the first of them.
+ * Lays out messages by Lamport time (Lamport 1978). A node increments its counter at each event, and on a receipt first raises it to the sender's
+ * value. So if one event happened before another, it is drawn to its left. Only the drawn messages are counted, starting from the first.
  */
 import type { Message, Messages } from '../history/messages.ts';
 import type { View } from '../playback/viewport.ts';
@@ -16,27 +16,27 @@ export interface LogicalScene {
   readonly counts: readonly Count[];
 }
 
-/** More messages than this leave no room for their numbers. */
-const most = 40;
+/** With more messages than this, the timestamp labels do not fit. */
+const maxMessages = 40;
 const margin = 24;
-const farthestApart = 64;
+const maxSpacingPx = 64;
 
-interface Step {
+interface SendOrReceive {
   readonly atUs: number;
   readonly node: number;
   readonly message: Message;
   readonly isReceipt: boolean;
 }
 
-/** The last messages that `view` shows up to `atUs`; one that was received later has only been sent by then. */
+/** Lays out the last messages in `view` up to `atUs`. A message that is received later is shown as in transit. */
 export function logicalScene(view: View, atUs: number, rows: readonly Row[], messages: Messages): LogicalScene {
   const toUs = Math.min(atUs, view.fromUs + view.width * view.usPerPx);
   const shown = messages
     .between(view.fromUs, toUs)
     .filter(({ sentUs }) => sentUs >= view.fromUs)
-    .slice(-most);
+    .slice(-maxMessages);
   const steps = shown
-    .flatMap((message): readonly Step[] => {
+    .flatMap((message): readonly SendOrReceive[] => {
       const sent = { atUs: message.sentUs, node: message.from, message, isReceipt: false };
       const arrivedUs = message.sentUs + message.delayUs;
       return message.fate === 'received' && arrivedUs <= toUs ? [sent, { atUs: arrivedUs, node: message.to, message, isReceipt: true }] : [sent];
@@ -52,8 +52,8 @@ export function logicalScene(view: View, atUs: number, rows: readonly Row[], mes
     (isReceipt ? received : sent).set(message, time);
   }
 
-  const apart = Math.min(farthestApart, (view.width - 2 * margin) / Math.max(1, ...clocks.values()));
-  const x = (time: number): number => margin + time * apart;
+  const spacing = Math.min(maxSpacingPx, (view.width - 2 * margin) / Math.max(1, ...clocks.values()));
+  const x = (time: number): number => margin + time * spacing;
   const rowOf = new Map(rows.map((row) => [row.id, row]));
   const counts: Count[] = [];
   const arrows: Arrow[] = [];
@@ -63,8 +63,12 @@ export function logicalScene(view: View, atUs: number, rows: readonly Row[], mes
     const arrived = received.get(message);
     counts.push({ row: from, x: x(time), time });
     if (arrived !== undefined) counts.push({ row: to, x: x(arrived), time: arrived });
-    const fate = message.fate === 'received' && arrived === undefined ? 'flying' : message.fate;
-    arrows.push({ message: fate === message.fate ? message : { ...message, fate }, from: [x(time), from.y], to: [x(arrived ?? time + 1), to.y] });
+    const outcome = message.fate === 'received' && arrived === undefined ? 'flying' : message.fate;
+    arrows.push({
+      message: outcome === message.fate ? message : { ...message, fate: outcome },
+      from: [x(time), from.y],
+      to: [x(arrived ?? time + 1), to.y],
+    });
   }
   return { arrows, counts };
 }

@@ -1,4 +1,4 @@
-/** Draws a scene on a canvas. What is drawn, and where, is decided elsewhere (`scene.ts`). */
+/** Paints a scene on a canvas. `services/web/spacetime/scene.ts` computes its content and layout. */
 import { colour } from '../styles/colours.ts';
 import { families, familyOf } from '../styles/message-style.ts';
 import type { Mark } from './axis.ts';
@@ -6,61 +6,62 @@ import { columnWidth, densityOf, type Heap } from './density.ts';
 import type { LogicalScene } from './logical.ts';
 import { type Arrow, type Row, type Scene, type Second, type Span, type Spell, widestLabel } from './scene.ts';
 
-/** More arrows than this have no heads, which nobody could tell apart. */
-const mostHeads = 320;
-/** And of more than this only their density is drawn. */
-const mostArrows = 2_500;
-/** A name stands at an arrow that is so long, where few are drawn. */
-const namedPx = 70;
-const mostNames = 40;
-const head = 6;
-/** No end of an arrow reaches further beyond it. */
+/** With more arrows than this, the arrowheads would overlap and are omitted. */
+const maxArrowheads = 320;
+/** With more arrows than this, only their density is drawn. */
+const maxArrows = 2_500;
+/** An arrow gets a label if it is at least this long and only a few arrows are drawn. */
+const minLabelledArrowPx = 70;
+const maxLabels = 40;
+const arrowheadPx = 6;
+/** The maximum distance by which an arrowhead or a cross extends beyond its end point. */
 const endPx = 12;
-/** A strip that is higher than this stands on a large screen, and is read from far away. */
+/** A diagram taller than this is probably on a projector or a large screen, and gets larger fonts. */
 const tallPx = 250;
 const barHeight = 6;
-/** How far bars reach above their lane. */
+/** The height of the bars above their lane. */
 export const barsPx = barHeight + 6;
-/** From the name of one fault to that beneath it. */
+/** The vertical distance between two fault labels. */
 const labelPx = 15;
 
-/** The ground of a tile that is `height` pixels high, and the names of the marks along its lower edge. */
-export function paintAxis(ctx: CanvasRenderingContext2D, marks: readonly Mark[], height: number): void {
-  paintGround(ctx);
+/** Paints the background of a tile that is `height` pixels high, and the tick labels along its lower edge. */
+export function paintAxis(ctx: CanvasRenderingContext2D, ticks: readonly Mark[], height: number): void {
+  paintBackground(ctx);
   ctx.font = `${height > tallPx ? 13 : 11}px system-ui, sans-serif`;
   ctx.textAlign = 'center';
   ctx.fillStyle = colour('soft');
-  for (const { x, text } of marks) ctx.fillText(text, x, height - 5);
+  for (const { x, text } of ticks) ctx.fillText(text, x, height - 5);
 }
 
-function paintGround(ctx: CanvasRenderingContext2D): void {
+function paintBackground(ctx: CanvasRenderingContext2D): void {
   const { a: ratio } = ctx.getTransform();
   ctx.fillStyle = colour('ground');
   ctx.fillRect(0, 0, ctx.canvas.width / ratio, ctx.canvas.height / ratio);
 }
 
-/** What ends left of `sinceX` is there already. */
-export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, marks: readonly Mark[], sinceX: number): void {
-  const { spells, spans, arrows, crowd, seconds } = scene;
-  paintGround(ctx);
+/** Items that end to the left of `sinceX` are already painted, and are skipped. */
+export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, ticks: readonly Mark[], sinceX: number): void {
+  const { spells: faults, spans, arrows, crowd: expectedArrows, seconds } = scene;
+  paintBackground(ctx);
   ctx.fillStyle = colour('grid');
-  for (const { x } of marks) ctx.fillRect(Math.round(x), 0, 1, ctx.canvas.height / ctx.getTransform().d);
-  for (const spell of spells) paintSpell(ctx, spell);
+  for (const { x } of ticks) ctx.fillRect(Math.round(x), 0, 1, ctx.canvas.height / ctx.getTransform().d);
+  for (const fault of faults) paintFault(ctx, fault);
   for (const span of spans) if (span.to > sinceX - endPx) paintSpan(ctx, span);
   paintSeconds(ctx, seconds);
-  if (crowd > mostArrows) paintDensity(ctx, densityOf(arrows));
-  else for (const arrow of arrows) if (arrow.to[0] > sinceX - endPx) paintArrow(ctx, arrow, crowd <= mostHeads);
-  /** Where names stand: one that would cover another is left out. */
-  const taken: (readonly [number, number])[] = [];
-  if (arrows.length <= mostNames) for (const arrow of arrows) nameArrow(ctx, arrow, taken);
-  // Nothing covers what is written.
-  for (const { bar, row, from, to } of spans) if (bar.kind === 'leads') write(ctx, bar.label, from, to, row.y - 6, 'soft');
-  for (const { from, to, label, isCut, level } of spells) write(ctx, label, from - 4, to, 11 + level * labelPx, isCut ? 'bad' : 'warn');
+  if (expectedArrows > maxArrows) paintDensity(ctx, densityOf(arrows));
+  else for (const arrow of arrows) if (arrow.to[0] > sinceX - endPx) paintArrow(ctx, arrow, expectedArrows <= maxArrowheads);
+  /** The positions of the labels so far. A label that would cover another is omitted. */
+  const labelPositions: (readonly [number, number])[] = [];
+  if (arrows.length <= maxLabels) for (const arrow of arrows) labelArrow(ctx, arrow, labelPositions);
+  // Paint the labels last, so that they are on top.
+  for (const { bar, row, from, to } of spans) if (bar.kind === 'leads') drawLabel(ctx, bar.label, from, to, row.y - 6, 'soft');
+  for (const { from, to, label, isCut: isPartition, level } of faults)
+    drawLabel(ctx, label, from - 4, to, 11 + level * labelPx, isPartition ? 'bad' : 'warn');
 }
 
-/** Above each lane a ribbon for each family. */
-function paintDensity(ctx: CanvasRenderingContext2D, heaps: readonly Heap[]): void {
-  for (const { x, y, family, share } of heaps) {
+/** Paints one band above each lane for each message family. */
+function paintDensity(ctx: CanvasRenderingContext2D, cells: readonly Heap[]): void {
+  for (const { x, y, family, share } of cells) {
     ctx.globalAlpha = 0.25 + 0.75 * share;
     ctx.fillStyle = colour(family);
     ctx.fillRect(x, y - 5 - 3 * (families.indexOf(family) + 1), columnWidth, 2.5);
@@ -68,7 +69,7 @@ function paintDensity(ctx: CanvasRenderingContext2D, heaps: readonly Heap[]): vo
   ctx.globalAlpha = 1;
 }
 
-/** Lanes without bars, and at each step of a process its count. */
+/** Paints the Lamport view: lanes without bars, and the timestamp of each event. */
 export function paintLogical(
   ctx: CanvasRenderingContext2D,
   rows: readonly Row[],
@@ -76,7 +77,7 @@ export function paintLogical(
   width: number,
   colourOf: (arrow: Arrow) => string | undefined,
 ): void {
-  for (const { y, hue } of rows) line(ctx, [0, y], [width, y], `hue-${hue}`, 1.5);
+  for (const { y, hue } of rows) drawLine(ctx, [0, y], [width, y], `hue-${hue}`, 1.5);
   for (const arrow of arrows) paintArrow(ctx, arrow, true, colourOf(arrow));
   ctx.textAlign = 'center';
   ctx.font = '10px system-ui, sans-serif';
@@ -87,19 +88,19 @@ export function paintLogical(
     ctx.fill();
     ctx.lineWidth = 3;
     ctx.strokeStyle = colour('ground');
-    // Above the first lane there is little room.
+    // There is little space above the first lane.
     const y = Math.max(9, row.y - 5);
     ctx.strokeText(`${time}`, x, y);
     ctx.fillText(`${time}`, x, y);
   }
 }
 
-/** A partition tints its time; all else that is in force has a line where it begins. */
-function paintSpell(ctx: CanvasRenderingContext2D, { from, to, isCut }: Spell): void {
+/** Marks the start of a fault with a vertical line. A partition also tints its whole time span. */
+function paintFault(ctx: CanvasRenderingContext2D, { from, to, isCut: isPartition }: Spell): void {
   const { height } = ctx.canvas;
-  ctx.fillStyle = colour(isCut ? 'bad' : 'warn');
+  ctx.fillStyle = colour(isPartition ? 'bad' : 'warn');
   ctx.globalAlpha = 0.12;
-  if (isCut) ctx.fillRect(from, 0, to - from, height);
+  if (isPartition) ctx.fillRect(from, 0, to - from, height);
   ctx.globalAlpha = 0.8;
   ctx.fillRect(from, 0, 1, height);
   ctx.globalAlpha = 1;
@@ -117,19 +118,19 @@ function paintSpan(ctx: CanvasRenderingContext2D, { bar, row, from, to, overlaps
       ctx.globalAlpha = 0.75;
       box(y - 1.5, 3, `hue-${row.hue}`);
       ctx.globalAlpha = 1;
-      ends(ctx, bar.label === 'started' ? from : undefined, to, y, row.hue);
+      paintStartAndStop(ctx, bar.label === 'started' ? from : undefined, to, y, row.hue);
       return;
     case 'stalled':
       box(y - 1.5, 3, 'ground');
       ctx.setLineDash([3, 3]);
-      line(ctx, [from, y], [to, y], 'soft', 2);
+      drawLine(ctx, [from, y], [to, y], 'soft', 2);
       ctx.setLineDash([]);
       return;
     case 'leads':
       box(y - 4, 2, 'election');
       return;
     case 'round':
-      // One follows the other: a thin line, broken where the next begins.
+      // Rounds follow each other directly, so draw a thin line with a gap between rounds.
       ctx.fillStyle = colour('clock');
       ctx.fillRect(from + 1, y - 4 - barHeight, width - 2, 2);
       return;
@@ -153,8 +154,8 @@ function paintSpan(ctx: CanvasRenderingContext2D, { bar, row, from, to, overlaps
   }
 }
 
-/** A start is a triangle, and an end a cross. */
-function ends(ctx: CanvasRenderingContext2D, from: number | undefined, to: number, y: number, hue: number): void {
+/** Marks a node's start with a triangle, and its stop with a cross. */
+function paintStartAndStop(ctx: CanvasRenderingContext2D, from: number | undefined, to: number, y: number, hue: number): void {
   if (from !== undefined) {
     ctx.fillStyle = colour(`hue-${hue}`);
     ctx.beginPath();
@@ -163,7 +164,7 @@ function ends(ctx: CanvasRenderingContext2D, from: number | undefined, to: numbe
     ctx.lineTo(from, y + 5);
     ctx.fill();
   }
-  cross(ctx, to, y, 5);
+  drawCross(ctx, to, y, 5);
 }
 
 function paintSeconds(ctx: CanvasRenderingContext2D, seconds: readonly Second[]): void {
@@ -179,7 +180,7 @@ export function paintArrow(
   ctx: CanvasRenderingContext2D,
   { message, from, to }: Arrow,
   hasHead: boolean,
-  name: string = familyOf(message.kind),
+  colourName: string = familyOf(message.kind),
 ): void {
   const [x, y] = from;
   const down = Math.sign(to[1] - y);
@@ -187,38 +188,38 @@ export function paintArrow(
     case 'lost':
     case 'cut': {
       const end = message.fate === 'lost' ? y + (to[1] - y) * 0.6 : y + 14 * down;
-      line(ctx, from, [x, end], name);
-      cross(ctx, x, end, 4);
+      drawLine(ctx, from, [x, end], colourName);
+      drawCross(ctx, x, end, 4);
       return;
     }
     case 'flying':
       ctx.setLineDash([3, 3]);
-      line(ctx, from, [x + 10, y + 14 * down], name);
+      drawLine(ctx, from, [x + 10, y + 14 * down], colourName);
       ctx.setLineDash([]);
       return;
     case 'unanswered':
-      line(ctx, from, to, name);
+      drawLine(ctx, from, to, colourName);
       ctx.beginPath();
       ctx.arc(to[0], to[1], 4, 0, 2 * Math.PI);
       ctx.stroke();
       return;
     case 'received':
-      line(ctx, from, to, name);
+      drawLine(ctx, from, to, colourName);
       if (!hasHead) return;
   }
   const angle = Math.atan2(to[1] - y, to[0] - x);
-  ctx.fillStyle = colour(name);
+  ctx.fillStyle = colour(colourName);
   ctx.beginPath();
   ctx.moveTo(to[0], to[1]);
-  for (const side of [-0.38, 0.38]) ctx.lineTo(to[0] - head * Math.cos(angle + side), to[1] - head * Math.sin(angle + side));
+  for (const side of [-0.38, 0.38]) ctx.lineTo(to[0] - arrowheadPx * Math.cos(angle + side), to[1] - arrowheadPx * Math.sin(angle + side));
   ctx.fill();
 }
 
-function nameArrow(ctx: CanvasRenderingContext2D, { message, from, to }: Arrow, taken: (readonly [number, number])[]): void {
+function labelArrow(ctx: CanvasRenderingContext2D, { message, from, to }: Arrow, labelPositions: (readonly [number, number])[]): void {
   const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
   const [x, y] = [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2];
-  if (dx < namedPx || taken.some((other) => Math.hypot(other[0] - x, other[1] - y) < namedPx)) return;
-  taken.push([x, y]);
+  if (dx < minLabelledArrowPx || labelPositions.some((other) => Math.hypot(other[0] - x, other[1] - y) < minLabelledArrowPx)) return;
+  labelPositions.push([x, y]);
   ctx.save();
   ctx.translate(x, y);
   ctx.rotate(Math.atan2(dy, dx));
@@ -232,8 +233,14 @@ function nameArrow(ctx: CanvasRenderingContext2D, { message, from, to }: Arrow, 
   ctx.restore();
 }
 
-function line(ctx: CanvasRenderingContext2D, from: readonly [number, number], to: readonly [number, number], name: string, width = 1.25): void {
-  ctx.strokeStyle = colour(name);
+function drawLine(
+  ctx: CanvasRenderingContext2D,
+  from: readonly [number, number],
+  to: readonly [number, number],
+  colourName: string,
+  width = 1.25,
+): void {
+  ctx.strokeStyle = colour(colourName);
   ctx.lineWidth = width;
   ctx.beginPath();
   ctx.moveTo(...from);
@@ -241,20 +248,20 @@ function line(ctx: CanvasRenderingContext2D, from: readonly [number, number], to
   ctx.stroke();
 }
 
-function cross(ctx: CanvasRenderingContext2D, x: number, y: number, size: number): void {
-  line(ctx, [x - size, y - size], [x + size, y + size], 'bad', 2);
-  line(ctx, [x + size, y - size], [x - size, y + size], 'bad', 2);
+function drawCross(ctx: CanvasRenderingContext2D, x: number, y: number, size: number): void {
+  drawLine(ctx, [x - size, y - size], [x + size, y + size], 'bad', 2);
+  drawLine(ctx, [x + size, y - size], [x - size, y + size], 'bad', 2);
 }
 
-function write(ctx: CanvasRenderingContext2D, text: string, from: number, to: number, y: number, name: string): void {
-  // A name may reach into the next tile.
+function drawLabel(ctx: CanvasRenderingContext2D, text: string, from: number, to: number, y: number, colourName: string): void {
+  // A label may extend into the next tile.
   if (to - from < 60 || from < -widestLabel) return;
   const size = ctx.canvas.height / ctx.getTransform().d > tallPx ? 12.5 : 10;
   ctx.font = `${size}px system-ui, sans-serif`;
   ctx.textAlign = 'left';
-  // Legible also over bars.
+  // A background keeps the label legible on top of bars.
   ctx.fillStyle = colour('ground');
   ctx.fillRect(from + 7, y - size, ctx.measureText(text).width + 4, size + 2);
-  ctx.fillStyle = colour(name);
+  ctx.fillStyle = colour(colourName);
   ctx.fillText(text, from + 9, y);
 }

@@ -1,7 +1,7 @@
 /**
- * The tiles of the strip, side by side on one element that the browser moves: to scroll paints nothing.
+ * The sheet: the diagram's tiles, side by side in one element. The browser moves that element, so scrolling needs no painting.
  *
- * Each tile is an opaque canvas with its part of the lanes and of the axis. It is painted again only while more is told of its time.
+ * Each tile is an opaque canvas with its part of the lanes and the axis. It is repainted only while events for its time span still arrive.
  */
 
 import { instantAt, type View, xOf } from '../playback/viewport.ts';
@@ -12,30 +12,30 @@ import { type Row, type Source, sceneOf } from './scene.ts';
 import { isFinal, settledUs, type Tile, tilesOf, tileWidth } from './tiles.ts';
 
 export const axisHeight = 20;
-const mostTiles = 24;
+const maxTiles = 24;
 /**
- * Live, what is told is painted together, once the playhead comes to where nothing is painted yet, and only from so long before that on: what is
- * told later still is painted once the tile is final.
+ * In live mode, new events are painted in a batch when the playhead reaches the unpainted area. The repaint starts this long before that area. Events
+ * that arrive even later are painted when the tile becomes final.
  */
 const lateUs = 400_000;
-/** The name of a mark reaches into the next tile by less than this, in pixels. */
-const namePx = 45;
+/** A tick label extends into the next tile by less than this, in pixels. */
+const labelOverhangPx = 45;
 
-interface Painted {
+interface PaintedTile {
   readonly canvas: HTMLCanvasElement;
-  /** What had been told when it was painted, and up to which instant. */
-  readonly told: string;
+  /** The version of the data that was painted, and the true time up to which that data was complete. */
+  readonly version: string;
   readonly uptoUs: number;
   readonly run: number;
 }
 
-/** What all tiles of a frame are painted for. */
+/** The inputs that all tiles of one animation frame share. */
 export interface Showing {
   readonly source: Source;
-  /** The playhead's instant, and whether it moves with what is told. */
+  /** The time of the playhead, and whether it follows incoming events. */
   readonly atUs: number;
   readonly isLive: boolean;
-  /** How many minutes the viewer's time is ahead of UTC. */
+  /** The viewer's offset from UTC, in minutes. */
   readonly east: number;
 }
 
@@ -44,23 +44,23 @@ export class Sheet {
   readonly #rows: readonly Row[];
   readonly #height: number;
   readonly #ratio = devicePixelRatio;
-  readonly #tiles = new Map<string, Painted>();
+  readonly #tiles = new Map<string, PaintedTile>();
   #shown: readonly HTMLCanvasElement[] = [];
-  /** One tile is painted all anew in each frame at most: another run is no reason to keep the viewer waiting for all of them. */
+  /** At most one tile is fully repainted per frame, so that switching to another run does not block the web UI. */
   #hasRepainted = false;
 
-  /** `height` is that of lanes and axis together, in pixels. */
+  /** `height` covers both the lanes and the axis, in pixels. */
   constructor(element: HTMLElement, rows: readonly Row[], height: number) {
     this.#element = element;
     this.#rows = rows;
     this.#height = height;
   }
 
-  /** Puts the tiles of `view` in their places, painted as far as is needed. */
-  show(view: View, showing: Showing): void {
+  /** Positions the tiles of `view`, and paints those that need it. */
+  show(view: View, frame: Showing): void {
     this.#hasRepainted = false;
     const tiles = tilesOf(view);
-    const canvases = tiles.map((tile) => this.#painted(tile, showing));
+    const canvases = tiles.map((tile) => this.#updateTile(tile, frame));
     if (canvases.some((canvas, i) => canvas !== this.#shown[i])) {
       this.#element.replaceChildren(...canvases);
       this.#shown = canvases;
@@ -68,30 +68,30 @@ export class Sheet {
     this.#element.style.transform = `translateX(${Math.round((tiles[0]?.x ?? 0) * this.#ratio) / this.#ratio}px)`;
   }
 
-  #painted(tile: Tile, showing: Showing): HTMLCanvasElement {
-    const { messages, lanes, wallUs } = showing.source;
-    const key = `${tile.index} ${tile.view.usPerPx} ${colour('text')} ${wallUs} ${showing.east}`;
+  #updateTile(tile: Tile, frame: Showing): HTMLCanvasElement {
+    const { messages, lanes, wallUs } = frame.source;
+    const key = `${tile.index} ${tile.view.usPerPx} ${colour('text')} ${wallUs} ${frame.east}`;
     const uptoUs = Math.min(messages.uptoUs, lanes.uptoUs);
-    const told = isFinal(tile, uptoUs) ? `all of ${messages.runs}` : `${messages.version} ${lanes.version}`;
+    const version = isFinal(tile, uptoUs) ? `all of ${messages.runs}` : `${messages.version} ${lanes.version}`;
     const before = this.#tiles.get(key);
-    if (before?.told === told) return before.canvas;
-    // Of what is told as time goes on, only the end is new.
-    const goesOn = !isFinal(tile, uptoUs) && before?.run === messages.runs;
+    if (before?.version === version) return before.canvas;
+    // While a run continues, only the end of the tile has changed.
+    const isIncremental = !isFinal(tile, uptoUs) && before?.run === messages.runs;
     if (before !== undefined) {
-      if (goesOn ? showing.isLive && before.uptoUs > showing.atUs : this.#hasRepainted) return before.canvas;
-      this.#hasRepainted ||= !goesOn;
+      if (isIncremental ? frame.isLive && before.uptoUs > frame.atUs : this.#hasRepainted) return before.canvas;
+      this.#hasRepainted ||= !isIncremental;
     }
-    const canvas = before?.canvas ?? this.#blank();
+    const canvas = before?.canvas ?? this.#createCanvas();
     const sinceX =
-      before !== undefined && goesOn ? Math.max(0, Math.floor(xOf(tile.view, before.uptoUs - (showing.isLive ? lateUs : settledUs)))) : 0;
-    if (sinceX < tileWidth) this.#paint(canvas, tile, sinceX, showing);
+      before !== undefined && isIncremental ? Math.max(0, Math.floor(xOf(tile.view, before.uptoUs - (frame.isLive ? lateUs : settledUs)))) : 0;
+    if (sinceX < tileWidth) this.#paint(canvas, tile, sinceX, frame);
     this.#tiles.delete(key);
-    this.#tiles.set(key, { canvas, told, uptoUs, run: messages.runs });
-    for (const oldest of this.#tiles.keys()) if (this.#tiles.size > mostTiles) this.#tiles.delete(oldest);
+    this.#tiles.set(key, { canvas, version, uptoUs, run: messages.runs });
+    for (const oldest of this.#tiles.keys()) if (this.#tiles.size > maxTiles) this.#tiles.delete(oldest);
     return canvas;
   }
 
-  #blank(): HTMLCanvasElement {
+  #createCanvas(): HTMLCanvasElement {
     const canvas = document.createElement('canvas');
     [canvas.width, canvas.height] = [tileWidth * this.#ratio, this.#height * this.#ratio];
     canvas.style.width = `${tileWidth}px`;
@@ -99,18 +99,18 @@ export class Sheet {
     return canvas;
   }
 
-  /** What is left of `sinceX` is there already, and with it the names on the axis. */
-  #paint(canvas: HTMLCanvasElement, { view }: Tile, sinceX: number, { source, east }: Showing): void {
+  /** Paints from `sinceX` on. If that is not 0, the part to its left and the axis labels are already painted. */
+  #paint(canvas: HTMLCanvasElement, { view }: Tile, sinceX: number, { source, east: utcOffset }: Showing): void {
     const ctx = canvas.getContext('2d') as CanvasRenderingContext2D;
     const lanesHeight = this.#height - axisHeight;
-    const around: View = { ...view, fromUs: instantAt(view, -namePx), width: tileWidth + 2 * namePx };
-    const marks = marksOf(around, source.wallUs, east).map(({ x, text }) => ({ x: x - namePx, text }));
-    if (sinceX === 0) paintAxis(ctx, marks, this.#height);
+    const around: View = { ...view, fromUs: instantAt(view, -labelOverhangPx), width: tileWidth + 2 * labelOverhangPx };
+    const ticks = marksOf(around, source.wallUs, utcOffset).map(({ x, text }) => ({ x: x - labelOverhangPx, text }));
+    if (sinceX === 0) paintAxis(ctx, ticks, this.#height);
     ctx.save();
     ctx.beginPath();
     ctx.rect(sinceX, 0, tileWidth, lanesHeight);
     ctx.clip();
-    paintScene(ctx, sceneOf(view, this.#rows, source, sinceX), marks, sinceX);
+    paintScene(ctx, sceneOf(view, this.#rows, source, sinceX), ticks, sinceX);
     ctx.restore();
   }
 }

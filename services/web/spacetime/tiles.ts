@@ -1,30 +1,30 @@
 /**
- * The strip is painted in tiles of true time, each once, and laid side by side (`sheet.ts`). What may
- * still change, since not everything of it has been told, is painted again.
+ * Divides the space-time diagram into tiles of true time, which `services/web/spacetime/sheet.ts` places side by side. A tile is painted once, unless
+ * more of its events may still arrive.
  */
 import type { View } from '../playback/viewport.ts';
 
 export const tileWidth = 512;
-/** Nodes tell what happened within this time, unless they are gone. */
+/** A running node reports its events within this time. */
 export const settledUs = 2_000_000;
 
 export interface Tile {
-  /** How manieth since the beginning of true time, at this zoom. */
+  /** The tile's number, counted from true time zero at this zoom level. */
   readonly index: number;
-  /** Where it begins on the strip. */
+  /** The tile's left edge in the view, in pixels. */
   readonly x: number;
   readonly view: View;
 }
 
 export function tilesOf({ fromUs, usPerPx, width }: View): readonly Tile[] {
-  const each = tileWidth * usPerPx;
-  const first = Math.floor(fromUs / each);
-  const last = Math.floor((fromUs + width * usPerPx) / each);
+  const tileUs = tileWidth * usPerPx;
+  const first = Math.floor(fromUs / tileUs);
+  const last = Math.floor((fromUs + width * usPerPx) / tileUs);
   return Array.from({ length: last - first + 1 }, (_, i) => {
     const index = first + i;
-    return { index, x: (index * each - fromUs) / usPerPx, view: { fromUs: index * each, usPerPx, width: tileWidth } };
+    return { index, x: (index * tileUs - fromUs) / usPerPx, view: { fromUs: index * tileUs, usPerPx, width: tileWidth } };
   });
 }
 
-/** A tile that was painted with everything told is final. */
+/** A tile is final if all its events have arrived. */
 export const isFinal = ({ view }: Tile, uptoUs: number): boolean => view.fromUs + view.width * view.usPerPx + settledUs < uptoUs;

@@ -1,9 +1,8 @@
 /**
- * Judges the rounds of Berkeley's algorithm: no round may carry the group out of the range of its sound clocks.
+ * Checks the rounds of Berkeley's algorithm: no round may move the group outside the range of its correct clocks.
  *
- * The sound clocks are those of the majority that truly lie together; a round may misread them by as much as it says. The
- * promise is that of a rule that guards against outliers. The plain mean has no guard, nor has the historical rule, and
- * where they run away, that is the lesson.
+ * The correct clocks are the majority that truly agree. A round may misread them by up to the error that it reports. Only averaging rules that reject
+ * outliers guarantee this invariant. The plain mean and the historical rule do not, and exist to demonstrate the failure.
  */
 import { type Average, liars as trimmed } from '../../clocks/agreement.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
@@ -18,77 +17,82 @@ import { clocks } from '../rests.ts';
 import type { Rule } from '../rule.ts';
 import type { Line, Lines } from './bound.ts';
 
-/** What a clock is that a round can rely on. */
-const reliable = ['honest-clocks', 'bounded-drift', 'continuous-clocks'] as const;
+/** The assumptions that a clock must satisfy to count as correct. */
+const correctClockAssumptions = ['honest-clocks', 'bounded-drift', 'continuous-clocks'] as const;
 export const unguarded: readonly Average[] = ['mean', 'historical'];
-/** Rules that speak for the largest set of clocks that lie together. */
-const majoritarian: readonly Average[] = ['gamma', 'historical'];
+/** The averaging rules that use the largest set of agreeing clocks. */
+const majorityRules: readonly Average[] = ['gamma', 'historical'];
 
 interface Settings {
   readonly configured: Average;
   readonly gamma: Duration;
 }
 
-export function average(lines: Lines, hosts: Hosts, observer: Observer, { configured, gamma }: Settings): Rule {
+export function average(segments: Lines, hosts: Hosts, observer: Observer, { configured, gamma }: Settings): Rule {
   const { cluster } = observer;
   const findings = observer.findings('berkeley.average', clocks.average);
-  /** By coordinator: how wrong the readings of the round under way may be. */
-  const misreadings = new Map<NodeId, Duration>();
-  /** By coordinator: the offsets that it has read in that round. */
-  const read = new Map<NodeId, Map<NodeId, Duration>>();
-  /** Clocks that something happened to since the round began: what was read of them is not what they show now. */
+  /** By coordinator: the maximum error of the readings in its current round. */
+  const readingErrors = new Map<NodeId, Duration>();
+  /** By coordinator: the offsets that it has read in its current round. */
+  const offsetsRead = new Map<NodeId, Map<NodeId, Duration>>();
+  /** The clocks that changed since the round began, so that their readings are out of date. */
   const disturbed = new Set<NodeId>();
-  /** The number of the round under way. */
+  /** The number of the current round. */
   let round = 0;
   let rounds = 0;
   /** Rounds that took the median although another rule is configured. */
   let fallbacks = 0;
   const disturb = ({ node }: HistoryEvent): unknown => disturbed.add(node);
 
-  function judge(event: EventOf<'berkeley.round-finished'>): void {
+  function checkRound(event: EventOf<'berkeley.round-finished'>): void {
     const { node: coordinator, averaged, trueUs: at, average: moved, rule } = event;
     if (rule !== configured) fallbacks += 1;
-    const own = lines.get(coordinator);
-    const averages = averaged.flatMap((id) => lines.get(id) ?? []);
-    if (own === undefined || averages.length < averaged.length || [coordinator, ...averaged].some((id) => disturbed.has(id))) return;
+    const own = segments.get(coordinator);
+    const averagedSegments = averaged.flatMap((id) => segments.get(id) ?? []);
+    if (own === undefined || averagedSegments.length < averaged.length || [coordinator, ...averaged].some((id) => disturbed.has(id))) return;
     rounds += 1;
-    const target = (line: ClockLine): number => errorAt(line, at) + pendingAt(line, at);
-    const offsetOf = (line: Line): Duration => (target(line) - target(own)) as Duration;
-    const offsets = averages.map(offsetOf);
-    // What may be otherwise, as clocks were compared across hosts, is no room for the round, and proves nothing against it.
-    const apart = longest(none, ...averaged.map((id) => hosts.apart(coordinator, id)));
-    const misread = minus(misreadings.get(coordinator) ?? none, apart);
-    const width = sum(gamma, misread, misread);
-    const together = majorities(offsets, width);
-    // What was heard of a clock is remembered for some rounds, also where it was told falsely then.
-    const isKept = (id: NodeId, assumptions: readonly Assumption[]): boolean =>
+    const target = (segment: ClockLine): number => errorAt(segment, at) + pendingAt(segment, at);
+    const offsetOf = (segment: Line): Duration => (target(segment) - target(own)) as Duration;
+    const offsets = averagedSegments.map(offsetOf);
+    // Comparing clocks across hosts has its own uncertainty. It does not widen the allowed range, and a violation within it is only uncertain.
+    const hostUncertainty = longest(none, ...averaged.map((id) => hosts.apart(coordinator, id)));
+    const readingError = minus(readingErrors.get(coordinator) ?? none, hostUncertainty);
+    const width = sum(gamma, readingError, readingError);
+    const agreeing = majorityOffsets(offsets, width);
+    // Readings of a clock have an effect for several rounds, so an assumption that was broken recently still counts.
+    const meetsAssumptions = (id: NodeId, assumptions: readonly Assumption[]): boolean =>
       observer.breaches.before(assumptions, { since: at, at, of: [id] }) === undefined;
-    const unsound = averaged.filter((id) => !isKept(id, reliable));
+    const faulty = averaged.filter((id) => !meetsAssumptions(id, correctClockAssumptions));
     const isJumping = observer.breaches.before(['continuous-clocks'], { since: at, at, of: [coordinator] })?.until === forever;
-    const broke = (why: string, isPulled = false): boolean =>
+    const reportViolation = (why: string, isPulled = false): boolean =>
       findings.broke(event, `a round of ${cluster.name(coordinator)} moved the group by ${format(moved)}, ${why}`, {
-        // No rule survives more liars, and clocks that stand still, race or jump, than a minority of those that were heard, which may be few.
-        // And a coordinator whose own clock stands still, races or keeps jumping misreads everybody by more than it can know.
-        ...(isPulled || unsound.length > survived(rule, averaged.length)
-          ? { rests: [...clocks.average, ...reliable], about: unsound }
+        // No rule tolerates more than a minority of lying, frozen, drifting or jumping clocks among those that replied, which may be few. Also, if
+        // the coordinator's own clock is frozen, drifts too fast or keeps jumping, it misreads all peers by more than it can detect.
+        ...(isPulled || faulty.length > toleratedBy(rule, averaged.length)
+          ? { rests: [...clocks.average, ...correctClockAssumptions], about: faulty }
           : { rests: [...clocks.average, 'bounded-drift', ...(isJumping ? (['continuous-clocks'] as const) : [])], about: [coordinator] }),
-        ...(apart === none ? {} : { unsure: withinHosts(averaged, at, apart) }),
+        ...(hostUncertainty === none ? {} : { unsure: withinHosts(averaged, at, hostUncertainty) }),
       });
-    if (together.length === 0 && majoritarian.includes(rule)) {
-      broke('although no majority of its clocks lies together');
+    if (agreeing.length === 0 && majorityRules.includes(rule)) {
+      reportViolation('although no majority of the clocks agrees');
       return;
     }
-    // Where no majority lies together and is told as it is, no clock is sound rather than another, and all of them bound the average.
-    const honest = averages.filter(({ node }) => isKept(node, ['honest-clocks']));
-    const isSound = majorities(honest.map(offsetOf), width, offsets.length).length > 0;
-    const sound = isSound && offsets.length - together.length <= survived(rule, offsets.length) ? together : offsets;
-    const [low, high] = [shortest(...sound), longest(...sound)];
-    if (moved >= low - misread && moved <= high + misread) return;
-    // A clock that is told wrongly by less than gamma is taken for sound, and pulls the mean by its share of that.
-    const beyond = unsound.map((id) => (read.get(coordinator)?.get(id) ?? low) - (moved > high ? high : low)).filter((by) => Math.abs(by) <= width);
+    // If no honest majority agrees, no clock is more correct than another, so the range of all clocks bounds the average.
+    const honest = averagedSegments.filter(({ node }) => meetsAssumptions(node, ['honest-clocks']));
+    const hasHonestMajority = majorityOffsets(honest.map(offsetOf), width, offsets.length).length > 0;
+    const correct = hasHonestMajority && offsets.length - agreeing.length <= toleratedBy(rule, offsets.length) ? agreeing : offsets;
+    const [low, high] = [shortest(...correct), longest(...correct)];
+    if (moved >= low - readingError && moved <= high + readingError) return;
+    // A clock that is misreported by less than gamma passes as correct, and shifts the mean by its share of that error.
+    const beyond = faulty
+      .map((id) => (offsetsRead.get(coordinator)?.get(id) ?? low) - (moved > high ? high : low))
+      .filter((by) => Math.abs(by) <= width);
     const pull = (side: -1 | 1): number => beyond.reduce((all, by) => all + Math.max(0, side * by), 0) / averaged.length;
-    const isPulled = majoritarian.includes(rule) && moved >= low - misread - pull(-1) && moved <= high + misread + pull(1);
-    broke(`its sound clocks lie in [${format(low)}, ${format(high)}], misread by at most ${format(misread)}`, isPulled);
+    const isPulled = majorityRules.includes(rule) && moved >= low - readingError - pull(-1) && moved <= high + readingError + pull(1);
+    reportViolation(
+      `but the correct clocks are in [${format(low)}, ${format(high)}], with a reading error of at most ${format(readingError)}`,
+      isPulled,
+    );
   }
 
   function fallbackNote(): string {
@@ -101,31 +105,33 @@ export function average(lines: Lines, hosts: Hosts, observer: Observer, { config
       'node.started': disturb,
       'node.stopped': disturb,
       'clock.fault': disturb,
-      // The next round begins while the adjustments of the last one are on their way, and reads nobody before they have arrived.
+      // The next round starts while the previous adjustments are in transit, but reads no clock until they have arrived.
       'berkeley.adjusted': (event) => event.round !== round - 1 && disturb(event),
       'berkeley.round-started': (event) => {
-        misreadings.set(event.node, none);
-        read.set(event.node, new Map());
+        readingErrors.set(event.node, none);
+        offsetsRead.set(event.node, new Map());
         disturbed.clear();
         round = event.round;
       },
       'berkeley.sampled': ({ node, of, offset, error }) => {
-        misreadings.set(node, longest(misreadings.get(node) ?? none, error));
-        read.get(node)?.set(of, offset);
+        readingErrors.set(node, longest(readingErrors.get(node) ?? none, error));
+        offsetsRead.get(node)?.set(of, offset);
       },
-      'berkeley.round-finished': judge,
+      'berkeley.round-finished': checkRound,
     },
     verdicts: (at) =>
-      rounds === 0 ? [] : [findings.verdict(at, `${rounds} rounds${findings.unless(' kept to their sound clocks')}${fallbackNote()}`)],
+      rounds === 0
+        ? []
+        : [findings.verdict(at, `${rounds} rounds${findings.unless(' stayed within the range of the correct clocks')}${fallbackNote()}`)],
   };
 }
 
-/** Every clock of every majority of `all` that lies within `width`: of several, a round may take any. */
-function majorities(offsets: readonly Duration[], width: Duration, all = offsets.length): readonly Duration[] {
+/** The offsets that belong to any majority of `total` clocks within `width`. If there are several majorities, a round may use any of them. */
+function majorityOffsets(offsets: readonly Duration[], width: Duration, total = offsets.length): readonly Duration[] {
   const within = (low: Duration, o: Duration): boolean => o >= low && o - low <= width;
-  const lows = offsets.filter((low) => offsets.filter((o) => within(low, o)).length * 2 > all);
+  const lows = offsets.filter((low) => offsets.filter((o) => within(low, o)).length * 2 > total);
   return offsets.filter((o) => lows.some((low) => within(low, o)));
 }
 
-/** How many wild clocks among `n` the rule promises to survive: the trimmed mean as many as it trims, the others any minority. */
-const survived = (rule: Average, n: number): number => (rule === 'trimmed' ? trimmed : Math.floor((n - 1) / 2));
+/** The number of faulty clocks among `n` that the rule tolerates: as many as it trims for the trimmed mean, and any minority for the others. */
+const toleratedBy = (rule: Average, n: number): number => (rule === 'trimmed' ? trimmed : Math.floor((n - 1) / 2));

@@ -1,9 +1,9 @@
 /**
- * `|offset - true offset| <= bound`, wherever a bound is claimed: the one that is sure, and the narrower one that rests on steady crystals;
- * as far as the true offset is known.
+ * Checks `|offset - true offset| <= bound` whenever a node reports an error bound and the true offset is known. This covers both the guaranteed bound
+ * and the narrower one that assumes steady oscillators.
  *
- * Between two bends every clock, offset and bound is a straight line, so a claim that is true where a line begins and
- * where it ends was true at every instant between.
+ * Between two breakpoints, every clock, offset and bound is linear. So a bound that holds at both ends of a segment holds at every instant in
+ * between.
  */
 import { remembered } from '../../clocks/estimation/steady-rates.ts';
 import type { EventOf } from '../../history.ts';
@@ -20,77 +20,79 @@ export type Line = EventOf<'clock.line'>;
 export type Lines = ReadonlyMap<NodeId, Line>;
 
 export function bounds(observer: Observer, hosts: Hosts) {
-  /** Which straight line each clock follows, as far as its node has told. Other rules are told of an event before, and find it as it was just then. */
-  const lines = new Map<NodeId, Line>();
-  /** The bounds that clocks claim, how old the exchanges may be that they rest on, and how many were judged. */
-  const claims = [
+  /** The current clock segment of each node. The other invariants receive each event first, so they see this map as it was just before the event. */
+  const segments = new Map<NodeId, Line>();
+  /** The two kinds of bound. `memory` is the maximum age of the exchanges that a bound is based on. */
+  const boundKinds = [
     { findings: observer.findings('clock.bound', clocks.bound), of: ({ boundUs }: ClockAt) => boundUs, memory: none },
     { findings: observer.findings('clock.steady', clocks.steady), of: ({ steadyUs }: ClockAt) => steadyUs ?? null, memory: remembered },
-  ].map((claim) => ({ ...claim, judged: 0, contained: 0, ofFollowers: 0 }));
-  const leaderOf = ({ leader }: Line): ClockLine | undefined => (leader === null ? undefined : lines.get(leader));
+  ].map((boundKind) => ({ ...boundKind, checked: 0, contained: 0, ofFollowers: 0 }));
+  const leaderOf = ({ leader }: Line): ClockLine | undefined => (leader === null ? undefined : segments.get(leader));
 
-  function judgeLine(line: Line, at: TrueTime): void {
-    const { node, leader } = line;
-    const clock = clockAt(line, leaderOf(line), at);
+  function checkSegment(segment: Line, at: TrueTime): void {
+    const { node, leader } = segment;
+    const clock = clockAt(segment, leaderOf(segment), at);
     const of = leader === null ? [node] : [node, leader];
-    const apart = leader === null ? none : hosts.apart(node, leader);
+    const hostUncertainty = leader === null ? none : hosts.apart(node, leader);
     const { offsetUs, trueOffsetUs } = clock;
     if (offsetUs === null || trueOffsetUs === null) return;
-    for (const claim of claims) {
-      const bound = claim.of(clock);
+    for (const boundKind of boundKinds) {
+      const bound = boundKind.of(clock);
       if (bound === null) continue;
-      claim.judged += 1;
+      boundKind.checked += 1;
       // The leader's offset to itself is zero by definition, and is no evidence.
-      if (leader !== node) claim.ofFollowers += 1;
-      if (holds({ offsetUs, trueOffsetUs, boundUs: minus(bound, apart) })) claim.contained += 1;
+      if (leader !== node) boundKind.ofFollowers += 1;
+      if (holds({ offsetUs, trueOffsetUs, boundUs: minus(bound, hostUncertainty) })) boundKind.contained += 1;
       else {
-        const unsure = holds({ offsetUs, trueOffsetUs, boundUs: sum(bound, apart) }) ? { unsure: withinHosts(of, at, apart) } : {};
-        const says = `${observer.cluster.name(node)} claims ${format(offsetUs)} ${formatBound(bound)}, truly ${format(trueOffsetUs)}`;
-        // A jump or a lie that is smaller than the delays contradicts nothing, and the exchanges before it are kept.
-        const or = { at, since: (line.trueUs - claim.memory) as TrueTime, of, rests: clocks.bound };
-        claim.findings.violated({ at, since: line.trueUs, of, or, ...unsure, says, proof: [line] });
+        const unsure = holds({ offsetUs, trueOffsetUs, boundUs: sum(bound, hostUncertainty) })
+          ? { unsure: withinHosts(of, at, hostUncertainty) }
+          : {};
+        const message = `${observer.cluster.name(node)} reports an offset of ${format(offsetUs)} ${formatBound(bound)}, but the true offset is ${format(trueOffsetUs)}`;
+        // A jump or a lie that is smaller than the delays causes no contradiction, so the node keeps using the exchanges from before it.
+        const or = { at, since: (segment.trueUs - boundKind.memory) as TrueTime, of, rests: clocks.bound };
+        boundKind.findings.violated({ at, since: segment.trueUs, of, or, ...unsure, says: message, proof: [segment] });
       }
     }
   }
 
-  /** Judges whatever is claimed at `at`, or only what has to do with the clock of `about`. */
-  function judge(at: TrueTime, about?: NodeId): void {
-    for (const line of lines.values()) if (about === undefined || line.node === about || line.leader === about) judgeLine(line, at);
+  /** Checks all bounds at `at`, or only those that involve the clock of `about`. */
+  function check(at: TrueTime, about?: NodeId): void {
+    for (const segment of segments.values()) if (about === undefined || segment.node === about || segment.leader === about) checkSegment(segment, at);
   }
-  /** The node tells of its clock no more; its next line is the first that is known. */
-  const lost = (node: NodeId): boolean => lines.delete(node);
+  /** Forgets the node's clock until it reports its next segment. */
+  const forget = (node: NodeId): boolean => segments.delete(node);
 
   const on: Fold = {
     'clock.line': (event) => {
       const { node, trueUs: at } = event;
-      // Both the end of the old line and the start of the new one are judged.
-      judge(at, node);
-      lines.set(node, event);
-      judge(at, node);
+      // Check both the end of the old segment and the start of the new one.
+      check(at, node);
+      segments.set(node, event);
+      check(at, node);
     },
     'node.stopped': ({ node, trueUs: at }) => {
-      // What was claimed until now must have been true until now; afterwards nobody can tell.
-      judge(at);
-      lost(node);
+      // The bounds must have held until now. After the stop they cannot be checked.
+      check(at);
+      forget(node);
     },
-    'node.started': ({ node }) => lost(node),
+    'node.started': ({ node }) => forget(node),
   };
   return {
     on,
-    lines: lines as Lines,
-    judge,
-    lost,
-    /** The clock of `node` at `at`, as far as its lines tell. */
+    lines: segments as Lines,
+    judge: check,
+    lost: forget,
+    /** The clock of `node` at `at`, according to its current segment. */
     at(node: NodeId, at: TrueTime): ClockAt | undefined {
-      const line = lines.get(node);
-      return line && clockAt(line, leaderOf(line), at);
+      const segment = segments.get(node);
+      return segment && clockAt(segment, leaderOf(segment), at);
     },
-    /** Nothing is said of narrower claims where nobody makes any. */
+    /** The narrower bound gets a verdict only if some node has reported one. */
     verdicts: (at: TrueTime): readonly Verdict[] =>
-      claims
-        .filter(({ judged }, i) => i === 0 || judged > 0)
-        .flatMap(({ findings, judged, contained, ofFollowers }) =>
-          findings.verdicts(at, ofFollowers, `${contained} of ${judged} readings contained`),
+      boundKinds
+        .filter(({ checked }, i) => i === 0 || checked > 0)
+        .flatMap(({ findings, checked, contained, ofFollowers }) =>
+          findings.verdicts(at, ofFollowers, `${contained} of ${checked} readings were within their error bound`),
         ),
   };
 }

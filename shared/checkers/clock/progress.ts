@@ -1,9 +1,9 @@
 /**
- * Liveness of clock synchronisation: every running follower is corrected within a few periods.
+ * Checks the liveness of clock synchronisation: every running follower is corrected within a few periods.
  *
- * A follower that misses this deadline is overdue. That is a bug if no assumption was broken for it or its leader meanwhile. Otherwise the
- * invariant is at risk until the next correction. If no follower at all was ever corrected, the run has tested nothing of the algorithm,
- * and the invariant counts as violated even with a broken assumption.
+ * A follower that misses this deadline is overdue. That is a bug if no assumption was broken for it or its leader meanwhile. Otherwise the invariant
+ * is at risk until the next correction. If no follower was ever corrected, the run has not tested the algorithm, and the invariant counts as violated
+ * even with a broken assumption.
  */
 import { defaults as marzulloDefaults } from '../../clocks/marzullo/marzullo.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
@@ -19,9 +19,9 @@ import { type Obstacle, obstacles } from './obstacles.ts';
 export interface ProgressLimits {
   /** The wait before the first reading. */
   readonly settle: Duration;
-  /** From the start of one reading or round to the next, at most. */
+  /** The maximum time from the start of one reading or round to the next. */
   readonly period: Duration;
-  /** The longest one-way delay that the time-outs allow for. */
+  /** The longest one-way delay that the timeouts allow for. */
   readonly longestDelay: Duration;
 }
 
@@ -35,31 +35,31 @@ export function progressLimitsOf(config: Pick<NodeConfig, 'cristian' | 'berkeley
   };
 }
 
-/** A follower is overdue after so many periods without a correction. */
-const periods = 5;
+/** A follower is overdue after this many periods without a correction. */
+const overduePeriods = 5;
 
-export function progress(lines: Lines, observer: Observer, limits: ProgressLimits): Rule {
+export function progress(segments: Lines, observer: Observer, limits: ProgressLimits): Rule {
   const { cluster } = observer;
-  // The assumptions are checked by `obstacles`, and only for a follower that is overdue.
+  // `trackObstacles` checks the assumptions, and only for a follower that is overdue.
   const findings = observer.findings('clock.progress', []);
-  const window = microseconds(periods * limits.period);
-  const hindrances = obstacles(lines, observer, limits);
-  /** By running member or device, its start or its last correction. */
+  const window = microseconds(overduePeriods * limits.period);
+  const tracker = obstacles(segments, observer, limits);
+  /** For each running member or device: the event of its start or of its last correction. */
   const latest = new Map<NodeId, HistoryEvent>();
-  /** Those of `latest` that were reported as a bug. */
+  /** The events in `latest` for which a violation was already reported. */
   const reported = new WeakSet<HistoryEvent>();
   let corrections = 0;
 
-  const leads = (node: NodeId): boolean => lines.get(node)?.leader === node;
+  const isLeader = (node: NodeId): boolean => segments.get(node)?.leader === node;
   const isOverdue = ({ kind, node, trueUs }: HistoryEvent, at: TrueTime): boolean =>
-    at - trueUs > (kind === 'node.started' ? limits.settle : 0) + window && !leads(node);
+    at - trueUs > (kind === 'node.started' ? limits.settle : 0) + window && !isLeader(node);
   const describe = ({ node, trueUs }: HistoryEvent, at: TrueTime): string =>
     `${cluster.name(node)} was not corrected for ${((at - trueUs) / 1e6).toFixed(1)} s`;
 
-  /** Why an overdue follower could not be corrected. Without a reason, a violation is recorded. */
+  /** Returns the reason why an overdue follower could not be corrected. If there is none, records a violation. */
   function check(last: HistoryEvent, at: TrueTime): Obstacle | undefined {
     const since = (at - window) as TrueTime;
-    const obstacle = hindrances.find(last.node, since, at);
+    const obstacle = tracker.find(last.node, since, at);
     if (obstacle === undefined && !reported.has(last)) {
       reported.add(last);
       findings.violated({ at, since, says: describe(last, at), proof: [last] });
@@ -67,34 +67,34 @@ export function progress(lines: Lines, observer: Observer, limits: ProgressLimit
     return obstacle;
   }
 
-  function correct(event: EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected'>): void {
-    if (!leads(event.node)) corrections += 1;
+  function recordCorrection(event: EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected'>): void {
+    if (!isLeader(event.node)) corrections += 1;
     latest.set(event.node, event);
   }
 
   function verdicts(at: TrueTime): readonly Verdict[] {
     const overdue = [...latest.values()].filter((last) => isOverdue(last, at)).map((last) => ({ last, obstacle: check(last, at) }));
-    const told = `corrections of followers: ${corrections}`;
-    const found = findings.verdicts(at, corrections, told);
+    const summary = `corrections of followers: ${corrections}`;
+    const found = findings.verdicts(at, corrections, summary);
     const [first] = overdue;
     if (first?.obstacle === undefined || found.some(({ verdict }) => verdict !== 'holds')) return found;
-    const detail = `${told}; ${describe(first.last, at)}; ${first.obstacle.says}`;
+    const detail = `${summary}; ${describe(first.last, at)}; ${first.obstacle.says}`;
     return [{ rule: 'clock.progress', verdict: finding(corrections === 0, first.obstacle.assumption), detail }];
   }
 
   return {
     on: {
-      ...hindrances.on,
+      ...tracker.on,
       each: (event) => {
         const last = latest.get(event.node);
         if (last !== undefined && isOverdue(last, event.trueUs)) check(last, event.trueUs);
-        hindrances.on.each(event);
+        tracker.on.each(event);
       },
       'node.started': (event) => event.role !== 'ledger' && latest.set(event.node, event),
       'node.stopped': ({ node }) => latest.delete(node),
-      'berkeley.adjusted': correct,
-      'cristian.read': correct,
-      'marzullo.selected': correct,
+      'berkeley.adjusted': recordCorrection,
+      'cristian.read': recordCorrection,
+      'marzullo.selected': recordCorrection,
     },
     verdicts,
   };

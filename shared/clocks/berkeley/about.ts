@@ -1,4 +1,4 @@
-/** Berkeley's algorithm: whose it is, what it rests on, and what it costs. */
+/** Descriptor of Berkeley's algorithm: its source, assumptions and message cost. */
 import { type About, remoteReading } from '../descriptor.ts';
 
 export const berkeley = {
@@ -10,6 +10,6 @@ export const berkeley = {
   commands: ['berkeley.poll', 'berkeley.adjust'],
   safety: remoteReading,
   liveness: ['no-loss', 'bounded-delay', 'no-crash', 'guarded-average'],
-  /** Polls and reports, and one adjustment each. */
+  /** A poll and a report for each probe, plus one adjustment for each peer. */
   cost: (others, probes) => 2 * others * probes + others,
 } as const satisfies About;

@@ -1,10 +1,9 @@
 /**
- * Berkeley clock synchronisation (Gusella and Zatti 1989, "The accuracy of the clock synchronization achieved by TEMPO
- * in Berkeley UNIX 4.3BSD", IEEE TSE 15(7):847-853).
+ * Berkeley clock synchronisation (Gusella and Zatti 1989, "The accuracy of the clock synchronization achieved by TEMPO in Berkeley UNIX 4.3BSD", IEEE
+ * TSE 15(7):847-853).
  *
- * No node is assumed to know the time. The leader serves as coordinator: it probes every clock, averages those that
- * agree, and tells each node how far to move. It sends differences, not times, so that the delay of the last message
- * does not matter, and it corrects itself like everyone else.
+ * No node is assumed to know the true time. The leader acts as coordinator: it polls every clock, averages those that agree, and sends each node an
+ * adjustment. It sends differences, not times, so the delay of that last message does not matter. It also corrects its own clock.
  */
 import type { Protocol } from '../../protocol.ts';
 import { clockRule, uncorrected } from '../rule.ts';
@@ -35,20 +34,20 @@ export const berkeley = (config: Config = defaults): Protocol<Berkeley> =>
       // 1. Each period the coordinator polls every peer, several times.
       'berkeley.round': (state, now) => next(config, state, now),
       'berkeley.probe': (state) => probe(config, state),
-      // 4. It averages the largest set of clocks that agree, and tells each node its difference from that average.
+      // 4. The coordinator averages the largest set of clocks that agree, and sends each peer its difference from the average.
       'berkeley.gather': (state, now) => gathered(config, state, now),
       'berkeley.silence': (state) => uncorrected(state, 'berkeley.silence', config.voidAfter),
     },
 
     receive(state, from, message, departed, now) {
       switch (message.kind) {
-        // 2. A peer reports what its clock shows.
+        // 2. Each peer replies with its clock reading.
         case 'berkeley.poll':
           return report(config, state, from, message, departed, now);
-        // 3. The coordinator reads the peer's difference off the round trip.
+        // 3. The coordinator estimates the peer's offset from the round trip.
         case 'berkeley.report':
           return take(config, state, from, message, departed, now);
-        // 5. A peer moves its clock by the difference that it is told.
+        // 5. Each peer adjusts its clock by the difference that it receives.
         case 'berkeley.adjust':
           return obey(config, state, from, message, now);
       }

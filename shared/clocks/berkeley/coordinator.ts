@@ -1,6 +1,5 @@
 /**
- * The coordinator's side of a round: probe every peer, average the clocks that agree, tell each how far to move, and
- * correct its own clock last.
+ * The coordinator's side of a round: poll every peer, average the clocks that agree, send each peer an adjustment, and finally correct its own clock.
  */
 import { type Adjustment, type Effect, type NodeId, peers, type Reading, type Step } from '../../protocol.ts';
 import { type Duration, elapsed, minus, none, type Ppm, ppm, type RawTime, sum } from '../../time.ts';
@@ -15,13 +14,13 @@ import { type PeerReading, peerReading, probed } from './probes.ts';
 import * as steady from './steady.ts';
 import { type Berkeley, type Config, ignored, noPeerAnswered, type State } from './vocabulary.ts';
 
-/** Ends the round that was spread over the last period, if one was, and begins the next. */
+/** Ends the current round if its probes were spread over the period, and starts the next one. */
 export function next(config: Config, state: State, now: Reading): Step<Berkeley> {
-  return config.discipline === 'offset' || state.completed === undefined ? poll(config, state, now) : gathered(config, state, now);
+  return config.discipline === 'offset' || state.completed === undefined ? startBurstRound(config, state, now) : gathered(config, state, now);
 }
 
-/** Probes every peer at once. */
-function poll(config: Config, state: State, now: Reading): Step<Berkeley> {
+/** Starts a round that sends all probes at once. */
+function startBurstRound(config: Config, state: State, now: Reading): Step<Berkeley> {
   const { term } = state.sync;
   if (term === undefined) return { state, effects: [] };
   const round = state.round + 1;
@@ -31,7 +30,9 @@ function poll(config: Config, state: State, now: Reading): Step<Berkeley> {
     state: { ...state, round, gathering: steady.gatheringSince(now) },
     effects: [
       { kind: 'emit', event: { kind: 'berkeley.round-started', round, polled: polled.length } },
-      ...probes.flatMap((probe) => polled.map((to) => ({ kind: 'send', to, message: { kind: 'berkeley.poll', term, round, probe } }) as const)),
+      ...probes.flatMap((probe) =>
+        polled.map((average) => ({ kind: 'send', to: average, message: { kind: 'berkeley.poll', term, round, probe } }) as const),
+      ),
       { kind: 'set-timer', timer: 'berkeley.gather', after: config.gather },
       { kind: 'set-timer', timer: 'berkeley.round', after: config.period },
     ],
@@ -43,15 +44,15 @@ export function take(config: Config, state: State, from: NodeId, report: Report,
   const { gathering, sync } = state;
   if (isStale(sync, term)) return ignored(state, 'stale-term', from);
   if (gathering === undefined || isNewer(sync, term) || round !== state.round) return ignored(state, 'stale-round', from);
-  const start = gathering.starts.get(from) ?? incarnation;
-  if (incarnation < start) return ignored(state, 'stale-round', from);
-  const answer = probed(gathering.sent, start === incarnation ? gathering.probed.get(from) : undefined, {
+  const latestIncarnation = gathering.starts.get(from) ?? incarnation;
+  if (incarnation < latestIncarnation) return ignored(state, 'stale-round', from);
+  const answer = probed(gathering.sent, latestIncarnation === incarnation ? gathering.probed.get(from) : undefined, {
     peer: clock,
     asked: arrived,
     target: targetOf(now),
     raw: now.raw,
   });
-  const heard: State = {
+  const updated: State = {
     ...state,
     followed:
       config.discipline === 'offset'
@@ -64,33 +65,33 @@ export function take(config: Config, state: State, from: NodeId, report: Report,
       inStep: inStep === null ? gathering.inStep : new Map(gathering.inStep).set(from, inStep),
     },
   };
-  if (gathering.spread > 0) return { state: heard, effects: [] };
-  const complete = peers(state.member).every((id) => heard.gathering?.probed.get(id)?.answers === config.probes);
-  return complete ? gathered(config, heard, now) : { state: heard, effects: [] };
+  if (gathering.spread > 0) return { state: updated, effects: [] };
+  const isComplete = peers(state.member).every((id) => updated.gathering?.probed.get(id)?.answers === config.probes);
+  return isComplete ? gathered(config, updated, now) : { state: updated, effects: [] };
 }
 
-/** A round is over: all have answered, or were waited for. The next one is spread, if it can be. */
+/** Ends a round, because all peers have replied or the timeout has expired. Starts a spread round next, if the discipline allows it. */
 export function gathered(config: Config, state: State, now: Reading): Step<Berkeley> {
-  const over = finish(config, state, now);
-  if (config.discipline === 'offset' || over.state.completed === undefined) return over;
-  const begun = steady.begin(config, over.state, now);
-  return { state: begun.state, effects: [...over.effects, ...begun.effects] };
+  const ended = completeRound(config, state, now);
+  if (config.discipline === 'offset' || ended.state.completed === undefined) return ended;
+  const started = steady.begin(config, ended.state, now);
+  return { state: started.state, effects: [...ended.effects, ...started.effects] };
 }
 
-function finish(config: Config, state: State, now: Reading): Step<Berkeley> {
+function completeRound(config: Config, state: State, now: Reading): Step<Berkeley> {
   const { gathering, sync, round } = state;
   if (gathering === undefined) return { state, effects: [] };
   const { lines, held } = steady.read(config, state, now);
   const idle: State = { ...state, gathering: undefined };
   const span = elapsed(gathering.sent.raw, now.raw);
-  // Delays that add up to less than nothing belong to a clock that jumped in the middle of the round.
+  // An error that is not positive means that the peer's clock jumped during the round.
   const readings =
     config.discipline === 'offset'
       ? [...gathering.probed].map(([of, p]) => peerReading(of, p, span, config.rho)).filter((r) => r.error > 0)
       : lines.map(({ reading }) => reading);
-  if (readings.length === 0 && peers(state.member).length > 0) return refuse(idle, noPeerAnswered);
+  if (readings.length === 0 && peers(state.member).length > 0) return refuseRound(idle, noPeerAnswered);
   const { voters, rule, agreement } = decide(config, state, readings, held?.adopted === true, now);
-  if (agreement.kind === 'refused') return refuse(idle, agreement.reason);
+  if (agreement.kind === 'refused') return refuseRound(idle, agreement.reason);
   const frequency = steady.commonRate(
     readings,
     voters.map(({ of }) => of),
@@ -98,22 +99,22 @@ function finish(config: Config, state: State, now: Reading): Step<Berkeley> {
     config,
   );
   const decided = correction(sync, agreement.average, config.policy);
-  if (decided === undefined) return refuse(idle, 'the average lies beyond the panic limit');
-  // Slew and frequency together are no more than others are told.
+  if (decided === undefined) return refuseRound(idle, 'the average is beyond the panic limit');
+  // The slew rate and the frequency together must stay within the limit that is announced to the peers.
   const own = decided.how === 'step' ? decided : { ...decided, rate: ppm(ownSlewRate(config, state, decided.by, now) - Math.abs(frequency)) };
 
-  // The coordinator is in step with the group where it could read most of the group well enough.
+  // The coordinator counts as in sync with the group if it read most peers precisely enough.
   const error = readings.length > 0 ? median(readings.map((r) => r.error)) : none;
   const corrected = reference(correctedBy(sync, { error, asOf: now.raw }, round));
-  const unfinished = afterwards(config, own, now);
-  const adjustPeer = (r: PeerReading): Effect<Berkeley> => adjust(config, state, r, agreement.average, frequency, unfinished);
-  const trusts = trusted(config, state, readings, agreement.average, now);
+  const ownClock = clockAfterCorrection(config, own, now);
+  const adjustPeer = (r: PeerReading): Effect<Berkeley> => buildAdjustMessage(config, state, r, agreement.average, frequency, ownClock);
+  const trusts = assessPeers(config, state, readings, agreement.average, now);
   return {
     state: { ...idle, sync: corrected, trusts, completed: now.raw, followed: steady.laid(state.followed, lines) },
     effects: [
       { kind: 'clear-timer', timer: 'berkeley.gather' },
       ...readings.map(({ asOf: _, rate: __, steady: ___, ...r }) => ({ kind: 'emit', event: { kind: 'berkeley.sampled', ...r } }) as const),
-      ...lines.map(({ reading, line, heard }) => ({ kind: 'emit', event: fitted(reading.of, line, heard) }) as const),
+      ...lines.map(({ reading, line, heard: newExchanges }) => ({ kind: 'emit', event: fitted(reading.of, line, newExchanges) }) as const),
       {
         kind: 'emit',
         event: {
@@ -136,8 +137,9 @@ function finish(config: Config, state: State, now: Reading): Step<Berkeley> {
 }
 
 /**
- * How fast the coordinator slews itself: at the leader's slow rate, unless that would take longer than a period and no peer relies on it. That is so
- * before it serves its clock, and while a faster slew is still under way, because every bound given out meanwhile allows for that rate.
+ * The rate at which the coordinator slews its own clock. This is the leader's slow rate, unless that would take longer than a period and no peer
+ * relies on it. No peer does before the coordinator serves its clock, or while a faster slew is in progress, because all bounds then allow for that
+ * rate.
  */
 function ownSlewRate({ period, policy }: Config, { sync }: State, by: Duration, now: Reading): Ppm {
   const needed = Math.ceil((Math.abs(by + now.pending) * 1e6) / period);
@@ -145,8 +147,11 @@ function ownSlewRate({ period, policy }: Config, { sync }: State, by: Duration, 
   return ppm(Math.max(policy.leader, Math.min(needed, allowed)));
 }
 
-/** A coordinator that was corrected under an earlier leader serves its clock even so, because there is no better one. */
-function refuse(state: State, reason: string): Step<Berkeley> {
+/**
+ * Ends the round without a correction. A coordinator that was corrected under an earlier leader still serves its clock, because there is no better
+ * one.
+ */
+function refuseRound(state: State, reason: string): Step<Berkeley> {
   const sync = state.sync.updates > 0 && state.sync.status !== 'synchronized' ? reference(state.sync) : state.sync;
   return {
     state: { ...state, sync },
@@ -158,27 +163,27 @@ function refuse(state: State, reason: string): Step<Berkeley> {
   };
 }
 
-/** What of the coordinator's own correction is unfinished once it has made it, and how fast it may slew itself then. */
-function afterwards(config: Config, own: Adjustment, now: Reading): Unfinished {
+/** The coordinator's clock after its own correction: the total correction, the part still to be slewed, and the maximum slew rate. */
+function clockAfterCorrection(config: Config, own: Adjustment, now: Reading): Unfinished {
   const pending = own.how === 'slew' ? sum(now.pending, own.by) : now.pending;
   const slewing = own.how === 'slew' ? own.rate : now.slewing;
   const corrected = sum((targetOf(now) - now.raw) as Duration, own.by);
   return { corrected, pending, limit: ppm(pending === 0 ? config.policy.leader : Math.max(slewing, config.policy.leader)) };
 }
 
-function adjust(
+function buildAdjustMessage(
   { rho }: Config,
   { sync: { term }, round, gathering }: State,
-  { of, offset, error, asOf, rate, steady: steadily }: PeerReading,
-  to: Duration,
+  { of, offset, error, asOf, rate, steady: steadyReading }: PeerReading,
+  average: Duration,
   common: Ppm,
-  unfinished: Unfinished,
+  ownClock: Unfinished,
 ): Effect<Berkeley> {
   const incarnation = gathering?.starts.get(of);
-  if (term === undefined || incarnation === undefined) throw new Error('a coordinator has a term, and has heard whom it adjusts');
+  if (term === undefined || incarnation === undefined) throw new Error('the coordinator needs a term and a report from each peer that it adjusts');
   const frequency = steady.frequencyAt(common, rate);
-  const limit = steady.partingBeside(rho, common, frequency, unfinished.limit);
-  const narrower = steadily === undefined ? null : steady.claimWithin(steadily, common, frequency, unfinished.limit);
+  const limit = steady.partingBeside(rho, common, frequency, ownClock.limit);
+  const narrower = steadyReading === undefined ? null : steady.claimWithin(steadyReading, common, frequency, ownClock.limit);
   return {
     kind: 'send',
     to: of,
@@ -187,20 +192,26 @@ function adjust(
       term,
       round,
       incarnation,
-      by: minus(to, offset),
+      by: minus(average, offset),
       frequency,
       error,
       asOf,
       steady: narrower,
-      ...unfinished,
+      ...ownClock,
       limit,
     },
   };
 }
 
-/** The plain mean has no guard; that is its lesson. Peers that were not in step are yet to be judged. */
-function trusted(config: Config, { gathering, trusts, completed }: State, readings: readonly PeerReading[], to: Duration, now: Reading): Trusts {
+/** Updates the outlier records. The plain mean deliberately has no outlier detection. Peers that were not in sync are not assessed yet. */
+function assessPeers(
+  config: Config,
+  { gathering, trusts, completed }: State,
+  readings: readonly PeerReading[],
+  average: Duration,
+  now: Reading,
+): Trusts {
   if (config.average === 'mean') return trusts;
   const inStep = readings.filter((r) => gathering?.inStep.has(r.of));
-  return judged(trusts, inStep, to, config.gamma, completed === undefined ? undefined : elapsed(completed, now.raw));
+  return judged(trusts, inStep, average, config.gamma, completed === undefined ? undefined : elapsed(completed, now.raw));
 }

@@ -1,4 +1,4 @@
-/** Decides a round: whose clocks are averaged, by which rule, and with what result. */
+/** Decides a round: which clocks are averaged, by which rule, and with what result. */
 import type { Reading } from '../../protocol.ts';
 import { type Duration, elapsed, gained, magnitude, none, sum } from '../../time.ts';
 import { type Agreement, type Average, agree, fewest, median } from '../agreement.ts';
@@ -12,28 +12,28 @@ export interface Decision {
   readonly agreement: Agreement;
 }
 
-/** `adopting`: the coordinator was not part of the group before its term, and is still learning the group's time. */
+/** `adopting` is true if the coordinator was not part of the group before its term, and is still learning the group's time. */
 export function decide(config: Config, state: State, readings: readonly PeerReading[], adopting: boolean, now: Reading): Decision {
   const eligible = eligibleClocks(config, state, readings);
   const voters = adopting ? withGroupVote(config, state, eligible.voters) : eligible.voters;
-  const decision = average(config, voters, readings.length + 1, eligible.atFirst);
+  const decision = averageVotes(config, voters, readings.length + 1, eligible.isFallback);
   if (decision.agreement.kind === 'refused') return withoutJumpedClocks(config, state, decision, now);
   const own: Voter = { of: state.member.self, offset: none };
-  const isRegular = !eligible.atFirst && voters.some(({ of }) => of === own.of);
+  const isRegular = !eligible.isFallback && voters.some(({ of }) => of === own.of);
   return wouldLag(config, state, decision.agreement.average, isRegular ? readings : undefined, now)
     ? { voters: [own], rule: config.average, agreement: { kind: 'agreed', average: none, agreeing: 1 } }
     : decision;
 }
 
 /**
- * The configured rule applies if it can. The median replaces it in two cases. Clocks that were never in step may lie so far apart that no majority
- * agrees. And enough clocks may have been read while too few have a vote: a group of three would refuse for ever after one of them restarts.
+ * Averages with the configured rule, and falls back to the median in two cases. First, clocks that were never in sync may be so far apart that no
+ * majority agrees. Second, enough clocks may have been read while too few have a vote: a group of three would refuse for ever after one restart.
  */
-function average(config: Config, voters: readonly Voter[], read: number, atFirst: boolean): Decision {
+function averageVotes(config: Config, voters: readonly Voter[], clocksRead: number, isFallback: boolean): Decision {
   const rule = config.average;
   const offsets = voters.map(({ offset }) => offset);
   const agreement = agree(rule, offsets, config.gamma);
-  const useMedian = agreement.kind === 'refused' && (rule === 'gamma' ? atFirst : read >= fewest(rule));
+  const useMedian = agreement.kind === 'refused' && (rule === 'gamma' ? isFallback : clocksRead >= fewest(rule));
   return useMedian
     ? { voters, rule: 'median', agreement: { kind: 'agreed', average: median(offsets), agreeing: offsets.length } }
     : { voters, rule, agreement };
@@ -46,29 +46,29 @@ function withGroupVote({ gamma }: Config, { member }: State, voters: readonly Vo
   return voters.map((voter) => (voter.of === member.self ? { ...voter, offset: median(others) } : voter));
 }
 
-/** So many rounds in a row are refused before jumped clocks lose their vote. */
+/** The number of consecutive refused rounds after which clocks that jumped lose their vote. */
 const refusalsUntilRecovery = 2;
 
-/** If rounds keep failing because clocks were seen to jump, the other clocks decide. Otherwise the group would stay apart for ever. */
+/** If rounds keep failing because clocks have jumped, the other clocks decide. Otherwise the group would never converge. */
 function withoutJumpedClocks(config: Config, { followed, completed }: State, refused: Decision, now: Reading): Decision {
   if (completed === undefined || elapsed(completed, now.raw) < (refusalsUntilRecovery + 0.5) * config.period) return refused;
   const voters = refused.voters.filter(({ of }) => followed.get(of)?.jumped !== true);
   if (config.average !== 'gamma' || voters.length === 0) return refused;
-  const decision = average(config, voters, voters.length, false);
+  const decision = averageVotes(config, voters, voters.length, false);
   return decision.agreement.kind === 'agreed' ? decision : refused;
 }
 
-/** The coordinator may fall behind the group by what it can slew in so many periods. */
+/** The coordinator may lag behind the group by as much as it can slew in this many periods. */
 const periodsToCatchUp = 5;
 
 /**
- * Whether a coordinator that already serves its clock should stay where it is. It may slew only at the slow rate that it has announced, so a large
- * move would leave it apart from its peers for minutes, while they can reach it in seconds. It makes such a move only if it is outvoted in a regular
- * round, by readings that are precise enough to prove that its own clock is wrong. `regular` are the readings of such a round.
+ * Whether a coordinator that already serves its clock should skip its own correction. It may slew only at the slow rate that it has announced, so a
+ * large correction would leave it apart from its peers for minutes, while they can reach it in seconds. It accepts such a correction only if it is
+ * outvoted in a regular round, by readings precise enough to prove that its own clock is wrong. `regular` holds the readings of such a round.
  */
 function wouldLag({ period, policy }: Config, { sync }: State, by: Duration, regular: readonly PeerReading[] | undefined, now: Reading): boolean {
   if (sync.status !== 'synchronized') return false;
-  const reach = gained((periodsToCatchUp * period) as Duration, policy.leader);
-  if (magnitude(by) <= reach || magnitude(sum(by, now.pending)) <= reach) return false;
+  const maxLag = gained((periodsToCatchUp * period) as Duration, policy.leader);
+  if (magnitude(by) <= maxLag || magnitude(sum(by, now.pending)) <= maxLag) return false;
   return regular === undefined || regular.length === 0 || magnitude(by) <= median(regular.map(({ error }) => error));
 }

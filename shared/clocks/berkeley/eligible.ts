@@ -1,11 +1,10 @@
 /**
- * Which clocks have a vote in the average.
+ * Selects the clocks that have a vote in the average.
  *
- * Gamma tells a wild clock from a sound one only among clocks that were in step with each other, and those are the ones that
- * were last corrected in the same round. One that was never corrected, that may have been read too badly when it was, that
- * may have drifted too far until it was led again, that missed a round, or that comes from another side of a split, is
- * simply adjusted. If it had a say, a busy moment before the leader is lost, or a while without one, could leave a group
- * that refuses every round from then on.
+ * Gamma separates faulty from correct clocks only among clocks that were in sync, which means last corrected in the same round. A clock is adjusted
+ * but has no vote if it was never corrected, was read too imprecisely, may have drifted too far without a leader, missed a round, or comes from the
+ * other side of a partition. If such clocks could vote, a load spike before a leader failure, or some time without a leader, could leave a group that
+ * refuses every later round.
  */
 import { compareTerms, type NodeId, type Reading, type Term } from '../../protocol.ts';
 import { atMost, elapsed, magnitude, none, sum } from '../../time.ts';
@@ -16,49 +15,49 @@ import type { Config, State } from './vocabulary.ts';
 
 export type Voter = Pick<PeerReading, 'of' | 'offset'>;
 
-/** The round in which the clock was last corrected, if it was within gamma of its leader's then, as far as it could be read. */
+/** The round in which the clock was last corrected, if that correction was accurate to within gamma. */
 export const inStepSince = ({ gamma }: Config, { corrected }: SyncState): Round | undefined =>
   corrected !== undefined && corrected.error <= gamma ? corrected.in : undefined;
 
 /**
- * The sync state under a new leader. What the last correction was worth is judged here and not in every round: sound clocks that
- * are refused a common time because others are wild must not lose their say by waiting.
+ * The sync state under a new leader. The last correction is forgotten if the clock may have drifted beyond gamma since. This is checked here and not
+ * in every round, so that correct clocks keep their vote while faulty ones cause rounds to be refused.
  */
 export function follow({ gamma, rho }: Config, { sync, member }: State, leader: NodeId, term: Term, now: Pick<Reading, 'raw'>): SyncState {
-  const led = ledBy(sync, leader, term, member.self);
-  const { corrected } = led;
-  const lost = corrected !== undefined && sum(corrected.error, atMost(elapsed(corrected.asOf, now.raw), apart(rho))) > gamma;
-  return lost ? { ...led, corrected: undefined } : led;
+  const next = ledBy(sync, leader, term, member.self);
+  const { corrected } = next;
+  const mayHaveDrifted = corrected !== undefined && sum(corrected.error, atMost(elapsed(corrected.asOf, now.raw), apart(rho))) > gamma;
+  return mayHaveDrifted ? { ...next, corrected: undefined } : next;
 }
 
 const compareRounds = (a: Round, b: Round): number => compareTerms(a.term, b.term) || a.round - b.round;
 
 /**
- * Whose clocks are averaged: those in step since the newest round that were not wild for a while. Where there is none, because nobody could be
- * read well enough, all are averaged at first, and those that may be in step once this coordinator has completed a round: it would follow
- * clocks that it has not corrected yet at the pace of a leader, for minutes, while they could be with it in seconds.
+ * The voters are the clocks that were corrected in the newest round and are not excluded as outliers. If there are none, because all readings were
+ * too imprecise, all clocks vote. Once this coordinator has completed a round, that fallback is limited to clocks that may be in sync. Otherwise it
+ * would slew for minutes, at a leader's rate, towards uncorrected clocks that could reach it in seconds.
  *
- * A coordinator that is not in step with the round that it has completed itself could not read most of the group. The few that it could read do
- * not speak for the others: one may be a clock that stands still, which is read better the longer it does.
+ * The fallback also applies if the coordinator is not in sync with its own completed round. It then could not read most of the group, and the few
+ * that it read are not representative: one may be a frozen clock, whose readings look more precise the longer it is frozen.
  */
 export function eligibleClocks(
   config: Config,
   state: State,
   readings: readonly PeerReading[],
-): { readonly voters: readonly Voter[]; readonly atFirst: boolean } {
+): { readonly voters: readonly Voter[]; readonly isFallback: boolean } {
   const { sync, member, gathering, trusts, completed } = state;
   const own: Voter = { of: member.self, offset: none };
-  const inStep = [own, ...readings].flatMap((voter) => {
+  const inSync = [own, ...readings].flatMap((voter) => {
     const since = voter === own ? inStepSince(config, sync) : gathering?.inStep.get(voter.of);
     return since === undefined || isExcluded(trusts, voter.of) ? [] : [{ ...voter, since }];
   });
-  const newest = inStep
+  const newest = inSync
     .map(({ since }) => since)
     .toSorted(compareRounds)
     .at(-1);
-  const voters = newest === undefined ? [] : inStep.filter(({ since }) => compareRounds(since, newest) === 0);
+  const voters = newest === undefined ? [] : inSync.filter(({ since }) => compareRounds(since, newest) === 0);
   const isRepresentative = completed === undefined || voters.some(({ of }) => of === member.self);
-  if (voters.length > 0 && isRepresentative) return { voters, atFirst: false };
-  const mayBeInStep = ({ offset, error }: PeerReading): boolean => magnitude(offset) <= sum(error, config.gamma);
-  return { voters: [own, ...(completed === undefined ? readings : readings.filter(mayBeInStep))], atFirst: true };
+  if (voters.length > 0 && isRepresentative) return { voters, isFallback: false };
+  const mayBeInSync = ({ offset, error }: PeerReading): boolean => magnitude(offset) <= sum(error, config.gamma);
+  return { voters: [own, ...(completed === undefined ? readings : readings.filter(mayBeInSync))], isFallback: true };
 }

@@ -1,4 +1,4 @@
-/** Holdover under Berkeley's algorithm: a new coordinator reads its peers as clocks that still agree with each other. */
+/** Holdover in Berkeley's algorithm: a new coordinator assumes that the clocks of its peers still agree with each other. */
 import { compareTerms, type Reading } from '../../protocol.ts';
 import type { Line } from '../disciplines/descriptor.ts';
 import { type ClockEstimate, type Evidence, evidenceOf, medianEstimate, ownEstimate, remoteEstimate } from '../holdover.ts';
@@ -18,7 +18,7 @@ const missedRounds = 3;
 
 const isBehind = (own: Round, other: Round): boolean => (compareTerms(other.term, own.term) || other.round - own.round - missedRounds) > 0;
 
-/** `undefined` if no peer is in holdover. `measured` are the peers that answered in this round, with their lines. */
+/** Returns `undefined` if no peer is in holdover. `measured` lists the peers that replied in this round, with their fitted lines. */
 export function groupClock(
   { period, probes }: Config,
   { holdover }: State,

@@ -1,4 +1,4 @@
-/** Beside the paper: what a node keeps and gives up when another one leads, or when it leads no more. */
+/** Handles a change of leader, which the paper does not cover: the state that a node retains and the state that it resets. */
 import type { Reading, Step } from '../../protocol.ts';
 import { elapsed } from '../../time.ts';
 import { unsteered } from '../correction.ts';
@@ -9,41 +9,41 @@ import { follow, inStepSince } from './eligible.ts';
 import type { Berkeley, Config, State } from './vocabulary.ts';
 
 export function lead(config: Config, state: State, { leader, term }: Leader, now: Reading): Step<Berkeley> {
-  const led = follow(config, state, leader, term, now);
-  const sync = led.leading && led.updates > 0 ? takeOffice(config, state, led, now) : led;
-  // A leader that was lost and is heard again in the same term goes on with its round: when that was first reported in still counts.
-  const isLater = isNewer(state.sync, term);
-  const reported = isLater ? undefined : state.reported;
-  // And where it was this process that stood still, its next round is a later one than all that its peers have heard of.
-  const round = isLater ? 0 : state.round;
-  const since = inStepSince(config, led);
-  const own = holdoverOf(led, { period: config.period, perPeriod: config.probes }, now);
-  const holdover = led.leading ? { began: now.raw, own: own && since && { ...own, since } } : undefined;
+  const underLeader = follow(config, state, leader, term, now);
+  const sync = underLeader.leading && underLeader.updates > 0 ? becomeCoordinator(config, state, underLeader, now) : underLeader;
+  // A leader that reconnects in the same term continues its round, so the record of our report stays valid.
+  const isNewTerm = isNewer(state.sync, term);
+  const reported = isNewTerm ? undefined : state.reported;
+  // If this node is that leader, its next round number must be higher than any that its peers have seen.
+  const round = isNewTerm ? 0 : state.round;
+  const since = inStepSince(config, underLeader);
+  const own = holdoverOf(underLeader, { period: config.period, perPeriod: config.probes }, now);
+  const holdover = underLeader.leading ? { began: now.raw, own: own && since && { ...own, since } } : undefined;
   return {
     state: { ...state, sync, round, gathering: undefined, followed: new Map(), holdover, trusts: new Map(), completed: undefined, reported },
     effects: [
       { kind: 'clear-timer', timer: 'berkeley.gather' },
       { kind: 'clear-timer', timer: 'berkeley.probe' },
       ...unsteered(config.discipline, now),
-      led.leading
-        ? { kind: 'set-timer', timer: 'berkeley.round', after: settling(led, config.settle) }
+      underLeader.leading
+        ? { kind: 'set-timer', timer: 'berkeley.round', after: settling(underLeader, config.settle) }
         : { kind: 'clear-timer', timer: 'berkeley.round' },
       ...statusChange(state.sync, sync),
     ],
   };
 }
 
-/** A clock that was not corrected for so many periods has lost touch with its group. */
+/** A clock that was not corrected for this many periods may no longer agree with its group. */
 const periodsUntilStale = 3;
 
 /**
- * A new leader whose clock was corrected recently serves it at once. Any other first takes the group's time in its first round: until it serves, no
- * bound depends on its clock, so it can move quickly. Within one term a leader never stops serving, because peers may still hold bounds from it.
+ * A new leader whose clock was corrected recently serves it at once. Otherwise it first adopts the group's time in its first round: until it serves,
+ * no bound depends on its clock, so it can slew quickly. Within one term a leader never stops serving, because peers may still hold bounds from it.
  */
-function takeOffice({ period }: Config, before: State, led: SyncState, now: Reading): SyncState {
-  const isRecent = led.corrected !== undefined && elapsed(led.corrected.asOf, now.raw) <= periodsUntilStale * period;
-  if (isRecent || led.term === undefined || !isNewer(before.sync, led.term)) return reference(led);
-  return { ...led, status: 'free-running', why: "it leads, and first reads the group's time" };
+function becomeCoordinator({ period }: Config, before: State, underLeader: SyncState, now: Reading): SyncState {
+  const isRecent = underLeader.corrected !== undefined && elapsed(underLeader.corrected.asOf, now.raw) <= periodsUntilStale * period;
+  if (isRecent || underLeader.term === undefined || !isNewer(before.sync, underLeader.term)) return reference(underLeader);
+  return { ...underLeader, status: 'free-running', why: "this node is the new leader, and first reads the group's time" };
 }
 
 export function withdraw(state: State): Step<Berkeley> {

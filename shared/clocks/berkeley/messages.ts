@@ -1,4 +1,4 @@
-/** What a coordinator of Berkeley's algorithm and its peers say in a round. */
+/** The messages between the coordinator and its peers in Berkeley's algorithm. */
 import {
   clockTime,
   count,
@@ -19,20 +19,20 @@ import {
 export const messages = {
   'berkeley.poll': { term: ownTerm, round: count, probe: count },
   /**
-   * Term and round are those of the poll that this answers: a coordinator that started anew counts its rounds from one again. `clock` is
-   * the peer's target clock; `inStep` the round in which it was last corrected, `null` where it is not known to be in step.
+   * `term` and `round` are copied from the poll; the term is needed because a restarted coordinator counts rounds from one again. `clock` is the
+   * peer's target clock. `inStep` is the round of its last correction, or `null` if it is not known to be in sync.
    */
   'berkeley.report': {
     term,
     round: count,
     probe: count,
-    /** Its start: a clock that starts anew has lost all corrections, and what was read of it before says nothing of it. */
+    /** The peer's incarnation. A restart loses all corrections, so readings of an earlier incarnation are invalid. */
     incarnation: own,
-    /** What the coordinator's raw clock showed when the poll departed, and the peer's when it had arrived. */
+    /** The coordinator's raw clock when the poll left, and the peer's raw clock when it arrived. */
     origin: rawTime,
     arrived: rawTime,
     clock: clockTime,
-    /** The peer's target clock minus its raw one, and how fast that grows by itself. */
+    /** The peer's target clock minus its raw clock, and its frequency correction. */
     corrected: offset,
     frequency: ratePpm,
     inStep: nullable(record({ term, round: count })),
@@ -40,19 +40,19 @@ export const messages = {
   'berkeley.adjust': {
     term: ownTerm,
     round: count,
-    /** Which start of the peer was read. */
+    /** The incarnation of the peer that was read. */
     incarnation,
     by: offset,
-    /** How fast this peer's clock is to gain on its raw one from now on. */
+    /** The peer's new frequency correction. */
     frequency: ratePpm,
-    /** How far the coordinator may have misread this peer, when the peer's raw clock showed `asOf`. */
+    /** The maximum error of the coordinator's reading of this peer, at `asOf` on the peer's raw clock. */
     error: duration,
     asOf: rawTime,
-    /** The same if crystals are steady, and how fast the two clocks may part then; `null` where that cannot be told. */
+    /** The narrower error and its growth rate, assuming steady oscillators, or `null` if they are unknown. */
     steady: nullable(record({ error: duration, growth: slewLimit })),
     /**
-     * Of the coordinator's clock once it has corrected itself: its target minus its raw clock, what is not yet slewed in, and how fast it may part
-     * from the peer's clock beside what their raw clocks do.
+     * The coordinator's clock after its own correction: its target minus its raw clock, the part still to be slewed, and the maximum rate at which it
+     * diverges from the peer's clock, in addition to the drift of the raw clocks.
      */
     corrected: offset,
     pending: offset,
@@ -63,5 +63,5 @@ export type Message = MessageOf<typeof messages>;
 export type Poll = Extract<Message, { kind: 'berkeley.poll' }>;
 export type Report = Extract<Message, { kind: 'berkeley.report' }>;
 export type Adjust = Extract<Message, { kind: 'berkeley.adjust' }>;
-/** The coordinator's clock once it has corrected itself. */
+/** The coordinator's clock after its own correction. */
 export type Unfinished = Pick<Adjust, 'corrected' | 'pending' | 'limit'>;

@@ -1,4 +1,4 @@
-/** Bugs planted into Berkeley's algorithm. */
+/** Mutants of Berkeley's algorithm. */
 import type { Input } from '../../protocol.ts';
 import { minus, none, sum } from '../../time.ts';
 import { type Mutant, sent, spoilt, withoutCorrections } from '../mutant.ts';
@@ -6,19 +6,19 @@ import { targetOf } from '../sync-state.ts';
 import type { Adjust } from './messages.ts';
 import type { Berkeley } from './vocabulary.ts';
 
-const onAdjust = (input: Input<Berkeley>, change: (adjust: Adjust) => Adjust): Input<Berkeley> =>
+const alterAdjust = (input: Input<Berkeley>, change: (adjust: Adjust) => Adjust): Input<Berkeley> =>
   input.kind === 'message' && input.message.kind === 'berkeley.adjust' ? { ...input, message: change(input.message) } : input;
 
 export const mutants: readonly Mutant<Berkeley>[] = [
   {
     name: 'berkeley/never-corrects',
-    says: 'a correction never reaches the clock',
+    says: 'corrections are never applied to the clock',
     rule: 'clock.bound',
     plant: spoilt({ effects: withoutCorrections }),
   },
   {
     name: 'berkeley/corrects-twice',
-    says: 'a correction is made twice',
+    says: 'each correction is applied twice',
     rule: 'clock.bound',
     plant: spoilt({
       effects: ({ effects }) =>
@@ -29,7 +29,7 @@ export const mutants: readonly Mutant<Berkeley>[] = [
   },
   {
     name: 'berkeley/sends-absolute-time',
-    says: 'the coordinator says what time it is to be, instead of how far to move: while the message travels, that time passes',
+    says: 'the coordinator sends an absolute time instead of a difference, so the message delay becomes an error',
     rule: 'clock.bound',
     plant: spoilt({
       effects({ effects }, now) {
@@ -37,25 +37,25 @@ export const mutants: readonly Mutant<Berkeley>[] = [
         const average = finished?.kind === 'emit' && finished.event.kind === 'berkeley.round-finished' ? finished.event.average : none;
         return sent(effects, (m) => (m.kind === 'berkeley.adjust' ? { ...m, by: (targetOf(now) + average) as Adjust['by'] } : m));
       },
-      input: (input, _, now) => onAdjust(input, (adjust) => ({ ...adjust, by: (adjust.by - targetOf(now)) as Adjust['by'] })),
+      input: (input, _, now) => alterAdjust(input, (adjust) => ({ ...adjust, by: (adjust.by - targetOf(now)) as Adjust['by'] })),
     }),
   },
   {
     name: 'berkeley/forgets-unfinished-slew',
-    says: 'adjustments do not say how much of the leader’s own correction is still to come',
+    says: 'adjustments omit the correction that the leader still has to slew',
     rule: 'clock.bound',
     plant: spoilt({ effects: ({ effects }) => sent(effects, (m) => (m.kind === 'berkeley.adjust' ? { ...m, pending: none } : m)) }),
   },
   {
     name: 'berkeley/obeys-stale-adjustments',
-    says: 'an adjustment of whatever round is applied as if it were of this one, and as often as it comes',
+    says: 'a peer applies every adjustment, even a duplicate or one from another round',
     rule: 'clock.bound',
     plant: spoilt({
       state: (state, input) =>
         input.kind === 'message' && input.message.kind === 'berkeley.adjust' && state.reported !== undefined
           ? { ...state, reported: { ...state.reported, adjusted: false } }
           : state,
-      input: (input, { reported }) => (reported === undefined ? input : onAdjust(input, (adjust) => ({ ...adjust, round: reported.round }))),
+      input: (input, { reported }) => (reported === undefined ? input : alterAdjust(input, (adjust) => ({ ...adjust, round: reported.round }))),
     }),
   },
 ];

@@ -1,9 +1,8 @@
 /**
- * Which peers the coordinator leaves out of the average, because their clocks have been wild for a while (after the `timed`
- * of Gusella and Zatti, which marks such clocks as faulty).
+ * Excludes peers with persistently faulty clocks from the average, like the `timed` daemon of Gusella and Zatti.
  *
- * A clock that lies beyond gamma of the average in three rounds running is a falseticker, and is let in again after five good
- * rounds; a clock that stands still is left out at once. Both still receive adjustments.
+ * A clock that is further than gamma from the average in three consecutive rounds is a falseticker. It is readmitted after five good rounds. A frozen
+ * clock is excluded at once. Excluded peers still receive adjustments.
  */
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, magnitude, minus } from '../../time.ts';
@@ -12,52 +11,59 @@ import type { PeerReading } from './probes.ts';
 export type Fault = 'beyond-gamma' | 'frozen';
 
 export interface Trust {
-  /** Rounds running beyond gamma, and within it. */
+  /** The number of consecutive rounds beyond gamma, and within gamma. */
   readonly strikes: number;
   readonly good: number;
   readonly excluded: Fault | undefined;
 }
 
-/** Peers that were ever read in a round that agreed; all others are trusted. */
+/** One record for each peer that was read in a successful round. Peers without a record are trusted. */
 export type Trusts = ReadonlyMap<NodeId, Trust>;
 
 export type Change =
   | { readonly kind: 'berkeley.excluded'; readonly of: NodeId; readonly offset: Duration; readonly why: Fault }
   | { readonly kind: 'berkeley.readmitted'; readonly of: NodeId; readonly offset: Duration };
 
-const strikesOut = 3;
-const goodBackIn = 5;
-const unknown: Trust = { strikes: 0, good: 0, excluded: undefined };
+const strikesToExclude = 3;
+const goodRoundsToReadmit = 5;
+const initialTrust: Trust = { strikes: 0, good: 0, excluded: undefined };
 
 export const isExcluded = (trusts: Trusts, id: NodeId): boolean => trusts.get(id)?.excluded !== undefined;
 
 /**
- * What a round that agreed on `average` says of each peer that was read. `since` is the time since the last such round,
- * whose adjustments made every peer's clock agree with the coordinator's.
+ * Updates the record of each peer that was read in a round that agreed on `average`. `since` is the time since the previous successful round, whose
+ * adjustments brought every peer into sync with the coordinator.
  */
 export function judged(trusts: Trusts, readings: readonly PeerReading[], average: Duration, gamma: Duration, since: Duration | undefined): Trusts {
   const next = new Map(trusts);
   for (const { of, offset } of readings) {
     const before = trusts.get(of);
-    // A clock that was in step and has fallen back by most of the time since has hardly advanced at all.
+    // A clock counts as frozen if it was in sync and has since fallen behind by more than half of the elapsed time.
     const frozen = before !== undefined && since !== undefined && offset < -since / 2;
     const good = magnitude(minus(offset, average)) <= gamma;
-    next.set(of, frozen ? { strikes: strikesOut, good: 0, excluded: 'frozen' } : good ? praised(before ?? unknown) : struck(before ?? unknown));
+    next.set(
+      of,
+      frozen
+        ? { strikes: strikesToExclude, good: 0, excluded: 'frozen' }
+        : good
+          ? recordGoodRound(before ?? initialTrust)
+          : recordBadRound(before ?? initialTrust),
+    );
   }
   return next;
 }
 
-function struck(t: Trust): Trust {
+function recordBadRound(t: Trust): Trust {
   const strikes = t.strikes + 1;
-  return { strikes, good: 0, excluded: t.excluded ?? (strikes >= strikesOut ? 'beyond-gamma' : undefined) };
+  return { strikes, good: 0, excluded: t.excluded ?? (strikes >= strikesToExclude ? 'beyond-gamma' : undefined) };
 }
 
-function praised(t: Trust): Trust {
+function recordGoodRound(t: Trust): Trust {
   const good = t.good + 1;
-  return { strikes: 0, good, excluded: good < goodBackIn ? t.excluded : undefined };
+  return { strikes: 0, good, excluded: good < goodRoundsToReadmit ? t.excluded : undefined };
 }
 
-/** Who was left out by this round, and who was let in again. */
+/** The events for the peers that this round excluded or readmitted. */
 export function changes(before: Trusts, after: Trusts, readings: readonly PeerReading[]): readonly Change[] {
   return readings.flatMap(({ of, offset }): readonly Change[] => {
     const [was, is] = [before.get(of)?.excluded, after.get(of)?.excluded];

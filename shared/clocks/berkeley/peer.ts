@@ -1,6 +1,4 @@
-/**
- * A peer's side of a round: report the clock when asked, and move it as told.
- */
+/** A peer's side of a round: report the clock when polled, and apply the coordinator's adjustment. */
 import type { NodeId, Reading, Step } from '../../protocol.ts';
 import { atMost, type Duration, elapsed, minus, ppm, type RawTime, sum } from '../../time.ts';
 import { beyondPanicLimit, correction, steered } from '../correction.ts';
@@ -13,25 +11,25 @@ export function report(config: Config, state: State, from: NodeId, { term, round
   const { sync } = state;
   if (from !== sync.leader) return ignored(state, 'not-leader', from);
   if (isStale(sync, term)) return ignored(state, 'stale-term', from);
-  const anew = isNewer(sync, term);
-  const followed = anew ? follow(config, state, from, term, now) : sync;
-  const last = anew ? undefined : state.reported;
+  const isNewTerm = isNewer(sync, term);
+  const nextSync = isNewTerm ? follow(config, state, from, term, now) : sync;
+  const last = isNewTerm ? undefined : state.reported;
   if (last !== undefined && round < last.round) return ignored(state, 'stale-round', from);
-  const inStep = inStepSince(config, followed) ?? null;
+  const inStep = inStepSince(config, nextSync) ?? null;
   return {
-    state: { ...state, sync: followed, reported: last?.round === round ? last : { round, adjusted: false } },
+    state: { ...state, sync: nextSync, reported: last?.round === round ? last : { round, adjusted: false } },
     effects: [
       {
         kind: 'send',
         to: from,
         message: { kind: 'berkeley.report', term, round, probe, incarnation: state.member.incarnation, ...clocksOf(departed, now), inStep },
       },
-      ...statusChange(sync, followed),
+      ...statusChange(sync, nextSync),
     ],
   };
 }
 
-/** All that a coordinator has to know of the clocks of whom it asked at `origin`. */
+/** The clock fields of a report, for a poll that left at `origin`. */
 const clocksOf = (origin: RawTime, now: Reading) =>
   ({
     origin,
@@ -45,14 +43,14 @@ export function obey(config: Config, state: State, from: NodeId, adjust: Adjust,
   const { sync, reported } = state;
   if (from !== sync.leader) return ignored(state, 'not-leader', from);
   if (isStale(sync, adjust.term)) return ignored(state, 'stale-term', from);
-  // An adjustment belongs to the clock that was reported: one of another round, or given twice, would correct the wrong one.
+  // An adjustment is valid only for the reading that was reported. A duplicate, or one from another round, would be a wrong correction.
   const isOurs = reported !== undefined && adjust.incarnation === state.member.incarnation;
   if (!isOurs || isNewer(sync, adjust.term)) return ignored(state, 'unasked', from);
   if (adjust.round !== reported.round || reported.adjusted) return ignored(state, 'stale-round', from);
   const adjustment = correction(sync, adjust.by, config.policy);
   if (adjustment === undefined) return refuseAdjustment(state, from);
 
-  const corrected = claimed(config, sync, adjust, now);
+  const corrected = updateErrorBound(config, sync, adjust, now);
   return {
     state: { ...state, sync: corrected, reported: { ...reported, adjusted: true } },
     effects: [
@@ -64,23 +62,23 @@ export function obey(config: Config, state: State, from: NodeId, adjust: Adjust,
   };
 }
 
-/** A correction that is too large to believe still proves that this clock or the coordinator's is wrong, so the bound is withdrawn. */
+/** A correction beyond the panic limit still proves that this clock or the coordinator's is wrong, so the bound is withdrawn. */
 function refuseAdjustment(state: State, from: NodeId): Step<Berkeley> {
   const sync = { ...disrupted(state.sync, beyondPanicLimit), corrected: undefined };
   return { state: { ...state, sync }, effects: [...ignored(state, 'panic', from).effects, ...statusChange(state.sync, sync)] };
 }
 
-/** The coordinator's clock as it was read at `asOf`: a claim, unless it contradicts what was read before. */
-function claimed({ rho }: Config, sync: SyncState, adjust: Adjust, now: Reading): SyncState {
+/** Derives the error bound from the coordinator's reading at `asOf`, unless that reading contradicts the previous one. */
+function updateErrorBound({ rho }: Config, sync: SyncState, adjust: Adjust, now: Reading): SyncState {
   const { round, by, asOf: at, corrected, pending, limit } = adjust;
-  // Until it was told another, this clock ran on at its old frequency.
-  const ranOn = atMost(elapsed(at, now.raw), ppm(Math.abs(adjust.frequency - now.frequency)));
-  const error = sum(adjust.error, ranOn);
+  // This clock ran at its old frequency until the adjustment arrived.
+  const frequencyError = atMost(elapsed(at, now.raw), ppm(Math.abs(adjust.frequency - now.frequency)));
+  const error = sum(adjust.error, frequencyError);
   const growth = ppm(apart(rho) + limit);
   const target = sum((targetOf(now) - now.raw) as Duration, by);
   const sample = { at, correction: target, pending, error, growth, free: minus(target, corrected), apart: apart(rho) };
   const why = contradiction(sync, sample, now);
   if (why !== undefined) return correctedBy(disrupted(sync, why, sample), { error, asOf: at }, round);
-  const steady = adjust.steady === null ? undefined : { ...adjust.steady, error: sum(adjust.steady.error, ranOn) };
+  const steady = adjust.steady === null ? undefined : { ...adjust.steady, error: sum(adjust.steady.error, frequencyError) };
   return sampled(sync, { leaderPending: pending, error, asOf: at, growth, steady }, sample, round);
 }

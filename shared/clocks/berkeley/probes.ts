@@ -1,8 +1,8 @@
 /**
- * What the m probes of one peer say about its clock (Gusella and Zatti 1989, section 2).
+ * Estimates a peer's clock offset from its m probes (Gusella and Zatti 1989, section 2).
  *
- * Each probe gives the apparent delay of either direction, with the difference of the two clocks in it. The smallest of
- * each direction are kept separately, even from different probes: the difference of the clocks lies between them.
+ * Each probe gives an apparent delay for each direction, which includes the offset between the clocks. The minimum is taken separately for each
+ * direction, even from different probes. The two minima bound the offset.
  */
 import type { NodeId } from '../../protocol.ts';
 import { atMost, type ClockTime, type Duration, elapsed, half, minus, type Ppm, ppm, type RawTime, shortest, sum } from '../../time.ts';
@@ -14,7 +14,7 @@ export interface Sent {
   readonly raw: RawTime;
 }
 
-/** One answered probe: the peer's target clock when it answered, its raw one when it was asked, and the coordinator's clocks at the return. */
+/** One answered probe: the peer's target clock and raw clock when the poll arrived, and the coordinator's clocks when the report arrived. */
 export interface Answer {
   readonly peer: ClockTime;
   readonly asked: RawTime;
@@ -23,12 +23,12 @@ export interface Answer {
 }
 
 export interface Probed {
-  /** From us to the peer, and from the peer back to us. Their sum is the delay, half their difference the offset. */
+  /** The minimum apparent delays to the peer and back. Their sum is the round-trip delay, and half their difference is the offset. */
   readonly forth: Duration;
   readonly back: Duration;
   readonly roundTrip: Duration;
   readonly answers: number;
-  /** What the peer's raw clock showed when it was first asked. */
+  /** The peer's raw clock when the first poll arrived. */
   readonly since: RawTime;
 }
 
@@ -36,14 +36,14 @@ export interface PeerReading {
   readonly of: NodeId;
   /** The peer's target clock minus ours. */
   readonly offset: Duration;
-  /** How far `offset` may be from the truth at any instant of the round. */
+  /** The maximum error of `offset` at any instant of the round. */
   readonly error: Duration;
   readonly roundTrip: Duration;
-  /** What the peer's raw clock showed at the latest when that became true. */
+  /** The time on the peer's raw clock from which the error bound grows. */
   readonly asOf: RawTime;
-  /** How fast its raw clock gains on ours, as far as that was found out. */
+  /** The estimated rate at which the peer's raw clock gains on ours. */
   readonly rate: Ppm;
-  /** The error, and the least and the greatest of these rates, if crystals are steady. */
+  /** The narrower error and the range of that rate, assuming steady oscillators. */
   readonly steady?: SteadyReading | undefined;
 }
 
@@ -52,21 +52,21 @@ export interface SteadyReading {
   readonly rates: readonly [slowest: Ppm, fastest: Ppm];
 }
 
-export function probed(sent: Sent, before: Probed | undefined, answer: Answer): Probed {
-  const forth = elapsed(sent.target, answer.peer);
-  const back = elapsed(answer.peer, answer.target);
-  const roundTrip = elapsed(sent.raw, answer.raw);
-  if (before === undefined) return { forth, back, roundTrip, answers: 1, since: answer.asked };
+export function probed(sent: Sent, before: Probed | undefined, reply: Answer): Probed {
+  const forth = elapsed(sent.target, reply.peer);
+  const back = elapsed(reply.peer, reply.target);
+  const roundTrip = elapsed(sent.raw, reply.raw);
+  if (before === undefined) return { forth, back, roundTrip, answers: 1, since: reply.asked };
   return {
     forth: shortest(before.forth, forth),
     back: shortest(before.back, back),
     roundTrip: shortest(before.roundTrip, roundTrip),
     answers: before.answers + 1,
-    since: Math.min(before.since, answer.asked) as RawTime,
+    since: Math.min(before.since, reply.asked) as RawTime,
   };
 }
 
-/** Over `span`, the length of the round on our raw clock, the two clocks may have drifted apart by twice rho. */
+/** `span` is the length of the round on our raw clock. During it, the two clocks may have diverged at twice rho. */
 export function peerReading(of: NodeId, { forth, back, roundTrip, since }: Probed, span: Duration, rho: Ppm): PeerReading {
   const rounding = 1 as Duration;
   const error = sum(half(sum(forth, back)), atMost(span, apart(rho)), rounding);

@@ -1,6 +1,4 @@
-/**
- * The words of Berkeley's algorithm: what is configured, what travels, what happens, what a node remembers.
- */
+/** The types of Berkeley's algorithm: configuration, events and state. */
 import type { Incarnation, Member, NodeId, Protocol, Step } from '../../protocol.ts';
 import { type Duration, milliseconds, type Ppm, ppm, type RawTime, seconds } from '../../time.ts';
 import type { Average } from '../agreement.ts';
@@ -17,24 +15,24 @@ import type { PeerReading, Probed, Sent } from './probes.ts';
 export interface Config {
   /** From the start of one round to the start of the next. */
   readonly period: Duration;
-  /** From hearing of its leadership to the first round of a coordinator that was never corrected; another begins at once. */
+  /** The wait before the first round of a new coordinator whose clock was never corrected. Any other coordinator starts at once. */
   readonly settle: Duration;
-  /** How clocks are read and run: along lines, each peer's probes spread evenly over the period, or by offsets alone. */
+  /** `offset` corrects only the time. The other disciplines spread the probes over the period, fit a line, and also correct the rate. */
   readonly discipline: Discipline;
-  /** How many probes each peer is sent in a round, all at once where nothing is known of it yet. */
+  /** The number of probes for each peer in a round. The first round sends them all at once. */
   readonly probes: number;
   /** How long the coordinator waits for reports before it averages what it has. */
   readonly gather: Duration;
   readonly average: Average;
   /** Clocks further apart than this are not averaged together. */
   readonly gamma: Duration;
-  /** The drift a bound allows for. */
+  /** The maximum drift that error bounds assume. */
   readonly rho: Ppm;
   readonly policy: CorrectionPolicy;
-  /** Without an adjustment for this long, nothing is claimed any more. */
+  /** The error bound is withdrawn after this long without an adjustment. */
   readonly voidAfter: Duration;
-  /** Plants a bug (`mutants.ts`). */
-  readonly plant?: (rule: Protocol<Berkeley>) => Protocol<Berkeley>;
+  /** Turns the protocol into a mutant: see `shared/clocks/berkeley/mutants.ts`. */
+  readonly plant?: (protocol: Protocol<Berkeley>) => Protocol<Berkeley>;
 }
 
 export const defaults: Config = {
@@ -70,7 +68,7 @@ export type Event =
       readonly average: Duration;
       readonly agreeing: number;
       readonly heard: number;
-      /** Whose clocks had a say, and by what rule. */
+      /** The nodes whose clocks were averaged, and the averaging rule. */
       readonly averaged: readonly NodeId[];
       readonly rule: Average;
     }
@@ -81,29 +79,29 @@ export type Event =
   | Fitted
   | StatusChanged;
 
-/** What is known of a peer: its raw clock, and what it told of its target clock in which round. */
+/** The coordinator's record of a peer: the track of its raw clock, and the target clock that it reported in `round`. */
 export interface Followed {
   readonly track: Track;
   readonly told: Told;
-  /** Which start of the peer that was. */
+  /** The incarnation of the peer that sent these reports. */
   readonly start: Incarnation;
   readonly round: number;
   readonly roundTrip: Duration;
-  /** How many exchanges there were with it since its line was last laid. */
+  /** The number of exchanges since the last fit. */
   readonly fresh: number;
-  /** Whether an exchange contradicted the earlier ones since its clock was last adjusted. */
+  /** Whether an exchange contradicted the earlier ones since the peer was last adjusted. */
   readonly jumped: boolean;
-  /** During holdover: its target clock as the previous coordinator left it, and the round of that correction. */
+  /** During holdover: the peer's target clock as the previous coordinator left it, and the round of that correction. */
   readonly held: { readonly clock: Told; readonly since: Round } | undefined;
 }
 
 export interface Gathering {
   readonly sent: Sent;
-  /** Which start of each peer was heard last. */
+  /** The latest incarnation of each peer that has reported. */
   readonly starts: ReadonlyMap<NodeId, Incarnation>;
   readonly probed: ReadonlyMap<NodeId, Probed>;
   readonly inStep: ReadonlyMap<NodeId, Round>;
-  /** How many probes were sent, where they are spread over the period. */
+  /** The number of probes sent so far in a spread round. It stays 0 if all probes are sent at once. */
   readonly spread: number;
 }
 
@@ -111,20 +109,20 @@ export interface State {
   readonly member: Member;
   readonly sync: SyncState;
   readonly round: number;
-  /** The coordinator's round under way: when it sent the probes, what they say so far, and in which round each clock was last corrected. */
+  /** The coordinator's current round: when it started, the reports so far, and the round in which each clock was last corrected. */
   readonly gathering: Gathering | undefined;
-  /** What the coordinator knows of each peer's raw clock. */
+  /** The coordinator's record of each peer's clock. */
   readonly followed: ReadonlyMap<NodeId, Followed>;
-  /** When this node became coordinator, and its own clock at that time if that was in step. */
+  /** When this node became coordinator, and its own clock at that time if it was in sync. */
   readonly holdover: { readonly began: RawTime; readonly own: (Holdover & { readonly since: Round }) | undefined } | undefined;
-  /** Whom the coordinator trusts, and when its last round was completed on its raw clock. */
+  /** The outlier record of each peer, and the raw time of the coordinator's last completed round. */
   readonly trusts: Trusts;
   readonly completed: RawTime | undefined;
-  /** The round this peer reported in last, and whether it was adjusted since. */
+  /** The last round in which this peer reported, and whether it has applied that round's adjustment. */
   readonly reported: { readonly round: number; readonly adjusted: boolean } | undefined;
 }
 
-/** Something that was not obeyed, and why. */
+/** A step that ignores a message and emits the reason. */
 export const ignored = (state: State, reason: Extract<Event, { kind: 'berkeley.ignored' }>['reason'], from: NodeId): Step<Berkeley> => ({
   state,
   effects: [{ kind: 'emit', event: { kind: 'berkeley.ignored', reason, from } }],

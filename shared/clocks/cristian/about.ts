@@ -1,4 +1,4 @@
-/** Cristian's algorithm: whose it is, what it rests on, and what it costs. */
+/** Descriptor of Cristian's algorithm: its source, assumptions and message cost. */
 import { type About, remoteReading } from '../descriptor.ts';
 
 export const cristian = {

@@ -1,4 +1,4 @@
-/** The end of a reading: the clock is corrected by what its samples come to, or it is told why not. */
+/** Ends a reading: corrects the clock from its samples, or emits the reason for the failure. */
 import type { NodeId, Reading, Step } from '../../protocol.ts';
 import { type Duration, minus } from '../../time.ts';
 import { beyondPanicLimit, correction, steered } from '../correction.ts';
@@ -25,16 +25,16 @@ export function finish(
     config.discipline === 'offset'
       ? conclude(config.estimator, samples, newest, sync, now, assumptions)
       : alongLine.conclude(config, state, samples.at(-1) ?? first, newest, now);
-  if (conclusion.kind === 'contradiction') return withdrawn(state, 'contradiction', of, conclusion);
+  if (conclusion.kind === 'contradiction') return withdrawBound(state, 'contradiction', of, conclusion);
 
   const target = (targetOf(now) - now.raw) as Duration;
   const by = minus(conclusion.sample.correction, target);
   const adjustment = correction(sync, by, config.policy);
-  if (adjustment === undefined) return withdrawn(state, 'panic', of, { why: beyondPanicLimit });
+  if (adjustment === undefined) return withdrawBound(state, 'panic', of, { why: beyondPanicLimit });
   const { errorBound, sample, line, frequency, steady } = conclusion;
-  const isDoubted = track !== undefined && track.doubts > 0;
-  const corrected = isDoubted ? correctedBy(sync, errorBound) : sampled(sync, errorBound, sample);
-  const read = {
+  const isOnProbation = track !== undefined && track.doubts > 0;
+  const corrected = isOnProbation ? correctedBy(sync, errorBound) : sampled(sync, errorBound, sample);
+  const readEvent = {
     kind: 'cristian.read',
     of,
     by,
@@ -48,7 +48,7 @@ export function finish(
     state: { ...state, sync: corrected, track: track && { ...track, line, steady } },
     effects: [
       { kind: 'clear-timer', timer: 'cristian.attempt' },
-      { kind: 'emit', event: read },
+      { kind: 'emit', event: readEvent },
       { kind: 'emit', event: { kind: 'cristian.compared', ...compared(samples, target, assumptions) } },
       ...(line === undefined ? [] : [{ kind: 'emit', event: fitted(of, line, track?.exchanges.slice(-samples.length) ?? []) } as const]),
       { kind: 'adjust-clock', adjustment: steered(adjustment, frequency, now) },
@@ -58,8 +58,8 @@ export function finish(
   };
 }
 
-/** The reading failed in a way that proves the bound false. */
-function withdrawn(state: State, reason: 'panic' | 'contradiction', of: NodeId, { why, sample }: Omit<Contradiction, 'kind'>): Step<Cristian> {
+/** Fails the reading and withdraws the error bound, which the failure has disproved. */
+function withdrawBound(state: State, reason: 'panic' | 'contradiction', of: NodeId, { why, sample }: Omit<Contradiction, 'kind'>): Step<Cristian> {
   const sync = disrupted(state.sync, why, sample);
   const { effects } = failed(state, reason, of);
   return { state: { ...state, sync }, effects: [...effects, ...statusChange(state.sync, sync)] };

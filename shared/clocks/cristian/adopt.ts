@@ -1,8 +1,8 @@
 /**
- * A leader that has just started adopts the group's time before it serves it.
+ * A leader that has just started adopts the group's time before it serves its clock.
  *
- * Its own clock was never corrected, so serving it would pull every client away. It reads the other members as a client would, and steps to
- * their median. One short reading cannot give a rate, so it goes on reading them, and slews, until its lines are as good as theirs were.
+ * Its own clock was never corrected, so serving it would move every client. It reads the other members as a client would, and steps to their median.
+ * One short reading cannot give a rate, so it continues to read them, and slews, until its fits are as good as theirs were.
  */
 import { type NodeId, peers, type Reading, type Step, unchanged } from '../../protocol.ts';
 import { type Duration, elapsed, longest, microseconds, minus, none, ppm, type RawTime, shortest, sum } from '../../time.ts';
@@ -18,10 +18,10 @@ import type { Reply } from './messages.ts';
 import { serving } from './time-server.ts';
 import type { Adoption, Config, Cristian, State } from './vocabulary.ts';
 
-/** The first reading is short, because nobody is served until it is over. Its requests take one `answerWithin`, and the last replies another. */
+/** The first reading is short, because no client is served until it ends. Its requests take one `answerWithin`, and the last replies another. */
 const firstReading = ({ answerWithin }: Config): Duration => (2 * answerWithin) as Duration;
 
-/** The first reading ends when the cluster has settled: that is when clients that were never corrected begin to ask. */
+/** Schedules the first reading to end after `settle`, when clients that were never corrected start to send requests. */
 export function beginAdoption(config: Config, state: State): Step<Cristian> {
   const wait = longest(none, minus(config.settle, firstReading(config)));
   return {
@@ -33,7 +33,7 @@ export function beginAdoption(config: Config, state: State): Step<Cristian> {
   };
 }
 
-/** Cristian's client, except that its timers and replies belong to the adoption while there is one. */
+/** Wraps Cristian's client so that its timers and replies go to the adoption while one is in progress. */
 export function withAdoption(config: Config, client: Paper<Cristian>): Paper<Cristian> {
   const { timers, receive } = client;
   return {
@@ -90,19 +90,19 @@ function handleMemberReply(
       ? endAdoption(state, now)
       : unchanged({ ...state, adoption: { ...adoption, uncorrected } });
   }
-  const before = known ?? { track: begun(now.raw, ppm(now.frequency - reply.frequency)), clock: toldBy(reply), sound: true };
+  const before = known ?? { track: begun(now.raw, ppm(now.frequency - reply.frequency)), clock: toldBy(reply), isUsable: true };
   const track = heard(before.track, exchangeOf(reply, departed, now.raw, state.leastDelay), config.rho);
-  const sources = new Map(adoption.sources).set(from, { ...before, track, sound: before.sound && !track.contradicted });
+  const sources = new Map(adoption.sources).set(from, { ...before, track, isUsable: before.isUsable && !track.contradicted });
   return unchanged({ ...state, adoption: { ...adoption, sources } });
 }
 
-/** The share of the leader's slew limit that its frequency may take. The rest is left for slewing. */
+/** The fraction of the leader's slew limit that its frequency correction may use. The rest is left for slewing. */
 const frequencyShare = 0.9;
 
 /** Corrects the leader's clock to the median of its sources, and begins the next reading. */
 function finishReading(config: Config, state: State, adoption: Adoption, now: Reading): Step<Cristian> {
   const { discipline, policy, rho, samples } = config;
-  const sources = [...adoption.sources].filter(([, { sound }]) => sound);
+  const sources = [...adoption.sources].filter(([, { isUsable }]) => isUsable);
   const [first] = sources;
   if (first === undefined) return endAdoption(state, now);
   const estimates = sources.flatMap(([, { clock, track }]) => {
@@ -120,7 +120,7 @@ function finishReading(config: Config, state: State, adoption: Adoption, now: Re
   const [of, { track, clock }] = first;
   const error = farthest(aged(track.sure, now.raw, rho), clock, target);
   const latest = track.exchanges.slice(-samples);
-  // An exchange counts as asked `leastDelay` after its request departed.
+  // An exchange's `asked` time is `leastDelay` after the request left, so add that back.
   const roundTrip = sum(shortest(...latest.map(({ asked, at }) => elapsed(asked, at))), state.leastDelay);
   const sync = serving(correctedBy(state.sync, { error, asOf: now.raw }), now);
   const readings = adoption.readings + 1;

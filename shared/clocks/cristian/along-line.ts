@@ -1,7 +1,7 @@
 /**
- * A client that runs its clock along a line through the exchanges of the last minute, at the server's rate as well as at its time.
+ * A client that follows a line fitted to the exchanges of the last minute, and so matches the server's rate as well as its time.
  *
- * Each exchange narrows what is sure of the server's clock, and renews the claim; each reading lays the line anew, and corrects the clock.
+ * Each exchange narrows the bounds on the server's clock and renews the error bound. Each reading fits a new line and corrects the clock.
  */
 import { square } from '../../maths.ts';
 import type { Reading } from '../../protocol.ts';
@@ -18,55 +18,69 @@ import type { Reply } from './messages.ts';
 import type { Conclusion } from './reading.ts';
 import type { Config, State } from './vocabulary.ts';
 
-/** Takes one exchange. Where there is a claim it is made anew, and withdrawn where the exchange contradicts what was sure. */
+/** Records one exchange. An existing error bound is renewed, or withdrawn if the exchange contradicts the earlier ones. */
 export function hear(config: Config, state: State, sample: Sample, reply: Reply, departed: RawTime, now: Reading): State {
   const before = state.track ?? begun(now.raw, ppm(now.frequency - reply.frequency));
   const track = heard(before, exchangeOf(reply, departed, sample.received, state.leastDelay), config.rho);
   const holdover = isHoldoverOver(track) ? undefined : state.holdover;
-  return { ...state, track, holdover, sync: claimed(config, state.sync, track, sample, reply, now) };
+  return { ...state, track, holdover, sync: renewErrorBound(config, state.sync, track, sample, reply, now) };
 }
 
-function claimed(config: Config, sync: SyncState, { sure, steady, contradicted }: Track, sample: Sample, reply: Reply, now: Reading): SyncState {
-  if (contradicted) return disrupted(sync, 'a clock jumped, stands still or races: what was heard of the leader cannot all be true');
+function renewErrorBound(
+  config: Config,
+  sync: SyncState,
+  { sure: bounds, steady, contradicted }: Track,
+  sample: Sample,
+  reply: Reply,
+  now: Reading,
+): SyncState {
+  if (contradicted) return disrupted(sync, 'a clock jumped, froze or drifts too fast: the replies of the leader contradict each other');
   if (sync.errorBound === undefined) return sync;
-  const errorBound = boundOf(config, { sure, steady }, sample, reply, (targetOf(now) - now.raw) as Duration, now.frequency);
-  return { ...sync, status: 'synchronized', why: 'the leader was heard', errorBound };
+  const errorBound = computeErrorBound(config, { sure: bounds, steady }, sample, reply, (targetOf(now) - now.raw) as Duration, now.frequency);
+  return { ...sync, status: 'synchronized', why: 'the leader replied', errorBound };
 }
 
-/** What is known of the server's raw clock: surely, and if crystals are steady. */
-interface Known {
+/** The bounds on the server's raw clock: the guaranteed ones, and those that assume steady oscillators. */
+interface ServerBounds {
   readonly sure: Sure;
   readonly steady: Steady | undefined;
 }
 
-/** The claim for a target clock that is `target` ahead of the raw one, and gains on it by `frequency`. */
-function boundOf({ rho }: Config, { sure, steady }: Known, sample: Sample, reply: Reply, target: Duration, frequency: Ppm): ErrorBound {
+/** The error bound for a target clock that is `target` ahead of the raw clock, and gains on it at `frequency`. */
+function computeErrorBound(
+  { rho }: Config,
+  { sure: bounds, steady }: ServerBounds,
+  sample: Sample,
+  reply: Reply,
+  target: Duration,
+  frequency: Ppm,
+): ErrorBound {
   const { pending, limit } = reply;
-  const told = toldBy(reply);
-  // The server told its pending slew when it stamped; it may have slewed on since.
-  const slewed = atMost(elapsed(sample.sent, sure.at), limit);
-  const steadily = steadyBound(steady, sure, told, target, frequency, limit);
+  const remote = toldBy(reply);
+  // The server reported its pending slew when it replied, and may have slewed further since.
+  const slewed = atMost(elapsed(sample.sent, bounds.at), limit);
+  const narrower = steadyBound(steady, bounds, remote, target, frequency, limit);
   return {
     leaderPending: pending,
-    error: sum(farthest(sure, told, target), slewed),
-    asOf: sure.at,
+    error: sum(farthest(bounds, remote, target), slewed),
+    asOf: bounds.at,
     growth: growthOf(rho, reply.frequency, frequency, limit),
-    steady: steadily && { ...steadily, error: sum(steadily.error, slewed) },
+    steady: narrower && { ...narrower, error: sum(narrower.error, slewed) },
   };
 }
 
-/** What a reading comes to whose last sample and answer these are. */
+/** Computes the result of a reading from its last sample and reply. */
 export function conclude(config: Config, state: State, last: Sample, newest: Reply, now: Reading): Conclusion {
   const { track, holdover } = state;
   const measured = track && fitLine(config.discipline, track);
   if (track === undefined || measured === undefined) return { kind: 'contradiction', why: 'the last exchange contradicts itself' };
-  // A leader that has corrected itself only a few times is still learning the group's time. One that never has is the group's time.
+  // A leader with only a few corrections is still learning the group's time. A leader with none defines the group's time.
   const settling = newest.updates > 0 ? { maxWeight: square(newest.updates) } : {};
   const prediction = holdover && { remote: toldBy(newest), group: ownEstimate(holdover.clock), evidence: holdover.evidence, ...settling };
-  const { line, sure, steady, ahead } = readAlong(config.discipline, measured, track, now.raw, config.rho, prediction);
+  const { line, sure: bounds, steady, ahead } = readAlong(config.discipline, measured, track, now.raw, config.rho, prediction);
   const correction = microseconds(targetAt(toldBy(newest), now.raw, ahead));
   const frequency = keepingUp(newest.frequency, line.rate);
-  const errorBound = boundOf(config, { sure, steady }, last, newest, correction, frequency);
+  const errorBound = computeErrorBound(config, { sure: bounds, steady }, last, newest, correction, frequency);
   const sample = {
     at: now.raw,
     correction,

@@ -1,8 +1,8 @@
 /**
- * What k request-reply exchanges with a time server say about its clock (Cristian 1989, sections 4 and 5).
+ * Estimates a time server's clock from k request-reply exchanges (Cristian 1989, sections 4 and 5).
  *
- * Every sample is taken against the raw clock, which no correction can move during the exchange. An estimate is of
- * *correction*: the server's target clock minus our raw clock, at the instant `asOf` on the raw clock.
+ * Samples use the raw clock, which no correction can move during an exchange. The estimated value is `correction`: the server's target clock minus
+ * our raw clock, at raw time `asOf`.
  */
 import { atMost, type ClockTime, type Duration, elapsed, longest, microseconds, minus, type Ppm, type RawTime, shortest, sum } from '../../time.ts';
 import { apart } from '../sync-state.ts';
@@ -15,7 +15,7 @@ export interface Sample {
   readonly server: ClockTime;
 }
 
-/** What is assumed: each clock's drift is at most `rho`, and no frame takes less than `leastDelay`. */
+/** Each clock drifts by at most `rho`, and every message takes at least `leastDelay`. */
 export interface Assumptions {
   readonly rho: Ppm;
   readonly leastDelay: Duration;
@@ -24,7 +24,7 @@ export interface Assumptions {
 export interface Estimate {
   /** Server's target clock minus our raw clock. */
   readonly correction: Duration;
-  /** How far `correction` may be from the truth at `asOf`. */
+  /** The maximum error of `correction` at `asOf`. */
   readonly error: Duration;
   readonly asOf: RawTime;
 }
@@ -34,9 +34,9 @@ export type Estimator = 'single' | 'min-rtt' | 'intersection';
 export const roundTrip = (s: Sample): Duration => elapsed(s.sent, s.received);
 
 /**
- * What one exchange says at the receipt of its reply. With D half the round trip, the server's clock then lies within
- * [server + d(1-rho), server + 2D(1+2rho) - d(1+rho)]; the estimate is the middle, its error D(1+2rho) - d.
- * Rounded away from zero error: half a microsecond of each reading is in it.
+ * The estimate from one exchange, as of the arrival of its reply. With D half the round trip and d the minimum delay, the server's clock is then in
+ * [server + d(1-rho), server + 2D(1+2rho) - d(1+rho)]. The estimate is the midpoint, and its error is D(1+2rho) - d. The error is rounded up, and
+ * includes half a microsecond for the rounding of each reading.
  */
 export function single(sample: Sample, { rho, leastDelay }: Assumptions): Estimate {
   const halfTrip = (roundTrip(sample) / 2) * (1 + (2 * rho) / 1e6);
@@ -47,25 +47,25 @@ export function single(sample: Sample, { rho, leastDelay }: Assumptions): Estima
   };
 }
 
-/** The exchange with the smallest round trip, aged to the newest one. */
+/** The estimate from the exchange with the shortest round trip, aged to the time of the newest exchange. */
 export function minRtt(samples: readonly [Sample, ...Sample[]], assumptions: Assumptions): Estimate {
   const best = samples.reduce((a, b) => (roundTrip(b) < roundTrip(a) ? b : a));
-  return aged(single(best, assumptions), newest(samples), assumptions.rho);
+  return ageEstimate(single(best, assumptions), lastReceivedAt(samples), assumptions.rho);
 }
 
-/** What all exchanges say together; `undefined` where they contradict each other, so that an assumption is false. */
+/** The intersection of the intervals of all exchanges. Returns `undefined` if it is empty, which means that an assumption is broken. */
 export function intersection(samples: readonly [Sample, ...Sample[]], { rho, leastDelay }: Assumptions): Estimate | undefined {
-  const asOf = newest(samples);
-  const widened = (s: Sample): Duration => sum(atMost(sum(elapsed(s.received, asOf), roundTrip(s)), apart(rho)), microseconds(1));
-  const highest = shortest(...samples.map((s) => sum((s.server - s.sent) as Duration, minus(widened(s), leastDelay))));
-  const lowest = longest(...samples.map((s) => minus((s.server - s.received) as Duration, minus(widened(s), leastDelay))));
+  const asOf = lastReceivedAt(samples);
+  const marginOf = (s: Sample): Duration => sum(atMost(sum(elapsed(s.received, asOf), roundTrip(s)), apart(rho)), microseconds(1));
+  const highest = shortest(...samples.map((s) => sum((s.server - s.sent) as Duration, minus(marginOf(s), leastDelay))));
+  const lowest = longest(...samples.map((s) => minus((s.server - s.received) as Duration, minus(marginOf(s), leastDelay))));
   if (lowest > highest) return undefined;
   return { correction: microseconds((lowest + highest) / 2), error: Math.ceil((highest - lowest) / 2) as Duration, asOf };
 }
 
-/** Estimates by the named rule; `single` uses the newest exchange alone. */
-export function estimate(rule: Estimator, samples: readonly [Sample, ...Sample[]], assumptions: Assumptions): Estimate | undefined {
-  switch (rule) {
+/** Applies the given estimator. `single` uses only the newest exchange. */
+export function estimate(estimator: Estimator, samples: readonly [Sample, ...Sample[]], assumptions: Assumptions): Estimate | undefined {
+  switch (estimator) {
     case 'single':
       return single(samples.at(-1) ?? samples[0], assumptions);
     case 'min-rtt':
@@ -75,6 +75,10 @@ export function estimate(rule: Estimator, samples: readonly [Sample, ...Sample[]
   }
 }
 
-const newest = (samples: readonly Sample[]): RawTime => Math.max(...samples.map((s) => s.received)) as RawTime;
+const lastReceivedAt = (samples: readonly Sample[]): RawTime => Math.max(...samples.map((s) => s.received)) as RawTime;
 
-const aged = (e: Estimate, asOf: RawTime, rho: Ppm): Estimate => ({ ...e, error: sum(e.error, atMost(elapsed(e.asOf, asOf), apart(rho))), asOf });
+const ageEstimate = (e: Estimate, asOf: RawTime, rho: Ppm): Estimate => ({
+  ...e,
+  error: sum(e.error, atMost(elapsed(e.asOf, asOf), apart(rho))),
+  asOf,
+});

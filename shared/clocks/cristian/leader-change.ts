@@ -1,4 +1,4 @@
-/** Beside the paper: the server is the leader, and what a client knows of its clock ends with its term. */
+/** Handles a change of leader, which the paper does not cover. The leader is the time server, and a client's measurements are valid for one term. */
 import { inTurn, type NodeId, peers, type Reading, type Step, type Term } from '../../protocol.ts';
 import { unsteered } from '../correction.ts';
 import { holdoverOf } from '../holdover.ts';
@@ -11,23 +11,23 @@ import { serving } from './time-server.ts';
 import type { Config, Cristian, State } from './vocabulary.ts';
 
 export function follow(config: Config, state: State, { leader, term }: Leader, now: Reading): Step<Cristian> {
-  const led = ledBy(state.sync, leader, term, state.member.self);
+  const underLeader = ledBy(state.sync, leader, term, state.member.self);
   // In the first term there was no earlier leader, so no member has a better time.
-  const adopts = led.leading && led.corrected === undefined && term.number > 1 && peers(state.member).length > 0;
-  const sync = led.leading && !adopts ? serving(led, now) : led;
-  const next: State = { ...state, sync, exchanges: undefined, track: undefined, adoption: undefined, holdover: heldOver(config, state, now) };
+  const adopts = underLeader.leading && underLeader.corrected === undefined && term.number > 1 && peers(state.member).length > 0;
+  const sync = underLeader.leading && !adopts ? serving(underLeader, now) : underLeader;
+  const next: State = { ...state, sync, exchanges: undefined, track: undefined, adoption: undefined, holdover: currentHoldover(config, state, now) };
   const effects: Step<Cristian>['effects'] = [
     { kind: 'clear-timer', timer: 'cristian.attempt' },
     ...unsteered(config.discipline, now),
-    led.leading
+    underLeader.leading
       ? { kind: 'clear-timer', timer: 'cristian.reading' }
-      : { kind: 'set-timer', timer: 'cristian.reading', after: settling(led, config.settle) },
+      : { kind: 'set-timer', timer: 'cristian.reading', after: settling(underLeader, config.settle) },
     ...statusChange(state.sync, sync),
   ];
   return adopts ? inTurn({ state: next, effects }, (leading) => beginAdoption(config, leading)) : { state: next, effects };
 }
 
-const heldOver = ({ period, samples }: Config, { sync }: State, now: Reading): State['holdover'] =>
+const currentHoldover = ({ period, samples }: Config, { sync }: State, now: Reading): State['holdover'] =>
   holdoverOf(sync, { period, perPeriod: samples }, now);
 
 export function withdraw(state: State): Step<Cristian> {
@@ -35,15 +35,15 @@ export function withdraw(state: State): Step<Cristian> {
   return { state: { ...state, sync, exchanges: undefined, track: undefined, adoption: undefined }, effects: statusChange(state.sync, sync) };
 }
 
-/** What was claimed of a leader that has started anew since is withdrawn, though nothing can be claimed of the new one yet. */
+/** Handles a reply from a leader that is not synchronised yet. If it has restarted, the error bound from its old term is withdrawn. */
 export function unsynchronized(config: Config, state: State, from: NodeId, { term }: Reply, now: Reading): Step<Cristian> {
-  const followed = led(config, state, from, term, now);
-  const after = failed({ ...followed, exchanges: undefined }, 'server-not-synchronized', from);
-  return { state: after.state, effects: [...after.effects, ...statusChange(state.sync, followed.sync)] };
+  const next = led(config, state, from, term, now);
+  const after = failed({ ...next, exchanges: undefined }, 'server-not-synchronized', from);
+  return { state: after.state, effects: [...after.effects, ...statusChange(state.sync, next.sync)] };
 }
 
-/** What is known of the clock belongs to one term of its leader. */
+/** Resets the measurements if `term` is newer than the current one. */
 export function led(config: Config, state: State, from: NodeId, term: Term, now: Reading): State {
   if (!isNewer(state.sync, term)) return state;
-  return { ...state, sync: ledBy(state.sync, from, term, state.member.self), track: undefined, holdover: heldOver(config, state, now) };
+  return { ...state, sync: ledBy(state.sync, from, term, state.member.self), track: undefined, holdover: currentHoldover(config, state, now) };
 }

@@ -1,4 +1,4 @@
-/** What a client of Cristian's algorithm asks, and what a server answers. */
+/** The request and the reply of Cristian's algorithm. */
 import {
   clockTime,
   count,
@@ -15,31 +15,31 @@ import {
 } from '../../model/schema.ts';
 
 export const messages = {
-  /** `incarnation`: the start of the client. A later one counts its attempts anew, and must not take an answer to this one for its own. */
+  /** `incarnation` is the client's. A restarted client counts its attempts from one again, and must ignore replies to its earlier incarnation. */
   'cristian.request': { attempt: count, incarnation: own },
   'cristian.reply': {
-    /** As in the request. */
+    /** Copied from the request. */
     attempt: count,
     incarnation,
-    /** What the client's raw clock showed when the request departed, and the server's when it had arrived. */
+    /** The client's raw clock when the request left, and the server's raw clock when it arrived. */
     origin: rawTime,
     arrived: rawTime,
     term,
-    /** The server's target clock, when it answered. */
+    /** The server's target clock when it replied. */
     clock: clockTime,
-    /** From that clock to the leader's disciplined one, backwards: for the leader, its correction that is not yet slewed in. */
+    /** `clock` minus the leader's disciplined clock. For the leader itself, this is the correction that it still has to slew. */
     pending: offset,
-    /** How far the server may be wrong about the leader's clock: nothing, for the leader itself. */
+    /** The server's error bound on the leader's clock. It is zero for the leader itself. */
     bound: duration,
-    /** The server's target clock minus its raw one: what all its corrections add up to. */
+    /** The server's target clock minus its raw clock: the sum of all its corrections. */
     corrected: offset,
-    /** How fast that grows by itself: what makes up for the rate of the server's raw clock. */
+    /** The server's frequency correction, which compensates for the drift of its raw clock. */
     frequency: ratePpm,
-    /** How fast the server may slew itself at most from now on; 0 where nobody corrects it. */
+    /** The maximum rate at which the server may slew from now on, or 0 if its clock is never corrected. */
     limit: slewLimit,
-    /** How many corrections the server has made: samples on two sides of one cannot be compared. */
+    /** The number of corrections that the server has made. Samples from before and after a correction cannot be compared. */
     updates: count,
-    /** Whether the server's clock may be followed yet. */
+    /** Whether clients may synchronise to the server's clock yet. */
     synchronized: truth,
   },
 };

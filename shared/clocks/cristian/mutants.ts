@@ -1,4 +1,4 @@
-/** Bugs planted into Cristian's algorithm. */
+/** Mutants of Cristian's algorithm. */
 import { type Duration, elapsed, half, microseconds, none, ppm } from '../../time.ts';
 import type { Line } from '../disciplines/descriptor.ts';
 import { type Mutant, spoilt, withoutCorrections } from '../mutant.ts';
@@ -8,52 +8,52 @@ import type { Cristian } from './vocabulary.ts';
 export const mutants: readonly Mutant<Cristian>[] = [
   {
     name: 'cristian/never-corrects',
-    says: 'a correction never reaches the clock',
+    says: 'corrections are never applied to the clock',
     rule: 'clock.bound',
     plant: spoilt({ effects: withoutCorrections }),
   },
   {
     name: 'cristian/guesses-least-delay',
-    says: 'half of the smallest round trip seen is taken for the smallest delay, as if paths were alike in both directions',
+    says: 'the client uses half of the shortest round trip as the minimum delay, as if paths were symmetric',
     rule: 'clock.bound',
     plant: spoilt({
       state(state, input, now) {
         if (input.kind !== 'message' || input.message.kind !== 'cristian.reply') return state;
-        const seen = half(elapsed(input.message.origin, now.raw));
-        return { ...state, leastDelay: state.leastDelay === 0 || seen < state.leastDelay ? seen : state.leastDelay };
+        const halfTrip = half(elapsed(input.message.origin, now.raw));
+        return { ...state, leastDelay: state.leastDelay === 0 || halfTrip < state.leastDelay ? halfTrip : state.leastDelay };
       },
     }),
   },
   {
     name: 'cristian/ignores-the-way-back',
-    says: 'the reply is taken for the time of its arrival, as if it had travelled in no time',
+    says: 'the client ignores the delay of the reply',
     rule: 'clock.bound',
     plant: spoilt({
       input(input, _, now) {
         if (input.kind !== 'message' || input.message.kind !== 'cristian.reply') return input;
-        const late = half(elapsed(input.message.origin, now.raw));
+        const halfTrip = half(elapsed(input.message.origin, now.raw));
         return {
           ...input,
-          message: { ...input.message, clock: (input.message.clock - 3 * late) as typeof input.message.clock, bound: none as Duration },
+          message: { ...input.message, clock: (input.message.clock - 3 * halfTrip) as typeof input.message.clock, bound: none as Duration },
         };
       },
     }),
   },
   {
     name: 'cristian/claims-by-the-line',
-    says: 'a bound shrinks with the number of exchanges, as the error of an average does: no statistics sees a path that is slower one way',
+    says: 'the error bound shrinks with the number of exchanges like a standard error, but statistics cannot detect an asymmetric path',
     rule: 'clock.bound',
     plant: spoilt({
-      after: (state) => claiming(state, (bound) => ({ ...bound, error: microseconds(standardError(state.track?.line) ?? bound.error) })),
+      after: (state) => alterErrorBound(state, (bound) => ({ ...bound, error: microseconds(standardError(state.track?.line) ?? bound.error) })),
     }),
   },
   {
     name: 'cristian/claims-steadily-by-the-line',
-    says: 'the narrower claim shrinks with the number of exchanges, as if steady crystals made both ways alike',
+    says: 'the narrower error bound shrinks with the number of exchanges, as if steady oscillators made paths symmetric',
     rule: 'clock.steady',
     plant: spoilt({
       after: (state) =>
-        claiming(state, ({ steady, ...bound }) => ({
+        alterErrorBound(state, ({ steady, ...bound }) => ({
           ...bound,
           steady: steady && { ...steady, error: microseconds(standardError(state.track?.line) ?? steady.error) },
         })),
@@ -61,17 +61,17 @@ export const mutants: readonly Mutant<Cristian>[] = [
   },
   {
     name: 'cristian/grows-by-drift-alone',
-    says: 'a bound grows by what two raw clocks may part, and not by the frequency at which the disciplined one runs on',
+    says: 'the growth of the error bound includes the drift of the raw clocks, but omits the frequency correction',
     rule: 'clock.bound',
     plant: spoilt({
-      after: (state) => claiming(state, (bound) => ({ ...bound, growth: ppm(bound.growth - Math.abs(state.track?.line?.rate ?? 0)) })),
+      after: (state) => alterErrorBound(state, (bound) => ({ ...bound, growth: ppm(bound.growth - Math.abs(state.track?.line?.rate ?? 0)) })),
     }),
   },
 ];
 
 const standardError = (line: Line | undefined): number | undefined => line && line.margin / Math.sqrt(line.exchanges);
 
-const claiming = (state: Cristian['state'], change: (bound: ErrorBound) => ErrorBound): Cristian['state'] => ({
+const alterErrorBound = (state: Cristian['state'], change: (bound: ErrorBound) => ErrorBound): Cristian['state'] => ({
   ...state,
   sync: { ...state.sync, errorBound: state.sync.errorBound && change(state.sync.errorBound) },
 });

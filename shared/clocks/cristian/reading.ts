@@ -1,6 +1,4 @@
-/**
- * What one reading of the leader's clock comes to: its exchanges, judged together, against what was claimed before.
- */
+/** Computes the result of one reading of the leader's clock: combines its exchanges, and checks them against the previous reading. */
 import type { Reading } from '../../protocol.ts';
 import { atMost, type Duration, elapsed, minus, none, type Ppm, ppm, shortest, sum } from '../../time.ts';
 import type { Line } from '../disciplines/descriptor.ts';
@@ -12,14 +10,14 @@ import type { Reply } from './messages.ts';
 
 export type Samples = readonly [Sample, ...Sample[]];
 
-/** `sample` is the one that contradicts the last reading; none where the samples contradict each other. */
+/** `sample` is set if it contradicts the previous reading, and absent if the samples contradict each other. */
 export type Contradiction = Extract<Conclusion, { kind: 'contradiction' }>;
 
 export interface Accepted {
   readonly kind: 'accepted';
   readonly errorBound: ErrorBound;
   readonly sample: DriftSample;
-  /** The line that it rests on, if it does, the frequency at which the clock keeps up with the server's, and what is known if crystals are steady. */
+  /** The fitted line, if one was used; the frequency that matches the server's rate; and the bounds that assume steady oscillators. */
   readonly line: Line | undefined;
   readonly frequency: Ppm;
   readonly steady: Steady | undefined;
@@ -27,35 +25,35 @@ export interface Accepted {
 
 export type Conclusion = Accepted | { readonly kind: 'contradiction'; readonly why: string; readonly sample?: DriftSample };
 
-/** `newest` is the last reply: it says how much of the server's own correction is unfinished. */
-export function conclude(rule: Estimator, samples: Samples, newest: Reply, sync: SyncState, now: Reading, assumptions: Assumptions): Conclusion {
-  // Samples that exclude each other were taken of clocks that jumped, stood still or raced, whichever of them is kept.
+/** `newest` is the last reply, which gives the correction that the server still has to slew. */
+export function conclude(estimator: Estimator, samples: Samples, newest: Reply, sync: SyncState, now: Reading, assumptions: Assumptions): Conclusion {
+  // Contradictory samples mean that a clock jumped, froze or drifted too fast, whichever sample the estimator would choose.
   if (intersection(samples, assumptions) === undefined) return { kind: 'contradiction', why: 'the samples of one reading contradict each other' };
-  const read = estimate(rule, samples, assumptions) ?? minRtt(samples, assumptions);
-  const made = errorBoundOf(read, samples, newest, assumptions);
+  const result = estimate(estimator, samples, assumptions) ?? minRtt(samples, assumptions);
+  const errorBound = errorBoundOf(result, samples, newest, assumptions);
   const sample = {
-    at: read.asOf,
-    correction: read.correction,
+    at: result.asOf,
+    correction: result.correction,
     pending: newest.pending,
-    error: made.error,
-    growth: made.growth,
-    free: minus(read.correction, newest.corrected),
+    error: errorBound.error,
+    growth: errorBound.growth,
+    free: minus(result.correction, newest.corrected),
     apart: apart(assumptions.rho),
   };
   const why = contradiction(sync, sample, now);
   return why === undefined
-    ? { kind: 'accepted', errorBound: made, sample, line: undefined, frequency: ppm(0), steady: undefined }
+    ? { kind: 'accepted', errorBound, sample, line: undefined, frequency: ppm(0), steady: undefined }
     : { kind: 'contradiction', why, sample };
 }
 
-function errorBoundOf(read: Estimate, samples: Samples, newest: Reply, { rho }: Assumptions): ErrorBound {
+function errorBoundOf(result: Estimate, samples: Samples, newest: Reply, { rho }: Assumptions): ErrorBound {
   const last = samples.at(-1) ?? samples[0];
-  // The server told its pending slew when it stamped; it may have slewed on while the reply travelled.
-  const slewed = atMost(elapsed(last.sent, read.asOf), newest.limit);
-  return { leaderPending: newest.pending, error: sum(read.error, slewed), asOf: read.asOf, growth: ppm(apart(rho) + newest.limit) };
+  // The server reported its pending slew when it replied, and may have slewed further while the reply was in transit.
+  const slewed = atMost(elapsed(last.sent, result.asOf), newest.limit);
+  return { leaderPending: newest.pending, error: sum(result.error, slewed), asOf: result.asOf, growth: ppm(apart(rho) + newest.limit) };
 }
 
-/** What each estimator makes of the same samples, side by side: how far the clock is off, and how sure that is. */
+/** The offset and error that each estimator computes from the same samples. */
 export interface Compared {
   readonly single: Duration;
   readonly singleError: Duration;
@@ -65,7 +63,7 @@ export interface Compared {
   readonly intersectionError: Duration;
 }
 
-/** `target` is our target correction, against which each estimate is told. */
+/** Each estimate is given relative to `target`, our target clock minus our raw clock. */
 export function compared(samples: Samples, target: Duration, assumptions: Assumptions): Compared {
   const one = single(samples.at(-1) ?? samples[0], assumptions);
   const smallest = minRtt(samples, assumptions);
@@ -82,5 +80,5 @@ export function compared(samples: Samples, target: Duration, assumptions: Assump
 
 export const smallestRoundTrip = (samples: Samples): Duration => shortest(...samples.map(roundTrip));
 
-/** A frame that was faster than twice the assumed minimum proves the assumption false. */
+/** A round trip shorter than twice the assumed minimum delay disproves that assumption. */
 export const disproves = (sample: Sample, leastDelay: Duration): boolean => leastDelay > none && roundTrip(sample) < 2 * leastDelay;

@@ -1,9 +1,9 @@
 /**
- * The server's side of Cristian's algorithm: the leader tells its time to everyone who asks, and so does a follower, with
- * its own uncertainty about the leader's clock beside it.
+ * The server of Cristian's algorithm. The leader answers every request with its time. A follower does too, and adds its own error bound on the
+ * leader's clock.
  *
- * It tells its *target* clock, where its own corrections lead, because a clock that is being slewed runs far outside any
- * drift allowance. What is not yet slewed in travels beside it, so that the client can tell both clocks.
+ * The server reports its target clock, which includes all decided corrections, because a slew is far faster than any allowed drift. It also reports
+ * the part that remains to be slewed, so the client can compute the disciplined clock.
  */
 import type { Reading } from '../../protocol.ts';
 import { type Duration, none, type Ppm, ppm, type RawTime } from '../../time.ts';
@@ -11,8 +11,8 @@ import { boundOf, reference, type SyncState, targetOf } from '../sync-state.ts';
 import type { Reply, Request } from './messages.ts';
 
 /**
- * The answer to a request that departed at `origin` on the client's raw clock; none from a node that knows of no leader. `selfSlew` is how
- * fast the clock rule slews a leader.
+ * Builds the reply to a request that left at `origin` on the client's raw clock. Returns `undefined` if this node has not seen any term yet.
+ * `selfSlew` is the rate at which the clock algorithm slews a leader.
  */
 export function answer(sync: SyncState, { attempt, incarnation }: Request, origin: RawTime, now: Reading, selfSlew: Ppm): Reply | undefined {
   const { term, leading, errorBound, status, updates } = sync;
@@ -33,11 +33,11 @@ export function answer(sync: SyncState, { attempt, incarnation }: Request, origi
   if (leading)
     return { ...common, pending: now.pending, bound: none, limit: ppm(Math.max(now.slewing, selfSlew)), synchronized: status === 'synchronized' };
   if (errorBound === undefined || bound === undefined) return { ...common, pending: none, bound: none, limit: ppm(0), synchronized: false };
-  // A follower's target is the leader's, as far as it knows; what leads from there to the leader's clock is the leader's.
+  // A follower's target clock is its estimate of the leader's, so it reports the leader's pending correction instead of its own.
   return { ...common, pending: errorBound.leaderPending, bound, limit: errorBound.growth, synchronized: true };
 }
 
-/** The state of a leader that serves its clock: it is in step with itself. */
+/** The state of a leader that serves its clock. Its error is zero by definition. */
 export const serving = (sync: SyncState, now: Pick<Reading, 'raw'>): SyncState => ({
   ...reference(sync),
   corrected: { error: none, asOf: now.raw, in: sync.term && { term: sync.term, round: 0 } },

@@ -1,6 +1,4 @@
-/**
- * The words of Cristian's algorithm: what is configured, what travels, what happens, what a client remembers.
- */
+/** The types of Cristian's algorithm: configuration, events and state. */
 import type { Member, NodeId, Protocol } from '../../protocol.ts';
 import { type ClockTime, type Duration, milliseconds, ppm, seconds } from '../../time.ts';
 import { type CorrectionPolicy, defaultPolicy } from '../correction.ts';
@@ -16,24 +14,24 @@ import type { Compared } from './reading.ts';
 export interface Config extends Assumptions {
   /** From the start of one reading to the start of the next. */
   readonly period: Duration;
-  /** From hearing of a leader to the first reading of a clock that was never corrected; another is read at once. */
+  /** The wait between learning of a leader and the first reading, for a clock that was never corrected. Any other clock starts at once. */
   readonly settle: Duration;
-  /** How many exchanges make a reading. */
+  /** The number of exchanges in a reading. */
   readonly samples: number;
-  /** How the clock is run: along a line, whose exchanges are spread evenly over the period, or by an estimator and no line. */
+  /** `offset` corrects only the time, using `estimator`. The other disciplines spread the exchanges over the period and fit a line. */
   readonly discipline: Discipline;
   readonly estimator: Estimator;
   /** How long to wait for each reply. */
   readonly answerWithin: Duration;
-  /** How many exchanges are tried for a reading; those that fail or take too long are not samples. */
+  /** The maximum number of requests in a reading. Requests that fail or take too long give no sample. */
   readonly attempts: number;
   /** Samples with a longer round trip are not used (Cristian's 2U). */
   readonly acceptWithin: Duration;
   readonly policy: CorrectionPolicy;
-  /** Without a sample for this long, nothing is claimed any more. */
+  /** The error bound is withdrawn after this long without a sample. */
   readonly voidAfter: Duration;
-  /** Plants a bug (`mutants.ts`). */
-  readonly plant?: (rule: Protocol<Cristian>) => Protocol<Cristian>;
+  /** Turns the protocol into a mutant: see `shared/clocks/cristian/mutants.ts`. */
+  readonly plant?: (protocol: Protocol<Cristian>) => Protocol<Cristian>;
 }
 
 export const defaults: Config = {
@@ -61,7 +59,7 @@ export interface Cristian {
 
 export type Event =
   | { readonly kind: 'cristian.sampled'; readonly of: NodeId; readonly server: ClockTime; readonly roundTrip: Duration }
-  /** A reading was accepted: the clock is `by` from where it should be, and is corrected. */
+  /** A reading was accepted, and the clock is corrected by `by`. */
   | {
       readonly kind: 'cristian.read';
       readonly of: NodeId;
@@ -74,30 +72,30 @@ export type Event =
     }
   | { readonly kind: 'cristian.failed'; readonly reason: 'timeout' | 'contradiction' | 'panic' | 'server-not-synchronized'; readonly of: NodeId }
   | { readonly kind: 'cristian.ignored'; readonly reason: 'stale-term' | 'not-leader' | 'unasked' | 'slow'; readonly from: NodeId }
-  /** What the three estimators make of the same samples: how far the clock is off, and how sure that is. */
+  /** The offset and error that each of the three estimators computes from the same samples. */
   | ({ readonly kind: 'cristian.compared' } & Compared)
-  /** A round trip was shorter than twice the assumed minimum delay, which is taken as nothing from now on. */
+  /** A round trip was shorter than twice the assumed minimum delay. The client assumes zero from now on. */
   | { readonly kind: 'cristian.disproved'; readonly leastDelay: Duration; readonly roundTrip: Duration }
   | Fitted
   | StatusChanged;
 
-/** One reading under way: the exchanges so far, and the request that is waited for. */
+/** The reading in progress. */
 export interface Exchanges {
   readonly attempts: number;
-  /** The request whose answer is missing. */
+  /** The attempt number of the request that has no reply yet. */
   readonly awaited: number | undefined;
   readonly samples: readonly Sample[];
-  /** The newest reply: it says how much of the server's own correction is unfinished. */
+  /** The newest reply, which gives the correction that the server still has to slew. */
   readonly newest: Reply | undefined;
 }
 
 /** A member whose clock was corrected under an earlier leader. */
 interface Source {
   readonly track: Track;
-  /** Its target clock at its first reply. Later ones contain corrections by this leader, which must not follow itself. */
+  /** Its target clock at its first reply. Later replies include corrections from this leader, which must not follow itself. */
   readonly clock: Told;
   /** False once its raw clock has jumped. */
-  readonly sound: boolean;
+  readonly isUsable: boolean;
 }
 
 export interface Adoption {
@@ -112,14 +110,14 @@ export interface Adoption {
 export interface State {
   readonly member: Member;
   readonly sync: SyncState;
-  /** Numbers the requests, so that a late reply is not taken for the one waited for. */
+  /** Numbers the requests, so that a late reply is not mistaken for the expected one. */
   readonly attempt: number;
   readonly exchanges: Exchanges | undefined;
-  /** What is known of the server's raw clock; nothing before the first exchange with it. */
+  /** The track of the server's raw clock, or `undefined` before the first exchange. */
   readonly track: Track | undefined;
-  /** The clock as it was at the last change of leader, while that is still better known than the new leader's. */
+  /** Our clock at the last change of leader, for as long as that is a better estimate than the measurements of the new leader. */
   readonly holdover: Holdover | undefined;
-  /** Set while this node leads and takes its time from the other members. */
+  /** Set while this node is the leader and adopts the time of the other members. */
   readonly adoption: Adoption | undefined;
   /** The minimum delay that is still assumed. */
   readonly leastDelay: Duration;

@@ -1,4 +1,4 @@
-/** Marzullo's selection among several servers, which are asked as Cristian's client asks one: whose it is, what it rests on, and what it costs. */
+/** Descriptor of Marzullo's algorithm: its source, assumptions and message cost. It queries several servers with Cristian's messages. */
 import { cristian } from '../cristian/about.ts';
 import { type About, remoteReading } from '../descriptor.ts';
 

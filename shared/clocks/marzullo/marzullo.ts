@@ -1,9 +1,8 @@
 /**
- * A client of several time servers: it asks every member for the leader's time, and believes what a majority of them can
- * agree on (Marzullo 1984).
+ * A client of several time servers. It asks every member for the leader's time, and uses the interval on which a majority agrees (Marzullo 1984).
  *
- * A member that follows the leader knows the leader's clock within its own bound. So each answer, with its round trip, is an
- * interval that contains the leader's clock, unless the server lies or is broken; and those are found out by the others.
+ * A follower knows the leader's clock to within its own error bound. So each reply, widened by its round trip, is an interval that contains the
+ * leader's clock, unless the server lies or is faulty. The other replies reveal such a server.
  */
 import { inTurn, type Protocol, peers, type Reading, type Step, unchanged } from '../../protocol.ts';
 import { unsteered } from '../correction.ts';
@@ -16,8 +15,8 @@ import { type Config, defaults, type Marzullo, type State } from './vocabulary.t
 export { type Config, defaults, type Marzullo } from './vocabulary.ts';
 
 export function marzullo(config: Config = defaults): Protocol<Marzullo> {
-  /** 1. Each period the client asks every server at once. */
-  function ask(state: State, now: Reading): Step<Marzullo> {
+  /** 1. Each period the client queries all servers at once. This is called a survey. */
+  function startSurvey(state: State, now: Reading): Step<Marzullo> {
     const attempt = state.attempt + 1;
     const { incarnation } = state.member;
     return {
@@ -30,20 +29,20 @@ export function marzullo(config: Config = defaults): Protocol<Marzullo> {
     };
   }
 
-  /** Beside the paper: a survey is about the clock of one leader. */
-  function follow(state: State, { leader, term }: Leader, now: Reading): Step<Marzullo> {
-    const led = ledBy(state.sync, leader, term, state.member.self);
-    const sync = led.leading ? reference(led) : led;
-    const next = led.leading
+  /** Not in the paper: a survey measures one leader's clock, so a change of leader cancels it. */
+  function handleLeader(state: State, { leader, term }: Leader, now: Reading): Step<Marzullo> {
+    const underLeader = ledBy(state.sync, leader, term, state.member.self);
+    const sync = underLeader.leading ? reference(underLeader) : underLeader;
+    const next = underLeader.leading
       ? ({ kind: 'clear-timer', timer: 'marzullo.survey' } as const)
-      : ({ kind: 'set-timer', timer: 'marzullo.survey', after: settling(led, config.settle) } as const);
+      : ({ kind: 'set-timer', timer: 'marzullo.survey', after: settling(underLeader, config.settle) } as const);
     return { state: { ...state, sync, survey: undefined }, effects: [next, ...unsteered('offset', now), ...statusChange(state.sync, sync)] };
   }
 
   return clockRule<Marzullo>({
     initial: (member) => ({ member, sync: unheard, attempt: 0, survey: undefined }),
 
-    // 2. Each answer is an interval: the server's time, widened by its own error and by the round trip.
+    // 2. Each reply is an interval: the server's time, widened by its own error and by the round trip.
     receive(state, from, message, _, now) {
       if (message.kind !== 'cristian.reply') return unchanged(state);
       const recorded = recordReply(config, state, from, message, now);
@@ -52,12 +51,12 @@ export function marzullo(config: Config = defaults): Protocol<Marzullo> {
     },
 
     timers: {
-      'marzullo.survey': ask,
-      // 3. When all have answered or the time is over, the clock is set to the middle of what most intervals share (`selection.ts`).
+      'marzullo.survey': startSurvey,
+      // 3. After all replies or a timeout, the clock is corrected to the midpoint of the best overlap (`shared/clocks/marzullo/selection.ts`).
       'marzullo.gather': (state, now) => finish(config, state, now),
       'marzullo.silence': (state) => uncorrected(state, 'marzullo.silence', config.voidAfter),
     },
 
-    led: follow,
+    led: handleLeader,
   });
 }

@@ -1,17 +1,17 @@
-/** Bugs planted into the selection among several servers. */
+/** Mutants of Marzullo's algorithm. */
 import { type Mutant, spoilt, withoutCorrections } from '../mutant.ts';
 import type { Marzullo } from './vocabulary.ts';
 
 export const mutants: readonly Mutant<Marzullo>[] = [
   {
     name: 'marzullo/never-corrects',
-    says: 'a correction never reaches the clock',
+    says: 'corrections are never applied to the clock',
     rule: 'clock.bound',
     plant: spoilt({ effects: withoutCorrections }),
   },
   {
     name: 'marzullo/ignores-the-way',
-    says: 'the answer is taken to have travelled in no time',
+    says: 'the client ignores the round-trip delay',
     rule: 'clock.bound',
     plant: spoilt({
       input: (input, _, now) =>
@@ -20,7 +20,7 @@ export const mutants: readonly Mutant<Marzullo>[] = [
   },
   {
     name: 'marzullo/believes-one-for-all',
-    says: 'what one server said is counted for all that answered before it',
+    says: 'the latest reply overwrites the earlier replies of all other servers',
     rule: 'clock.bound',
     plant: spoilt({
       state(state) {

@@ -1,12 +1,12 @@
 /**
- * Marzullo's selection: the interval that most servers agree on (Marzullo 1984, and Marzullo and Owicki 1983, "Maintaining the
- * time in a distributed system").
+ * Marzullo's algorithm: selects the interval on which most servers agree (Marzullo 1984, and Marzullo and Owicki 1983, "Maintaining the time in a
+ * distributed system").
  *
- * Every sound server's interval contains the truth, so all of theirs overlap there. Where more than half of the configured
- * servers overlap, a server that misses the overlap is a falseticker. Colluding liars in the majority do win, whatever the rule.
+ * Every correct server's interval contains the true value, so they all overlap there. If more than half of the configured servers overlap, they are
+ * the truechimers, and a server outside the overlap is a falseticker. No algorithm can tolerate a majority of colluding liars.
  *
- * A broken clock may also fit in with the others, and narrow what they have in common to where the truth is not. So that is where the truth is
- * likely; it surely is where so many intervals overlap as there are answers of sound servers at least.
+ * A faulty interval may also overlap with the others, and narrow the overlap so that it excludes the true value. So the best overlap is only an
+ * estimate. The guaranteed range covers all points that lie in at least as many intervals as there must be correct replies.
  */
 import type { NodeId } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
@@ -22,58 +22,58 @@ export type Selection =
       readonly kind: 'agreed';
       readonly low: Duration;
       readonly high: Duration;
-      /** The truth is here as long as more than half of the servers are sound, whatever the others say. */
+      /** This range contains the true value if more than half of the servers are correct, whatever the others reply. */
       readonly sure: { readonly low: Duration; readonly high: Duration };
       readonly truechimers: readonly NodeId[];
       readonly falsetickers: readonly NodeId[];
     }
   | { readonly kind: 'refused'; readonly reason: string };
 
-/** `configured` is how many servers there are, whether they answered or not. */
+/** `configured` is the total number of servers, including those that did not reply. */
 export function select(intervals: readonly Interval[], configured: number): Selection {
-  const best = overlap(intervals);
+  const best = findBestOverlap(intervals);
   const agreeing = best === undefined ? 0 : best.agreeing;
   if (best === undefined || agreeing * 2 <= configured) return { kind: 'refused', reason: `no majority, only ${agreeing} of ${configured} agree` };
   const { low, high } = best;
   const sorted = intervals.toSorted((a, b) => a.of - b.of);
-  const chimes = (i: Interval): boolean => i.low <= high && i.high >= low;
+  const isTruechimer = (i: Interval): boolean => i.low <= high && i.high >= low;
   return {
     kind: 'agreed',
     low,
     high,
-    sure: shared(intervals, intervals.length - Math.floor((configured - 1) / 2)),
-    truechimers: sorted.filter(chimes).map((i) => i.of),
-    falsetickers: sorted.filter((i) => !chimes(i)).map((i) => i.of),
+    sure: rangeCoveredBy(intervals, intervals.length - Math.floor((configured - 1) / 2)),
+    truechimers: sorted.filter(isTruechimer).map((i) => i.of),
+    falsetickers: sorted.filter((i) => !isTruechimer(i)).map((i) => i.of),
   };
 }
 
-/** From the first point that at least `many` intervals have in common to the last. */
-function shared(intervals: readonly Interval[], many: number): { readonly low: Duration; readonly high: Duration } {
-  const common = Math.max(1, many);
+/** The range from the first to the last point that lies in at least `count` intervals. */
+function rangeCoveredBy(intervals: readonly Interval[], count: number): { readonly low: Duration; readonly high: Duration } {
+  const required = Math.max(1, count);
   const [low] = intervals
     .map((i) => i.low)
-    .filter((at) => covering(intervals, at) >= common)
+    .filter((at) => countCovering(intervals, at) >= required)
     .sort((a, b) => a - b);
   const high = intervals
     .map((i) => i.high)
-    .filter((at) => covering(intervals, at) >= common)
+    .filter((at) => countCovering(intervals, at) >= required)
     .sort((a, b) => a - b)
     .at(-1);
-  if (low === undefined || high === undefined) throw new Error('a majority that overlaps has points in common');
+  if (low === undefined || high === undefined) throw new Error('an overlapping majority must have a common point');
   return { low, high };
 }
 
-const covering = (intervals: readonly Interval[], at: Duration): number => intervals.filter(({ low, high }) => low <= at && at <= high).length;
+const countCovering = (intervals: readonly Interval[], at: Duration): number => intervals.filter(({ low, high }) => low <= at && at <= high).length;
 
-/** The first stretch that the most intervals have in common: from the edge where their count peaks to the next one. */
-function overlap(intervals: readonly Interval[]): { readonly low: Duration; readonly high: Duration; readonly agreeing: number } | undefined {
+/** The first range that lies in the largest number of intervals. */
+function findBestOverlap(intervals: readonly Interval[]): { readonly low: Duration; readonly high: Duration; readonly agreeing: number } | undefined {
   const opening = -1;
   const edges = intervals
     .flatMap(({ low, high }) => [
       { at: low, kind: opening },
       { at: high, kind: -opening },
     ])
-    // At equal values openings come first: intervals that touch do overlap.
+    // At equal values, starts come before ends, so intervals that touch count as overlapping.
     .sort((a, b) => a.at - b.at || a.kind - b.kind);
   let open = 0;
   let best: { low: Duration; high: Duration; agreeing: number } | undefined;

@@ -1,4 +1,4 @@
-/** The words of a client that asks several servers. It speaks Cristian's messages; only what it makes of them is its own. */
+/** The types of Marzullo's algorithm: configuration, events and state. It uses Cristian's messages. */
 import type { Member, NodeId, Protocol } from '../../protocol.ts';
 import { type Duration, milliseconds, type Ppm, ppm, type RawTime, seconds } from '../../time.ts';
 import { type CorrectionPolicy, defaultPolicy } from '../correction.ts';
@@ -14,8 +14,8 @@ export interface Config {
   readonly rho: Ppm;
   readonly policy: CorrectionPolicy;
   readonly voidAfter: Duration;
-  /** Replaces the rule by one with a planted bug. */
-  readonly plant?: (rule: Protocol<Marzullo>) => Protocol<Marzullo>;
+  /** Turns the protocol into a mutant: see `shared/clocks/marzullo/mutants.ts`. */
+  readonly plant?: (protocol: Protocol<Marzullo>) => Protocol<Marzullo>;
 }
 
 export const defaults: Config = {
@@ -36,7 +36,7 @@ export interface Marzullo {
 }
 
 export type Event =
-  /** What one answer says of its server: its target clock minus ours, how far that may be wrong, and how long it took. */
+  /** One reply: the server's target clock minus ours, the maximum error of that offset, and the round trip. */
   | {
       readonly kind: 'marzullo.sampled';
       readonly of: NodeId;
@@ -56,7 +56,7 @@ export type Event =
   | { readonly kind: 'marzullo.ignored'; readonly reason: 'unasked' | 'stale-term' | 'not-synchronized'; readonly from: NodeId }
   | StatusChanged;
 
-/** What one server said: where the leader's disciplined clock is against our raw clock, and how fast that may change. */
+/** One server's reply: an interval for the leader's disciplined clock minus our raw clock, and the rate at which that interval widens. */
 export interface Answer {
   readonly interval: Interval;
   readonly growth: Ppm;
