@@ -114,7 +114,7 @@ function unknownKind(value: unknown): string | undefined {
  */
 export function implausible(frame: Frame, cluster: Roles, from: Sender, wallUs: number): string | undefined {
   const tooLarge = beyond(frame, furthest(wallUs));
-  if (tooLarge !== undefined) return `the counter ${tooLarge} is implausibly large`;
+  if (tooLarge !== undefined) return `the number ${tooLarge} is implausibly large`;
   if (frame.type === 'line') return stranger(segmentSchema, frame.line, cluster, from);
   if (frame.type !== 'message') return undefined;
   const { kind } = frame.message;

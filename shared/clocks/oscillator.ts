@@ -68,7 +68,7 @@ export function advance(o: Oscillator, at: TrueTime): Oscillator {
 function applyBreakpoint(o: Oscillator, at: TrueTime): Oscillator {
   const { wobble: variation } = o;
   if (variation === undefined) return o;
-  const next = { ...rebase(o, at), bendsAt: later(at, variation.every) };
+  const next: Oscillator = { ...rebase(o, at), bendsAt: later(at, variation.every) };
   if (variation.kind !== 'strobe') return { ...next, rate: nextRate(o, variation, at) };
   return { ...next, value: later(next.value, variation.by), wobble: { ...variation, by: negated(variation.by) } };
 }

@@ -56,7 +56,7 @@ export interface Round {
 
 export interface SyncState {
   readonly status: Status;
-  /** A human-readable reason for the status. */
+  /** A human-readable reason for the status. Histories store it, and the node's log matches some of these texts, so reword them with care. */
   readonly why: string;
   readonly leader: NodeId | undefined;
   /** The newest known term. Messages from older terms are ignored. */

@@ -83,7 +83,7 @@ export function sceneOf(view: View, rows: readonly Row[], source: Source, sinceX
   const windowEndUs = Math.max(source.messages.firstUs + durationUs, Math.min(toUs, source.messages.uptoUs));
   const expectedArrows = Math.max(arrows.length, source.messages.countBetween(windowEndUs - durationUs, windowEndUs));
   return {
-    spells: faultSpansOf(view, source.lanes),
+    spells: faultBandsOf(view, source.lanes),
     spans: markOverlaps(spans),
     arrows,
     crowd: expectedArrows,
@@ -92,17 +92,17 @@ export function sceneOf(view: View, rows: readonly Row[], source: Source, sinceX
 }
 
 /** Label levels are assigned over all known faults, so that a label has the same level in every tile that it spans. */
-function faultSpansOf(view: View, { faults }: Lanes): readonly Spell[] {
+function faultBandsOf(view: View, { faults }: Lanes): readonly Spell[] {
   /** For each level, the x at which its last label ends. */
   const labelEnds: number[] = [];
-  const faultSpans = [...faults.values()].map(({ verb: command, label, fromUs, toUs }) => {
+  const bands = [...faults.values()].map(({ verb: command, label, fromUs, toUs }): Spell => {
     const from = xOf(view, fromUs);
     const free = labelEnds.findIndex((end) => end <= from);
     const level = free === -1 ? labelEnds.length : free;
     labelEnds[level] = from + widestLabel;
     return { from, to: Math.min(xOf(view, toUs), view.width + 100), label, isCut: command === 'partition', level };
   });
-  return faultSpans.filter(({ from, to }) => Math.max(to, from + widestLabel) > 0 && from < view.width);
+  return bands.filter(({ from, to }) => Math.max(to, from + widestLabel) > 0 && from < view.width);
 }
 
 export function arrowsOf(view: View, rows: readonly Row[], messages: Messages): readonly Arrow[] {

@@ -54,7 +54,7 @@ export function average(segments: Lines, hosts: Hosts, observer: Observer, { con
     const target = (segment: ClockLine): number => errorAt(segment, at) + pendingAt(segment, at);
     const offsetOf = (segment: Line): Duration => (target(segment) - target(own)) as Duration;
     const offsets = averagedSegments.map(offsetOf);
-    // Comparing clocks across hosts has its own uncertainty. It does not widen the allowed range, and a violation within it is only uncertain.
+    // Comparing clocks across hosts adds uncertainty. It does not widen the allowed range, but a violation that it could explain is marked as unsure.
     const hostUncertainty = longest(none, ...averaged.map((id) => hosts.apart(coordinator, id)));
     const readingError = minus(readingErrors.get(coordinator) ?? none, hostUncertainty);
     const width = sum(gamma, readingError, readingError);

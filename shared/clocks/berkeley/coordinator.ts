@@ -11,7 +11,7 @@ import { decide } from './decision.ts';
 import type { Report, Unfinished } from './messages.ts';
 import { changes, judged, type Trusts } from './outliers.ts';
 import { type PeerReading, peerReading, probed } from './probes.ts';
-import * as steady from './steady.ts';
+import * as spread from './steady.ts';
 import { type Berkeley, type Config, ignored, noPeerAnswered, type State } from './vocabulary.ts';
 
 /** Ends the current round if its probes were spread over the period, and starts the next one. */
@@ -27,12 +27,10 @@ function startBurstRound(config: Config, state: State, now: Reading): Step<Berke
   const polled = peers(state.member);
   const probes = Array.from({ length: config.probes }, (_, probe) => probe);
   return {
-    state: { ...state, round, gathering: steady.gatheringSince(now) },
+    state: { ...state, round, gathering: spread.gatheringSince(now) },
     effects: [
       { kind: 'emit', event: { kind: 'berkeley.round-started', round, polled: polled.length } },
-      ...probes.flatMap((probe) =>
-        polled.map((average) => ({ kind: 'send', to: average, message: { kind: 'berkeley.poll', term, round, probe } }) as const),
-      ),
+      ...probes.flatMap((probe) => polled.map((to) => ({ kind: 'send', to, message: { kind: 'berkeley.poll', term, round, probe } }) as const)),
       { kind: 'set-timer', timer: 'berkeley.gather', after: config.gather },
       { kind: 'set-timer', timer: 'berkeley.round', after: config.period },
     ],
@@ -57,7 +55,7 @@ export function take(config: Config, state: State, from: NodeId, report: Report,
     followed:
       config.discipline === 'offset'
         ? state.followed
-        : new Map(state.followed).set(from, steady.follow(config, state.followed.get(from), report, departed, now)),
+        : new Map(state.followed).set(from, spread.follow(config, state.followed.get(from), report, departed, now)),
     gathering: {
       ...gathering,
       starts: new Map(gathering.starts).set(from, incarnation),
@@ -74,14 +72,14 @@ export function take(config: Config, state: State, from: NodeId, report: Report,
 export function gathered(config: Config, state: State, now: Reading): Step<Berkeley> {
   const ended = completeRound(config, state, now);
   if (config.discipline === 'offset' || ended.state.completed === undefined) return ended;
-  const started = steady.begin(config, ended.state, now);
+  const started = spread.begin(config, ended.state, now);
   return { state: started.state, effects: [...ended.effects, ...started.effects] };
 }
 
 function completeRound(config: Config, state: State, now: Reading): Step<Berkeley> {
   const { gathering, sync, round } = state;
   if (gathering === undefined) return { state, effects: [] };
-  const { lines, held } = steady.read(config, state, now);
+  const { lines, held } = spread.read(config, state, now);
   const idle: State = { ...state, gathering: undefined };
   const span = elapsed(gathering.sent.raw, now.raw);
   // An error that is not positive means that the peer's clock jumped during the round.
@@ -92,7 +90,7 @@ function completeRound(config: Config, state: State, now: Reading): Step<Berkele
   if (readings.length === 0 && peers(state.member).length > 0) return refuseRound(idle, noPeerAnswered);
   const { voters, rule, agreement } = decide(config, state, readings, held?.adopted === true, now);
   if (agreement.kind === 'refused') return refuseRound(idle, agreement.reason);
-  const frequency = steady.commonRate(
+  const frequency = spread.commonRate(
     readings,
     voters.map(({ of }) => of),
     held,
@@ -110,7 +108,7 @@ function completeRound(config: Config, state: State, now: Reading): Step<Berkele
   const adjustPeer = (r: PeerReading): Effect<Berkeley> => buildAdjustMessage(config, state, r, agreement.average, frequency, ownClock);
   const trusts = assessPeers(config, state, readings, agreement.average, now);
   return {
-    state: { ...idle, sync: corrected, trusts, completed: now.raw, followed: steady.laid(state.followed, lines) },
+    state: { ...idle, sync: corrected, trusts, completed: now.raw, followed: spread.laid(state.followed, lines) },
     effects: [
       { kind: 'clear-timer', timer: 'berkeley.gather' },
       ...readings.map(({ asOf: _, rate: __, steady: ___, ...r }) => ({ kind: 'emit', event: { kind: 'berkeley.sampled', ...r } }) as const),
@@ -137,9 +135,9 @@ function completeRound(config: Config, state: State, now: Reading): Step<Berkele
 }
 
 /**
- * The rate at which the coordinator slews its own clock. This is the leader's slow rate, unless that would take longer than a period and no peer
- * relies on it. No peer does before the coordinator serves its clock, or while a faster slew is in progress, because all bounds then allow for that
- * rate.
+ * The rate at which the coordinator slews its own clock. Normally this is the leader's slow rate, on which the error bounds of its peers rely. A
+ * correction that would take longer than a period may go faster in two cases: the coordinator does not serve its clock yet, or a faster slew is
+ * already in progress, so that all current bounds allow for it.
  */
 function ownSlewRate({ period, policy }: Config, { sync }: State, by: Duration, now: Reading): Ppm {
   const needed = Math.ceil((Math.abs(by + now.pending) * 1e6) / period);
@@ -181,9 +179,9 @@ function buildAdjustMessage(
 ): Effect<Berkeley> {
   const incarnation = gathering?.starts.get(of);
   if (term === undefined || incarnation === undefined) throw new Error('the coordinator needs a term and a report from each peer that it adjusts');
-  const frequency = steady.frequencyAt(common, rate);
-  const limit = steady.partingBeside(rho, common, frequency, ownClock.limit);
-  const narrower = steadyReading === undefined ? null : steady.claimWithin(steadyReading, common, frequency, ownClock.limit);
+  const frequency = spread.frequencyAt(common, rate);
+  const limit = spread.partingBeside(rho, common, frequency, ownClock.limit);
+  const narrower = steadyReading === undefined ? null : spread.claimWithin(steadyReading, common, frequency, ownClock.limit);
   return {
     kind: 'send',
     to: of,
@@ -212,6 +210,6 @@ function assessPeers(
   now: Reading,
 ): Trusts {
   if (config.average === 'mean') return trusts;
-  const inStep = readings.filter((r) => gathering?.inStep.has(r.of));
-  return judged(trusts, inStep, average, config.gamma, completed === undefined ? undefined : elapsed(completed, now.raw));
+  const inSync = readings.filter((r) => gathering?.inStep.has(r.of));
+  return judged(trusts, inSync, average, config.gamma, completed === undefined ? undefined : elapsed(completed, now.raw));
 }

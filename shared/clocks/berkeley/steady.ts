@@ -91,7 +91,7 @@ export function follow(config: Config, known: Followed | undefined, report: Repo
   };
 }
 
-/** Estimates the offset from the coordinator's target clock of each peer that reported in this round. */
+/** For each peer that reported in this round, estimates the offset of its target clock from the coordinator's. */
 export function read(config: Config, state: State, now: Reading): { readonly lines: readonly Steady[]; readonly held: GroupClock | undefined } {
   const measured = [...state.followed].flatMap(([of, peer]) => {
     const line = peer.round === state.round ? fitLine(config.discipline, peer.track) : undefined;

@@ -4,7 +4,7 @@ import { type Duration, minus } from '../../time.ts';
 import { beyondPanicLimit, correction, steered } from '../correction.ts';
 import { fitted } from '../disciplines/index.ts';
 import { correctedBy, disrupted, sampled, statusChange, targetOf } from '../sync-state.ts';
-import * as alongLine from './along-line.ts';
+import * as fittedReading from './along-line.ts';
 import { type Contradiction, compared, conclude, type Samples, smallestRoundTrip } from './reading.ts';
 import type { Config, Cristian, Event, Exchanges, State } from './vocabulary.ts';
 
@@ -24,7 +24,7 @@ export function finish(
   const conclusion =
     config.discipline === 'offset'
       ? conclude(config.estimator, samples, newest, sync, now, assumptions)
-      : alongLine.conclude(config, state, samples.at(-1) ?? first, newest, now);
+      : fittedReading.conclude(config, state, samples.at(-1) ?? first, newest, now);
   if (conclusion.kind === 'contradiction') return withdrawBound(state, 'contradiction', of, conclusion);
 
   const target = (targetOf(now) - now.raw) as Duration;

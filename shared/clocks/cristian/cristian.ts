@@ -1,9 +1,8 @@
 /**
  * The client of Cristian's probabilistic clock synchronisation (Cristian 1989, Distributed Computing 3(3):146-158).
  *
- * Every period the client requests the leader's time k times. It estimates the leader's clock from these round trips, or from a line fitted to those
- * of the last minute. It then sets its own target clock to the server's, and computes an error bound. A round trip is measured on the raw clock, from
- * the moment when the request actually leaves.
+ * Every period the client requests the leader's time k times, and times each round trip on its raw clock from the actual departure. From these
+ * samples, or from a line fitted to those of the last minute, it sets its target clock to the server's and computes an error bound.
  */
 import { inTurn, type Protocol, type Reading, type Step, unchanged } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';

@@ -2,7 +2,7 @@
 import { type NodeId, type Reading, type Step, unchanged } from '../../protocol.ts';
 import { none, type RawTime } from '../../time.ts';
 import { isNewer, isStale, statusChange } from '../sync-state.ts';
-import * as alongLine from './along-line.ts';
+import * as fittedReading from './along-line.ts';
 import { roundTrip, type Sample } from './estimators.ts';
 import { led, unsynchronized } from './leader-change.ts';
 import type { Reply } from './messages.ts';
@@ -46,7 +46,7 @@ function addSample(
   const sameClock = !isNewer(state.sync, reply.term) && exchanges.newest?.updates === reply.updates;
   const samples = sameClock ? [...exchanges.samples, sample] : [sample];
   const updated = { ...led(config, state, from, reply.term, now), exchanges: { ...exchanges, samples, newest: reply } };
-  const next = config.discipline === 'offset' ? updated : alongLine.hear(config, updated, sample, reply, departed, now);
+  const next = config.discipline === 'offset' ? updated : fittedReading.hear(config, updated, sample, reply, departed, now);
   return { state: next, effects: statusChange(state.sync, next.sync) };
 }
 

@@ -1,8 +1,7 @@
 /**
  * A Kalman filter over offset and rate (Kalman 1960, J. Basic Eng. 82(1):35-45), as in ntpd-rs. The measurement noise is estimated from the variance
- * of recent round trips. The process noise (the wander of the rate) adapts to how well the filter predicts each exchange.
- *
- * The filter assumes normal, and thus symmetric, errors. Network delays are one-sided.
+ * of recent round trips. The process noise (the wander of the rate) adapts to how well the filter predicts each exchange. The filter assumes normal,
+ * and thus symmetric, errors, although network delays are one-sided.
  */
 import { square } from '../../../maths.ts';
 import { elapsed, type Ppm, ppm } from '../../../time.ts';
@@ -10,10 +9,9 @@ import { type Exchange, middle, width } from '../../estimation/exchange.ts';
 import type { Line } from '../descriptor.ts';
 
 interface State {
-  /** The offset in microseconds, and the rate in microseconds per second. */
+  /** The offset in microseconds, its rate in ppm, and their covariance matrix: `p00` is the variance of the offset, `p11` that of the rate. */
   readonly ahead: number;
   readonly rate: number;
-  /** The covariance matrix: `p00` is the variance of the offset, and `p11` that of the rate. */
   readonly p00: number;
   readonly p01: number;
   readonly p11: number;
