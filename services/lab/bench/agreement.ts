@@ -1,27 +1,27 @@
-/** When the members of a cluster were of one mind about their leader, by what they said of it themselves. */
+/** Finds when the members of a cluster agreed on a leader, from the election events that they emitted. */
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { compareTerms, type NodeId, type Term } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 
-/** From `at` on all of them followed the leader of `term`; there are moments of no agreement, too. */
+/** From `at` on, all members followed the leader of `term`. `term` is `undefined` if they did not agree. */
 export interface Accord {
   readonly at: TrueTime;
   readonly term: Term | undefined;
 }
 
-/** Each change of what `members` agree on, in the order of true time. Who is not among them has no say. */
+/** Returns each change in the agreement among `members`, ordered by true time. Events of other nodes are ignored. */
 export function accords(events: readonly HistoryEvent[], members: ReadonlySet<NodeId>): readonly Accord[] {
-  const follows = new Map<NodeId, Term>();
-  const found: Accord[] = [];
+  const termByNode = new Map<NodeId, Term>();
+  const changes: Accord[] = [];
   for (const event of events.toSorted((a, b) => a.trueUs - b.trueUs)) {
     if (!members.has(event.node)) continue;
-    if (event.kind === 'election.elected') follows.set(event.node, event.term);
-    else if (event.kind === 'election.stepped-down') follows.delete(event.node);
+    if (event.kind === 'election.elected') termByNode.set(event.node, event.term);
+    else if (event.kind === 'election.stepped-down') termByNode.delete(event.node);
     else continue;
-    const term = common([...follows.values()], members.size);
-    if (!isSame(term, found.at(-1)?.term)) found.push({ at: event.trueUs, term });
+    const term = commonTerm([...termByNode.values()], members.size);
+    if (!isSameTerm(term, changes.at(-1)?.term)) changes.push({ at: event.trueUs, term });
   }
-  return found;
+  return changes;
 }
 
 export interface Succession {
@@ -29,15 +29,15 @@ export interface Succession {
   readonly term: Term;
 }
 
-/** The first agreement on a leadership later than `than`, by one of `members`. */
-export function successor(events: readonly HistoryEvent[], members: ReadonlySet<NodeId>, than: Term): Succession | undefined {
+/** Returns the first agreement on a leader that is one of `members` and has a term later than `oldTerm`. */
+export function successor(events: readonly HistoryEvent[], members: ReadonlySet<NodeId>, oldTerm: Term): Succession | undefined {
   const agreed = accords(events, members).flatMap(({ at, term }) => (term === undefined ? [] : [{ at, term }]));
-  return agreed.find(({ term }) => compareTerms(term, than) > 0 && members.has(term.node));
+  return agreed.find(({ term }) => compareTerms(term, oldTerm) > 0 && members.has(term.node));
 }
 
-function common(terms: readonly Term[], size: number): Term | undefined {
+function commonTerm(terms: readonly Term[], size: number): Term | undefined {
   const [first] = terms;
-  return terms.length === size && terms.every((term) => isSame(term, first)) ? first : undefined;
+  return terms.length === size && terms.every((term) => isSameTerm(term, first)) ? first : undefined;
 }
 
-const isSame = (a: Term | undefined, b: Term | undefined): boolean => (a === undefined || b === undefined ? a === b : compareTerms(a, b) === 0);
+const isSameTerm = (a: Term | undefined, b: Term | undefined): boolean => (a === undefined || b === undefined ? a === b : compareTerms(a, b) === 0);

@@ -1,9 +1,8 @@
 /**
- * chrony's daemon under the same measurement: a server, and clients that read it through a relay, each a process that leaves the clock of the
- * host alone (`-x`) and serves the time that it has found out.
+ * Runs chronyd for the clock benchmark: one server, and clients that reach it through a relay. Each process serves its own estimate of the time and
+ * does not set the host's clock (`-x`).
  *
- * What a client has found out is its NTP offset minus the server's, both read directly: the clock of the host, and whatever the reader adds, are
- * in both.
+ * A client's error is its NTP offset minus the server's. Both are read directly, so the host's clock and the reader's own error cancel out.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -13,40 +12,40 @@ import { anyFree, loopback } from '../launcher/ports.ts';
 import { NtpClient } from './ntp-client.ts';
 import { type Relay, relay, type Way } from './relay.ts';
 
-/** Where the daemon lies, an ordinary user does not always look. */
+/** chronyd is often installed outside an ordinary user's PATH. */
 const env = { ...process.env, PATH: `${process.env.PATH}:/usr/sbin:/usr/local/sbin:/opt/homebrew/sbin` };
 
-/** `undefined` where it is not installed. */
+/** Returns `undefined` if chronyd is not installed. */
 export function chronyVersion(): string | undefined {
   const { status, stdout } = spawnSync('chronyd', ['--version'], { encoding: 'utf8', env });
   return status === 0 ? /version (\S+)/.exec(stdout)?.[1] : undefined;
 }
 
-/** How far a client is from the server, and how far it says that it may be, in microseconds. */
+/** A client's error relative to the server, and the error bound that it reports, in microseconds. */
 export interface Found {
   readonly errorUs: number;
   readonly boundUs: number;
 }
 
 export interface Chrony {
-  /** Of each client as it is now; those that cannot tell are left out. */
+  /** Returns the current error of each client, except those that give no synchronised answer. */
   errors(): Promise<readonly Found[]>;
   stop(): void;
 }
 
-const clients = 3;
+const clientCount = 3;
 
-/** `way` is none where clients ask the server directly. */
-export async function chrony(way: Way | undefined, seed: number): Promise<Chrony> {
+/** If `delays` is `undefined`, the clients connect directly to the server. */
+export async function chrony(delays: Way | undefined, seed: number): Promise<Chrony> {
   const folder = mkdtempSync(join(privateFolder(), `cluster-${process.pid}-chrony-`));
   const daemons: ChildProcess[] = [];
-  const leaveNothing = (): void => {
+  const cleanUp = (): void => {
     for (const daemon of daemons) daemon.kill('SIGKILL');
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   };
-  process.once('exit', leaveNothing);
+  process.once('exit', cleanUp);
 
-  function begin(name: string, port: number, lines: readonly string[]): void {
+  function startDaemon(name: string, port: number, lines: readonly string[]): void {
     const file = join(folder, `${name}.conf`);
     const common = [
       `port ${port}`,
@@ -64,31 +63,32 @@ export async function chrony(way: Way | undefined, seed: number): Promise<Chrony
   }
 
   const server = await anyFree();
-  begin('server', server, ['local stratum 1']);
-  const between: Relay | undefined = way === undefined ? undefined : await relay(server, way, seed);
+  startDaemon('server', server, ['local stratum 1']);
+  const delayRelay: Relay | undefined = delays === undefined ? undefined : await relay(server, delays, seed);
   const ports: number[] = [];
-  for (let i = 0; i < clients; i++) {
+  for (let i = 0; i < clientCount; i++) {
     const port = await anyFree();
     ports.push(port);
-    begin(`client${i}`, port, [`server ${loopback} port ${between?.port ?? server} minpoll 0 maxpoll 0 iburst`, 'makestep 1 3']);
+    startDaemon(`client${i}`, port, [`server ${loopback} port ${delayRelay?.port ?? server} minpoll 0 maxpoll 0 iburst`, 'makestep 1 3']);
   }
   const reader = new NtpClient();
 
   return {
     async errors() {
-      const truth = await reader.read(server);
-      const found: Found[] = [];
+      const reference = await reader.read(server);
+      const errors: Found[] = [];
       for (const port of ports) {
-        const one = truth && (await reader.read(port));
-        if (truth !== undefined && one !== undefined) found.push({ errorUs: one.offsetUs - truth.offsetUs, boundUs: one.boundUs });
+        const reading = reference && (await reader.read(port));
+        if (reference !== undefined && reading !== undefined)
+          errors.push({ errorUs: reading.offsetUs - reference.offsetUs, boundUs: reading.boundUs });
       }
-      return found;
+      return errors;
     },
     stop() {
       reader.close();
-      between?.close();
-      process.off('exit', leaveNothing);
-      leaveNothing();
+      delayRelay?.close();
+      process.off('exit', cleanUp);
+      cleanUp();
     },
   };
 }

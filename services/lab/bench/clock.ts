@@ -1,9 +1,9 @@
 /**
- * How far clocks that follow another are from it, measured: ours, those of chrony's daemon, and those of the package `timesync`, in one run and
- * through the same delays.
+ * Measures how far followers' clocks are from their reference clock, for Lockstep, chronyd and the npm package `timesync`, in one run and with the
+ * same link delays.
  *
- * Ours are judged by the lines of their clocks, which tell where each truly was at every instant. All of chrony's share the clock of the host,
- * and so do not even drift apart; ours do, each as its crystal says.
+ * Lockstep's errors are computed from its clock segments, which give each clock's true value at every instant. All chronyd processes share the host's
+ * clock, so they do not drift apart. Lockstep's clocks do, each at the rate of its simulated oscillator.
  */
 import { loadavg } from 'node:os';
 import { setTimeout as passed } from 'node:timers/promises';
@@ -24,7 +24,7 @@ import { type Package, timesync } from './timesync.ts';
 export interface ClockPlan {
   readonly clock: 'cristian' | 'berkeley';
   readonly discipline: string;
-  /** Exchanges of each of our clients a second; chrony's have one. */
+  /** Exchanges per second of each Lockstep client. A chrony client makes one. */
   readonly perSecond: number;
   readonly links: readonly Link[];
   readonly runs: number;
@@ -35,16 +35,16 @@ export interface ClockPlan {
   readonly timesync: Package | undefined;
 }
 
-/** `way` is none for links that nothing shapes. */
+/** `delays` is `undefined` for a link with no added delay. */
 export interface Link {
   readonly name: string;
   readonly way: Way | undefined;
 }
 
-/** The same both ways. */
+/** A link with the same delay in both directions. */
 export const symmetric = (delay: Delay): Link => ({ name: formatDelay(delay), way: { out: delay, back: delay } });
 export const direct: Link = { name: 'none', way: undefined };
-/** Ten milliseconds longer on the way back: no clock can find out more than that the half of it is missing. */
+/** The return path is 10 ms slower. No algorithm can detect this, so every clock is off by half of the difference. */
 export const asymmetric: Link = {
   name: 'asymmetric',
   way: { out: uniform(milliseconds(0), milliseconds(10)), back: uniform(milliseconds(10), milliseconds(20)) },
@@ -52,154 +52,154 @@ export const asymmetric: Link = {
 
 export interface Accuracy {
   readonly link: string;
-  /** Medians over the runs, in microseconds: how far our clocks were off in the mean, how far that 95 % of the time, and the mean claim. */
+  /** Medians over the runs, in microseconds: the mean error, the 95th percentile of the error, and the mean error bound. */
   readonly meanUs: number;
   readonly p95Us: number;
   readonly boundUs: number;
-  /** The mean of the narrower claims, which rest on steady crystals; `null` where there were none. */
+  /** The mean of the narrower bounds that assume steady oscillators, or `null` if there were none. */
   readonly steadyUs: number | null;
-  /** Of all claims, the share that was true. */
+  /** The fraction of error bounds that contained the true offset. */
   readonly contained: number;
   readonly exchangesPerSecond: number;
   readonly chronyUs: number | null;
   readonly chronyBoundUs: number | null;
   readonly timesyncUs: number | null;
-  /** Our mean as a share of chrony's. */
+  /** Lockstep's mean error divided by chrony's. */
   readonly ofChrony: number | null;
   readonly load: number;
 }
 
 const nodes = clusterOf().filter(({ role }) => role !== 'ledger');
-const everyMs = 250;
-const fetchEveryMs = 2_000;
+const sampleIntervalMs = 250;
+const fetchIntervalMs = 2_000;
 const periodSeconds = 2;
 
-export async function clockBench(plan: ClockPlan, say: (line: string) => void): Promise<readonly Accuracy[]> {
+export async function clockBench(plan: ClockPlan, log: (line: string) => void): Promise<readonly Accuracy[]> {
   const measured: Accuracy[] = [];
   for (const link of plan.links) {
     const runs: Omit<Accuracy, 'link' | 'ofChrony'>[] = [];
     for (let run = 0; run < plan.runs; run++) {
-      const one = await play(plan, link, plan.seed + run);
-      runs.push(one);
-      say(
-        `${link.name}, ${run + 1} of ${plan.runs}: ${one.meanUs.toFixed(0)} us, chrony ${one.chronyUs?.toFixed(0) ?? '-'} us, load ${one.load.toFixed(1)}`,
+      const result = await measureRun(plan, link, plan.seed + run);
+      runs.push(result);
+      log(
+        `${link.name}, ${run + 1} of ${plan.runs}: ${result.meanUs.toFixed(0)} us, chrony ${result.chronyUs?.toFixed(0) ?? '-'} us, load ${result.load.toFixed(1)}`,
       );
     }
-    const median = (of: (one: (typeof runs)[number]) => number | null): number => figures(runs.map((one) => of(one) ?? Number.NaN)).medianMs;
-    const chronyUs = plan.withChrony ? median((one) => one.chronyUs) : null;
-    const ofChrony = plan.withChrony ? median((one) => one.meanUs / (one.chronyUs ?? Number.NaN)) : null;
+    const median = (of: (result: (typeof runs)[number]) => number | null): number => figures(runs.map((result) => of(result) ?? Number.NaN)).medianMs;
+    const chronyUs = plan.withChrony ? median((result) => result.chronyUs) : null;
+    const ofChrony = plan.withChrony ? median((result) => result.meanUs / (result.chronyUs ?? Number.NaN)) : null;
     measured.push({
       link: link.name,
-      meanUs: median((one) => one.meanUs),
-      p95Us: median((one) => one.p95Us),
-      boundUs: median((one) => one.boundUs),
-      steadyUs: runs.some(({ steadyUs }) => steadyUs === null) ? null : median((one) => one.steadyUs),
+      meanUs: median((result) => result.meanUs),
+      p95Us: median((result) => result.p95Us),
+      boundUs: median((result) => result.boundUs),
+      steadyUs: runs.some(({ steadyUs }) => steadyUs === null) ? null : median((result) => result.steadyUs),
       contained: Math.min(...runs.map(({ contained }) => contained)),
-      exchangesPerSecond: median((one) => one.exchangesPerSecond),
+      exchangesPerSecond: median((result) => result.exchangesPerSecond),
       chronyUs,
-      chronyBoundUs: plan.withChrony ? median((one) => one.chronyBoundUs) : null,
-      timesyncUs: plan.timesync === undefined ? null : median((one) => one.timesyncUs),
+      chronyBoundUs: plan.withChrony ? median((result) => result.chronyBoundUs) : null,
+      timesyncUs: plan.timesync === undefined ? null : median((result) => result.timesyncUs),
       ofChrony,
-      load: median((one) => one.load),
+      load: median((result) => result.load),
     });
   }
   return measured;
 }
 
-/** Ours and chrony's side by side: what happens until they have settled does not count. */
-async function play(plan: ClockPlan, { way }: Link, seed: number): Promise<Omit<Accuracy, 'link' | 'ofChrony'>> {
-  const launcher = await launch(setup(plan, way, seed));
-  const other: Chrony | undefined = plan.withChrony ? await chrony(way, seed) : undefined;
-  const third = plan.timesync && (await timesync(plan.timesync, way, seed));
+/** Runs all systems at the same time. The settling period is not measured. */
+async function measureRun(plan: ClockPlan, { way: delays }: Link, seed: number): Promise<Omit<Accuracy, 'link' | 'ofChrony'>> {
+  const launcher = await launch(launchOptions(plan, delays, seed));
+  const chronyDaemons: Chrony | undefined = plan.withChrony ? await chrony(delays, seed) : undefined;
+  const timesyncClients = plan.timesync && (await timesync(plan.timesync, delays, seed));
   try {
-    const told: HistoryEvent[] = [];
-    const begins = trueNow() + plan.settleSeconds * 1e6;
-    const ends = begins + plan.seconds * 1e6;
-    const [theirs, thirds] = await Promise.all([
-      other && watched(() => other.errors(), begins, ends),
-      third && watched(() => third.errors(), begins, ends),
-      collect(launcher, told, ends),
+    const history: HistoryEvent[] = [];
+    const startUs = trueNow() + plan.settleSeconds * 1e6;
+    const endUs = startUs + plan.seconds * 1e6;
+    const [chronyErrors, timesyncErrors] = await Promise.all([
+      chronyDaemons && sampleErrors(() => chronyDaemons.errors(), startUs, endUs),
+      timesyncClients && sampleErrors(() => timesyncClients.errors(), startUs, endUs),
+      collectHistory(launcher, history, endUs),
     ]);
     return {
-      ...judged(told, begins as TrueTime, ends as TrueTime),
-      chronyUs: theirs === undefined ? null : mean(theirs.map(({ errorUs }) => Math.abs(errorUs))),
-      chronyBoundUs: theirs === undefined ? null : mean(theirs.map(({ boundUs }) => boundUs)),
-      timesyncUs: thirds === undefined ? null : mean(thirds.map(Math.abs)),
+      ...judged(history, startUs as TrueTime, endUs as TrueTime),
+      chronyUs: chronyErrors === undefined ? null : mean(chronyErrors.map(({ errorUs }) => Math.abs(errorUs))),
+      chronyBoundUs: chronyErrors === undefined ? null : mean(chronyErrors.map(({ boundUs }) => boundUs)),
+      timesyncUs: timesyncErrors === undefined ? null : mean(timesyncErrors.map(Math.abs)),
       load: loadavg()[0] ?? 0,
     };
   } finally {
-    other?.stop();
-    third?.stop();
+    chronyDaemons?.stop();
+    timesyncClients?.stop();
     await launcher.stop();
   }
 }
 
-function setup({ clock, discipline, perSecond }: ClockPlan, way: Way | undefined, seed: number) {
+function launchOptions({ clock, discipline, perSecond }: ClockPlan, delays: Way | undefined, seed: number) {
   const samples = String(Math.round(perSecond * periodSeconds));
-  // An empty variable is one that is not set, whatever the shell has.
+  // An empty value overrides the shell's, and counts as unset.
   const env = {
     ...{ ELECTION: 'bully', SETTLE_MS: '', CLOCK_PERIOD_MS: '', TUNING: '', DISCIPLINE: discipline },
     ...{ CRISTIAN_SAMPLES: samples, BERKELEY_PROBES: clock === 'berkeley' ? samples : '' },
-    LINKS: way === undefined || way.out === way.back ? '' : `delay master:all ${formatDelay(way.back)}`,
+    LINKS: delays === undefined || delays.out === delays.back ? '' : `delay master:all ${formatDelay(delays.back)}`,
   };
-  const linkDelay = way === undefined ? 'none' : formatDelay(way.out);
+  const linkDelay = delays === undefined ? 'none' : formatDelay(delays.out);
   return { nodes, clock, mutex: 'off', linkDelay, linkLoss: 0, seed, env, ports: { base: 0, console: 0 } } as const;
 }
 
-async function watched<T>(errors: () => readonly T[] | Promise<readonly T[]>, begins: number, ends: number): Promise<readonly T[]> {
-  const found: T[] = [];
-  while (trueNow() < ends) {
+async function sampleErrors<T>(errors: () => readonly T[] | Promise<readonly T[]>, startUs: number, endUs: number): Promise<readonly T[]> {
+  const samples: T[] = [];
+  while (trueNow() < endUs) {
     const began = performance.now();
-    if (trueNow() >= begins) found.push(...(await errors()));
-    await passed(Math.max(1, everyMs - (performance.now() - began)));
+    if (trueNow() >= startUs) samples.push(...(await errors()));
+    await passed(Math.max(1, sampleIntervalMs - (performance.now() - began)));
   }
-  return found;
+  return samples;
 }
 
-/** The console forgets what is old, so it is asked as it goes; on a busy machine it may not answer now and then, and is asked again. */
-async function collect({ consoleUrl, place }: Launcher, told: HistoryEvent[], until: number): Promise<void> {
+/** Polls the history, because the console discards old events. A request that times out on a busy machine is repeated. */
+async function collectHistory({ consoleUrl, place: workspace }: Launcher, history: HistoryEvent[], until: number): Promise<void> {
   for (let newest = 0, last = false; ; last = trueNow() > until) {
-    const events = await fetchHistory({ consoleUrl, token: place.token }, newest).catch((error: unknown) => {
+    const events = await fetchHistory({ consoleUrl, token: workspace.token }, newest).catch((error: unknown) => {
       if (!(error instanceof Silence)) throw error;
     });
     newest = events?.at(-1)?.seq ?? newest;
-    for (const event of events ?? []) if (event.kind === 'clock.line' || event.kind === 'message.sent') told.push(event);
+    for (const event of events ?? []) if (event.kind === 'clock.line' || event.kind === 'message.sent') history.push(event);
     if (last && events !== undefined) return;
-    await passed(fetchEveryMs);
+    await passed(fetchIntervalMs);
   }
 }
 
-type Line = HistoryEvent & ClockLine;
+type SegmentEvent = HistoryEvent & ClockLine;
 
-type Ours = Omit<Accuracy, 'link' | 'chronyUs' | 'chronyBoundUs' | 'timesyncUs' | 'ofChrony' | 'load'>;
+type LockstepAccuracy = Omit<Accuracy, 'link' | 'chronyUs' | 'chronyBoundUs' | 'timesyncUs' | 'ofChrony' | 'load'>;
 
-/** What the clocks that follow were off, and claimed, at regular instants. */
-export function judged(events: readonly HistoryEvent[], from: TrueTime, to: TrueTime): Ours {
-  const lines = Map.groupBy(
-    events.filter((event): event is Line => event.kind === 'clock.line').toSorted((a, b) => a.trueUs - b.trueUs),
+/** Samples the followers' errors and error bounds at regular intervals. */
+export function judged(events: readonly HistoryEvent[], from: TrueTime, to: TrueTime): LockstepAccuracy {
+  const segments = Map.groupBy(
+    events.filter((event): event is SegmentEvent => event.kind === 'clock.line').toSorted((a, b) => a.trueUs - b.trueUs),
     ({ node }) => node,
   );
-  const [errors, bounds, steady, held] = [[] as number[], [] as number[], [] as number[], [] as boolean[]];
-  for (let at = from; at < to; at = later(at, milliseconds(everyMs))) {
-    const inForce = new Map([...lines].map(([node, its]) => [node, its.findLast(({ trueUs }) => trueUs <= at)]));
-    for (const [node, line] of inForce) {
-      if (line === undefined || line.leader === null || line.leader === node) continue;
-      const clock = clockAt(line, inForce.get(line.leader), at);
+  const [errors, bounds, steady, contained] = [[] as number[], [] as number[], [] as number[], [] as boolean[]];
+  for (let at = from; at < to; at = later(at, milliseconds(sampleIntervalMs))) {
+    const current = new Map([...segments].map(([node, nodeSegments]) => [node, nodeSegments.findLast(({ trueUs }) => trueUs <= at)]));
+    for (const [node, segment] of current) {
+      if (segment === undefined || segment.leader === null || segment.leader === node) continue;
+      const clock = clockAt(segment, current.get(segment.leader), at);
       if (clock.trueOffsetUs !== null) errors.push(Math.abs(clock.trueOffsetUs));
       if (clock.boundUs !== null) bounds.push(clock.boundUs);
       if (clock.steadyUs !== undefined) steady.push(clock.steadyUs);
-      held.push(holds(clock) ?? true);
+      contained.push(holds(clock) ?? true);
     }
   }
-  const asked = events.filter((e) => e.trueUs >= from && e.trueUs < to && e.kind === 'message.sent' && /request$|poll$/.test(e.message.kind));
-  const followers = Math.max(1, new Set(asked.map((e) => (e.kind === 'message.sent' && e.message.kind === 'berkeley.poll' ? e.to : e.node))).size);
+  const requests = events.filter((e) => e.trueUs >= from && e.trueUs < to && e.kind === 'message.sent' && /request$|poll$/.test(e.message.kind));
+  const followers = Math.max(1, new Set(requests.map((e) => (e.kind === 'message.sent' && e.message.kind === 'berkeley.poll' ? e.to : e.node))).size);
   return {
     meanUs: mean(errors),
     p95Us: errors.toSorted((a, b) => a - b)[Math.floor(errors.length * 0.95)] ?? Number.NaN,
     boundUs: mean(bounds),
     steadyUs: steady.length === 0 ? null : mean(steady),
-    contained: held.filter(Boolean).length / held.length,
-    exchangesPerSecond: asked.length / followers / ((to - from) / 1e6),
+    contained: contained.filter(Boolean).length / contained.length,
+    exchangesPerSecond: requests.length / followers / ((to - from) / 1e6),
   };
 }
 
@@ -208,7 +208,7 @@ const mean = (values: readonly number[]): number => values.reduce((sum, value) =
 export function clockTable(measured: readonly Accuracy[]): readonly string[] {
   const us = (value: number | null): string => (value === null ? '-' : `${value.toFixed(0)} us`);
   const rows = [
-    ['link', 'mean error', '95 %', 'claimed', 'true', 'if steady', 'exchanges/s', 'chrony', 'claimed', 'of chrony', 'timesync', 'load'],
+    ['link', 'mean error', 'p95', 'bound', 'contained', 'if steady', 'exchanges/s', 'chrony', 'bound', 'vs chrony', 'timesync', 'load'],
     ...measured.map((m) => [
       ...[m.link, us(m.meanUs), us(m.p95Us), us(m.boundUs), `${(100 * m.contained).toFixed(2)} %`, us(m.steadyUs), m.exchangesPerSecond.toFixed(1)],
       ...[us(m.chronyUs), us(m.chronyBoundUs), m.ofChrony?.toFixed(2) ?? '-', us(m.timesyncUs), m.load.toFixed(1)],

@@ -14,7 +14,7 @@ import { anyFree, loopback } from '../launcher/ports.ts';
 import type { Stage } from '../runner/places.ts';
 import { found } from './subject.ts';
 
-/** Starts `nodes` and a console, each with `env`, and resolves when the console answers. `label` tells this process's clusters apart. */
+/** Starts `nodes` and a console, each with `env`, and resolves when the console answers. `label` distinguishes the clusters of this process. */
 export async function startContainers(label: string, nodes: readonly LabNode[], env: Readonly<Record<string, string>>): Promise<Stage> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
   const override = join(folder, 'override.json');
@@ -37,8 +37,8 @@ export async function startContainers(label: string, nodes: readonly LabNode[], 
 
   const { ok, error } = compose('up', '--detach', '--build', ...Object.keys(services));
   if (!ok) throw cannotStart(`docker compose up failed: ${error || 'no reason given'}`);
-  const own = containers().filter((container) => container.project === project);
-  const containerOf = (name: string) => own.find(({ service }) => service === name);
+  const projectContainers = containers().filter((container) => container.project === project);
+  const containerOf = (name: string) => projectContainers.find(({ service }) => service === name);
 
   // A trial starts on this process's monotonic clock and ends on a node's, so both must run on one kernel.
   const kernel = docker(['exec', containerOf('console')?.id ?? '', 'cat', '/proc/sys/kernel/random/boot_id']);
@@ -46,13 +46,13 @@ export async function startContainers(label: string, nodes: readonly LabNode[], 
   if (kernel.output.trim() !== bootId())
     throw cannotStart("--on docker needs a Docker engine on this machine's own kernel; this one runs in a virtual machine or on another host");
 
-  const place = { consoleUrl: `http://${loopback}:${port}`, token };
-  await found('the console answered', () => fetchState(place).catch(() => undefined), 200);
+  const endpoint = { consoleUrl: `http://${loopback}:${port}`, token };
+  await found('waiting for the console', () => fetchState(endpoint).catch(() => undefined), 200);
   return {
-    console: place,
+    console: endpoint,
     async act(verb, name) {
       const container = containerOf(name);
-      return container === undefined ? { ok: false, error: `there is no container of ${name}` } : actOn(container, verb);
+      return container === undefined ? { ok: false, error: `there is no container for ${name}` } : actOn(container, verb);
     },
     stop: async () => remove(),
   };

@@ -1,46 +1,46 @@
-/** What a member of etcd says of itself, and since when it names whom it follows. */
+/** Reads the status of an etcd member, and tracks when its leader changed. */
 import { Agent, request } from 'node:http';
 import { loopback } from '../launcher/ports.ts';
 
 export interface Status {
   readonly self: string;
-  /** Whom it follows; nobody while it knows of no leader. */
+  /** The member's leader, or `undefined` while it knows of none. */
   readonly leader: string | undefined;
   readonly raftIndex: string;
   readonly raftTerm: string;
 }
 
-/** Since when a member has named this leader: at some instant later than `after`, and not later than `heard`. */
+/** The member began to report this leader at an instant in the interval (`after`, `receivedAt`]. */
 export interface LeaderReport {
   readonly leader: string | undefined;
   readonly after: number;
   readonly heard: number;
-  /** When it was asked last. */
+  /** When the latest poll was sent. */
   readonly asked: number;
 }
 
 const agent = new Agent({ keepAlive: true });
-const answerMs = 1_000;
+const timeoutMs = 1_000;
 
-/** `undefined` where it does not answer. */
+/** Returns `undefined` if the member does not answer. */
 export function statusOf(port: number): Promise<Status | undefined> {
   return new Promise((resolve) => {
-    const nothing = (): void => resolve(undefined);
-    const ask = request({ host: loopback, port, path: '/v3/maintenance/status', method: 'POST', agent, timeout: answerMs }, (response) => {
+    const giveUp = (): void => resolve(undefined);
+    const poll = request({ host: loopback, port, path: '/v3/maintenance/status', method: 'POST', agent, timeout: timeoutMs }, (response) => {
       let text = '';
-      response.setEncoding('utf8').on('data', (more: string) => {
-        text += more;
+      response.setEncoding('utf8').on('data', (chunk: string) => {
+        text += chunk;
       });
       response.once('end', () => resolve(parseStatus(text)));
-      response.once('error', nothing);
+      response.once('error', giveUp);
     });
-    ask.once('timeout', () => ask.destroy());
-    ask.once('error', nothing);
-    ask.end('{}');
+    poll.once('timeout', () => poll.destroy());
+    poll.once('error', giveUp);
+    poll.end('{}');
   });
 }
 
-/** Numbers of 64 bits come as text, and those that are zero not at all. */
+/** etcd encodes 64-bit numbers as strings, and omits those that are zero. */
 export function parseStatus(text: string): Status | undefined {
   try {
     const { header, leader, raftIndex, raftTerm } = JSON.parse(text) as {
@@ -56,7 +56,7 @@ export function parseStatus(text: string): Status | undefined {
   }
 }
 
-export function sighted(before: LeaderReport | undefined, { leader, asked, heard }: Omit<LeaderReport, 'after'>): LeaderReport {
-  if (before === undefined) return { leader, after: asked, heard, asked };
-  return leader === before.leader ? { ...before, asked } : { leader, after: before.asked, heard, asked };
+export function sighted(before: LeaderReport | undefined, { leader, asked: polledAt, heard: receivedAt }: Omit<LeaderReport, 'after'>): LeaderReport {
+  if (before === undefined) return { leader, after: polledAt, heard: receivedAt, asked: polledAt };
+  return leader === before.leader ? { ...before, asked: polledAt } : { leader, after: before.asked, heard: receivedAt, asked: polledAt };
 }

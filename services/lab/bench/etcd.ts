@@ -1,9 +1,9 @@
 /**
- * etcd under the same measurement: five members on loopback with etcd's own defaults (a heartbeat each 100 ms, an election
- * after 1000 ms to 2000 ms of silence), data in a private folder that goes when they go.
+ * Runs etcd for the benchmarks: five members on loopback with etcd's defaults (a heartbeat every 100 ms, an election timeout of 1000 ms to 2000 ms).
+ * Their data is in a private folder that is removed when they stop.
  *
- * Members are asked for their leader every few milliseconds. Of the two ends between which a change of mind lies the
- * earlier one counts, so that what cannot be seen is counted in etcd's favour.
+ * Each member is polled for its leader every few milliseconds. A change of leader is dated at the earlier of the two polls around it, so the
+ * uncertainty counts in etcd's favour.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -25,19 +25,19 @@ interface Member {
 
 export interface Etcd extends Subject {
   readonly version: string;
-  /** The longest time that passed between two answers between which a member changed its mind. */
+  /** The longest interval between two polls that enclosed a change of leader. */
   resolutionMs(): number;
-  /** The ports at which its members serve clients. */
+  /** The client ports of the members. */
   readonly clients: readonly number[];
   /** Resolves when all five follow one leader. */
   ready(): Promise<void>;
 }
 
-const everyMs = 3;
-const limitMs = 30_000;
+const pollIntervalMs = 3;
+const timeoutMs = 30_000;
 const names = ['e1', 'e2', 'e3', 'e4', 'e5'];
 
-/** `undefined` where etcd is not installed. */
+/** Returns `undefined` if etcd is not installed. */
 export function etcdVersion(): string | undefined {
   const { status, stdout } = spawnSync('etcd', ['--version'], { encoding: 'utf8' });
   return status === 0 ? (/etcd Version: (\S+)/.exec(stdout)?.[1] ?? 'of unknown version') : undefined;
@@ -48,18 +48,18 @@ export async function etcd(version: string): Promise<Etcd> {
   const members: Member[] = [];
   for (const name of names) members.push({ name, client: await anyFree(), peer: await anyFree(), child: undefined });
   const token = `lockstep-${process.pid}`;
-  const leaveNothing = (): void => {
+  const cleanUp = (): void => {
     for (const { child } of members) child?.kill('SIGKILL');
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   };
-  process.once('exit', leaveNothing);
-  let coarsest = 0;
+  process.once('exit', cleanUp);
+  let maxPollGapUs = 0;
 
-  function begin(member: Member): void {
+  function startMember(member: Member): void {
     const { name, client, peer } = member;
     const urls = { client: `http://${loopback}:${client}`, peer: `http://${loopback}:${peer}` };
     const log = openSync(join(folder, `${name}.log`), 'a', 0o600);
-    const given = {
+    const flags = {
       name,
       'data-dir': join(folder, name),
       'listen-client-urls': urls.client,
@@ -69,10 +69,10 @@ export async function etcd(version: string): Promise<Etcd> {
       'initial-cluster': members.map((m) => `${m.name}=http://${loopback}:${m.peer}`).join(','),
       'initial-cluster-token': token,
     };
-    // A group of its own, so that Ctrl-C reaches us first; and nothing of the shell's that would change its defaults.
+    // A separate process group, so that Ctrl-C reaches this process first. ETCD_* variables are removed, because they would change etcd's defaults.
     member.child = spawn(
       'etcd',
-      Object.entries(given).map(([flag, value]) => `--${flag}=${value}`),
+      Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`),
       {
         detached: true,
         stdio: ['ignore', log, log],
@@ -83,34 +83,35 @@ export async function etcd(version: string): Promise<Etcd> {
     closeSync(log);
   }
 
-  /** The leader, once all five follow it and have the same log. */
-  const whole = (): Promise<Status> => found('etcd came to rest', async () => settled(await Promise.all(members.map((m) => statusOf(m.client)))), 50);
+  /** Resolves when all five members follow one leader and have the same log. */
+  const waitUntilStable = (): Promise<Status> =>
+    found('waiting for etcd to become stable', async () => commonStatus(await Promise.all(members.map((m) => statusOf(m.client)))), 50);
 
   async function trial(fault: Fault): Promise<Trial> {
-    const { leader: old } = await whole();
+    const { leader: old } = await waitUntilStable();
     const statuses = await Promise.all(members.map(async (member) => ({ member, status: await statusOf(member.client) })));
     const leader = statuses.find(({ status }) => status?.self === old)?.member;
-    if (leader === undefined) throw new Failure('etcd changed its leader before it was taken away');
+    if (leader === undefined) throw new Failure('etcd changed its leader before the fault was injected');
     const others = members.filter((member) => member !== leader);
     const began = trueNow();
     leader.child?.kill(fault === 'kill' ? 'SIGKILL' : 'SIGSTOP');
-    const reports = await changed(others, old);
-    coarsest = Math.max(coarsest, ...reports.map(({ after, heard }) => heard - after));
+    const reports = await waitForNewLeader(others, old);
+    maxPollGapUs = Math.max(maxPollGapUs, ...reports.map(({ after, heard: receivedAt }) => receivedAt - after));
     if (fault === 'pause') leader.child?.kill('SIGCONT');
     else {
       if (leader.child?.exitCode === null && leader.child.signalCode === null) await once(leader.child, 'exit');
-      begin(leader);
+      startMember(leader);
     }
     const { leader: next } = reports[0] as LeaderReport;
     const after = statuses.find(({ status }) => status?.self === next)?.member.name ?? 'unknown';
-    await whole();
+    await waitUntilStable();
     return { ms: (Math.max(...reports.map((s) => s.after)) - began) / 1_000, before: leader.name, after };
   }
 
-  for (const member of members) begin(member);
+  for (const member of members) startMember(member);
   const stop = (): Promise<void> => {
-    process.off('exit', leaveNothing);
-    leaveNothing();
+    process.off('exit', cleanUp);
+    cleanUp();
     return Promise.resolve();
   };
   return {
@@ -120,35 +121,35 @@ export async function etcd(version: string): Promise<Etcd> {
     version,
     trial,
     stop,
-    resolutionMs: () => coarsest / 1_000,
+    resolutionMs: () => maxPollGapUs / 1_000,
     clients: members.map(({ client }) => client),
-    ready: async () => void (await whole()),
+    ready: async () => void (await waitUntilStable()),
   };
 }
 
-/** Asks each of them on and on, until all name the same leader, and another than `old`. */
-async function changed(members: readonly Member[], old: string | undefined): Promise<readonly LeaderReport[]> {
+/** Polls the members until all report the same leader, other than `old`. */
+async function waitForNewLeader(members: readonly Member[], old: string | undefined): Promise<readonly LeaderReport[]> {
   const latest = new Map<Member, LeaderReport>();
-  const deadline = performance.now() + limitMs;
-  const agreed = (): boolean => {
+  const deadline = performance.now() + timeoutMs;
+  const hasAgreement = (): boolean => {
     const leaders = new Set(members.map((member) => latest.get(member)?.leader));
     return leaders.size === 1 && !leaders.has(undefined) && !leaders.has(old);
   };
   await Promise.all(
     members.map(async (member) => {
-      while (!agreed()) {
-        const asked = trueNow();
+      while (!hasAgreement()) {
+        const polledAt = trueNow();
         const leader = (await statusOf(member.client))?.leader;
-        latest.set(member, sighted(latest.get(member), { leader, asked, heard: trueNow() }));
-        if (performance.now() > deadline) throw new Failure(`etcd found no new leader within ${limitMs / 1_000} s`);
-        await passed(everyMs);
+        latest.set(member, sighted(latest.get(member), { leader, asked: polledAt, heard: trueNow() }));
+        if (performance.now() > deadline) throw new Failure(`etcd found no new leader within ${timeoutMs / 1_000} s`);
+        await passed(pollIntervalMs);
       }
     }),
   );
   return [...latest.values()];
 }
 
-function settled(statuses: readonly (Status | undefined)[]): Status | undefined {
+function commonStatus(statuses: readonly (Status | undefined)[]): Status | undefined {
   const [first] = statuses;
   const same = (status: Status | undefined): boolean =>
     status !== undefined && status.leader === first?.leader && status.raftIndex === first?.raftIndex && status.raftTerm === first?.raftTerm;

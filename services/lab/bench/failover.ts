@@ -1,9 +1,8 @@
 /**
- * Failover, measured: every cluster stands beside the others, and one at a time loses its leader.
+ * The failover benchmark. All clusters run at the same time, and one at a time loses its leader.
  *
- * A cluster that has just elected somebody puts further elections off, and that is not what is to be measured here; so
- * each rests before its leader is taken away, and while one rests the others have their turn. All are up for the whole
- * run, which makes the machine the same for each of them.
+ * A cluster backs off from further elections just after it has held one, which would distort the result. So each cluster rests before its next trial,
+ * while the others are measured. All clusters stay up for the whole run, so each sees the same machine load.
  */
 
 import type { StageName } from '../runner/places.ts';
@@ -13,12 +12,12 @@ import { lockstep, type settings } from './lockstep.ts';
 import { faults, type Subject, type Trial } from './subject.ts';
 
 export interface Plan {
-  /** Where our clusters run. etcd always runs as processes. */
+  /** The runtime of the Lockstep clusters. etcd always runs as processes. */
   readonly on: StageName;
   readonly trials: number;
   readonly seed: number;
   readonly restMs: number;
-  /** The version of etcd to compare with; none where ours is measured alone. */
+  /** The version of etcd to compare with, or `undefined` to measure only Lockstep. */
   readonly etcd: string | undefined;
 }
 
@@ -29,36 +28,36 @@ export interface Measured {
 
 const modes = ['classic', 'safe'] as const;
 /** Containers run only the default settings: each further cluster is six more containers on the machine that is being timed. */
-const paces: Readonly<Record<StageName, readonly (keyof typeof settings)[]>> = { processes: ['default', 'fast'], docker: ['default'] };
+const settingsByRuntime: Readonly<Record<StageName, readonly (keyof typeof settings)[]>> = { processes: ['default', 'fast'], docker: ['default'] };
 
-export async function failover(plan: Plan, say: (line: string) => void): Promise<Measured> {
+export async function failover(plan: Plan, log: (line: string) => void): Promise<Measured> {
   const subjects: Subject[] = [];
   try {
-    for (const settings of paces[plan.on]) {
+    for (const settings of settingsByRuntime[plan.on]) {
       for (const mode of modes) subjects.push(await lockstep({ on: plan.on, mode, settings, seed: plan.seed, restMs: plan.restMs }));
     }
-    const other: Etcd | undefined = plan.etcd === undefined ? undefined : await etcd(plan.etcd);
-    if (other !== undefined) subjects.push(other);
-    const cases = await rounds(subjects, plan.trials, say);
-    return { cases: compared(cases), resolutionMs: other?.resolutionMs() ?? null };
+    const etcdCluster: Etcd | undefined = plan.etcd === undefined ? undefined : await etcd(plan.etcd);
+    if (etcdCluster !== undefined) subjects.push(etcdCluster);
+    const cases = await runRounds(subjects, plan.trials, log);
+    return { cases: compared(cases), resolutionMs: etcdCluster?.resolutionMs() ?? null };
   } finally {
     await Promise.all(subjects.map((subject) => subject.stop()));
   }
 }
 
-async function rounds(subjects: readonly Subject[], trials: number, say: (line: string) => void): Promise<readonly Case[]> {
+async function runRounds(subjects: readonly Subject[], trials: number, log: (line: string) => void): Promise<readonly Case[]> {
   const cases = subjects.flatMap((subject) => faults.map((fault) => ({ subject, fault, trials: [] as Trial[] })));
   for (let round = 1; round <= trials; round += 1) {
     for (const fault of faults) {
-      for (const one of cases.filter((c) => c.fault === fault)) {
-        const { system, mode, settings } = one.subject;
-        const trial = await one.subject.trial(fault);
-        one.trials.push(trial);
-        say(
+      for (const benchCase of cases.filter((c) => c.fault === fault)) {
+        const { system, mode, settings } = benchCase.subject;
+        const trial = await benchCase.subject.trial(fault);
+        benchCase.trials.push(trial);
+        log(
           `${round} of ${trials}: ${[system, mode, settings].filter(Boolean).join(' ')}, ${fault} ${trial.before}: ${trial.after} after ${Math.round(trial.ms)} ms`,
         );
       }
     }
   }
-  return cases.map(({ subject: { system, mode, settings }, fault, trials: taken }) => ({ system, mode, settings, fault, trials: taken }));
+  return cases.map(({ subject: { system, mode, settings }, fault, trials: results }) => ({ system, mode, settings, fault, trials: results }));
 }

@@ -1,4 +1,4 @@
-/** What is made of the trials: least, median and most of each case, how it compares, and the table of all of them. */
+/** Summarises the failover trials: minimum, median and maximum of each case, the ratio to etcd, and the result table. */
 import { formatTable } from '../../../shared/table.ts';
 import type { Fault, Subject, Trial } from './subject.ts';
 
@@ -14,7 +14,7 @@ export interface Figures {
 }
 
 export interface Compared extends Case, Figures {
-  /** The median as a share of etcd's for the same fault; `null` where etcd was not measured. */
+  /** The median divided by etcd's for the same fault, or `null` if etcd was not measured. */
   readonly ofEtcd: number | null;
 }
 
@@ -26,16 +26,16 @@ export function figures(values: readonly number[]): Figures {
 }
 
 export function compared(cases: readonly Case[]): readonly Compared[] {
-  const measured = cases.map((one) => ({ ...one, ...figures(one.trials.map(({ ms }) => ms)) }));
-  return measured.map((one) => {
-    const other = measured.find(({ system, fault }) => system === 'etcd' && fault === one.fault);
-    return { ...one, ofEtcd: other === undefined || one.system === 'etcd' ? null : one.medianMs / other.medianMs };
+  const measured = cases.map((benchCase) => ({ ...benchCase, ...figures(benchCase.trials.map(({ ms }) => ms)) }));
+  return measured.map((benchCase) => {
+    const etcdCase = measured.find(({ system, fault }) => system === 'etcd' && fault === benchCase.fault);
+    return { ...benchCase, ofEtcd: etcdCase === undefined || benchCase.system === 'etcd' ? null : benchCase.medianMs / etcdCase.medianMs };
   });
 }
 
 export function tableOf(cases: readonly Compared[]): readonly string[] {
   const rows = [
-    ['system', 'mode', 'settings', 'leader is', 'min', 'median', 'max', 'of etcd'],
+    ['system', 'mode', 'settings', 'leader is', 'min', 'median', 'max', 'vs etcd'],
     ...cases.map(({ system, mode, settings, fault, minMs, medianMs, maxMs, ofEtcd }) => [
       system,
       mode ?? '-',

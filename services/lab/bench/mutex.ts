@@ -1,8 +1,8 @@
 /**
- * Mutual exclusion, measured: five members who all want the critical section at once and stay for no time, links
- * unshaped. How often one enters, and how long the section is empty from one to the next.
+ * The mutual exclusion benchmark. Five members request the critical section continuously and leave it at once, with no added link delay. It measures
+ * the entries per second and the handover time (synchronisation delay).
  *
- * There is no ledger: what is measured is the lock, which writes nothing to a disk, and not what a section does inside.
+ * The cluster has no ledger, so only the lock is measured and nothing is written to disk.
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { formatTable } from '../../../shared/table.ts';
@@ -13,15 +13,15 @@ import { etcdLock } from './etcd-lock.ts';
 import { figures } from './figures.ts';
 import { found, type Stay } from './subject.ts';
 
-const benched = ['central', 'central-lease', 'token-ring'] as const;
+const benchmarkedLocks = ['central', 'central-lease', 'token-ring'] as const;
 
 export interface Locked {
   readonly system: string;
   readonly entries: number;
   readonly perSecond: number;
-  /** From one member's exit to another's entry. */
+  /** The time from one member's exit to another member's entry. */
   readonly handover: { readonly medianMs: number; readonly p99Ms: number };
-  /** Entries per second as a multiple of etcd's. */
+  /** Entries per second divided by etcd's. */
   readonly ofEtcd: number | null;
 }
 
@@ -31,26 +31,29 @@ export interface LockPlan {
   readonly etcd: string | undefined;
 }
 
-const everyMs = 100;
+const pollIntervalMs = 100;
 const members = clusterOf().filter(({ role }) => role === 'member');
 
-export async function mutexBench({ entries, seed, etcd }: LockPlan, say: (line: string) => void): Promise<readonly Locked[]> {
+export async function mutexBench({ entries, seed, etcd }: LockPlan, log: (line: string) => void): Promise<readonly Locked[]> {
   const measured: Omit<Locked, 'ofEtcd'>[] = [];
-  for (const algorithm of benched) {
-    measured.push(measure(algorithm, await ours(algorithm, entries, seed)));
-    say(`${algorithm}: done`);
+  for (const algorithm of benchmarkedLocks) {
+    measured.push(measure(algorithm, await measureLockstepLock(algorithm, entries, seed)));
+    log(`${algorithm}: done`);
   }
   if (etcd !== undefined) measured.push(measure('etcd', await etcdLock(etcd, entries)));
-  const other = measured.find(({ system }) => system === 'etcd');
-  return measured.map((one) => ({ ...one, ofEtcd: other === undefined || one === other ? null : one.perSecond / other.perSecond }));
+  const etcdResult = measured.find(({ system }) => system === 'etcd');
+  return measured.map((result) => ({
+    ...result,
+    ofEtcd: etcdResult === undefined || result === etcdResult ? null : result.perSecond / etcdResult.perSecond,
+  }));
 }
 
-/** The first tenth is the start, and does not count. */
-export function measure(system: string, stays: readonly Stay[]): Omit<Locked, 'ofEtcd'> {
-  const counted = stays.toSorted((a, b) => a.from - b.from).slice(Math.floor(stays.length / 10));
-  const gaps = counted.flatMap((stay, i) => {
+/** The first tenth of the entries is warm-up and is not measured. */
+export function measure(system: string, sections: readonly Stay[]): Omit<Locked, 'ofEtcd'> {
+  const counted = sections.toSorted((a, b) => a.from - b.from).slice(Math.floor(sections.length / 10));
+  const gaps = counted.flatMap((section, i) => {
     const before = counted[i - 1];
-    return before === undefined || before.by === stay.by ? [] : [(stay.from - before.until) / 1_000];
+    return before === undefined || before.by === section.by ? [] : [(section.from - before.until) / 1_000];
   });
   const sorted = gaps.toSorted((a, b) => a - b);
   const span = ((counted.at(-1)?.from ?? 0) - (counted[0]?.from ?? 0)) / 1e6;
@@ -62,29 +65,29 @@ export function measure(system: string, stays: readonly Stay[]): Omit<Locked, 'o
   };
 }
 
-async function ours(mutex: (typeof benched)[number], entries: number, seed: number): Promise<readonly Stay[]> {
-  // Slow heartbeats, so that nobody is taken for dead because the machine is busy. An empty variable is one that is not set.
+async function measureLockstepLock(mutex: (typeof benchmarkedLocks)[number], entries: number, seed: number): Promise<readonly Stay[]> {
+  // Slow heartbeats prevent false suspicions on a busy machine. An empty variable counts as unset.
   const env = { ELECTION: 'bully', SETTLE_MS: '', CLOCK_PERIOD_MS: '', HEARTBEAT_MS: '1000', MUTEX_THINK_MS: 'saturated', MUTEX_HOLD_MS: '0:0' };
   const launcher = await launch({ nodes: members, mutex, linkDelay: 'none', linkLoss: 0, seed, env, ports: { base: 0, console: 0 } });
-  const place = { consoleUrl: launcher.consoleUrl, token: launcher.place.token };
+  const endpoint = { consoleUrl: launcher.consoleUrl, token: launcher.place.token };
   try {
-    const told: HistoryEvent[] = [];
+    const history: HistoryEvent[] = [];
     return await found(
-      `${entries} entries under ${mutex}`,
+      `waiting for ${entries} entries with ${mutex}`,
       async () => {
-        const news = await fetchHistory(place, told.at(-1)?.seq ?? 0);
-        for (const event of news) told.push(event);
-        const stays = staysOf(told);
-        return stays.length >= entries ? stays.slice(0, entries) : undefined;
+        const newEvents = await fetchHistory(endpoint, history.at(-1)?.seq ?? 0);
+        for (const event of newEvents) history.push(event);
+        const sections = sectionsOf(history);
+        return sections.length >= entries ? sections.slice(0, entries) : undefined;
       },
-      everyMs,
+      pollIntervalMs,
     );
   } finally {
     await launcher.stop();
   }
 }
 
-function staysOf(events: readonly HistoryEvent[]): readonly Stay[] {
+function sectionsOf(events: readonly HistoryEvent[]): readonly Stay[] {
   const since = new Map<number, number>();
   return events.flatMap((event) => {
     if (event.kind === 'mutex.entered') since.set(event.node, event.trueUs);
@@ -93,10 +96,10 @@ function staysOf(events: readonly HistoryEvent[]): readonly Stay[] {
   });
 }
 
-export function lockTable(locked: readonly Locked[]): readonly string[] {
+export function lockTable(results: readonly Locked[]): readonly string[] {
   const rows = [
-    ['lock', 'entries', 'per second', 'handover median', 'p99', 'of etcd'],
-    ...locked.map(({ system, entries, perSecond, handover: { medianMs, p99Ms }, ofEtcd }) => [
+    ['lock', 'entries', 'per second', 'handover median', 'p99', 'vs etcd'],
+    ...results.map(({ system, entries, perSecond, handover: { medianMs, p99Ms }, ofEtcd }) => [
       system,
       `${entries}`,
       perSecond.toFixed(0),

@@ -2,40 +2,40 @@
 import { createSocket, type Socket } from 'node:dgram';
 import { loopback } from '../launcher/ports.ts';
 
-/** Version 4, mode 3: a client. */
-const asking = 0x23;
+/** The first byte of a request: version 4, mode 3 (client). */
+const requestHeader = 0x23;
 const packetBytes = 48;
 const since1900 = 2_208_988_800;
-const answerMs = 200;
-const times = 3;
+const timeoutMs = 200;
+const attempts = 3;
 
-/** In microseconds since this process began, so that no digit is lost. */
-const zero = performance.timeOrigin;
+/** Times are in microseconds since this process started, which keeps their full precision. */
+const originMs = performance.timeOrigin;
 const now = (): number => performance.now() * 1_000;
-function stampAt(packet: Buffer, at: number): number {
-  const seconds = packet.readUInt32BE(at) - since1900 - zero / 1_000;
+function readTimestampUs(packet: Buffer, at: number): number {
+  const seconds = packet.readUInt32BE(at) - since1900 - originMs / 1_000;
   return seconds * 1e6 + (packet.readUInt32BE(at + 4) / 2 ** 32) * 1e6;
 }
 
-/** What a packet tells in seconds of which the lower half are the fraction. */
-const shortUs = (packet: Buffer, at: number): number => (packet.readUInt32BE(at) / 2 ** 16) * 1e6;
+/** Reads NTP's short format (16.16 fixed-point seconds) as microseconds. */
+const readShortUs = (packet: Buffer, at: number): number => (packet.readUInt32BE(at) / 2 ** 16) * 1e6;
 
 export interface NtpReading {
   readonly offsetUs: number;
   readonly delayUs: number;
-  /** How far the server says that it may be from its own source (root distance: RFC 5905, section 11.1). */
+  /** The server's own error bound relative to its source (root distance: RFC 5905, section 11.1). */
   readonly boundUs: number;
 }
 
 export class NtpClient {
   readonly #socket: Socket = createSocket('udp4');
 
-  /** The quickest of three answers; `undefined` where the server keeps silent, or is not synchronised itself. */
+  /** Returns the reading with the shortest round trip of three, or `undefined` if the server does not answer or is not synchronised. */
   async read(port: number): Promise<NtpReading | undefined> {
     const readings: NtpReading[] = [];
-    for (let i = 0; i < times; i++) {
-      const one = await this.#ask(port);
-      if (one !== undefined) readings.push(one);
+    for (let i = 0; i < attempts; i++) {
+      const reading = await this.#query(port);
+      if (reading !== undefined) readings.push(reading);
     }
     return readings.toSorted((a, b) => a.delayUs - b.delayUs)[0];
   }
@@ -44,26 +44,26 @@ export class NtpClient {
     this.#socket.close();
   }
 
-  #ask(port: number): Promise<NtpReading | undefined> {
+  #query(port: number): Promise<NtpReading | undefined> {
     return new Promise((resolve) => {
       const request = Buffer.alloc(packetBytes);
-      request[0] = asking;
-      const over = (reading: NtpReading | undefined): void => {
-        clearTimeout(late);
-        this.#socket.off('message', hear);
+      request[0] = requestHeader;
+      const finish = (reading: NtpReading | undefined): void => {
+        clearTimeout(timer);
+        this.#socket.off('message', handlePacket);
         resolve(reading);
       };
-      const hear = (packet: Buffer, from: { readonly port: number }): void => {
+      const handlePacket = (packet: Buffer, from: { readonly port: number }): void => {
         const received = now();
         if (from.port !== port || packet.length < packetBytes) return;
         const isSynchronised = (packet[1] ?? 0) > 0 && (packet[0] ?? 0) >> 6 !== 3;
-        const [arrived, left] = [stampAt(packet, 32), stampAt(packet, 40)];
-        const boundUs = shortUs(packet, 4) / 2 + shortUs(packet, 8);
+        const [arrived, left] = [readTimestampUs(packet, 32), readTimestampUs(packet, 40)];
+        const boundUs = readShortUs(packet, 4) / 2 + readShortUs(packet, 8);
         const reading = { offsetUs: (arrived - sent + left - received) / 2, delayUs: received - sent - (left - arrived), boundUs };
-        over(isSynchronised ? reading : undefined);
+        finish(isSynchronised ? reading : undefined);
       };
-      const late = setTimeout(() => over(undefined), answerMs);
-      this.#socket.on('message', hear);
+      const timer = setTimeout(() => finish(undefined), timeoutMs);
+      this.#socket.on('message', handlePacket);
       const sent = now();
       this.#socket.send(request, port, loopback);
     });

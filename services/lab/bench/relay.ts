@@ -1,8 +1,8 @@
 /**
- * Carries UDP packets to a server and back, and delays them as the links of our nodes are: by the same distributions, from seeded streams.
+ * Relays UDP packets to a server and back. It delays them like Lockstep's links do: with the same distributions and seeded random streams.
  *
- * Timers of the host are up to a millisecond late, and our own nodes are not charged for that. So a packet is awaited from shortly before it is
- * due, and leaves at the very moment.
+ * The host's timers fire up to a millisecond late, and that error does not affect Lockstep's nodes. To be fair, the relay wakes shortly before a
+ * packet is due and busy-waits until the exact time.
  */
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
@@ -13,7 +13,7 @@ import { Alarms } from '../../common/alarm.ts';
 import { trueNow } from '../../common/clock.ts';
 import { loopback } from '../launcher/ports.ts';
 
-/** A link in both directions. */
+/** The delays of a link in its two directions. */
 export interface Way {
   readonly out: Delay;
   readonly back: Delay;
@@ -24,45 +24,45 @@ export interface Relay {
   close(): void;
 }
 
-const early = 2_000 as Duration;
+const wakeEarlyBy = 2_000 as Duration;
 
-/** Does something after a delay that is drawn, to the microsecond; at once where there is none. */
+/** Returns a function that runs `action` after a random delay, exact to the microsecond, or at once if `delay` is `undefined`. */
 export const punctual =
   (alarms: Alarms) =>
-  (delay: Delay | undefined, random: Random, go: () => void): void => {
+  (delay: Delay | undefined, random: Random, action: () => void): void => {
     if (delay === undefined) {
-      go();
+      action();
       return;
     }
     const due = later(trueNow(), draw(delay, random));
-    const wait = (): void => void (trueNow() >= due ? go() : setImmediate(wait));
-    alarms.at(later(due, minus(0 as Duration, early)) as TrueTime, wait);
+    const wait = (): void => void (trueNow() >= due ? action() : setImmediate(wait));
+    alarms.at(later(due, minus(0 as Duration, wakeEarlyBy)) as TrueTime, wait);
   };
 
 export async function relay(server: number, { out, back }: Way, seed: number): Promise<Relay> {
   const alarms = new Alarms();
-  const after = punctual(alarms);
-  const face = createSocket('udp4');
-  /** A socket of its own towards the server for each client, so that answers find their way. */
+  const runAfter = punctual(alarms);
+  const listener = createSocket('udp4');
+  /** One upstream socket per client, so that each reply can be routed back. */
   const clients = new Map<number, Socket>();
-  const [there, home] = [stream(seed, 'relay', 'out'), stream(seed, 'relay', 'back')];
+  const [outRandom, backRandom] = [stream(seed, 'relay', 'out'), stream(seed, 'relay', 'back')];
 
-  face.on('message', (request, { port }) => {
+  listener.on('message', (request, { port }) => {
     const known = clients.get(port);
-    const up = known ?? createSocket('udp4');
+    const upstream = known ?? createSocket('udp4');
     if (known === undefined) {
-      clients.set(port, up);
-      up.on('message', (answer) => after(back, home, () => face.send(answer, port, loopback)));
+      clients.set(port, upstream);
+      upstream.on('message', (answer) => runAfter(back, backRandom, () => listener.send(answer, port, loopback)));
     }
-    after(out, there, () => up.send(request, server, loopback));
+    runAfter(out, outRandom, () => upstream.send(request, server, loopback));
   });
-  face.bind(0, loopback);
-  await once(face, 'listening');
+  listener.bind(0, loopback);
+  await once(listener, 'listening');
   return {
-    port: face.address().port,
+    port: listener.address().port,
     close() {
       alarms.stop();
-      face.close();
+      listener.close();
       for (const socket of clients.values()) socket.close();
     },
   };

@@ -1,4 +1,4 @@
-/** How fast whole clusters are simulated and judged: the random ones of the swarms, through the same misfortunes each time. */
+/** Measures how fast clusters are simulated and checked. It uses the random clusters of the swarm tests, with the same faults each time. */
 import { Judges } from '../../../shared/scenario/scenario.ts';
 import { anyCluster } from '../../../shared/sim/any-cluster.ts';
 import { staged } from '../../../shared/sim/play.ts';
@@ -12,31 +12,31 @@ export interface SimulatorFigures {
 }
 
 /**
- * So many clusters are played before the measurement, one of nearly every kind, since the engine compiles anew with each kind that it meets. A
- * swarm goes on for minutes, in which that weighs little.
+ * The number of clusters that run before the measurement. They cover nearly every kind of cluster, because the JavaScript engine recompiles for each
+ * new kind. In a swarm test that runs for minutes, this cost is negligible.
  */
 export const warmUp = 60;
 
-/** `slower`: how many times slower than the lab's own the clusters live (`Chosen` in `any-cluster.ts`). */
+/** `slower` stretches the clusters' intervals and duration by that factor; see `randomCluster`. */
 export function simulatorBench(clusters: number, slower = 1): SimulatorFigures {
   let events = 0;
   let clusterHours = 0;
-  const play = (seed: number): void => {
+  const simulateCluster = (seed: number): void => {
     const scenario = anyCluster(seed, slower === 1 ? {} : { slower });
-    const judges = new Judges(scenario);
+    const checkers = new Judges(scenario);
     const observe: Parameters<typeof staged>[1]['observe'] = (event) => {
       events += 1;
-      judges.observe(event);
+      checkers.observe(event);
     };
     const sim = staged(scenario, { seed, vectors: false, observe });
     sim.run(scenario.span);
-    judges.verdicts(sim.now());
+    checkers.verdicts(sim.now());
     clusterHours += scenario.span / 3_600e6;
   };
-  for (let seed = 1; seed <= Math.min(warmUp, clusters); seed++) play(seed);
+  for (let seed = 1; seed <= Math.min(warmUp, clusters); seed++) simulateCluster(seed);
   [events, clusterHours] = [0, 0];
   const before = process.cpuUsage();
-  for (let seed = 1; seed <= clusters; seed++) play(seed);
+  for (let seed = 1; seed <= clusters; seed++) simulateCluster(seed);
   const { user, system } = process.cpuUsage(before);
   const cpuSeconds = (user + system) / 1e6;
   return { clusterHours, cpuSeconds, events, eventsPerSecond: events / cpuSeconds, clusterHoursPerCpuMinute: clusterHours / (cpuSeconds / 60) };

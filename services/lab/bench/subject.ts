@@ -1,4 +1,4 @@
-/** What is measured: a cluster of five whose leader is taken away and comes back, or whose members take turns. */
+/** Types and helpers that the benchmarks share. A subject is the system under test: a cluster of five members. */
 import { setTimeout as passed } from 'node:timers/promises';
 import { Failure } from '../failure.ts';
 
@@ -6,7 +6,7 @@ export const faults = ['kill', 'pause'] as const;
 export type Fault = (typeof faults)[number];
 
 export interface Trial {
-  /** From just before the signal until the last live member followed the new leader. */
+  /** The time from just before the signal until the last live member follows the new leader. */
   readonly ms: number;
   readonly before: string;
   readonly after: string;
@@ -16,30 +16,35 @@ export interface Subject {
   readonly system: string;
   readonly mode: 'classic' | 'safe' | null;
   readonly settings: string;
-  /** Takes the leader away and measures; when it resolves, the cluster is whole again. */
+  /** Kills or pauses the leader and measures the failover. Resolves when the cluster has fully recovered. */
   trial(fault: Fault): Promise<Trial>;
   stop(): Promise<void>;
 }
 
-/** One critical section, on the host's monotonic counter, in microseconds. */
+/** One critical section, in microseconds of the host's monotonic clock. */
 export interface Stay {
   readonly by: string;
   readonly from: number;
   readonly until: number;
 }
 
-const limitMs = 60_000;
+const defaultTimeoutMs = 60_000;
 
-/** The host's monotonic counter in microseconds: the true time of our nodes. */
+/** The host's monotonic clock in microseconds, which is the true time of Lockstep's nodes. */
 export const trueNow = (): number => Number(process.hrtime.bigint() / 1_000n);
 
-/** Asks again and again until there is an answer. */
-export async function found<T>(what: string, look: () => Promise<T | undefined>, everyMs: number, withinMs = limitMs): Promise<T> {
-  const deadline = performance.now() + withinMs;
+/** Calls `poll` until it returns a value. `description` begins the error message after a timeout. */
+export async function found<T>(
+  description: string,
+  poll: () => Promise<T | undefined>,
+  intervalMs: number,
+  timeoutMs = defaultTimeoutMs,
+): Promise<T> {
+  const deadline = performance.now() + timeoutMs;
   for (;;) {
-    const answer = await look();
+    const answer = await poll();
     if (answer !== undefined) return answer;
-    if (performance.now() > deadline) throw new Failure(`${what}: not within ${withinMs / 1_000} s`);
-    await passed(everyMs);
+    if (performance.now() > deadline) throw new Failure(`${description}: timed out after ${timeoutMs / 1_000} s`);
+    await passed(intervalMs);
   }
 }

@@ -1,8 +1,8 @@
 /**
- * The package `timesync`, with which web pages keep time, under the same measurement: clients that ask a server over a WebSocket each, through
- * the same delays. Both sides read one clock, so that whatever a client finds out is its error.
+ * Runs the npm package `timesync`, a clock synchroniser for web pages, for the clock benchmark. Each client queries a server over its own WebSocket,
+ * with the same link delays. Both sides read the same clock, so any offset that a client estimates is its error.
  *
- * Nothing here needs it but this bench, so it is measured where somebody has installed it.
+ * Only this benchmark uses the package, so it is not a dependency and is measured only if it is installed.
  */
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
@@ -30,49 +30,49 @@ export interface Package {
 
 export const howToInstall = 'npm install --no-save timesync@1.0.11 promise@8.3.0';
 const name = 'timesync';
-/** `undefined` where it is not installed. */
+/** Resolves to `undefined` if the package is not installed. */
 export const timesyncPackage = (): Promise<Package | undefined> => import(name).catch(() => undefined);
 
 export interface Timesync {
-  /** How far each client is off by now, in microseconds. */
+  /** Returns each client's current error in microseconds. */
   errors(): readonly number[];
   stop(): void;
 }
 
-const clients = 3;
+const clientCount = 3;
 
-/** `way` is none where clients ask the server directly. Each asks once a second, and averages five answers. */
-export async function timesync({ create }: Package, way: Way | undefined, seed: number): Promise<Timesync> {
+/** If `delays` is `undefined`, no delay is added. Each client sends one request per second and averages five replies. */
+export async function timesync({ create }: Package, delays: Way | undefined, seed: number): Promise<Timesync> {
   const alarms = new Alarms();
-  const [there, home] = [stream(seed, 'timesync', 'out'), stream(seed, 'timesync', 'back')];
-  const after = punctual(alarms);
+  const [outRandom, backRandom] = [stream(seed, 'timesync', 'out'), stream(seed, 'timesync', 'back')];
+  const runAfter = punctual(alarms);
   const now = (): number => performance.now();
   const server = new WebSocketServer({ host: loopback, port: 0 });
   await once(server, 'listening');
   server.on('connection', (socket) =>
     socket.on('message', (data) => {
       const answer = JSON.stringify({ jsonrpc: '2.0', id: JSON.parse(data.toString()).id, result: now() });
-      after(way?.back, home, () => socket.send(answer));
+      runAfter(delays?.back, backRandom, () => socket.send(answer));
     }),
   );
 
-  let isOver = false;
-  const all: Client[] = [];
-  for (let i = 0; i < clients; i++) {
+  let isStopped = false;
+  const clients: Client[] = [];
+  for (let i = 0; i < clientCount; i++) {
     const socket = new WebSocket(`ws://${loopback}:${(server.address() as AddressInfo).port}`);
     await once(socket, 'open');
     const client = create({ server: name, interval: null, now });
-    client.send = async (_, data) => after(way?.out, there, () => socket.send(JSON.stringify(data)));
+    client.send = async (_, data) => runAfter(delays?.out, outRandom, () => socket.send(JSON.stringify(data)));
     socket.on('message', (data) => client.receive(name, JSON.parse(data.toString())));
-    const again = (): unknown => (isOver ? undefined : client.sync().then(again));
-    again();
-    all.push(client);
+    const syncAgain = (): unknown => (isStopped ? undefined : client.sync().then(syncAgain));
+    syncAgain();
+    clients.push(client);
   }
 
   return {
-    errors: () => all.map(({ offset }) => offset * 1_000),
+    errors: () => clients.map(({ offset }) => offset * 1_000),
     stop() {
-      isOver = true;
+      isStopped = true;
       alarms.stop();
       for (const socket of server.clients) socket.terminate();
       server.close();

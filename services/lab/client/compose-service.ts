@@ -13,7 +13,7 @@ interface ServiceCluster {
   readonly world: 'docker';
   readonly name: string;
   readonly console: Place;
-  nameOf(asked: string): string;
+  nameOf(nameOrId: string): string;
   readonly act: Act;
 }
 
@@ -27,16 +27,16 @@ export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undef
   if (token === undefined) throw new Failure('no cluster is running: start one with docker compose up');
   const nodes = [...parsed.cluster, { id: consoleId, name: 'console' }];
   // The console accepts only the host names that a browser may use for it.
-  const place = { consoleUrl, token, host: 'localhost' };
+  const endpoint = { consoleUrl, token, host: 'localhost' };
   return {
     world: 'docker',
     name: 'this Compose project',
-    console: place,
-    nameOf(asked) {
-      const found = nodes.find(({ id, name }) => name === asked.toLowerCase() || `${id}` === asked);
-      if (found === undefined) throw misused(`there is no node ${asked}: use one of ${nodes.map(({ name }) => name).join(', ')}`);
+    console: endpoint,
+    nameOf(nameOrId) {
+      const found = nodes.find(({ id, name }) => name === nameOrId.toLowerCase() || `${id}` === nameOrId);
+      if (found === undefined) throw misused(`there is no node ${nameOrId}: use one of ${nodes.map(({ name }) => name).join(', ')}`);
       return found.name;
     },
-    act: (verb, node, lasts) => sendCommand(place, { id: randomUUID(), verb, args: lasts === undefined ? [node] : [node, `${lasts}us`] }),
+    act: (verb, node, duration) => sendCommand(endpoint, { id: randomUUID(), verb, args: duration === undefined ? [node] : [node, `${duration}us`] }),
   };
 }

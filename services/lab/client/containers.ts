@@ -1,6 +1,6 @@
 /**
- * The containers of Compose projects on this machine, as Docker itself tells of them: which folder started them, which project
- * and service they are, and where they are published.
+ * Lists and controls the containers of the Compose projects on this machine. Docker reports each container's folder, project, service and published
+ * port.
  */
 import type { OutsideVerb, Result } from '../../console/control/outside.ts';
 import { docker, dockerMeanwhile } from './docker.ts';
@@ -8,12 +8,12 @@ import { docker, dockerMeanwhile } from './docker.ts';
 export interface Container {
   readonly id: string;
   readonly project: string;
-  /** The folder in which `docker compose up` was typed, or that of the first Compose file. */
+  /** The folder in which `docker compose up` ran, or the folder of the first Compose file. */
   readonly folder: string;
   readonly service: string;
   readonly image: string;
   readonly env: Readonly<Record<string, string>>;
-  /** The port of this machine on which the container is reached. */
+  /** The container's published port on this machine. */
   readonly port: number | undefined;
 }
 
@@ -21,7 +21,7 @@ interface Binding {
   readonly HostPort: string;
 }
 
-/** What is read of the answer to `docker inspect`. */
+/** The fields of the output of `docker inspect` that are used here. */
 interface Inspected {
   readonly Id: string;
   readonly Config: { readonly Image: string; readonly Labels: Readonly<Record<string, string>>; readonly Env: readonly string[] | null };
@@ -39,7 +39,7 @@ export function containers(): readonly Container[] {
   return ok ? containersIn(output) : [];
 }
 
-/** Reads the answer of `docker inspect`. */
+/** Parses the output of `docker inspect`. */
 export const containersIn = (inspected: string): readonly Container[] =>
   (JSON.parse(inspected) as readonly Inspected[]).map(({ Id, Config, HostConfig, NetworkSettings }) => ({
     id: Id,
@@ -48,17 +48,17 @@ export const containersIn = (inspected: string): readonly Container[] =>
     service: Config.Labels[`${label}.service`] ?? '',
     image: Config.Image,
     env: Object.fromEntries((Config.Env ?? []).map((entry) => [entry.slice(0, entry.indexOf('=')), entry.slice(entry.indexOf('=') + 1)])),
-    // One that does not run has no port, but is meant to have one.
-    port: portIn(NetworkSettings.Ports) ?? portIn(HostConfig.PortBindings),
+    // A stopped container has no published port, so fall back to the configured one.
+    port: firstHostPort(NetworkSettings.Ports) ?? firstHostPort(HostConfig.PortBindings),
   }));
 
-const portIn = (ports: Readonly<Record<string, readonly Binding[] | null>> | null): number | undefined =>
+const firstHostPort = (ports: Readonly<Record<string, readonly Binding[] | null>> | null): number | undefined =>
   Object.values(ports ?? {})
     .flatMap((bindings) => bindings ?? [])
     .map(({ HostPort }) => Number(HostPort))
     .find((port) => port > 0);
 
-const inDocker: Readonly<Record<OutsideVerb, string>> = {
+const dockerCommands: Readonly<Record<OutsideVerb, string>> = {
   kill: 'kill',
   wipe: 'kill',
   stop: 'stop',
@@ -67,21 +67,23 @@ const inDocker: Readonly<Record<OutsideVerb, string>> = {
   resume: 'unpause',
 };
 
-export async function actOn({ id, service, image }: Container, verb: OutsideVerb): Promise<Result> {
-  const acted = await dockerMeanwhile([inDocker[verb], id]);
-  // What a node keeps lies in a volume, which outlives its container: another one, without a network, empties it.
-  const emptied = ['run', '--rm', '--network', 'none', '--volumes-from', id, image, 'find', '/var/lib/lockstep', '-mindepth', '1', '-delete'];
-  // One that was paused by its control room stands still by itself, until this ends (`node/own-process.ts`).
-  const resumed = ['exec', id, 'sh', '-c', 'kill $(cat /tmp/paused)'];
-  const isDown = acted.ok || /is not running/i.test(acted.output);
-  const more = verb === 'wipe' ? isDown && emptied : verb === 'resume' && !acted.ok && resumed;
-  const last = more === false ? acted : await dockerMeanwhile(more);
-  // Where neither way lets it go on, the engine knows why; the shell only finds no file.
-  const { ok, output } = verb === 'resume' && !last.ok ? acted : last;
-  return ok ? { ok } : { ok, error: output.trim().split('\n').at(-1)?.replaceAll(id, service) || `docker ${inDocker[verb]} failed for ${service}` };
+export async function actOn({ id, service, image }: Container, command: OutsideVerb): Promise<Result> {
+  const firstResult = await dockerMeanwhile([dockerCommands[command], id]);
+  // A node's state is in a volume, which outlives its container. A temporary container without a network empties it.
+  const wipeArgs = ['run', '--rm', '--network', 'none', '--volumes-from', id, image, 'find', '/var/lib/lockstep', '-mindepth', '1', '-delete'];
+  // A node that the console paused blocks itself until this helper process ends.
+  const resumeArgs = ['exec', id, 'sh', '-c', 'kill $(cat /tmp/paused)'];
+  const isDown = firstResult.ok || /is not running/i.test(firstResult.output);
+  const followUpArgs = command === 'wipe' ? isDown && wipeArgs : command === 'resume' && !firstResult.ok && resumeArgs;
+  const lastResult = followUpArgs === false ? firstResult : await dockerMeanwhile(followUpArgs);
+  // If both ways to resume fail, report the engine's error. The shell only reports a missing file.
+  const { ok, output } = command === 'resume' && !lastResult.ok ? firstResult : lastResult;
+  return ok
+    ? { ok }
+    : { ok, error: output.trim().split('\n').at(-1)?.replaceAll(id, service) || `docker ${dockerCommands[command]} failed for ${service}` };
 }
 
-/** The operator token: what the console was given, or else what it printed at its last start. */
+/** Returns the operator token from the console's environment, or else from its log at its last start. */
 export function tokenOf({ id, env }: Container): string | undefined {
   if (env.OPERATOR_TOKEN) return env.OPERATOR_TOKEN;
   const { output } = docker(['logs', id]);

@@ -1,49 +1,49 @@
-/** Asks Docker on the host: no container of ours may reach it. */
+/** Runs the `docker` command on the host. No Lockstep container has access to the Docker engine. */
 import { execFile, spawnSync } from 'node:child_process';
 import { dockerFolder } from '../../common/package.ts';
 import type { Result } from '../../console/control/outside.ts';
 
-const answerMs = 30_000;
-/** The log of a console may be long, and the token stands at its start. */
-const longestOutput = 64 * 2 ** 20;
+const defaultTimeoutMs = 30_000;
+/** A console's log can be long, and the token is at its start. */
+const maxOutputBytes = 64 * 2 ** 20;
 
-const startsWithinMs = 180_000;
+const composeTimeoutMs = 180_000;
 
-/** Or `down` would leave the containers of a profile behind. */
+/** Without this, `down` would leave the containers of a profile running. */
 const everyProfile = ['--profile', 'ten'] as const;
 
-/** A cluster of its own beside the default one: the project's Compose file with `override` laid over it. */
+/** Returns a function that runs `docker compose` for a separate project, with the project's Compose file and `override`. */
 export function composeProject(project: string, override: string, env: Readonly<Record<string, string>>): (...args: readonly string[]) => Result {
   return (...args) => {
     const { ok, output } = docker(
       ['compose', '-p', project, ...everyProfile, '-f', 'docker-compose.yml', '-f', override, ...args],
       env,
-      startsWithinMs,
+      composeTimeoutMs,
     );
-    return ok ? { ok } : { ok, error: output.trim().split('\n').at(-1) ?? 'docker is missing' };
+    return ok ? { ok } : { ok, error: output.trim().split('\n').at(-1) ?? 'docker is not installed' };
   };
 }
 
-/** Runs docker in the project's folder; not there counts as failed. */
+/** Runs `docker` in the project's folder. If Docker is not installed, the result is a failure. */
 export function docker(
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
-  withinMs: number = answerMs,
+  timeoutMs: number = defaultTimeoutMs,
 ): { readonly ok: boolean; readonly output: string } {
   const { status, stdout, stderr } = spawnSync('docker', args, {
     cwd: dockerFolder,
     encoding: 'utf8',
-    timeout: withinMs,
-    maxBuffer: longestOutput,
+    timeout: timeoutMs,
+    maxBuffer: maxOutputBytes,
     env: { ...process.env, ...env },
   });
   return { ok: status === 0, output: status === 0 ? stdout : `${stderr ?? ''}` };
 }
 
-/** The same for what may take a while, such as the restart of a container: this process goes on meanwhile. */
+/** Runs `docker` without blocking, for slow commands such as the restart of a container. */
 export const dockerMeanwhile = (args: readonly string[]): Promise<{ readonly ok: boolean; readonly output: string }> =>
   new Promise((resolve) => {
-    execFile('docker', args, { cwd: dockerFolder, timeout: answerMs }, (error, stdout, stderr) =>
+    execFile('docker', args, { cwd: dockerFolder, timeout: defaultTimeoutMs }, (error, stdout, stderr) =>
       resolve({ ok: error === null, output: error === null ? stdout : stderr }),
     );
   });

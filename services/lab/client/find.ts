@@ -1,8 +1,8 @@
 /**
- * Which cluster a verb is about: the one that this checkout started, as processes or in containers.
+ * Finds the cluster that a command applies to: the one that this checkout started, as processes or in containers.
  *
- * Another folder's cluster is somebody else's. It is named, so that its owner can go there, and left alone; only `--project`
- * reaches the containers of another folder, because it says so.
+ * A cluster that was started from another folder is only listed in the error message. To reach the containers of another folder, the user must name
+ * them with `--project`.
  */
 import { realpathSync } from 'node:fs';
 import { findNode } from '../../../shared/scenario/command-parser.ts';
@@ -19,63 +19,65 @@ import { type Expired, passing } from './passing.ts';
 import { findRuns, isAlive, type RunFile } from './run-file.ts';
 import { undoFiles } from './undo-files.ts';
 
-/** A running cluster, as verbs reach it. */
+/** A handle to a running cluster. */
 export interface Cluster {
   readonly world: 'processes' | 'docker';
-  /** Which one, for a user who reads the answer: the address of its control room, or its Compose project. */
+  /** The name shown to the user: the console's URL, or the Compose project. */
   readonly name: string;
   readonly console: Place;
-  /** Who is meant by an id, or by a name in whatever case: the lab sheet writes KMC. */
-  nameOf(asked: string): string;
-  /** Done to the node of that name, or to the control room, from outside. */
+  /** Resolves an id or a name, in any letter case (the lab sheet writes KMC), to a node's name. */
+  nameOf(nameOrId: string): string;
+  /** Kills, pauses or restarts a node or the console from outside its process. */
   readonly act: Act;
   /**
-   * Ends the timed faults that `act` began, unless other faults outlast them. The caller must call it before it exits. Absent if the cluster ends
+   * Ends the timed faults that `control` began, unless other faults outlast them. The caller must call it before it exits. Absent if the cluster ends
    * timed faults without the caller.
    */
   readonly undoTimedFaults?: () => Promise<readonly Expired[]>;
 }
 
 export interface Wanted {
-  /** A Compose project, whichever folder it was started from. */
+  /** A Compose project, which may have been started from any folder. */
   readonly project?: string | undefined;
-  /** CONSOLE_PORT, which chooses among several. */
+  /** CONSOLE_PORT, which selects one of several clusters. */
   readonly port?: number | undefined;
 }
 
-/** What was found on this machine. */
+/** The clusters found on this machine. */
 export interface Candidates {
   readonly runs: readonly RunFile[];
-  /** Asked only where no processes are meant. */
+  /** Called only if no cluster of processes matches. */
   readonly containers: () => readonly Container[];
 }
 
 export function findCluster(project: string | undefined, env: NodeJS.ProcessEnv = process.env): Cluster {
-  const wanted = { project, port: portIn(env, 'CONSOLE_PORT') || undefined };
+  const selector = { project, port: portIn(env, 'CONSOLE_PORT') || undefined };
   // The user of an installed package keeps the Compose file in the working directory.
-  return clusterOfService(env) ?? chosen(wanted, { runs: findRuns(), containers }, packageFolder, isInstalled ? process.cwd() : packageFolder);
+  return clusterOfService(env) ?? chosen(selector, { runs: findRuns(), containers }, packageFolder, isInstalled ? process.cwd() : packageFolder);
 }
 
 export function chosen({ project, port }: Wanted, found: Candidates, checkout: string, composeFolder: string = checkout): Cluster {
-  const here = (folder: string): boolean => real(folder) === real(checkout);
+  const isThisCheckout = (folder: string): boolean => realPath(folder) === realPath(checkout);
   if (project !== undefined) {
     const [named] = projectsIn(found.containers()).filter(({ name }) => name === project);
-    if (named === undefined) throw new Failure(`no containers of a Compose project ${project} are here`);
-    return inContainers(named);
+    if (named === undefined) throw new Failure(`there are no containers of the Compose project ${project} on this machine`);
+    return containerCluster(named);
   }
   const runs = found.runs.filter((run) => port === undefined || portOf(run) === port);
-  const own = runs.filter((run) => here(run.checkout));
-  if (own.length > 1) throw new Failure(`several clusters run here: set CONSOLE_PORT to one of ${own.map(portOf).join(', ')}`);
-  if (own[0] !== undefined) return asProcesses(own[0]);
-  const projects = projectsIn(found.containers()).filter((one) => port === undefined || one.port === port);
-  const ownProjects = projects.filter(({ folder }) => real(folder) === real(composeFolder));
+  const own = runs.filter((run) => isThisCheckout(run.checkout));
+  if (own.length > 1) throw new Failure(`several clusters were started from this folder: set CONSOLE_PORT to one of ${own.map(portOf).join(', ')}`);
+  if (own[0] !== undefined) return processCluster(own[0]);
+  const projects = projectsIn(found.containers()).filter((each) => port === undefined || each.port === port);
+  const ownProjects = projects.filter(({ folder }) => realPath(folder) === realPath(composeFolder));
   if (ownProjects.length > 1)
-    throw new Failure(`several Compose projects run here: name one with --project, ${ownProjects.map(({ name }) => name).join(' or ')}`);
-  if (ownProjects[0] !== undefined) return inContainers(ownProjects[0]);
+    throw new Failure(
+      `several Compose projects were started from this folder: name one with --project, ${ownProjects.map(({ name }) => name).join(' or ')}`,
+    );
+  if (ownProjects[0] !== undefined) return containerCluster(ownProjects[0]);
   const others = [
-    ...runs.map((run) => `${run.consoleUrl} was started from ${run.checkout}: run the verb there`),
+    ...runs.map((run) => `${run.consoleUrl} was started from ${run.checkout}: run the command there`),
     ...projects.map(
-      ({ name, folder }) => `the Compose project ${name} was started from ${folder}: run the verb there, or name it with --project ${name}`,
+      ({ name, folder }) => `the Compose project ${name} was started from ${folder}: run the command there, or name it with --project ${name}`,
     ),
   ];
   throw new Failure(['no cluster is running: start one with npm start, or with docker compose up', ...others].join('\n'));
@@ -83,8 +85,8 @@ export function chosen({ project, port }: Wanted, found: Candidates, checkout: s
 
 const portOf = ({ consoleUrl }: RunFile): number => Number(new URL(consoleUrl).port);
 
-/** Paths may lead through links, and folders may be gone. */
-function real(folder: string): string {
+/** Resolves symbolic links. A folder that no longer exists is returned unchanged. */
+function realPath(folder: string): string {
   try {
     return realpathSync(folder);
   } catch {
@@ -92,23 +94,23 @@ function real(folder: string): string {
   }
 }
 
-const asProcesses = (run: RunFile): Cluster => {
+const processCluster = (run: RunFile): Cluster => {
   const { consoleUrl, token, consolePid, nodes } = run;
   const ended = consolePid === undefined || !isAlive(consolePid);
-  const { act, over } = launcherClient(run);
+  const { act: control, over: undoTimedFaults } = launcherClient(run);
   return {
     world: 'processes',
     name: consoleUrl,
     console: { consoleUrl, token, ended },
-    nameOf: (asked) => named(asked, [...nodes, { id: consoleId, name: 'console' }]),
-    act,
-    undoTimedFaults: over,
+    nameOf: (nameOrId) => resolveName(nameOrId, [...nodes, { id: consoleId, name: 'console' }]),
+    act: control,
+    undoTimedFaults,
   };
 };
 
-function named(asked: string, all: readonly { readonly id: number; readonly name: string }[]): string {
-  const found = findNode(all, asked);
-  if (found === undefined) throw misused(`there is no node ${asked}: use one of ${all.map(({ name }) => name).join(', ')}`);
+function resolveName(nameOrId: string, all: readonly { readonly id: number; readonly name: string }[]): string {
+  const found = findNode(all, nameOrId);
+  if (found === undefined) throw misused(`there is no node ${nameOrId}: use one of ${all.map(({ name }) => name).join(', ')}`);
   return found.name;
 }
 
@@ -119,23 +121,23 @@ interface Project {
   readonly containers: readonly Container[];
 }
 
-/** Projects with a control room: others in the same folder are none of ours. */
+/** Returns only projects with a `console` service. Other projects are not Lockstep clusters. */
 function projectsIn(all: readonly Container[]): readonly Project[] {
   return all
     .filter(({ service }) => service === 'console')
-    .map(({ project: name, folder, port }) => ({ name, folder, port, containers: all.filter((one) => one.project === name) }));
+    .map(({ project: name, folder, port }) => ({ name, folder, port, containers: all.filter((each) => each.project === name) }));
 }
 
-function inContainers({ name, port, containers: all }: Project): Cluster {
+function containerCluster({ name, port, containers: all }: Project): Cluster {
   const console = all.find(({ service }) => service === 'console');
   const nodes = all.filter(({ service, env }) => env.NODE_NAME !== undefined || service === 'console');
   const containerOf = (node: string): Container | undefined => all.find(({ service }) => service === node);
-  const actOnNode: Act = async (verb, node) => {
+  const controlNode: Act = async (command, node) => {
     const container = containerOf(node);
-    return container === undefined ? { ok: false, error: `there is no container of ${node}` } : actOn(container, verb);
+    return container === undefined ? { ok: false, error: `there is no container for ${node}` } : actOn(container, command);
   };
-  const { act, over } = passing(
-    actOnNode,
+  const { act: control, over: undoTimedFaults } = passing(
+    controlNode,
     undoFiles((node) => containerOf(node)?.id ?? 'none'),
   );
   return {
@@ -147,12 +149,12 @@ function inContainers({ name, port, containers: all }: Project): Cluster {
         return console && tokenOf(console);
       },
     },
-    nameOf: (asked) =>
+    nameOf: (nameOrId) =>
       named(
-        asked,
+        nameOrId,
         nodes.map(({ service, env }) => ({ id: Number(env.NODE_ID ?? consoleId), name: service })),
       ),
-    act,
-    undoTimedFaults: over,
+    act: control,
+    undoTimedFaults,
   };
 }

@@ -1,4 +1,4 @@
-/** Asks the launcher of a cluster of processes to do something to one of them. */
+/** The client for the launcher's control server, which kills, pauses and restarts the processes of a cluster. */
 import { parseJson } from '../../../shared/formats/json.ts';
 import { type OutsideVerb, undone } from '../../console/control/outside.ts';
 import { Failure } from '../failure.ts';
@@ -7,10 +7,10 @@ import type { Expired, Passing } from './passing.ts';
 import { ask } from './request.ts';
 import type { RunFile } from './run-file.ts';
 
-/** A restart is answered when the node listens again. */
-const withinMs = 30_000;
+/** The launcher answers a restart only when the node listens again. */
+const timeoutMs = 30_000;
 
-/** The launcher times the faults, because only it knows those of the web UI too. */
+/** The launcher times the faults, because only it also knows the faults from the web UI. */
 export function launcherClient(run: Pick<RunFile, 'line' | 'token'>): Pick<Passing, 'act' | 'over'> {
   const timed = new Map<string, { readonly verb: OutsideVerb; readonly deadline: number }>();
   return {
@@ -25,10 +25,10 @@ export function launcherClient(run: Pick<RunFile, 'line' | 'token'>): Pick<Passi
   };
 }
 
-async function send({ line, token }: Pick<RunFile, 'line' | 'token'>, request: LauncherRequest): Promise<Expired> {
+async function send({ line: controlUrl, token }: Pick<RunFile, 'line' | 'token'>, request: LauncherRequest): Promise<Expired> {
   const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
-  const answer = await ask(line, { method: 'POST', headers, body: JSON.stringify(request), withinMs }).catch(() => {
-    throw new Failure(`the launcher of the cluster does not answer at ${line}`);
+  const answer = await ask(controlUrl, { method: 'POST', headers, body: JSON.stringify(request), withinMs: timeoutMs }).catch(() => {
+    throw new Failure(`the launcher of the cluster does not answer at ${controlUrl}`);
   });
   return (parseJson(answer.body) ?? { ok: false, error: `the launcher answered with status ${answer.status}` }) as Expired;
 }

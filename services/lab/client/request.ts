@@ -1,18 +1,15 @@
-/**
- * Requests that the lab makes itself. They go straight to the address that is named, past any proxy: what it asks is on this
- * machine, and the operator's token goes with it.
- */
+/** Sends the CLI's HTTP requests. They bypass any proxy, because the server is on this machine and they carry the operator token. */
 import { Agent, request } from 'node:http';
 import { text } from 'node:stream/consumers';
 
-/** The global agent sends even what is for loopback to HTTP_PROXY, where NODE_USE_ENV_PROXY is set; one of our own does not. */
-const direct = new Agent({ keepAlive: true });
+/** If NODE_USE_ENV_PROXY is set, the global agent sends even loopback requests to HTTP_PROXY. A separate agent does not. */
+const directAgent = new Agent({ keepAlive: true });
 
 export interface Asked {
   readonly method?: 'GET' | 'POST';
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
-  /** Milliseconds until the whole answer must be there. */
+  /** The timeout for the complete response. */
   readonly withinMs: number;
 }
 
@@ -21,14 +18,14 @@ export interface Answer {
   readonly body: string;
 }
 
-/** Throws where nobody answers in time. */
-export function ask(url: string, { method = 'GET', headers = {}, body, withinMs }: Asked): Promise<Answer> {
+/** Rejects if the connection fails or the response does not arrive in time. */
+export function ask(url: string, { method = 'GET', headers = {}, body, withinMs: timeoutMs }: Asked): Promise<Answer> {
   return new Promise((resolve, reject) => {
-    const signal = AbortSignal.timeout(withinMs);
-    const asked = request(url, { agent: direct, method, headers: { ...headers }, signal }, (response) => {
-      text(response).then((said) => resolve({ status: response.statusCode ?? 0, body: said }), reject);
+    const signal = AbortSignal.timeout(timeoutMs);
+    const outgoing = request(url, { agent: directAgent, method, headers: { ...headers }, signal }, (response) => {
+      text(response).then((responseBody) => resolve({ status: response.statusCode ?? 0, body: responseBody }), reject);
     });
-    asked.once('error', reject);
-    asked.end(body);
+    outgoing.once('error', reject);
+    outgoing.end(body);
   });
 }

@@ -1,10 +1,9 @@
 /**
- * Where a running cluster can be found by the other verbs: a small file in the folder of each cluster, which lies in a folder
- * that is the user's.
+ * The run file lets other commands find a running cluster. Each cluster has one in its own folder, inside a folder that is private to the user.
  *
- * It holds the operator's token, so folder and file are closed to everyone else, and a folder of that name which belongs
- * to somebody else is refused. A cluster whose launcher is gone is none, and what it left is swept away. Where that was the end of the whole
- * machine, another process may have the launcher's number by now.
+ * The file contains the operator token, so only the user may read it, and a private folder that another user owns is rejected. A cluster whose
+ * launcher has exited is ignored, and its files are removed. After a reboot, another process may have the launcher's process id, so the boot id is
+ * compared too.
  */
 import { lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,33 +12,34 @@ import { bootId } from '../../common/clock.ts';
 import { cannotStart, reasonOf } from '../failure.ts';
 
 export interface RunFile {
-  /** The launcher's process, and the control room's; `undefined` while that does not run. */
+  /** The launcher's process id. */
   readonly pid: number;
-  /** The start of the machine on which they run. */
+  /** Identifies the boot of the machine that the process ids belong to. */
   readonly bootId: string;
+  /** `undefined` while the console is not running. */
   readonly consolePid: number | undefined;
-  /** The folder of the project that the cluster was started from: verbs of another leave it alone. */
+  /** The project folder that the cluster was started from. Commands in other folders ignore the cluster. */
   readonly checkout: string;
   readonly consoleUrl: string;
   readonly token: string;
-  /** Where the launcher itself takes orders. */
+  /** The URL of the launcher's control server. */
   readonly line: string;
   readonly nodes: readonly { readonly id: number; readonly name: string }[];
 }
 
-/** The folder of everything that running clusters of this user leave on disk; made where it is missing. */
+/** Returns the folder for all files of this user's running clusters, and creates it if necessary. */
 export function privateFolder(): string {
-  // Not `userInfo`: a user id in a container need not have a name.
+  // `userInfo` would throw for a user id without a name, as in a container.
   const uid = process.getuid?.();
   const folder = join(tmpdir(), `lockstep-${uid ?? process.env.USERNAME ?? 'user'}`);
   try {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
   } catch (error) {
-    throw cannotStart(`${folder} cannot be made (${reasonOf(error)}): set TMPDIR to a folder that you may write to`);
+    throw cannotStart(`${folder} cannot be created (${reasonOf(error)}): set TMPDIR to a writable folder`);
   }
-  const found = lstatSync(folder);
-  if (!found.isDirectory() || (uid !== undefined && (found.uid !== uid || (found.mode & 0o077) !== 0)))
-    throw cannotStart(`${folder} is not yours alone: remove it, or set TMPDIR to a folder of your own`);
+  const stats = lstatSync(folder);
+  if (!stats.isDirectory() || (uid !== undefined && (stats.uid !== uid || (stats.mode & 0o077) !== 0)))
+    throw cannotStart(`${folder} is not a private folder of this user: remove it, or set TMPDIR to a folder of your own`);
   return folder;
 }
 
@@ -51,24 +51,24 @@ export function writeRunFile(clusterFolder: string, run: RunFile): void {
   renameSync(`${file}.new`, file);
 }
 
-/** The clusters of this user that run, newest first. */
+/** Returns this user's running clusters, newest first. */
 export function findRuns(folder: string = privateFolder()): readonly RunFile[] {
-  const files = clustersIn(folder).map(({ name }) => runFileIn(join(folder, name)));
+  const files = listClusterFolders(folder).map(({ name }) => runFileIn(join(folder, name)));
   return files
     .flatMap((path) => {
       const at = lstatSync(path, { throwIfNoEntry: false })?.mtimeMs;
       return at === undefined ? [] : [{ path, at }];
     })
     .sort((a, b) => b.at - a.at)
-    .flatMap(({ path }) => read(path) ?? []);
+    .flatMap(({ path }) => readRunFile(path) ?? []);
 }
 
-function read(path: string): RunFile | undefined {
+function readRunFile(path: string): RunFile | undefined {
   try {
     const run = JSON.parse(readFileSync(path, 'utf8')) as RunFile;
     return run.bootId === bootId() && isAlive(run.pid) ? run : undefined;
   } catch {
-    // Of another version, or spoilt: as good as none.
+    // Ignore a file that is corrupt or from another version.
     return undefined;
   }
 }
@@ -82,13 +82,13 @@ export function isAlive(pid: number): boolean {
   }
 }
 
-/** Removes what clusters left behind whose launcher was killed before it could. */
+/** Removes the folders of clusters whose launcher was killed before it could clean up. */
 export function sweep(folder: string): void {
-  for (const { name, pid } of clustersIn(folder)) if (!isAlive(pid)) rmSync(join(folder, name), { recursive: true, force: true });
+  for (const { name, pid } of listClusterFolders(folder)) if (!isAlive(pid)) rmSync(join(folder, name), { recursive: true, force: true });
 }
 
-/** The folders of clusters, each with its launcher's process in its name. Other versions may keep other things beside them. */
-const clustersIn = (folder: string): readonly { readonly name: string; readonly pid: number }[] =>
+/** Lists the cluster folders, whose names contain the launcher's process id. Other versions may store other files beside them. */
+const listClusterFolders = (folder: string): readonly { readonly name: string; readonly pid: number }[] =>
   readdirSync(folder).flatMap((name) => {
     const [, pid] = /^cluster-(\d+)-/.exec(name) ?? [];
     return pid === undefined ? [] : [{ name, pid: Number(pid) }];

@@ -1,4 +1,4 @@
-/** The pending undos of nodes, one file each, so that commands that run at the same time know of each other's faults. */
+/** Stores the pending undo of each node in a file, so that concurrent commands see each other's faults. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PendingUndo, UndoStore } from './passing.ts';

@@ -1,16 +1,16 @@
-/** Waits for a condition, never for a time: a machine may be as slow as it is, up to a deadline. */
+/** Waits for a condition instead of a fixed time, so that a slow machine works too, up to a timeout. */
 import { setTimeout as passed } from 'node:timers/promises';
 import { Failure } from '../failure.ts';
 
-const everyMs = 100;
+const pollIntervalMs = 100;
 
-/** The first answer that is one. `otherwise` says what did not happen. */
-export async function eventually<T>(withinMs: number, otherwise: string, ask: () => Promise<T | false | undefined>): Promise<T> {
-  const deadline = performance.now() + withinMs;
+/** Polls until the result is neither `undefined` nor `false`. `failureMessage` describes what did not happen. */
+export async function eventually<T>(timeoutMs: number, failureMessage: string, poll: () => Promise<T | false | undefined>): Promise<T> {
+  const deadline = performance.now() + timeoutMs;
   for (;;) {
-    const answer = await ask();
+    const answer = await poll();
     if (answer !== undefined && answer !== false) return answer;
-    if (performance.now() > deadline) throw new Failure(`${otherwise} within ${withinMs / 1_000} s`);
-    await passed(everyMs);
+    if (performance.now() > deadline) throw new Failure(`${failureMessage} within ${timeoutMs / 1_000} s`);
+    await passed(pollIntervalMs);
   }
 }

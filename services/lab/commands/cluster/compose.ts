@@ -1,4 +1,4 @@
-/** `lockstep compose`: the Compose file for as many members as one likes. */
+/** `lockstep compose`: prints a Compose or stack file for any number of members. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
@@ -28,23 +28,25 @@ interface Flags {
 export function registerCompose(program: Command): void {
   program
     .command('compose')
-    .description('print a Compose file, for any number of members')
+    .description('print a Compose file for any number of members')
     .addHelpText('before', examples)
-    .addOption(new Option('--nodes <n>', 'members, of whom the highest leads').argParser(whole(1, mostMembers)).default(5))
+    .addOption(new Option('--nodes <n>', 'number of members; the highest id leads').argParser(whole(1, mostMembers)).default(5))
     .addOption(
       new Option('--for <engine>', 'one host with Docker Compose, or several with Docker Swarm').choices(['compose', 'swarm']).default('compose'),
     )
-    .addOption(new Option('--hosts <n>', 'hosts of the swarm, labelled lockstep=1 and so on').argParser(whole(1, mostMembers)).default(2))
-    .option('--env', 'print only CLUSTER, by which all know each other, as an env file has it')
+    .addOption(new Option('--hosts <n>', 'number of swarm hosts, labelled lockstep=1 and so on').argParser(whole(1, mostMembers)).default(2))
+    .option('--env', 'print only CLUSTER, the list of all nodes, as a line of an env file')
     .action(({ nodes: members, for: engine, hosts, env }: Flags) => {
-      const made = (): string =>
-        engine === 'swarm' ? stackFile(read('docker-stack.yml'), { members, hosts }) : composeFile(read('docker-compose.yml'), { members });
-      process.stdout.write(env === true ? `CLUSTER=${clusterText(clusterOf(members))}\n` : made());
+      const generateFile = (): string =>
+        engine === 'swarm'
+          ? stackFile(readTemplate('docker-stack.yml'), { members, hosts })
+          : composeFile(readTemplate('docker-compose.yml'), { members });
+      process.stdout.write(env === true ? `CLUSTER=${clusterText(clusterOf(members))}\n` : generateFile());
     });
 }
 
 /** An installed package has its build context under node_modules, and the printed file is saved somewhere else. */
-function read(file: string): string {
+function readTemplate(file: string): string {
   const path = join(dockerFolder, file);
   if (!existsSync(path)) throw new Failure(`${path} is missing: run this command from a checkout or from the installed package`);
   const text = readFileSync(path, 'utf8');

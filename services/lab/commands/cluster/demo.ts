@@ -1,6 +1,6 @@
 /**
- * `lockstep demo`: a cluster of real processes on free ports pulls its clocks together, loses its leader, elects another and keeps
- * time under it; each is told as it happens, with what was measured. Then all of it ends.
+ * `lockstep demo`: starts a cluster of processes on free ports, waits for its clocks to synchronise, kills the leader, and waits for the election and
+ * for the clocks again. It prints each step with its measurements, then stops the cluster.
  */
 import type { Command } from 'commander';
 import { type Duration, format } from '../../../../shared/time.ts';
@@ -21,34 +21,34 @@ Examples:
   npx ./lockstep-*.tgz demo          from the packed package, in any folder
 `;
 
-/** Far beyond what a quiet machine needs. */
-const withinMs = 60_000;
+/** Much longer than an idle machine needs. */
+const timeoutMs = 60_000;
 
 export function registerDemo(program: Command): void {
   program
     .command('demo')
-    .description('start a cluster, kill its leader, tell what happens, and end')
+    .description('start a cluster, kill its leader, explain what happens, and exit')
     .addHelpText('before', examples)
     .option('--json', 'print one JSON object, and nothing else')
     .action(async ({ json }: { readonly json?: boolean }) => {
       exitWhenInterrupted();
-      const say = (line: string): void => (json === true ? undefined : console.log(line));
-      const trouble = await buildPage();
-      if (trouble !== undefined) say(`The page could not be built: ${trouble}`);
+      const log = (line: string): void => (json === true ? undefined : console.log(line));
+      const buildError = await buildPage();
+      if (buildError !== undefined) log(`The web UI could not be built: ${buildError}`);
       const launcher = await launch({ nodes: clusterOf(), ports: { base: 0, console: 0 }, env: { SETTLE_MS: '3000' } });
       try {
-        const told = await play(launcher, say);
-        if (json === true) console.log(JSON.stringify({ ok: told.bugs.length === 0, world: 'processes', ...told }));
-        if (told.bugs.length > 0) process.exitCode = exitCodes.failed;
+        const result = await runDemo(launcher, log);
+        if (json === true) console.log(JSON.stringify({ ok: result.bugs.length === 0, world: 'processes', ...result }));
+        if (result.bugs.length > 0) process.exitCode = exitCodes.failed;
       } finally {
         await launcher.stop();
       }
-      say('All of it has ended. To keep one running: npx lockstep up');
+      log('The cluster has stopped. To start one that keeps running: npx lockstep up');
     });
 }
 
-/** What was seen, in microseconds. */
-interface Told {
+/** The demo's measurements, as printed by `--json`. Times are in microseconds. */
+interface DemoResult {
   readonly spreadUs: { readonly atFirst: number | null; readonly inStep: number | null; readonly afterwards: number | null };
   readonly killed: string;
   readonly leader: string;
@@ -57,52 +57,55 @@ interface Told {
   readonly bugs: readonly string[];
 }
 
-async function play(launcher: Launcher, say: (line: string) => void): Promise<Told> {
-  const place = { consoleUrl: launcher.consoleUrl, token: launcher.place.token };
-  const until = <T>(otherwise: string, is: (state: StateView) => T | false): Promise<T> =>
-    eventually(withinMs, otherwise, async () => is(await fetchState(place)));
+async function runDemo(launcher: Launcher, log: (line: string) => void): Promise<DemoResult> {
+  const endpoint = { consoleUrl: launcher.consoleUrl, token: launcher.place.token };
+  const waitForState = <T>(failureMessage: string, test: (state: StateView) => T | false): Promise<T> =>
+    eventually(timeoutMs, failureMessage, async () => test(await fetchState(endpoint)));
 
-  const apart = await until('the clocks could not be compared', (state) => state.leader !== null && state.spreadUs !== null && state);
-  const old = apart.leader ?? '';
-  say(`${apart.nodes.length} real processes, each with a clock of its own that starts wrong and runs wrong. Watch them: ${controlRoomUrl(place)}`);
-  say(`${old} leads, and the members' clocks are ${length(apart.spreadUs)} apart.`);
+  const initial = await waitForState('the clocks could not be compared', (state) => state.leader !== null && state.spreadUs !== null && state);
+  const oldLeader = initial.leader ?? '';
+  log(`${initial.nodes.length} real processes are running. Each clock has its own offset and drift. Watch them: ${controlRoomUrl(endpoint)}`);
+  log(`${oldLeader} leads, and the members' clocks are ${formatLength(initial.spreadUs)} apart.`);
 
-  const agreed = await until('the clocks were not pulled together', (state) => isInStep(state) && state);
-  say(`Berkeley's algorithm has pulled them together: ${length(agreed.spreadUs)} apart.`);
+  const synchronised = await waitForState('the clocks did not synchronise', (state) => isSynchronised(state) && state);
+  log(`Berkeley's algorithm has synchronised the clocks: they are ${formatLength(synchronised.spreadUs)} apart.`);
 
-  const { ok, error } = await launcher.act('kill', old);
+  const { ok, error } = await launcher.act('kill', oldLeader);
   if (!ok) throw new Error(error);
-  say(`${old} is killed, as by a power cut. Nobody is told.`);
+  log(`${oldLeader} is killed, as in a power cut. The other nodes are not notified.`);
 
-  const held = await until(
-    'nobody won an election',
-    ({ elections: { last } }) => last !== null && last.leader !== old && last.leader !== null && last,
+  const election = await waitForState(
+    'no node won an election',
+    ({ elections: { last } }) => last !== null && last.leader !== oldLeader && last.leader !== null && last,
   );
-  say(told(held, old));
+  log(describeElection(election, oldLeader));
 
-  const later = await until('the clocks did not stay together', (state) => state.leader === held.leader && isInStep(state) && state);
-  say(`${held.leader} keeps time from now on: the clocks are ${length(later.spreadUs)} apart.`);
-  const failing = later.verdicts.filter(({ verdict }) => verdict !== 'holds');
-  say(`Of ${later.verdicts.length} rules that were checked against the truth all along, ${later.verdicts.length - failing.length} hold.`);
-  for (const { rule, verdict, detail } of failing) say(`  ${rule} ${verdict}: ${detail}`);
-  const bugs = failing.filter(({ verdict }) => verdict === 'bug').map(({ rule, detail }) => `${rule}: ${detail}`);
+  const final = await waitForState(
+    'the clocks did not stay synchronised',
+    (state) => state.leader === election.leader && isSynchronised(state) && state,
+  );
+  log(`${election.leader} now coordinates the clocks: they are ${formatLength(final.spreadUs)} apart.`);
+  const failing = final.verdicts.filter(({ verdict }) => verdict !== 'holds');
+  log(`${final.verdicts.length - failing.length} of the ${final.verdicts.length} invariants that were checked throughout the run hold.`);
+  for (const { rule: invariant, verdict, detail } of failing) log(`  ${invariant} ${verdict}: ${detail}`);
+  const bugs = failing.filter(({ verdict }) => verdict === 'bug').map(({ rule: invariant, detail }) => `${invariant}: ${detail}`);
   return {
-    spreadUs: { atFirst: apart.spreadUs, inStep: agreed.spreadUs, afterwards: later.spreadUs },
-    killed: old,
-    leader: held.leader ?? '',
-    electionUs: held.durationUs,
-    delivered: held.delivered,
+    spreadUs: { atFirst: initial.spreadUs, inStep: synchronised.spreadUs, afterwards: final.spreadUs },
+    killed: oldLeader,
+    leader: election.leader ?? '',
+    electionUs: election.durationUs,
+    delivered: election.delivered,
     bugs,
   };
 }
 
-function told({ initiators, leader, term, durationUs, delivered, expected }: ElectionView, old: string): string {
+function describeElection({ initiators, leader, term, durationUs, delivered, expected }: ElectionView, oldLeader: string): string {
   const theory = expected.most === expected.least ? `${expected.least}` : `${expected.least} to ${expected.most ?? 'any number'}`;
-  const callers = initiators.join(' and ');
-  return `${callers} noticed that ${old} is silent and called an election. ${leader} won it (term ${term?.split('.')[0]}) within ${length(durationUs)}, by ${delivered} messages; by theory ${theory}.`;
+  const initiatorNames = initiators.join(' and ');
+  return `${initiatorNames} suspected ${oldLeader} and started an election. ${leader} won it (term ${term?.split('.')[0]}) in ${formatLength(durationUs)}, with ${delivered} messages; theory predicts ${theory}.`;
 }
 
-const isInStep = ({ nodes }: StateView): boolean =>
+const isSynchronised = ({ nodes }: StateView): boolean =>
   nodes.every(({ up, role, clock }) => !up || role === 'ledger' || (clock.status === 'synchronized' && clock.boundUs !== null));
 
-const length = (us: number | null): string => (us === null ? 'an unknown time' : format(us as Duration).slice(1));
+const formatLength = (us: number | null): string => (us === null ? 'an unknown time' : format(us as Duration).slice(1));

@@ -1,7 +1,7 @@
 /**
- * `lockstep doctor`: looks at what the lab needs and says of each thing whether it is there, and what to do if it is not.
+ * `lockstep doctor`: checks each requirement of Lockstep, and prints a fix for each one that is not met.
  *
- * Docker is never a problem: the lab runs without it.
+ * Missing Docker is only a warning, because Lockstep runs without it.
  */
 import { spawnSync } from 'node:child_process';
 import { styleText } from 'node:util';
@@ -13,11 +13,12 @@ import { clusterOf } from '../../launcher/cluster.ts';
 import { pageState } from '../../launcher/page-build.ts';
 import { defaultConsolePort, defaultPortBase, portIn, troubleWith } from '../../launcher/ports.ts';
 
-type Word = 'ok' | 'warning' | 'problem';
+type CheckStatus = 'ok' | 'warning' | 'problem';
 
+/** Printed by `--json`: `what` is the requirement, `is` its status, and `says` the message. */
 export interface Check {
   readonly what: string;
-  readonly is: Word;
+  readonly is: CheckStatus;
   readonly says: string;
 }
 
@@ -31,7 +32,7 @@ Examples:
 export function registerDoctor(program: Command): void {
   program
     .command('doctor')
-    .description('look at what the lab needs, and say what to do')
+    .description('check that this machine can run Lockstep, and suggest fixes')
     .addHelpText('before', examples)
     .option('--json', 'print one JSON object')
     .action(async ({ json }: { readonly json?: boolean }) => {
@@ -40,71 +41,76 @@ export function registerDoctor(program: Command): void {
         checkNpm(),
         ...(await checkPorts(process.env)),
         checkMemory(process.availableMemory()),
-        checkPage(),
+        checkWebUi(),
         ...checkDocker(),
       ];
       const ok = checks.every((check) => check.is !== 'problem');
-      console.log(json === true ? JSON.stringify({ ok, checks }) : checks.map(lineOf).join('\n'));
+      console.log(json === true ? JSON.stringify({ ok, checks }) : checks.map(formatCheck).join('\n'));
       if (!ok) process.exitCode = exitCodes.failed;
     });
 }
 
 const styles = { ok: 'green', warning: 'yellow', problem: 'red' } as const;
 
-const lineOf = ({ what, is, says }: Check): string =>
-  `${styleText(styles[is], is.padEnd(7), { stream: process.stdout })}  ${what.padEnd(8)}  ${says}`;
+const formatCheck = ({ what: requirement, is: status, says: message }: Check): string =>
+  `${styleText(styles[status], status.padEnd(7), { stream: process.stdout })}  ${requirement.padEnd(8)}  ${message}`;
 
-const check = (what: string, is: Word, says: string): Check => ({ what, is, says });
+const check = (requirement: string, status: CheckStatus, message: string): Check => ({ what: requirement, is: status, says: message });
 
 const checkNode = (): Check => check('Node', 'ok', `${process.versions.node}, at ${process.execPath}`);
 
 function checkNpm(): Check {
   const version =
     /\bnpm\/(\S+)/.exec(process.env.npm_config_user_agent ?? '')?.[1] ?? spawnSync('npm', ['--version'], { encoding: 'utf8' }).stdout?.trim();
-  return version ? check('npm', 'ok', version) : check('npm', 'warning', 'not found: the scripts of this project are run by it');
+  return version ? check('npm', 'ok', version) : check('npm', 'warning', 'not found: the scripts of this project need it');
 }
 
 async function checkPorts(env: NodeJS.ProcessEnv): Promise<readonly Check[]> {
   const base = portIn(env, 'LOCKSTEP_PORT_BASE') ?? defaultPortBase;
   const console = portIn(env, 'CONSOLE_PORT') ?? defaultConsolePort;
   const run = findRuns().find(({ consoleUrl }) => new URL(consoleUrl).port === `${console}`);
-  if (run !== undefined) return [check('ports', 'ok', `used by the cluster that runs here, at ${run.consoleUrl}`)];
-  const trouble = await troubleWith(clusterOf(), { base, console });
-  if (trouble.length > 0) return trouble.map((says) => check('ports', 'problem', says));
-  return [check('ports', 'ok', `${console} is free for the control room, and ${base} plus the ids of the nodes`)];
+  if (run !== undefined) return [check('ports', 'ok', `in use by the running cluster at ${run.consoleUrl}`)];
+  const problems = await troubleWith(clusterOf(), { base, console });
+  if (problems.length > 0) return problems.map((message) => check('ports', 'problem', message));
+  return [check('ports', 'ok', `${console} is free for the console, and ${base} plus each node id is free for the nodes`)];
 }
 
 const mebibyte = 2 ** 20;
-/** Eight programs of some 100 MiB each, and room to breathe. */
-const needed = { at: 600 * mebibyte, comfortably: 1_200 * mebibyte };
+/** The cluster is about eight processes of 100 MiB each, and needs some headroom. */
+const memoryBytes = { min: 600 * mebibyte, recommended: 1_200 * mebibyte };
 
 export function checkMemory(available: number): Check {
-  const says = `${Math.round(available / mebibyte)} MiB available`;
-  if (available < needed.at) return check('memory', 'problem', `${says}: the cluster needs about 800; run fewer nodes, npx lockstep up --nodes 2`);
-  return available < needed.comfortably ? check('memory', 'warning', `${says}: little more than the cluster needs`) : check('memory', 'ok', says);
+  const message = `${Math.round(available / mebibyte)} MiB available`;
+  if (available < memoryBytes.min)
+    return check('memory', 'problem', `${message}: the cluster needs about 800 MiB; run fewer nodes with npx lockstep up --nodes 2`);
+  return available < memoryBytes.recommended
+    ? check('memory', 'warning', `${message}: this is only a little more than the cluster needs`)
+    : check('memory', 'ok', message);
 }
 
-function checkPage(): Check {
+function checkWebUi(): Check {
   const state = pageState();
-  return check('page', 'ok', state === 'current' ? 'built' : `${state}: it is built at the next start`);
+  return check('page', 'ok', state === 'current' ? 'built' : `${state}: the web UI will be built at the next start`);
 }
 
-/** The oldest that the Compose file was tried with. */
-const oldest = { engine: 20, compose: 2 } as const;
+/** The oldest major versions that the Compose file was tested with. */
+const minVersions = { engine: 20, compose: 2 } as const;
 
 function checkDocker(): readonly Check[] {
   const engine = docker(['version', '--format', '{{.Server.Version}}']);
   const compose = docker(['compose', 'version', '--short']);
-  const without = 'npm start does without it';
+  const hint = 'npm start does not need it';
   return [
-    engine.ok ? versioned('Engine', engine.output.trim(), oldest.engine) : check('Engine', 'warning', `no Docker Engine answers: ${without}`),
-    compose.ok ? versioned('Compose', compose.output.trim(), oldest.compose) : check('Compose', 'warning', `not found: ${without}`),
+    engine.ok
+      ? checkVersion('Engine', engine.output.trim(), minVersions.engine)
+      : check('Engine', 'warning', `Docker Engine does not answer: ${hint}`),
+    compose.ok ? checkVersion('Compose', compose.output.trim(), minVersions.compose) : check('Compose', 'warning', `not found: ${hint}`),
   ];
 }
 
-function versioned(what: string, version: string, least: number): Check {
+function checkVersion(requirement: string, version: string, minMajor: number): Check {
   const major = Number(/^v?(\d+)/.exec(version)?.[1] ?? 0);
-  return major >= least
-    ? check(what, 'ok', version)
-    : check(what, 'warning', `${version} is older than ${least}, with which the Compose file was tried`);
+  return major >= minMajor
+    ? check(requirement, 'ok', version)
+    : check(requirement, 'warning', `${version} is older than ${minMajor}, the oldest version that the Compose file was tested with`);
 }

@@ -1,4 +1,4 @@
-/** `lockstep elect`: a member calls for an election, whether or not anything is wrong with the node that leads, and it is told who won. */
+/** `lockstep elect`: makes a member start an election, even if the leader is healthy, and prints the winner. */
 import type { Command } from 'commander';
 import { type Duration, format } from '../../../../shared/time.ts';
 import type { ElectionView, StateView } from '../../../console/protocol/live-frames.ts';
@@ -15,16 +15,16 @@ Examples:
   npx lockstep elect --from 5 --json
 `;
 
-/** Longer than any election takes that nobody disturbs. */
-const wonWithinMs = 15_000;
+/** Longer than any election without faults. */
+const electionTimeoutMs = 15_000;
 
 export function registerElect(program: Command): void {
   live(
     program
       .command('elect')
-      .description('let a member call for an election, and say who won')
+      .description('make a member start an election, and print the winner')
       .addHelpText('before', examples)
-      .option('--from <node>', 'the name or the id of the member (default: the lowest that is up)'),
+      .option('--from <node>', 'the name or the id of the member (default: the running member with the lowest id)'),
   ).action((flags: LiveFlags, command: Command) => {
     const { node } = typedCommand<'elect'>(command);
     return onCluster(flags, ({ console }) => elect(console, node));
@@ -33,26 +33,33 @@ export function registerElect(program: Command): void {
 
 async function elect(console: Place, from: string | undefined): Promise<Done> {
   const before = await fetchState(console);
-  const caller = callerOf(before, from);
-  await order(console, 'elect', [caller]);
-  const held = await eventually(wonWithinMs, `${caller} called for an election, and nobody won it`, async () => {
+  const initiator = callerOf(before, from);
+  await order(console, 'elect', [initiator]);
+  const election = await eventually(electionTimeoutMs, `${initiator} started an election, but no node won it`, async () => {
     const { last } = (await fetchState(console)).elections;
-    const isIts = last !== null && last.beganUs !== before.elections.last?.beganUs && last.initiators.includes(caller);
-    return isIts && last.leader !== null && last;
+    const isRequested = last !== null && last.beganUs !== before.elections.last?.beganUs && last.initiators.includes(initiator);
+    return isRequested && last.leader !== null && last;
   });
   return {
-    said: { verb: 'elect', node: caller, leader: held.leader, term: held.term, tookUs: held.durationUs, delivered: held.delivered },
-    text: `${caller} called for an election: ${wonBy(held)}`,
+    said: {
+      verb: 'elect',
+      node: initiator,
+      leader: election.leader,
+      term: election.term,
+      tookUs: election.durationUs,
+      delivered: election.delivered,
+    },
+    text: `${initiator} started an election: ${formatWinner(election)}`,
   };
 }
 
-const wonBy = ({ leader, term, durationUs, delivered }: ElectionView): string =>
+const formatWinner = ({ leader, term, durationUs, delivered }: ElectionView): string =>
   `${leader} leads (term ${term?.split('.')[0]}), after ${format(durationUs as Duration).slice(1)} and ${delivered} messages`;
 
-/** The node that is named, if it has a vote, or else the lowest member that is up. */
+/** Returns the member named by `from`, or else the running member with the lowest id. */
 export function callerOf({ nodes }: Pick<StateView, 'nodes'>, from: string | undefined): string {
   if (from !== undefined) return nodeNamed({ nodes }, from, 'member').name;
   const [lowest] = nodes.filter(({ role, up }) => role === 'member' && up).toSorted((a, b) => a.id - b.id);
-  if (lowest === undefined) throw new Failure('no member is up that could call for an election');
+  if (lowest === undefined) throw new Failure('no member is running, so none can start an election');
   return lowest.name;
 }

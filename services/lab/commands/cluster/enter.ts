@@ -1,4 +1,4 @@
-/** `lockstep enter`: a member takes the critical section, whether or not it would have wanted to, and it is told how that went. */
+/** `lockstep enter`: makes a member request the critical section, regardless of its workload, and prints the outcome. */
 import type { Command } from 'commander';
 import type { HistoryEvent } from '../../../../shared/history.ts';
 import { formatToken } from '../../../../shared/protocol.ts';
@@ -17,57 +17,57 @@ Examples:
 `;
 
 type Entered = Extract<HistoryEvent, { kind: 'mutex.entered' }>;
-type Fate = Extract<HistoryEvent, { kind: 'mutex.written' | 'mutex.fenced' | 'mutex.unwritten' }>;
+type WriteOutcome = Extract<HistoryEvent, { kind: 'mutex.written' | 'mutex.fenced' | 'mutex.unwritten' }>;
 
 export function registerEnter(program: Command): void {
   live(
     program
       .command('enter')
-      .description('let a member take the critical section; fails where its write is refused')
+      .description('make a member enter the critical section; fails if the ledger refuses its write')
       .addHelpText('before', examples)
       .argument('<node>', 'the name or the id of a member')
       .option('--within <time>', 'how long to wait for it to enter, and to leave (default: 60s)'),
   ).action((_: string, flags: LiveFlags & { readonly within?: string }, command: Command) => {
     const { node } = typedCommand<'enter'>(command);
     const within = parseDuration(flags.within ?? '') ?? seconds(60);
-    return onCluster(flags, ({ console }, meanwhile) => enter(console, node, within / 1_000, meanwhile));
+    return onCluster(flags, ({ console }, logProgress) => enter(console, node, within / 1_000, logProgress));
   });
 }
 
-async function enter(place: Place, asked: string, withinMs: number, meanwhile: (line: string) => void): Promise<Done> {
-  const { id, name, mutex } = nodeNamed(await fetchState(place), asked, 'member');
-  if (mutex?.state === 'held') throw new Failure(`${name} is inside the critical section already`);
-  const since = await newestEvent(place);
-  await order(place, 'enter', [name]);
+async function enter(endpoint: Place, nameOrId: string, timeoutMs: number, logProgress: (line: string) => void): Promise<Done> {
+  const { id, name, mutex } = nodeNamed(await fetchState(endpoint), nameOrId, 'member');
+  if (mutex?.state === 'held') throw new Failure(`${name} is already in the critical section`);
+  const since = await newestEvent(endpoint);
+  await order(endpoint, 'enter', [name]);
 
-  const told = async (): Promise<readonly HistoryEvent[]> => (await fetchHistory(place, since)).filter((event) => event.node === id);
-  const entered = await eventually(withinMs, `${name} did not enter`, async () => (await told()).find(isEntry)).catch((failed) =>
-    blamed(place, name, failed),
+  const fetchEvents = async (): Promise<readonly HistoryEvent[]> => (await fetchHistory(endpoint, since)).filter((event) => event.node === id);
+  const entered = await eventually(timeoutMs, `${name} did not enter`, async () => (await fetchEvents()).find(isEntry)).catch((error) =>
+    explainTimeout(endpoint, name, error),
   );
   const token = entered.token === null ? null : formatToken(entered.token);
-  meanwhile(`${name} entered after ${short(entered.waited)}, ${token === null ? 'without a token' : `with token ${token}`}`);
-  const { held, fate } = await eventually(withinMs, `${name} did not leave`, async () => {
-    const events = (await told()).filter((event) => 'request' in event && event.request === entered.request);
+  logProgress(`${name} entered after ${formatLength(entered.waited)}, ${token === null ? 'without a token' : `with token ${token}`}`);
+  const { held, outcome } = await eventually(timeoutMs, `${name} did not leave`, async () => {
+    const events = (await fetchEvents()).filter((event) => 'request' in event && event.request === entered.request);
     const exit = events.find((event) => event.kind === 'mutex.exited');
-    return exit && { held: exit.held, fate: events.find(isFate) };
+    return exit && { held: exit.held, outcome: events.find(isWriteOutcome) };
   });
-  const left = `${name} left after ${short(held)}`;
-  if (fate?.kind === 'mutex.fenced') throw new Failure(`${left}, and the ledger refused its write`);
-  if (fate?.kind === 'mutex.unwritten') throw new Failure(`${left}, and the ledger did not answer`);
-  const value = fate?.value ?? null;
+  const left = `${name} left after ${formatLength(held)}`;
+  if (outcome?.kind === 'mutex.fenced') throw new Failure(`${left}, and the ledger refused its write`);
+  if (outcome?.kind === 'mutex.unwritten') throw new Failure(`${left}, and the ledger did not answer`);
+  const value = outcome?.value ?? null;
   return {
-    said: { verb: 'enter', node: name, waitedUs: entered.waited, token, heldUs: held, write: fate === undefined ? null : 'written', value },
+    said: { verb: 'enter', node: name, waitedUs: entered.waited, token, heldUs: held, write: outcome === undefined ? null : 'written', value },
     text: `${left}${value === null ? '' : `, and the ledger holds ${value}`}`,
   };
 }
 
-const short = (time: Duration): string => format(time).slice(1);
+const formatLength = (time: Duration): string => format(time).slice(1);
 const isEntry = (event: HistoryEvent): event is Entered => event.kind === 'mutex.entered';
-const isFate = (event: HistoryEvent): event is Fate => /^mutex\.(?:written|fenced|unwritten)$/.test(event.kind);
+const isWriteOutcome = (event: HistoryEvent): event is WriteOutcome => /^mutex\.(?:written|fenced|unwritten)$/.test(event.kind);
 
-/** A node that does not enter says for whom it waits. */
-async function blamed(place: Place, name: string, failed: unknown): Promise<never> {
-  const waits = (await fetchState(place)).nodes.find((node) => node.name === name)?.mutex?.waitingFor ?? [];
-  if (!(failed instanceof Failure) || waits.length === 0) throw failed;
-  throw new Failure(`${failed.message}: it waits for ${waits.join(', ')}`);
+/** Rethrows a timeout with the names of the nodes that the member is waiting for. */
+async function explainTimeout(endpoint: Place, name: string, error: unknown): Promise<never> {
+  const waitingFor = (await fetchState(endpoint)).nodes.find((node) => node.name === name)?.mutex?.waitingFor ?? [];
+  if (!(error instanceof Failure) || waitingFor.length === 0) throw error;
+  throw new Failure(`${error.message}: it is waiting for ${waitingFor.join(', ')}`);
 }

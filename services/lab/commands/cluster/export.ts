@@ -25,7 +25,7 @@ interface Flags extends Readonly<Partial<Record<FormatName, boolean>>> {
 }
 
 interface Source {
-  /** In the order of true time; at least one. */
+  /** Ordered by true time, and never empty. */
   readonly events: readonly HistoryEvent[];
   readonly nodes: readonly ExportedNode[];
   /** The end of the run, which can be later than its last event. */
@@ -51,19 +51,19 @@ export function registerExport(program: Command): void {
     .addHelpText('before', examples)
     .argument('[history]', 'a history file, or - for standard input (default: the events that the console of the running cluster retains)');
   for (const name of formatNames) {
-    const description = name === 'jsonl' ? 'the history itself, one JSON object a line' : exportFormats[name].description;
+    const description = name === 'jsonl' ? 'the history itself, one JSON object per line' : exportFormats[name].description;
     exportCommand.addOption(new Option(`--${name}`, description).conflicts(formatNames.filter((other) => other !== name)));
   }
   exportCommand
     .addOption(new Option('--from <time>', 'start this long after the first event (default: 0s)').argParser(duration).conflicts('jsonl'))
     .addOption(new Option('--until <time>', 'end this long after the first event (default: at the end)').argParser(duration).conflicts('jsonl'))
-    .option('--project <name>', 'the running cluster is this Compose project, whichever folder started it')
+    .option('--project <name>', 'use this Compose project, even if it was started from another folder')
     .option('--to <file>', 'write to this file (default: standard output)')
     .action(async (path: string | undefined, flags: Flags, command: Command) => {
       const format = formatNames.find((name) => flags[name] === true);
       if (format === undefined) return command.error(`choose a format: ${formatNames.map((name) => `--${name}`).join(', ')}`);
       if (path !== undefined) refuseToOverwrite(path === '-' ? 0 : path, flags.to ?? 1);
-      const source = path === undefined ? await fromConsole(flags.project) : fromFile(path);
+      const source = path === undefined ? await loadFromConsole(flags.project) : loadFromFile(path);
       const { text, warning }: Exported = format === 'jsonl' ? { text: source.jsonl() } : exportFormats[format].write(excerptOf(source, flags));
       if (flags.to === undefined) process.stdout.write(`${text}\n`);
       else {
@@ -83,22 +83,22 @@ function excerptOf({ events, nodes, endUs = 0 }: Source, { from, until }: Flags)
   return excerpt;
 }
 
-async function fromConsole(project: string | undefined): Promise<Source> {
-  const { console: place } = findCluster(project);
-  const { nodes } = await fetchState(place);
+async function loadFromConsole(project: string | undefined): Promise<Source> {
+  const { console: endpoint } = findCluster(project);
+  const { nodes } = await fetchState(endpoint);
   // A console of release 0.1.0 reports neither of these.
-  const { run, completeUntilUs } = await fetchRunInfo(place);
+  const { run, completeUntilUs } = await fetchRunInfo(endpoint);
   const untilUs = completeUntilUs ?? Number.POSITIVE_INFINITY;
   // Later events have arrived from some nodes only: an entry without the exit before it would look like an overlap.
-  const events = inTimeOrder((await fetchHistory(place)).filter(({ trueUs }) => trueUs <= untilUs));
+  const events = inTimeOrder((await fetchHistory(endpoint)).filter(({ trueUs }) => trueUs <= untilUs));
   if (events.every(({ kind }) => isNote(kind))) throw new Failure('the console has not received any event yet. Try again in a moment.');
   const jsonl = (): string =>
     writeHistorySpan({ header: headerOf(run), events: commonSpan(nodeEvents(events), nodes, run?.switches), untilUs }).trimEnd();
   return { events, nodes, endUs: completeUntilUs, jsonl };
 }
 
-/** As JSONL a file keeps its version and its lines: an older one lacks facts that a newer version must have. */
-function fromFile(path: string): Source {
+/** A file exported as JSONL keeps its format version and its lines, because an older version lacks fields that a newer one requires. */
+function loadFromFile(path: string): Source {
   const { file, text } = loadHistory(path);
   const events = inTimeOrder(file.events);
   const jsonl = (): string =>

@@ -1,8 +1,8 @@
 /**
  * `lockstep agent`: runs on the Docker host, and stops, starts and pauses containers for the console.
  *
- * No container reaches the engine, and so a node can be killed and paused only as far as it can do that itself. While this runs, the
- * control room asks it instead: whole containers stop and start, and a node that is paused can be resumed early.
+ * No container has access to the Docker engine, so without the agent a node can only kill or pause itself. While the agent runs, the console sends
+ * these commands to it instead: whole containers stop and start, and a paused node can be resumed early.
  */
 import type { Command } from 'commander';
 import { WebSocket } from 'ws';
@@ -18,74 +18,77 @@ const examples = `
 Examples:
   npx lockstep agent
   npx lockstep agent --project lockstep
-  npx lockstep kill master       the same by hand, one node at a time
+  npx lockstep kill master       the same from the command line, without the agent
 `;
 
-const ended = 1001;
+const goingAwayCode = 1001;
 
 export function registerHands(program: Command): void {
   program
     .command('agent')
     .alias('hands')
-    .description('let the control room kill, restart, pause and resume containers, for as long as this runs')
+    .description('let the web UI kill, restart, pause and resume containers while this command runs')
     .addHelpText('before', examples)
-    .option('--project <name>', 'containers of this Compose project, whichever folder started it (default: what this folder started)')
-    .action(({ project }: { readonly project?: string }) => lend(project));
+    .option('--project <name>', 'use this Compose project (default: the cluster started from this folder)')
+    .action(({ project }: { readonly project?: string }) => runAgent(project));
 }
 
-async function lend(project: string | undefined): Promise<void> {
+async function runAgent(project: string | undefined): Promise<void> {
   const cluster = findCluster(project);
-  if (cluster.world !== 'docker') throw misused(`${cluster.name} runs as processes, and their launcher does this already`);
-  const { act, undoTimedFaults } = cluster;
-  const leave = interruption();
-  for (let failures = 0; !leave.aborted; ) {
-    const served = await serve(findCluster(project), act, leave);
-    failures = served ? 0 : failures + 1;
-    if (!leave.aborted) await pause(backoffMs(failures, Math.random, clusterBackoff), leave);
+  if (cluster.world !== 'docker') throw misused(`${cluster.name} runs as processes, so it needs no agent: its launcher does this job`);
+  const { act: control, undoTimedFaults } = cluster;
+  const stopSignal = interruption();
+  for (let failures = 0; !stopSignal.aborted; ) {
+    const wasConnected = await serve(findCluster(project), control, stopSignal);
+    failures = wasConnected ? 0 : failures + 1;
+    if (!stopSignal.aborted) await sleep(backoffMs(failures, Math.random, clusterBackoff), stopSignal);
   }
-  console.log('what is paused goes on, and what was killed for a while is started');
+  console.log('ending timed faults: paused nodes resume and killed nodes restart');
   await undoTimedFaults?.();
-  process.exit(leave.reason === 'SIGTERM' ? exitCodes.held : exitCodes.interrupted);
+  process.exit(stopSignal.reason === 'SIGTERM' ? exitCodes.held : exitCodes.interrupted);
 }
 
-/** Does what the control room asks until the line to it is lost; whether there was one. */
-function serve(cluster: Cluster, act: Passing['act'], leave: AbortSignal, route = '/agent'): Promise<boolean> {
+/** Executes the console's commands until the connection closes. Resolves to whether the connection was ever open. */
+function serve(cluster: Cluster, control: Passing['act'], stopSignal: AbortSignal, route = '/agent'): Promise<boolean> {
   const { consoleUrl, token } = cluster.console;
   const socket = new WebSocket(`${consoleUrl.replace(/^http/, 'ws')}${route}`, {
     headers: { authorization: `Bearer ${token}` },
     perMessageDeflate: false,
   });
-  const close = (): void => socket.close(ended);
-  leave.addEventListener('abort', close, { once: true });
-  let served = false;
+  const close = (): void => socket.close(goingAwayCode);
+  stopSignal.addEventListener('abort', close, { once: true });
+  let wasConnected = false;
   socket.on('open', () => {
-    served = true;
-    console.log(`the control room can ${outsideVerbs.join(', ')} the containers of the ${cluster.name} now; Ctrl-C ends that`);
+    wasConnected = true;
+    console.log(`the console can now ${outsideVerbs.join(', ')} the containers of the ${cluster.name}; press Ctrl-C to stop`);
   });
   socket.on('message', async (data) => {
-    const { id, verb, node, lasts } = JSON.parse(String(data)) as ActMessage;
-    const result = await act(verb, node, lasts as Parameters<Passing['act']>[2]).catch((error: Error) => ({ ok: false, error: error.message }));
-    console.log(`${verb} ${node}: ${result.ok ? 'done' : result.error}`);
+    const { id, verb: command, node, lasts: duration } = JSON.parse(String(data)) as ActMessage;
+    const result = await control(command, node, duration as Parameters<Passing['act']>[2]).catch((error: Error) => ({
+      ok: false,
+      error: error.message,
+    }));
+    console.log(`${command} ${node}: ${result.ok ? 'done' : result.error}`);
     socket.send(JSON.stringify({ type: 'acted', id, ...result } satisfies ActedMessage), () => undefined);
   });
   return new Promise((resolve, reject) => {
     socket.once('unexpected-response', (_, { statusCode }) => {
       // A console of version 0.1.0 has only the route /hands.
-      if (statusCode === 404 && route === '/agent') resolve(serve(cluster, act, leave, '/hands'));
+      if (statusCode === 404 && route === '/agent') resolve(serve(cluster, control, stopSignal, '/hands'));
       else reject(new Failure(`the console refused the agent (status ${statusCode})`));
       socket.terminate();
     });
     socket.on('error', () => undefined);
     socket.once('close', (code, reason) => {
-      leave.removeEventListener('abort', close);
-      if (served && code === ended && String(reason).startsWith('another')) reject(new Failure('another agent replaced this one'));
-      else resolve(served);
+      stopSignal.removeEventListener('abort', close);
+      if (wasConnected && code === goingAwayCode && String(reason).startsWith('another')) reject(new Failure('another agent replaced this one'));
+      else resolve(wasConnected);
     });
   });
 }
 
-const pause = (ms: number, leave: AbortSignal): Promise<void> =>
+const sleep = (ms: number, stopSignal: AbortSignal): Promise<void> =>
   new Promise((resolve) => {
     const timer = setTimeout(resolve, ms);
-    leave.addEventListener('abort', () => resolve(clearTimeout(timer)), { once: true });
+    stopSignal.addEventListener('abort', () => resolve(clearTimeout(timer)), { once: true });
   });

@@ -1,4 +1,4 @@
-/** `lockstep switch`: the running cluster elects, keeps time or takes turns in another way from now on. */
+/** `lockstep switch`: changes the election, clock or mutual exclusion algorithm of the running cluster. */
 import { type Command, Option } from 'commander';
 import type { Choice } from '../../../../shared/node/setup.ts';
 import { switchArguments, switchable } from '../../../../shared/node/switching.ts';
@@ -17,43 +17,43 @@ Examples:
   npx lockstep switch --mode safe --json
 `;
 
-/** A member that is inside the critical section is waited for. */
-const withinMs = 10_000;
+/** A switch waits until the critical section is empty. */
+const timeoutMs = 10_000;
 
-type Asked = Partial<Choice>;
+type RequestedSetup = Partial<Choice>;
 
 export function registerSwitch(program: Command): void {
   live(
     program
       .command('switch')
-      .description('let the running cluster elect, keep time or take turns in another way')
+      .description('change the election, clock or mutual exclusion algorithm of the running cluster')
       .addHelpText('before', examples)
-      .addOption(new Option('--election <name>', 'how a leader is elected').choices(switchable.election))
-      .addOption(new Option('--mode <mode>', "the textbook's election, or the one that needs a majority").choices(switchable.mode))
-      .addOption(new Option('--clock <rule>', "the members' clock rule").choices(switchable.clock))
-      .addOption(new Option('--discipline <name>', 'how clocks are run that follow another').choices(switchable.discipline))
-      .addOption(new Option('--mutex <name>', 'who may enter the critical section, and when').choices(switchable.mutex)),
+      .addOption(new Option('--election <name>', 'election algorithm').choices(switchable.election))
+      .addOption(new Option('--mode <mode>', 'classic is the textbook election; safe needs a majority').choices(switchable.mode))
+      .addOption(new Option('--clock <algorithm>', 'clock synchronisation algorithm of the members').choices(switchable.clock))
+      .addOption(new Option('--discipline <name>', 'clock discipline: how a follower corrects its clock').choices(switchable.discipline))
+      .addOption(new Option('--mutex <name>', 'mutual exclusion algorithm').choices(switchable.mutex)),
   ).action(({ json, project, ...options }: LiveFlags, command: Command) => {
     if (Object.keys(options).length + command.args.length === 0)
-      throw misused('say what to switch: --election, --mode, --clock, --discipline or --mutex');
+      throw misused('choose what to switch: --election, --mode, --clock, --discipline or --mutex');
     const { choice, node } = typedCommand<'switch'>(command);
     return onCluster({ json, project }, async ({ console }) => {
-      const setup = await switched(console, choice, node);
+      const setup = await switchSetup(console, choice, node);
       const { number, election, mode, clock, discipline, mutex } = setup;
-      const text = `change ${number}: elections by ${election} (${mode}), clocks by ${clock} (${discipline}), critical section by ${mutex ?? 'nobody'}`;
+      const text = `change ${number}: election ${election} (${mode}), clock ${clock} (${discipline}), mutual exclusion ${mutex ?? 'off'}`;
       return { said: { verb: 'switch', setup }, text };
     });
   });
 }
 
-/** Orders it, and waits until the cluster says that it is so. */
-async function switched(place: Place, asked: Asked, node: string | undefined): Promise<SetupView> {
-  await order(place, 'switch', [...(node === undefined ? [] : [node]), ...switchArguments(asked)]);
-  return eventually(withinMs, 'the leader did not switch', async () => {
-    const { setup } = await fetchState(place);
-    return setup !== null && runs(setup, asked) ? setup : undefined;
+/** Sends the command, and waits until the cluster reports the new setup. */
+async function switchSetup(endpoint: Place, requested: RequestedSetup, node: string | undefined): Promise<SetupView> {
+  await order(endpoint, 'switch', [...(node === undefined ? [] : [node]), ...switchArguments(requested)]);
+  return eventually(timeoutMs, 'the leader did not switch', async () => {
+    const { setup } = await fetchState(endpoint);
+    return setup !== null && matchesSetup(setup, requested) ? setup : undefined;
   });
 }
 
-const runs = (setup: SetupView, asked: Asked): boolean =>
-  (Object.keys(asked) as (keyof Asked)[]).every((part) => (setup[part] ?? null) === asked[part]);
+const matchesSetup = (setup: SetupView, requested: RequestedSetup): boolean =>
+  (Object.keys(requested) as (keyof RequestedSetup)[]).every((part) => (setup[part] ?? null) === requested[part]);

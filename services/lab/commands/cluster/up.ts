@@ -1,8 +1,8 @@
 /**
- * `lockstep up`, which is what `npm start` runs: the cluster as local processes, until Ctrl-C.
+ * `lockstep up`, which `npm start` runs: runs the cluster as local processes until Ctrl-C.
  *
- * The control room opens first and the rest of the start is watched in it. On a terminal a table goes on showing every
- * clock; where the output is piped, a line says what changed, and nothing else is printed.
+ * The console starts first, so that the user can watch the nodes start in the web UI. On a terminal, a live table shows every clock. If the output is
+ * piped, each change is printed as one line instead.
  */
 import { type Command, Option } from 'commander';
 import { choices } from '../../../../shared/wire.ts';
@@ -44,177 +44,187 @@ interface Flags extends Pick<Settings, 'clock' | 'election' | 'mode' | 'mutex' |
   readonly json?: boolean;
 }
 
-const everyMs = 500;
-const anyPort = whole(0, 65_535);
+const refreshIntervalMs = 500;
+const parsePort = whole(0, 65_535);
 
 export function registerUp(program: Command): void {
   program
     .command('up')
     .description('run the cluster as local processes')
     .addHelpText('before', examples)
-    .option('--nodes <n>', 'members 1..N beside the two devices and the ledger; the highest leads (default: 5)', whole(fewestMembers, mostMembers))
-    .option('--hosts <n>', 'play so many hosts, whose clocks differ: what can still be known to be true? (default: 1)', whole(2, 9))
-    .addOption(new Option('--clock <rule>', 'clock rule (default: CLOCK, or berkeley)').choices(['cristian', 'berkeley']))
-    .addOption(new Option('--election <algorithm>', 'how a leader is elected (default: ELECTION, or bully)').choices(choices.election))
-    .addOption(new Option('--mode <mode>', 'elections by the textbook, or safe ones (default: MODE, or classic)').choices(['classic', 'safe']))
-    .addOption(new Option('--mutex <algorithm>', `how the critical section is guarded (default: MUTEX, or ${usualGuard})`).choices([...guards]))
-    .option('--seed <n>', 'chance of links and clocks (default: a new one each time)', seed)
-    .option('--port-base <port>', `node N listens on this plus N; 0 for any free ones (default: LOCKSTEP_PORT_BASE, or ${defaultPortBase})`, anyPort)
-    .option('--console-port <port>', `port of the control room; 0 for any free one (default: CONSOLE_PORT, or ${defaultConsolePort})`, anyPort)
+    .option(
+      '--nodes <n>',
+      'number of members, besides two devices and the ledger; the highest id leads (default: 5)',
+      whole(fewestMembers, mostMembers),
+    )
+    .option('--hosts <n>', 'emulate this many hosts with different clocks, so that true time is uncertain (default: 1)', whole(2, 9))
+    .addOption(new Option('--clock <algorithm>', 'clock synchronisation algorithm (default: CLOCK, or berkeley)').choices(['cristian', 'berkeley']))
+    .addOption(new Option('--election <algorithm>', 'election algorithm (default: ELECTION, or bully)').choices(choices.election))
+    .addOption(
+      new Option('--mode <mode>', 'classic is the textbook election; safe needs a majority (default: MODE, or classic)').choices(['classic', 'safe']),
+    )
+    .addOption(new Option('--mutex <algorithm>', `mutual exclusion algorithm (default: MUTEX, or ${usualGuard})`).choices([...guards]))
+    .option('--seed <n>', 'random seed for links and clocks (default: a new one each time)', seed)
+    .option(
+      '--port-base <port>',
+      `node N listens on this port plus N; 0 picks free ports (default: LOCKSTEP_PORT_BASE, or ${defaultPortBase})`,
+      parsePort,
+    )
+    .option('--console-port <port>', `port of the console; 0 picks a free port (default: CONSOLE_PORT, or ${defaultConsolePort})`, parsePort)
     .option('--json', 'print one JSON object when the cluster is up, and nothing else')
     .action(up);
 }
 
 async function up({ nodes, hosts, portBase, consolePort, json, ...settings }: Flags): Promise<void> {
-  mustBeHeld(settings);
+  validateElection(settings);
   const { env } = process;
   const ports = {
     base: portBase ?? portIn(env, 'LOCKSTEP_PORT_BASE') ?? defaultPortBase,
     console: consolePort ?? portIn(env, 'CONSOLE_PORT') ?? defaultConsolePort,
   };
   const began = performance.now();
-  const page = buildPage();
-  const view = json === true || !isInteractive() ? pipedView(json === true) : terminalView();
+  const webBuild = buildPage();
+  const view = json === true || !isInteractive() ? createPipedView(json === true) : createTerminalView();
   const members = clusterOf(nodes);
-  const stretch = stretched(members.filter(({ role }) => role === 'member').length, env);
-  if (stretch !== undefined) view.say(stretch.says);
+  const scaled = stretched(members.filter(({ role }) => role === 'member').length, env);
+  if (scaled !== undefined) view.log(scaled.says);
   let launcher: Launcher | undefined;
-  let isEnding = false;
+  let isStopping = false;
   const stop = (exitCode: number): void => {
-    // What does not run yet is ended by the exit itself.
+    // The launcher's exit handler kills the processes that are still starting.
     if (launcher === undefined) process.exit(exitCode);
-    void launcher.stop(isEnding).then(() => process.exit(exitCode));
-    if (!isEnding) view.say('ending the cluster; once more to end it at once');
-    isEnding = true;
+    void launcher.stop(isStopping).then(() => process.exit(exitCode));
+    if (!isStopping) view.log('stopping the cluster; press Ctrl-C again to stop it immediately');
+    isStopping = true;
   };
   onInterrupt((signal) => stop(signal === 'SIGINT' ? exitCodes.interrupted : exitCodes.held));
   launcher = await launch({
     ...settings,
     nodes: hosts === undefined ? members : onHosts(members, hosts),
     ports,
-    // Long enough to see the clocks apart before the first correction.
-    env: { SETTLE_MS: settingOf(env, 'SETTLE_MS') ?? '3000', ...stretch?.env, ...(hosts === undefined ? {} : { TRUE_TIME: playedHost(0) }) },
-    died: (death) => view.say(`${obituary(death)}`),
+    // Long enough for the user to see the clock offsets before the first correction.
+    env: { SETTLE_MS: settingOf(env, 'SETTLE_MS') ?? '3000', ...scaled?.env, ...(hosts === undefined ? {} : { TRUE_TIME: playedHost(0) }) },
+    died: (exit) => view.log(formatUnexpectedExit(exit)),
   });
 
   try {
-    await view.opened(launcher, performance.now() - began);
-    void page.then((trouble) => trouble !== undefined && view.say(`the page could not be built: ${trouble}`));
-    view.keys(launcher, () => stop(exitCodes.held));
-    await following(launcher, view, () => isEnding);
+    await view.showStart(launcher, performance.now() - began);
+    void webBuild.then((buildError) => buildError !== undefined && view.log(`the web UI could not be built: ${buildError}`));
+    view.bindKeys(launcher, () => stop(exitCodes.held));
+    await followState(launcher, view, () => isStopping);
   } catch (error) {
-    // A cluster that nobody can reach would go on for ever.
-    if (!isEnding) await launcher.stop(true);
+    // Otherwise an unreachable cluster would run forever.
+    if (!isStopping) await launcher.stop(true);
     throw error;
   }
 }
 
-/** What every node would refuse is refused here, once; the environment counts where no option is given. */
-function mustBeHeld({ election, mode }: Pick<Flags, 'election' | 'mode'>): void {
+/** Rejects an invalid combination of election and mode once, before every node does. The environment supplies options that are not given. */
+function validateElection({ election, mode }: Pick<Flags, 'election' | 'mode'>): void {
   const values = readVariables({ ...process.env, ...given({ ELECTION: election, MODE: mode }) }, () => undefined);
-  const [why] = unheld(values);
-  if (why !== undefined) throw election === undefined && mode === undefined ? cannotStart(why) : misused(why);
+  const [error] = unheld(values);
+  if (error !== undefined) throw election === undefined && mode === undefined ? cannotStart(error) : misused(error);
 }
 
-/** What the user sees of a running cluster. */
+/** The output for a running cluster: a live table or a log. */
 interface View {
-  opened(launcher: Launcher, totalMs: number): Promise<void>;
-  keys(launcher: Launcher, quit: () => void): void;
+  showStart(launcher: Launcher, totalMs: number): Promise<void>;
+  bindKeys(launcher: Launcher, quit: () => void): void;
   show(state: StateView, before: StateView | undefined): void;
-  say(line: string): void;
+  log(line: string): void;
 }
 
-async function following({ consoleUrl, place }: Launcher, view: View, over: () => boolean): Promise<void> {
+async function followState({ consoleUrl, place: workspace }: Launcher, view: View, isStopped: () => boolean): Promise<void> {
   let before: StateView | undefined;
-  while (!over()) {
-    const state = await fetchState({ consoleUrl, token: place.token }).catch(() => undefined);
-    if (over()) return;
+  while (!isStopped()) {
+    const state = await fetchState({ consoleUrl, token: workspace.token }).catch(() => undefined);
+    if (isStopped()) return;
     if (state !== undefined) view.show(state, before);
     before = state ?? before;
-    await new Promise((resolve) => setTimeout(resolve, everyMs));
+    await new Promise((resolve) => setTimeout(resolve, refreshIntervalMs));
   }
 }
 
-async function report(launcher: Launcher, totalMs: number): Promise<readonly string[]> {
-  const { publicUrl: consoleUrl, place, readyMs } = launcher;
-  const state = await firstPicture(launcher);
-  const attempt = `npx lockstep kill ${state.leader ?? launcher.nodes[0]?.name}`;
-  const places = [...placesLines({ consoleUrl, token: place.token }), ...ntpLines(launcher, state.leader)];
-  return ['', readyLine([...readyMs], totalMs), ...places, leaderLine(state, state.spreadUs, attempt), ''];
+async function formatStartReport(launcher: Launcher, totalMs: number): Promise<readonly string[]> {
+  const { publicUrl: consoleUrl, place: workspace, readyMs } = launcher;
+  const state = await fetchFirstState(launcher);
+  const suggestion = `npx lockstep kill ${state.leader ?? launcher.nodes[0]?.name}`;
+  const urlLines = [...placesLines({ consoleUrl, token: workspace.token }), ...ntpLines(launcher, state.leader)];
+  return ['', readyLine([...readyMs], totalMs), ...urlLines, leaderLine(state, state.spreadUs, suggestion), ''];
 }
 
-/** How any NTP client reads a node's clock, the leader's for one. */
+/** Returns an example command that reads a node's clock over NTP, preferably the leader's. */
 function ntpLines({ nodes, ports }: Launcher, leader: string | null): readonly string[] {
   const node = nodes.find(({ name }) => name === leader) ?? nodes[0];
   return node === undefined ? [] : [`  NTP           chronyd -Q 'server ${loopback} port ${portOf(ports, node.id)} iburst'   (${node.name}'s clock)`];
 }
 
-/** As soon as the clocks of the members can be compared, or after a second without. */
-async function firstPicture({ consoleUrl, place }: Launcher): Promise<StateView> {
+/** Returns the state as soon as the members' clocks can be compared, or after one second. */
+async function fetchFirstState({ consoleUrl, place: workspace }: Launcher): Promise<StateView> {
   const deadline = performance.now() + 1_000;
   for (;;) {
-    const state = await fetchState({ consoleUrl, token: place.token });
+    const state = await fetchState({ consoleUrl, token: workspace.token });
     if (performance.now() > deadline || state.nodes.every(({ up, role, leader }) => up && (role === 'ledger' || leader !== null))) return state;
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
 }
 
-function pipedView(json: boolean): View {
+function createPipedView(json: boolean): View {
   const began = performance.now();
-  const say = (line: string): void => {
+  const log = (line: string): void => {
     if (!json) console.log(`${((performance.now() - began) / 1_000).toFixed(1).padStart(6)} s  ${line}`);
     else console.error(line);
   };
   return {
-    async opened(launcher, totalMs) {
-      if (json) console.log(JSON.stringify(described(launcher, totalMs)));
-      else console.log((await report(launcher, totalMs)).join('\n'));
+    async showStart(launcher, totalMs) {
+      if (json) console.log(JSON.stringify(describeCluster(launcher, totalMs)));
+      else console.log((await formatStartReport(launcher, totalMs)).join('\n'));
     },
-    keys: () => undefined,
+    bindKeys: () => undefined,
     show: (state, before) => {
-      if (!json) for (const change of changesOf(before, state)) say(change);
+      if (!json) for (const change of changesOf(before, state)) log(change);
     },
-    say,
+    log,
   };
 }
 
-function terminalView(): View {
+function createTerminalView(): View {
   const window = screen(process.stdout);
-  let saying: readonly string[] = [];
-  let places: readonly string[] = [];
+  let messages: readonly string[] = [];
+  let urlLines: readonly string[] = [];
   return {
-    async opened(launcher, totalMs) {
-      console.log((await report(launcher, totalMs)).join('\n'));
-      // In a small window the report scrolls away, and with it the address.
-      places = placesLines({ consoleUrl: launcher.publicUrl, token: launcher.place.token });
+    async showStart(launcher, totalMs) {
+      console.log((await formatStartReport(launcher, totalMs)).join('\n'));
+      // In a small window the start report scrolls away, so the URL is repeated above the table.
+      urlLines = placesLines({ consoleUrl: launcher.publicUrl, token: launcher.place.token });
     },
-    keys(launcher, quit) {
+    bindKeys(launcher, quit) {
       keyboard(launcher, {
         quit,
         say: (lines) => {
-          saying = lines;
+          messages = lines;
         },
         clear: () => {
-          saying = [];
+          messages = [];
           window.clear();
         },
       });
     },
     show: (state) => {
-      const notes = saying.length === 0 ? [] : ['', ...saying.map((line) => `  ${line}`)];
-      const foot = process.stdin.isTTY ? [...notes, '', coloured('dim', '  h help   u addresses   o open   c clear   r restart   q quit')] : notes;
-      window.draw([...places, ...tableOf(state, coloured, window.rows - places.length - foot.length), ...foot]);
+      const notes = messages.length === 0 ? [] : ['', ...messages.map((line) => `  ${line}`)];
+      const footer = process.stdin.isTTY ? [...notes, '', coloured('dim', '  h help   u URLs   o open   c clear   r restart   q quit')] : notes;
+      window.draw([...urlLines, ...tableOf(state, coloured, window.rows - urlLines.length - footer.length), ...footer]);
     },
-    say: (text) => {
-      saying = [...saying, ...text.split('\n')].slice(-mostNotes);
+    log: (text) => {
+      messages = [...messages, ...text.split('\n')].slice(-maxMessageLines);
     },
   };
 }
 
-/** Lines under the table: as many as the help of the keyboard has. */
-const mostNotes = 6;
+/** The number of lines under the table: enough for the keyboard help. */
+const maxMessageLines = 6;
 
-const described = (launcher: Launcher, totalMs: number): object => ({
+const describeCluster = (launcher: Launcher, totalMs: number): object => ({
   ok: true,
   url: controlRoomUrl({ consoleUrl: launcher.publicUrl, token: launcher.place.token }),
   consoleUrl: launcher.consoleUrl,
@@ -227,5 +237,7 @@ const described = (launcher: Launcher, totalMs: number): object => ({
   totalMs: Math.round(totalMs),
 });
 
-const obituary = ({ name, code, signal, lastLines }: Death): string =>
-  [`${name} ended by itself (${signal ?? `code ${code}`}): npx lockstep restart ${name}`, ...lastLines.map((line) => `  | ${line}`)].join('\n');
+const formatUnexpectedExit = ({ name, code, signal, lastLines }: Death): string =>
+  [`${name} exited unexpectedly (${signal ?? `code ${code}`}): run npx lockstep restart ${name}`, ...lastLines.map((line) => `  | ${line}`)].join(
+    '\n',
+  );

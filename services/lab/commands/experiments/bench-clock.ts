@@ -1,4 +1,4 @@
-/** `lockstep bench clock`: how well clocks follow another, beside chrony's daemon. */
+/** `lockstep bench clock`: measures the error of synchronised clocks, compared with chronyd. */
 import { randomInt } from 'node:crypto';
 import { type Command, Option } from 'commander';
 import { uniform } from '../../../../shared/faults/delay.ts';
@@ -37,7 +37,7 @@ const exponential = (distribution: 'exponential' | 'shifted'): Link =>
   symmetric(
     distribution === 'exponential' ? { distribution, mean: milliseconds(10) } : { distribution, least: milliseconds(10), mean: milliseconds(10) },
   );
-const all: readonly Link[] = [
+const defaultLinks: readonly Link[] = [
   direct,
   symmetric(uniform(milliseconds(5), milliseconds(15))),
   exponential('exponential'),
@@ -45,62 +45,65 @@ const all: readonly Link[] = [
   asymmetric,
 ];
 
-const linkOf = (text: string): Link => (text === 'none' ? direct : text === 'asymmetric' ? asymmetric : symmetric(delay(text)));
+const parseLink = (text: string): Link => (text === 'none' ? direct : text === 'asymmetric' ? asymmetric : symmetric(delay(text)));
 
 export function registerClockBench(bench: Command): void {
   bench
     .command('clock')
-    .description("how far clocks that follow another are from it, beside chrony's daemon and timesync; each link takes 2 minutes a run, so 50 in all")
+    .description('measure clock error, compared with chronyd and timesync; each run takes 2 minutes per link, 50 minutes in total')
     .addHelpText('before', examples)
     .option(
       '--link <delay>',
-      'none, asymmetric, or a distribution as in LINK_DELAY; again for another (default: five of them)',
-      (text, before?: readonly Link[]) => [...(before ?? []), linkOf(text)],
+      'none, asymmetric, or a distribution as in LINK_DELAY; repeat the option for more links (default: five different links)',
+      (text, before?: readonly Link[]) => [...(before ?? []), parseLink(text)],
     )
-    .addOption(new Option('--clock <rule>', 'how ours are synchronised').choices([...choices.clock]).default('cristian'))
-    .addOption(new Option('--discipline <name>', 'how ours are run').choices([...choices.discipline]).default('strip'))
-    .option('--per-second <n>', "exchanges of each of our clocks a second; chrony's have one", real(0.5, 30), 4)
-    .option('--runs <n>', 'how often each link is measured, with another seed each time; medians are told', whole(1, 50), 5)
-    .option('--settle <seconds>', 'what does not count at the start of a run', whole(5, 600), 65)
-    .option('--seconds <n>', 'how long each run counts', whole(5, 3_600), 60)
+    .addOption(new Option('--clock <algorithm>', "Lockstep's clock synchronisation algorithm").choices([...choices.clock]).default('cristian'))
+    .addOption(new Option('--discipline <name>', "Lockstep's clock discipline").choices([...choices.discipline]).default('strip'))
+    .option('--per-second <n>', 'exchanges per second of each Lockstep clock; chrony makes one', real(0.5, 30), 4)
+    .option('--runs <n>', 'runs per link, each with a different seed; the medians are reported', whole(1, 50), 5)
+    .option('--settle <seconds>', 'time at the start of a run that is not measured', whole(5, 600), 65)
+    .option('--seconds <n>', 'measured time of each run', whole(5, 3_600), 60)
     .addOption(
-      new Option('--with <daemon>', 'what to compare with, where it is installed: chrony and timesync, or nothing')
+      new Option('--with <daemon>', 'compare with chrony and timesync if they are installed, or with nothing')
         .choices(['chrony', 'none'])
         .default('chrony'),
     )
-    .option('--seed <n>', 'chance of links and nodes (default: a new one each time)', seed)
+    .option('--seed <n>', 'random seed for links and nodes (default: a new one each time)', seed)
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchClock);
 }
 
-async function benchClock({ link = all, with: other, settle, seed: given, json, ...flags }: Flags): Promise<void> {
+async function benchClock({ link = defaultLinks, with: baseline, settle, seed: givenSeed, json, ...flags }: Flags): Promise<void> {
   exitWhenInterrupted();
-  const used = given ?? randomInt(2 ** 32);
-  const version = other === 'chrony' ? chronyVersion() : undefined;
-  const timesync = other === 'chrony' ? await timesyncPackage() : undefined;
+  const runSeed = givenSeed ?? randomInt(2 ** 32);
+  const version = baseline === 'chrony' ? chronyVersion() : undefined;
+  const timesync = baseline === 'chrony' ? await timesyncPackage() : undefined;
   const missing = [
     ...(version === undefined ? ['chronyd is not installed here (Debian: apt-get install chrony)'] : []),
     ...(timesync === undefined ? [`timesync is not installed here (${howToInstall})`] : []),
   ];
-  const note = other === 'none' || missing.length === 0 ? undefined : missing.join('; ');
-  const say = process.stderr.isTTY ? (line: string) => console.error(line) : () => undefined;
-  const measured = await clockBench({ ...flags, links: link, settleSeconds: settle, seed: used, withChrony: version !== undefined, timesync }, say);
-  const run = { ...flags, settle, seed: used, chrony: version ?? null, ...(note === undefined ? {} : { note }) };
+  const note = baseline === 'none' || missing.length === 0 ? undefined : missing.join('; ');
+  const log = process.stderr.isTTY ? (line: string) => console.error(line) : () => undefined;
+  const measured = await clockBench(
+    { ...flags, links: link, settleSeconds: settle, seed: runSeed, withChrony: version !== undefined, timesync },
+    log,
+  );
+  const run = { ...flags, settle, seed: runSeed, chrony: version ?? null, ...(note === undefined ? {} : { note }) };
   console.log(
     json === true
       ? JSON.stringify({ ok: true, date: new Date().toISOString(), machine: machine(), ...run, links: measured })
-      : text(run, measured).join('\n'),
+      : formatReport(run, measured).join('\n'),
   );
 }
 
 type Run = Omit<Flags, 'link' | 'with' | 'json'> & { readonly seed: number; readonly chrony: string | null; readonly note?: string };
 
-function text({ clock, discipline, runs, seconds, seed: used, chrony, note }: Run, measured: readonly Accuracy[]): readonly string[] {
+function formatReport({ clock, discipline, runs, seconds, seed: runSeed, chrony, note }: Run, measured: readonly Accuracy[]): readonly string[] {
   const { cores, memoryGb, platform, node } = machine();
   return [
-    'How far clocks that follow another are from it, as the oracle knows',
-    `${clock}, ${discipline}; medians of ${runs} runs of ${seconds} s, seed ${used}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
-    ...(chrony === null ? [] : [`chrony ${chrony}: three clients of a server on the same host, one exchange a second each`]),
+    "True error of the followers' clocks relative to their reference clock, measured by the oracle",
+    `${clock}, ${discipline}; medians of ${runs} runs of ${seconds} s, seed ${runSeed}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
+    ...(chrony === null ? [] : [`chrony ${chrony}: three clients of a server on the same host, each with one exchange per second`]),
     ...(note === undefined ? [] : [note]),
     '',
     ...clockTable(measured),

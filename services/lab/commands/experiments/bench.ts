@@ -1,4 +1,4 @@
-/** `lockstep bench`: how fast something is, measured on real processes and beside something that is known. */
+/** `lockstep bench`: benchmarks of failover, locks and clocks on real processes, compared with other systems, and of the simulator. */
 import { randomInt } from 'node:crypto';
 import { type Command, Option } from 'commander';
 import { etcdVersion } from '../../bench/etcd.ts';
@@ -34,36 +34,36 @@ interface Flags {
 }
 
 export function registerBench(program: Command): void {
-  const bench = program.command('bench').description('measure how fast something is').addHelpText('before', examples);
+  const bench = program.command('bench').description('benchmark failover, locks, clocks or the simulator').addHelpText('before', examples);
   bench
     .command('failover')
-    .description('how long a cluster of five has no leader that all follow, after its leader was killed or paused; 10 trials take 9 minutes')
+    .description('measure how long five members take to agree on a new leader after the old one is killed or paused; 10 trials take 9 minutes')
     .addHelpText('before', examples)
     .addOption(
       new Option('--on <runtime>', 'where the nodes run; etcd always runs as processes').choices(['processes', 'docker']).default('processes'),
     )
-    .option('--trials <n>', 'how often each leader is taken away in each way', whole(1, 100), 10)
-    .addOption(new Option('--with <system>', 'what to compare with, where it is installed').choices(['etcd', 'none']).default('etcd'))
-    .option('--rest <seconds>', 'peace before each trial; below 20 an election puts the next one off', whole(0, 120), 21)
-    .option('--seed <n>', 'chance of the nodes (default: a new one each time)', seed)
+    .option('--trials <n>', 'trials per cluster and fault', whole(1, 100), 10)
+    .addOption(new Option('--with <system>', 'system to compare with, if it is installed').choices(['etcd', 'none']).default('etcd'))
+    .option('--rest <seconds>', 'time without elections before each trial; below 20, election backoff delays the next one', whole(0, 120), 21)
+    .option('--seed <n>', 'random seed for the nodes (default: a new one each time)', seed)
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchFailover);
   bench
     .command('mutex')
-    .description('how often one of five contenders enters the critical section, and how long it is empty from one to the next')
+    .description('measure the entries per second and the handover time of five contenders for the critical section')
     .addHelpText('before', examples)
-    .option('--entries <n>', 'entries under each lock', whole(100, 20_000), 2_000)
-    .addOption(new Option('--with <system>', 'what to compare with, where it is installed').choices(['etcd', 'none']).default('etcd'))
-    .option('--seed <n>', 'chance of the nodes (default: a new one each time)', seed)
+    .option('--entries <n>', 'entries per lock', whole(100, 20_000), 2_000)
+    .addOption(new Option('--with <system>', 'system to compare with, if it is installed').choices(['etcd', 'none']).default('etcd'))
+    .option('--seed <n>', 'random seed for the nodes (default: a new one each time)', seed)
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchMutex);
   registerClockBench(bench);
   bench
     .command('simulator')
-    .description('how many hours of a random cluster are simulated and judged in a minute of a core')
+    .description('measure how many hours of random clusters are simulated and checked per CPU-minute')
     .addHelpText('before', examples)
-    .option('--clusters <n>', 'random clusters, a minute of each', whole(1, 10_000), 60)
-    .option('--slower <n>', 'how many times slower than the lab they live, and how many minutes are played of each', whole(1, 240), 1)
+    .option('--clusters <n>', 'number of random clusters; each is simulated for one minute', whole(1, 10_000), 60)
+    .option('--slower <n>', 'slow the clusters down by this factor, and simulate this many minutes of each', whole(1, 240), 1)
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchSimulator);
 }
@@ -71,67 +71,67 @@ export function registerBench(program: Command): void {
 function benchSimulator({ clusters, slower, json }: { readonly clusters: number; readonly slower: number; readonly json?: boolean }): void {
   const figures = simulatorBench(clusters, slower);
   const { clusterHours, cpuSeconds, events, eventsPerSecond, clusterHoursPerCpuMinute } = figures;
-  const told = [
-    `${clusters} random clusters of 3 to 7 members under a nemesis, judged by every checker${slower === 1 ? '' : `, ${slower} times slower than the lab`}`,
-    `${clusterHours.toFixed(1)} cluster-hours in ${cpuSeconds.toFixed(1)} CPU-seconds: ${clusterHoursPerCpuMinute.toFixed(1)} a CPU-minute`,
-    `${events} events, ${Math.round(eventsPerSecond)} a second`,
-    `measured after ${Math.min(warmUp, clusters)} clusters that are not counted, as in a swarm that goes on for minutes`,
+  const lines = [
+    `${clusters} random clusters of 3 to 7 members under a nemesis, with all checkers${slower === 1 ? '' : `, ${slower} times slower than the default cluster`}`,
+    `${clusterHours.toFixed(1)} cluster-hours in ${cpuSeconds.toFixed(1)} CPU-seconds: ${clusterHoursPerCpuMinute.toFixed(1)} per CPU-minute`,
+    `${events} events, ${Math.round(eventsPerSecond)} per second`,
+    `measured after ${Math.min(warmUp, clusters)} warm-up clusters, as in a swarm test that runs for minutes`,
   ];
   console.log(
-    json === true ? JSON.stringify({ ok: true, date: new Date().toISOString(), machine: machine(), clusters, slower, ...figures }) : told.join('\n'),
+    json === true ? JSON.stringify({ ok: true, date: new Date().toISOString(), machine: machine(), clusters, slower, ...figures }) : lines.join('\n'),
   );
 }
 
 async function benchMutex({
   entries,
-  with: other,
-  seed: given,
+  with: baseline,
+  seed: givenSeed,
   json,
 }: Omit<Flags, 'on' | 'trials' | 'rest'> & { readonly entries: number }): Promise<void> {
   exitWhenInterrupted();
-  const used = given ?? randomInt(2 ** 32);
-  const version = other === 'etcd' ? etcdVersion() : undefined;
-  const note = other === 'etcd' && version === undefined ? 'etcd is not installed here: ours alone' : undefined;
-  const say = process.stderr.isTTY ? (line: string) => console.error(line) : () => undefined;
-  const locks = await mutexBench({ entries, seed: used, etcd: version }, say);
-  const run = { entries, seed: used, etcd: version ?? null, ...(note === undefined ? {} : { note }) };
+  const runSeed = givenSeed ?? randomInt(2 ** 32);
+  const version = baseline === 'etcd' ? etcdVersion() : undefined;
+  const note = baseline === 'etcd' && version === undefined ? 'etcd is not installed here, so only Lockstep is measured' : undefined;
+  const log = process.stderr.isTTY ? (line: string) => console.error(line) : () => undefined;
+  const locks = await mutexBench({ entries, seed: runSeed, etcd: version }, log);
+  const run = { entries, seed: runSeed, etcd: version ?? null, ...(note === undefined ? {} : { note }) };
   console.log(
     json === true
       ? JSON.stringify({ ok: true, date: new Date().toISOString(), machine: machine(), contenders: 5, linkDelay: 'none', ...run, locks })
-      : lockText(run, locks).join('\n'),
+      : formatLockReport(run, locks).join('\n'),
   );
 }
 
-function lockText(
+function formatLockReport(
   run: { readonly entries: number; readonly seed: number; readonly etcd: string | null; readonly note?: string },
   locks: readonly Locked[],
 ): readonly string[] {
   const { cores, memoryGb, platform, node } = machine();
   return [
-    'Five contenders who want the critical section at once and stay for no time',
-    `links unshaped, ${run.entries} entries each, seed ${run.seed}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
-    "Ours write nothing: no ledger, no log, no disk; their safety under pauses is the ledger's. etcd replicates each grant and writes it to disk,",
-    'and is asked over its JSON gateway, so that the ratio compares prices of different things',
-    ...(run.etcd === null ? [] : [`etcd ${run.etcd}, its defaults`]),
+    'Five contenders request the critical section continuously and leave it at once',
+    `no added link delay, ${run.entries} entries each, seed ${run.seed}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
+    "Lockstep's locks write nothing to disk, and need the ledger's fencing to be safe under pauses. etcd replicates each grant, writes it to disk,",
+    'and is called through its JSON gateway. The ratio therefore compares locks with different guarantees',
+    ...(run.etcd === null ? [] : [`etcd ${run.etcd}, with its default settings`]),
     ...(run.note === undefined ? [] : [run.note]),
     '',
     ...lockTable(locks),
   ];
 }
 
-async function benchFailover({ on, trials, with: other, rest, seed: given, json }: Flags): Promise<void> {
-  // Everything that was started is ended, and everything written removed, when this process exits.
+async function benchFailover({ on, trials, with: baseline, rest, seed: givenSeed, json }: Flags): Promise<void> {
+  // On exit, every process that was started is stopped and every temporary file is removed.
   exitWhenInterrupted();
-  const used = given ?? randomInt(2 ** 32);
-  const version = other === 'etcd' ? etcdVersion() : undefined;
-  const note = other === 'etcd' && version === undefined ? 'etcd is not installed here: ours alone' : undefined;
-  const say = process.stderr.isTTY ? (line: string) => console.error(line) : () => undefined;
-  const measured = await failover({ on, trials, seed: used, restMs: rest * 1_000, etcd: version }, say);
-  const run = { on, trials, seed: used, rest, version, note, measured };
-  console.log(json === true ? asJson(run) : asText(run).join('\n'));
+  const runSeed = givenSeed ?? randomInt(2 ** 32);
+  const version = baseline === 'etcd' ? etcdVersion() : undefined;
+  const note = baseline === 'etcd' && version === undefined ? 'etcd is not installed here, so only Lockstep is measured' : undefined;
+  const log = process.stderr.isTTY ? (line: string) => console.error(line) : () => undefined;
+  const measured = await failover({ on, trials, seed: runSeed, restMs: rest * 1_000, etcd: version }, log);
+  const run = { on, trials, seed: runSeed, rest, version, note, measured };
+  console.log(json === true ? formatFailoverJson(run) : formatFailoverReport(run).join('\n'));
 }
 
-interface Done {
+interface FailoverRun {
   readonly on: StageName;
   readonly trials: number;
   readonly seed: number;
@@ -141,7 +141,7 @@ interface Done {
   readonly measured: Measured;
 }
 
-const asJson = ({ on, trials, seed: used, rest, version, note, measured: { cases, resolutionMs } }: Done): string =>
+const formatFailoverJson = ({ on, trials, seed: runSeed, rest, version, note, measured: { cases, resolutionMs } }: FailoverRun): string =>
   JSON.stringify({
     ok: true,
     date: new Date().toISOString(),
@@ -150,7 +150,7 @@ const asJson = ({ on, trials, seed: used, rest, version, note, measured: { cases
     members: 5,
     linkDelay: 'none',
     trials,
-    seed: used,
+    seed: runSeed,
     restSeconds: rest,
     settings,
     etcd: version === undefined ? null : { version, resolutionMs, on: 'processes' },
@@ -158,12 +158,12 @@ const asJson = ({ on, trials, seed: used, rest, version, note, measured: { cases
     cases,
   });
 
-function asText({ on, trials, seed: used, version, note, measured: { cases, resolutionMs } }: Done): readonly string[] {
+function formatFailoverReport({ on, trials, seed: runSeed, version, note, measured: { cases, resolutionMs } }: FailoverRun): readonly string[] {
   const { cores, memoryGb, platform, node } = machine();
   const { HEARTBEAT_MS, ELECTION_OK_MS } = settings.fast;
   return [
     'Time from the fault until the last live member follows a new leader',
-    `5 members, links unshaped, ${trials} trials each, seed ${used}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
+    `5 members, no added link delay, ${trials} trials each, seed ${runSeed}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
     on === 'docker'
       ? 'lockstep: containers of docker-compose.yml, timed from the start of `docker kill` or `docker pause`, so the time of that command is included'
       : `lockstep: processes on loopback, timed from SIGKILL or SIGSTOP; fast is HEARTBEAT_MS=${HEARTBEAT_MS} ELECTION_OK_MS=${ELECTION_OK_MS}`,

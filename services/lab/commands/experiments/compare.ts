@@ -1,4 +1,4 @@
-/** `lockstep compare`: the same cluster through the same misfortunes, under one election or lock after the other. */
+/** `lockstep compare`: simulates the same cluster with the same faults under several election or lock algorithms. */
 import { type Command, Option } from 'commander';
 import type { Algorithm } from '../../../../shared/elections/config.ts';
 import { uniform } from '../../../../shared/faults/delay.ts';
@@ -31,31 +31,32 @@ Examples:
   npx lockstep compare --mutex maekawa,raymond --kinds crash,pause --seed 7
   npx lockstep compare --election bully,ring --nodes 9 --for 2min --json
 `;
-/** Before the first misfortune everybody has met, and after the last one there is time to get over it. */
-const calm = seconds(4);
-const aftermath = seconds(12);
+/** The time for all nodes to connect before the first fault, and to recover after the last one. */
+const startUpTime = seconds(4);
+const recoveryTime = seconds(12);
 
 export function registerCompare(program: Command): void {
   program
     .command('compare')
-    .description('race elections, or locks, under the same misfortunes')
+    .description('compare election or lock algorithms under the same faults')
     .addHelpText('before', examples)
-    .addOption(new Option('--election <names>', 'elections, by commas').argParser(listOf(choices.election)).conflicts('mutex'))
-    .addOption(new Option('--mutex <names>', 'locks, by commas').argParser(listOf(choices.mutex)))
-    .option('--kinds <names>', `misfortunes, by commas, of ${misfortunes.join(', ')}`, listOf(misfortunes))
-    .option('--nodes <n>', 'members', whole(2, 20), 5)
+    .addOption(new Option('--election <names>', 'comma-separated election algorithms').argParser(listOf(choices.election)).conflicts('mutex'))
+    .addOption(new Option('--mutex <names>', 'comma-separated mutual exclusion algorithms').argParser(listOf(choices.mutex)))
+    .option('--kinds <names>', `comma-separated kinds of fault: ${misfortunes.join(', ')}`, listOf(misfortunes))
+    .option('--nodes <n>', 'number of members', whole(2, 20), 5)
     .addOption(new Option('--for <time>', 'how long each run lasts').argParser(span).default(seconds(60), '60s'))
-    .option('--seed <n>', 'same seed, same misfortunes', seed, 1)
+    .option('--seed <n>', 'random seed; the same seed gives the same faults', seed, 1)
     .option('--json', 'print one JSON object')
     .action((flags: Flags) => {
       const { election, mutex, json } = flags;
-      if (flags.for <= calm + aftermath) throw misused(`--for: give more than ${(calm + aftermath) / 1e6}s, so that there is time for faults`);
+      if (flags.for <= startUpTime + recoveryTime)
+        throw misused(`--for: give more than ${(startUpTime + recoveryTime) / 1e6}s, so that there is time for faults`);
       const names = election ?? mutex;
-      if (names === undefined) throw misused('say what to compare: --election bully,ring or --mutex maekawa,raymond');
+      if (names === undefined) throw misused('choose what to compare: --election bully,ring or --mutex maekawa,raymond');
       const base = scenarioOf(flags);
       if (base.timeline.length === 0)
         throw misused(
-          `seed ${flags.seed} draws no fault in a run of ${flags.for / 1e6}s, whose first ${calm / 1e6}s and last ${aftermath / 1e6}s are kept free of faults: give a longer --for or another --seed`,
+          `seed ${flags.seed} draws no fault in a run of ${flags.for / 1e6}s, whose first ${startUpTime / 1e6}s and last ${recoveryTime / 1e6}s are kept free of faults: give a longer --for or another --seed`,
         );
       const runs = names.map((name): readonly [string, Figures] => {
         const run = playWithinLimits(
@@ -69,21 +70,25 @@ export function registerCompare(program: Command): void {
         );
         return [name, figuresOf(run, judge(run))];
       });
-      const told = [`${base.timeline.length} misfortunes in ${flags.for / 1e6} s, seed ${flags.seed}, the same for all`, '', ...sideBySide(runs)];
-      console.log(json === true ? JSON.stringify({ seed: flags.seed, runs: Object.fromEntries(runs) }) : told.join('\n'));
+      const lines = [
+        `${base.timeline.length} faults in ${flags.for / 1e6} s, seed ${flags.seed}, the same for every algorithm`,
+        '',
+        ...sideBySide(runs),
+      ];
+      console.log(json === true ? JSON.stringify({ seed: flags.seed, runs: Object.fromEntries(runs) }) : lines.join('\n'));
       process.exitCode = runs.some(([, { verdicts }]) => Object.values(verdicts).includes('bug')) ? exitCodes.failed : exitCodes.held;
     });
 }
 
-function scenarioOf({ nodes: count, for: length, seed: used, kinds }: Flags): Scenario {
+function scenarioOf({ nodes: count, for: length, seed: runSeed, kinds }: Flags): Scenario {
   const nodes = clusterOf(count)
     .filter(({ role }) => role !== 'device')
     .map(({ id, name, role, offsetMs, driftPpm }) => ({ id: nodeId(id), name, role, offset: milliseconds(offsetMs), drift: ppm(driftPpm) }));
   const names = nodes.map(({ name }) => name);
   return {
     name: 'compare',
-    title: 'One after the other, through the same misfortunes.',
-    seed: used,
+    title: 'Each algorithm runs with the same faults.',
+    seed: runSeed,
     nodes,
     clock: 'berkeley',
     election: {},
@@ -91,7 +96,7 @@ function scenarioOf({ nodes: count, for: length, seed: used, kinds }: Flags): Sc
     delay: uniform(milliseconds(2), milliseconds(8)),
     loss: 0,
     span: length,
-    timeline: nemesis({ seed: used, nodes: names, from: calm, until: minus(length, aftermath), kinds }),
+    timeline: nemesis({ seed: runSeed, nodes: names, from: startUpTime, until: minus(length, recoveryTime), kinds }),
     expectations: [],
   };
 }

@@ -1,4 +1,4 @@
-/** What a measurement was made on. */
+/** Describes the machine that a benchmark ran on. */
 import { availableParallelism, totalmem } from 'node:os';
 
 export const machine = () => ({

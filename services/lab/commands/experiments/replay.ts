@@ -1,4 +1,4 @@
-/** `lockstep replay` judges a recorded history again; `lockstep diff` lays two of them side by side. */
+/** `lockstep replay` checks a recorded history again, and `lockstep diff` compares two histories. */
 import { type Command, Option } from 'commander';
 import type { HistoryFile } from '../../../../shared/formats/history.ts';
 import { isNote } from '../../../../shared/history.ts';
@@ -17,33 +17,33 @@ interface Flags {
   readonly json?: boolean;
 }
 
-const ofScenario = (): Option =>
+const scenarioOption = (): Option =>
   new Option('--of <scenario>', 'check it against this scenario (default: the configuration recorded in the history)').argParser(scenarioArgument);
 
 export function registerReplay(program: Command): void {
   program
     .command('replay <history>')
-    .description('judge what run --history or export --jsonl wrote, again')
+    .description('check a history that run --history or export --jsonl recorded')
     .addHelpText(
       'before',
       '\nExamples:\n  npx lockstep run split-classic --history run.jsonl\n  npx lockstep replay run.jsonl\n  npx lockstep replay run.jsonl --of split-classic --transcript\n',
     )
-    .addOption(ofScenario())
+    .addOption(scenarioOption())
     .option('--transcript', 'print everything that happened, not only the findings')
     .option('--json', 'print one JSON object')
     .action((path: string, { of, transcript = false, json }: Flags) => {
       const { file } = loadHistory(path);
       const replay = replayAs(file, of);
-      const judgement = judgeReplay(replay);
-      if (json === true) console.log(JSON.stringify({ events: file.events.length, ...judgement }));
-      else console.log(report(withNotes(replay.run, file), judgement, { course: transcript }).join('\n'));
-      process.exitCode = judgement.held ? exitCodes.held : exitCodes.failed;
+      const result = judgeReplay(replay);
+      if (json === true) console.log(JSON.stringify({ events: file.events.length, ...result }));
+      else console.log(report(withNotes(replay.run, file), result, { course: transcript }).join('\n'));
+      process.exitCode = result.held ? exitCodes.held : exitCodes.failed;
     });
   program
     .command('diff <history> <other>')
-    .description('lay two recorded runs side by side: messages, time without a leader, waits, verdicts')
+    .description('compare two recorded runs: messages, time without a leader, waits, verdicts')
     .addHelpText('before', '\nExamples:\n  npx lockstep diff before.jsonl after.jsonl\n')
-    .addOption(ofScenario())
+    .addOption(scenarioOption())
     .option('--json', 'print one JSON object')
     .action((path: string, other: string, { of, json }: Flags) => {
       const runs = [path, other].map((each): readonly [string, Figures] => {

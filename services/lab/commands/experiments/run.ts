@@ -1,4 +1,4 @@
-/** `lockstep run`: a named scenario, played in one of the worlds and judged. The exit code is the judgement. */
+/** `lockstep run`: runs a scenario in one of the runtimes and checks it. The exit code reports the result. */
 
 import { Argument, type Command, Option } from 'commander';
 import { writeHistory } from '../../../../shared/formats/history.ts';
@@ -37,47 +37,51 @@ Examples:
 export function registerRun(program: Command): void {
   program
     .command('run')
-    .description('play a scenario, named or from a file, and judge it')
+    .description('run a built-in scenario or a scenario file, and check its invariants')
     .addHelpText('before', examples)
-    .addArgument(new Argument('<scenario>', 'its name, see `scenarios`, or a YAML or JSON file').argParser(scenarioArgument))
-    .addOption(new Option('--on <world>', 'where it is played').choices(['simulator', 'processes', 'docker']).default('simulator'))
-    .option('--seed <n>', 'same seed, same bytes, in the simulator (default: the scenario has its own)', seed)
+    .addArgument(new Argument('<scenario>', 'a name from `lockstep scenarios`, or a YAML or JSON file').argParser(scenarioArgument))
+    .addOption(new Option('--on <runtime>', 'where the nodes run').choices(['simulator', 'processes', 'docker']).default('simulator'))
+    .option('--seed <n>', "random seed; in the simulator, the same seed gives identical output (default: the scenario's seed)", seed)
     .option('--transcript', 'print everything that happened, not only the findings')
-    .option('--stamps', 'the transcript, and the logical time of each line: Lamport, vector, hybrid')
-    .option('--history <file>', 'write the events there, one JSON object a line')
+    .option('--stamps', 'print the transcript with the logical timestamps of each line: Lamport, vector, hybrid')
+    .option('--history <file>', 'write the events to this file, one JSON object per line')
     .option('--json', 'print one JSON object')
     .action(async (name: string, flags: Flags, command: Command) => {
       const scenario = scenarioNamed(name);
       if (flags.history !== undefined && !scenarios.includes(scenario)) refuseToOverwrite(name, flags.history);
       const output = flags.history === undefined ? undefined : openOutput(flags.history);
-      const used = flags.seed ?? scenario.seed;
+      const runSeed = flags.seed ?? scenario.seed;
       if (flags.on !== 'simulator') exitWhenInterrupted();
-      const run = flags.on === 'simulator' ? playWithinLimits(scenario, used) : await perform(scenario, flags.on, used);
-      const judgement = judge(run);
-      const unwritten = output && saveHistory(output, historyText(run, judgement, flags.on, used));
+      const run = flags.on === 'simulator' ? playWithinLimits(scenario, runSeed) : await perform(scenario, flags.on, runSeed);
+      const result = judge(run);
+      const writeError = output && saveHistory(output, formatHistory(run, result, flags.on, runSeed));
       const detail = { course: flags.transcript === true || flags.stamps === true, stamps: flags.stamps === true };
-      if (flags.json === true) console.log(json(run, judgement, flags.on, used));
-      else console.log([`Played ${places[flags.on]}, seed ${used}`, '', ...report(run, judgement, detail)].join('\n'));
-      if (unwritten !== undefined) console.error(unwritten);
-      if (command.getOptionValueSource('on') === 'default' && process.env.npm_lifecycle_event === 'lab') console.error(swallowed(name));
-      process.exitCode = judgement.held && unwritten === undefined ? exitCodes.held : exitCodes.failed;
+      if (flags.json === true) console.log(formatJson(run, result, flags.on, runSeed));
+      else console.log([`Ran ${runtimePhrases[flags.on]}, seed ${runSeed}`, '', ...report(run, result, detail)].join('\n'));
+      if (writeError !== undefined) console.error(writeError);
+      if (command.getOptionValueSource('on') === 'default' && process.env.npm_lifecycle_event === 'lab') console.error(formatNpmHint(name));
+      process.exitCode = result.held && writeError === undefined ? exitCodes.held : exitCodes.failed;
     });
 }
 
-const places: Readonly<Record<Flags['on'], string>> = { simulator: 'in the simulator', processes: 'by real processes', docker: 'in containers' };
+const runtimePhrases: Readonly<Record<Flags['on'], string>> = {
+  simulator: 'in the simulator',
+  processes: 'as real processes',
+  docker: 'in containers',
+};
 
-/** npm takes `--on` for a short form of its own `--only`, and leaves no trace of it. */
-const swallowed = (name: string): string => `(If you wrote --on, npm kept it for itself: npx lockstep run ${name} --on processes)`;
+/** npm treats `--on` as an abbreviation of its own `--only`, and removes it without a trace. */
+const formatNpmHint = (name: string): string => `(If you wrote --on, npm took it as its own option. Use: npx lockstep run ${name} --on processes)`;
 
-/** A history beyond the limits is written all the same, because other programs can read it. Returns the error, if there is one. */
+/** A history that exceeds the limits is still written, because other programs can read it. Returns the error, if there is one. */
 function saveHistory(output: Output, text: string): string | undefined {
   const excess = Buffer.byteLength(text) > maxHistoryBytes ? fileTooLarge('it') : lineCountError(text, 'it');
   if (excess !== undefined) console.error(`Lockstep cannot open this history again: ${excess}`);
   return output.write(text);
 }
 
-const historyText = (run: Run, judgement: Judgement, runtime: Flags['on'], used: number): string =>
-  writeHistory({ version: 3, run: scenarioRunRecord(run, judgement, { release: version, runtime, seed: used }) }, run.history);
+const formatHistory = (run: Run, result: Judgement, runtime: Flags['on'], runSeed: number): string =>
+  writeHistory({ version: 3, run: scenarioRunRecord(run, result, { release: version, runtime, seed: runSeed }) }, run.history);
 
-const json = ({ scenario, history }: Run, judgement: Judgement, world: Flags['on'], used: number): string =>
-  JSON.stringify({ scenario: scenario.name, world, seed: used, events: history.length, ...judgement });
+const formatJson = ({ scenario, history }: Run, result: Judgement, runtime: Flags['on'], runSeed: number): string =>
+  JSON.stringify({ scenario: scenario.name, world: runtime, seed: runSeed, events: history.length, ...result });

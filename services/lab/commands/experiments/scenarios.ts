@@ -1,4 +1,4 @@
-/** `lockstep scenarios`: the named scenarios, the lab sheet's first. */
+/** `lockstep scenarios`: lists the built-in scenarios, starting with those of the lab sheet. */
 import type { Command } from 'commander';
 import { scenarios } from '../../../../shared/scenario/catalog/index.ts';
 import { formatTable } from '../../../../shared/table.ts';
@@ -13,7 +13,7 @@ Examples:
 export function registerScenarios(program: Command): void {
   program
     .command('scenarios')
-    .description('list the named scenarios')
+    .description('list the built-in scenarios')
     .addHelpText('before', examples)
     .option('--json', 'print one JSON object')
     .action(({ json }: { readonly json?: boolean }) => {
