@@ -1,35 +1,35 @@
 /**
- * The wish to end: Ctrl-C in the terminal, or a signal from elsewhere.
+ * Handles interrupts: Ctrl-C in the terminal, or a signal from another process.
  *
- * npm passes on what the terminal has told everybody already, and so does the entry: one wish is then heard twice within
- * milliseconds, and must not end a program that is undoing what it did.
+ * npm and services/lab/lockstep.cjs forward a signal that the terminal has already sent to the whole process group. One interrupt then arrives twice
+ * within milliseconds. The duplicate must not end a program that is still undoing its faults.
  */
 import { exitCodes } from './failure.ts';
 
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 type Signal = (typeof signals)[number];
 
-const echoMs = 200;
+const duplicateWindowMs = 200;
 
-/** A user who asks twice does not want to wait: `again` says so. */
-export function onInterrupt(end: (signal: Signal, again: boolean) => void): void {
-  let heardMs: number | undefined;
+/** `again` is true from the second interrupt on, which means that the user does not want to wait. */
+export function onInterrupt(handler: (signal: Signal, again: boolean) => void): void {
+  let lastSignalMs: number | undefined;
   for (const signal of signals)
     process.on(signal, () => {
       const now = performance.now();
-      const again = heardMs !== undefined;
-      if (heardMs !== undefined && now - heardMs < echoMs) return;
-      heardMs = now;
-      end(signal, again);
+      const again = lastSignalMs !== undefined;
+      if (lastSignalMs !== undefined && now - lastSignalMs < duplicateWindowMs) return;
+      lastSignalMs = now;
+      handler(signal, again);
     });
 }
 
-/** Aborted when the user wants an end, so that what was done can be undone; asked again, the program ends at once. */
+/** Returns a signal that the first interrupt aborts, so that the caller can clean up. The second interrupt exits immediately. */
 export function interruption(): AbortSignal {
   const interrupted = new AbortController();
   onInterrupt((signal, again) => (again ? process.exit(exitCodes.interrupted) : interrupted.abort(signal)));
   return interrupted.signal;
 }
 
-/** Ends the program in order: a signal alone would end it without what is to be done at its exit. */
+/** Calls `process.exit` on an interrupt, because the default action of a signal skips the exit handlers. */
 export const exitWhenInterrupted = (): void => onInterrupt(() => process.exit(exitCodes.interrupted));

@@ -1,8 +1,8 @@
-/** What the entry runs once it has found the Node that this needs: one command line, from the arguments to the exit code. */
+/** Runs one command line and sets the exit code. services/lab/lockstep.cjs loads this file once it has found a suitable Node. */
 import { exitCodes, reasonOf } from './failure.ts';
 import { runLab } from './program.ts';
 
-// The program that reads the output may stop reading: `lockstep up | head` is no fault.
+// The reader of the output may close the pipe early: `lockstep up | head` is not an error.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code === 'EPIPE') process.exit();
   process.stderr.write(`the output cannot be written: ${reasonOf(error)}\n`);

@@ -1,22 +1,22 @@
-/** How the command line reads its values: each reader says what is allowed, and commander turns that into exit code 2. */
+/** Parsers for command-line values. Each error states what is allowed, and Commander turns it into exit code 2. */
 import { type Command, InvalidArgumentError } from 'commander';
 import { constant, type Delay, delayExamples, parseDelay } from '../../shared/faults/delay.ts';
 import { didYouMean, listChoices, matchName, suggestNames } from '../../shared/names.ts';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
 import { type Duration, explainDuration, none, parseDuration, seconds } from '../../shared/time.ts';
 
-export function whole(least: number, most: number): (text: string) => number {
+export function whole(min: number, max: number): (text: string) => number {
   return (text) => {
     const n = Number(text);
-    if (!/^-?\d+$/.test(text) || n < least || n > most) throw new InvalidArgumentError(`Give a whole number from ${least} to ${most}.`);
+    if (!/^-?\d+$/.test(text) || n < min || n > max) throw new InvalidArgumentError(`Give a whole number from ${min} to ${max}.`);
     return n;
   };
 }
 
-export function real(least: number, most: number): (text: string) => number {
+export function real(min: number, max: number): (text: string) => number {
   return (text) => {
     const n = Number(text);
-    if (text.trim() === '' || !Number.isFinite(n) || n < least || n > most) throw new InvalidArgumentError(`Give a number from ${least} to ${most}.`);
+    if (text.trim() === '' || !Number.isFinite(n) || n < min || n > max) throw new InvalidArgumentError(`Give a number from ${min} to ${max}.`);
     return n;
   };
 }
@@ -29,7 +29,7 @@ export function duration(text: string): Duration {
 
 const maxSpanHours = 240;
 
-/** How long a simulated run lasts. */
+/** Parses the length of a simulated run. */
 export function span(text: string): Duration {
   const value = duration(text);
   if (value > seconds(maxSpanHours * 3_600)) throw new InvalidArgumentError(`Give a duration of at most ${maxSpanHours}h.`);
@@ -49,16 +49,16 @@ export function delay(text: string): Delay {
   return value;
 }
 
-/** `5` or `6,7,8`. */
+/** Parses `5` or `6,7,8`. */
 export function ids(text: string): readonly number[] {
   if (!/^\s*\d+\s*(?:,\s*\d+\s*)*$/.test(text)) throw new InvalidArgumentError('Give ids, such as 5 or 6,7,8.');
   return [...new Set(text.split(',').map(Number))];
 }
 
-/** Whom each member asks, the first one first: `1,2,3/2,3/3`. */
-export const quorums = (text: string): readonly (readonly NodeId[])[] => text.split('/').map((asked) => ids(asked).map(nodeId));
+/** Parses the quorum of each member, starting with member 1: `1,2,3/2,3/3`. */
+export const quorums = (text: string): readonly (readonly NodeId[])[] => text.split('/').map((quorum) => ids(quorum).map(nodeId));
 
-/** Several of these names, by commas. */
+/** Returns a parser for a comma-separated list of these names. */
 export const listOf =
   <T extends string>(names: readonly T[]) =>
   (text: string): readonly T[] => {
@@ -70,16 +70,16 @@ export const listOf =
     return [...new Set(matches)];
   };
 
-/** A seed is any 32-bit number; the same seed gives the same bytes. */
+/** A seed is any unsigned 32-bit number. */
 export const seed = whole(0, 0xffff_ffff);
 
-/** One of many names, in any letter case. The error names the nearest ones, or else gives the hint `where`. */
-export function oneOf(names: readonly string[], where: string): (text: string) => string {
+/** Returns a parser for one of `names`, in any letter case. The error suggests the nearest names, or else gives `hint`. */
+export function oneOf(names: readonly string[], hint: string): (text: string) => string {
   return (text) => {
     const name = matchName(text, names);
     if (name !== undefined) return name;
     const near = suggestNames(text, names);
-    throw new InvalidArgumentError(`There is none of that name. ${near.length > 0 ? `(Did you mean ${listChoices(near)}?)` : where}`);
+    throw new InvalidArgumentError(`That name is unknown. ${near.length > 0 ? `(Did you mean ${listChoices(near)}?)` : hint}`);
   };
 }
 
@@ -94,17 +94,17 @@ export function acceptAnyCase(command: Command): void {
 }
 
 /**
- * A line for each option that was given and changes nothing, since none of those `about` whom the command is listens to it. `listeners` are named
- * for options that not everybody listens to.
+ * Returns a warning for each given option that does not apply to any of the `selected` algorithms. `scopes` lists the algorithms of each option that
+ * does not apply to all.
  */
 export function idle(
   command: Command,
-  about: readonly (string | undefined)[],
-  listeners: Readonly<Record<string, readonly string[]>>,
+  selected: readonly (string | undefined)[],
+  scopes: Readonly<Record<string, readonly string[]>>,
 ): readonly string[] {
-  const subjects = about.filter((name) => name !== undefined);
+  const algorithms = selected.filter((name) => name !== undefined);
   const given = command.options.filter((option) => command.getOptionValueSource(option.attributeName()) === 'cli');
   return given
-    .filter((option) => subjects.length > 0 && !(listeners[option.attributeName()] ?? subjects).some((name) => subjects.includes(name)))
-    .map(({ long }) => `${long} changes nothing here: it is not for ${subjects.join(' and ')}`);
+    .filter((option) => algorithms.length > 0 && !(scopes[option.attributeName()] ?? algorithms).some((name) => algorithms.includes(name)))
+    .map(({ long }) => `${long} has no effect here: it does not apply to ${algorithms.join(' and ')}`);
 }

@@ -1,12 +1,12 @@
 /**
- * Files that a verb writes when it is done. They are opened before it begins, so that nobody waits for a long run to hear that its
- * history cannot be kept; and where the writing itself fails, what was found is printed all the same.
+ * Output files that a command writes when it finishes. They are opened before it starts, so that the user does not wait for a long run only to learn
+ * that the file is not writable. If the write itself fails, the command still prints its results.
  */
 import { type BigIntStats, closeSync, fstatSync, ftruncateSync, openSync, statSync, writeSync } from 'node:fs';
 import { Failure, misused, reasonOf } from './failure.ts';
 
 export interface Output {
-  /** What went wrong, where something did. */
+  /** Returns the error message if the write fails. */
   write(text: string): string | undefined;
 }
 
@@ -31,32 +31,32 @@ function statOf(file: string | number): BigIntStats | undefined {
 }
 
 export function openOutput(path: string): Output {
-  const failed = (error: unknown): string => `${path} cannot be written: ${reasonOf(error)}`;
+  const formatError = (error: unknown): string => `${path} cannot be written: ${reasonOf(error)}`;
   let file: number;
   try {
-    // Not emptied yet: if the run fails, what stood there is still there.
+    // Do not truncate yet, so that the old content survives a failed run.
     file = openSync(path, 'a');
-    // A device may take nothing, not even nothing.
+    // Some devices, such as /dev/full, reject even an empty write.
     writeSync(file, '');
   } catch (error) {
-    throw new Failure(failed(error));
+    throw new Failure(formatError(error));
   }
   return {
     write(text) {
       try {
-        emptied(file);
+        truncate(file);
         for (let rest = Buffer.from(text); rest.length > 0; ) rest = rest.subarray(writeSync(file, rest));
         closeSync(file);
         return undefined;
       } catch (error) {
-        return failed(error);
+        return formatError(error);
       }
     },
   };
 }
 
-/** Pipes and devices have no length. */
-function emptied(file: number): void {
+/** Pipes and devices cannot be truncated. */
+function truncate(file: number): void {
   try {
     ftruncateSync(file);
   } catch (error) {

@@ -11,14 +11,14 @@ import type { RunFile } from './run-file.ts';
 const timeoutMs = 30_000;
 
 /** The launcher times the faults, because only it also knows the faults from the web UI. */
-export function launcherClient(run: Pick<RunFile, 'line' | 'token'>): Pick<Passing, 'act' | 'over'> {
+export function launcherClient(run: Pick<RunFile, 'line' | 'token'>): Omit<Passing, 'expire'> {
   const timed = new Map<string, { readonly verb: OutsideVerb; readonly deadline: number }>();
   return {
-    async act(verb, node, lasts) {
-      const result = await send(run, { verb, node, lasts });
-      const undo = undone[verb];
-      if (result.ok && undo !== undefined && lasts !== undefined)
-        timed.set(node, { verb: undo, deadline: Math.max(Date.now() + lasts / 1_000, timed.get(node)?.deadline ?? 0) });
+    async act(command, node, duration) {
+      const result = await send(run, { verb: command, node, lasts: duration });
+      const undo = undone[command];
+      if (result.ok && undo !== undefined && duration !== undefined)
+        timed.set(node, { verb: undo, deadline: Math.max(Date.now() + duration / 1_000, timed.get(node)?.deadline ?? 0) });
       return result;
     },
     over: () => Promise.all([...timed].map(([node, end]) => send(run, { ...end, node }))),

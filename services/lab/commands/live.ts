@@ -1,7 +1,4 @@
-/**
- * What verbs on a running cluster have in common: how they are told which one, and that every answer, good or bad, names the
- * cluster that it is about.
- */
+/** Shared code of the commands that act on a running cluster: the options that select it, and output that names it in every result and error. */
 import { randomUUID } from 'node:crypto';
 import type { Command } from 'commander';
 import { findNode } from '../../../shared/scenario/command-parser.ts';
@@ -16,7 +13,7 @@ export interface LiveFlags {
   readonly json?: boolean | undefined;
 }
 
-/** What a verb did, for programs and for people. */
+/** The result of a command: `fields` for `--json`, and `text` for the terminal. */
 export interface Done {
   readonly said: object;
   readonly text: string;
@@ -24,36 +21,36 @@ export interface Done {
 
 export const live = (command: Command): Command =>
   command
-    .option('--project <name>', 'containers of this Compose project, whichever folder started it (default: what this folder started)')
+    .option('--project <name>', 'use this Compose project (default: the cluster started from this folder)')
     .option('--json', 'print one JSON object');
 
-/** `meanwhile` takes a line that a person should read before all is done. */
+/** Finds the cluster, runs `action` on it and prints the result. `logProgress` prints a line while the action is still running. */
 export async function onCluster(
   { project, json }: LiveFlags,
-  does: (cluster: Cluster, meanwhile: (line: string) => void) => Promise<Done>,
+  action: (cluster: Cluster, logProgress: (line: string) => void) => Promise<Done>,
 ): Promise<void> {
   const cluster = findCluster(project);
-  const where = `(${cluster.world}, ${cluster.name})`;
+  const clusterLabel = `(${cluster.world}, ${cluster.name})`;
   try {
-    const { said, text } = await does(cluster, json === true ? () => undefined : (line) => console.log(line));
-    console.log(json === true ? JSON.stringify({ ok: true, ...said, world: cluster.world, cluster: cluster.name }) : `${text} ${where}`);
+    const { said: fields, text } = await action(cluster, json === true ? () => undefined : (line) => console.log(line));
+    console.log(json === true ? JSON.stringify({ ok: true, ...fields, world: cluster.world, cluster: cluster.name }) : `${text} ${clusterLabel}`);
   } catch (error) {
-    throw error instanceof Failure ? new Failure(`${error.message} ${where}`, error.exitCode) : error;
+    throw error instanceof Failure ? new Failure(`${error.message} ${clusterLabel}`, error.exitCode) : error;
   }
 }
 
-/** Tells the cluster through its control room; throws what it answers instead of doing it. */
-export async function order(place: Place, verb: string, args: readonly string[]): Promise<Result> {
-  const result = await sendCommand(place, { id: randomUUID(), verb, args });
-  const { ok, error = `${verb} ${args.join(' ')} failed`, isMisuse } = result;
-  if (!ok) throw isMisuse === true ? misused(error) : new Failure(error);
+/** Sends a command to the console. Throws a `Failure` if the console rejects it. */
+export async function order(endpoint: Place, commandName: string, args: readonly string[]): Promise<Result> {
+  const result = await sendCommand(endpoint, { id: randomUUID(), verb: commandName, args });
+  const { ok, error = `${commandName} ${args.join(' ')} failed`, isMisuse: isUsageError } = result;
+  if (!ok) throw isUsageError === true ? misused(error) : new Failure(error);
   return result;
 }
 
-/** The node of that name or id, among those of `role` if one is given. */
-export function nodeNamed({ nodes }: Pick<StateView, 'nodes'>, asked: string, role?: NodeView['role']): NodeView {
-  const possible = nodes.filter((node) => role === undefined || node.role === role);
-  const found = findNode(possible, asked);
-  if (found === undefined) throw misused(`there is no ${role ?? 'node'} ${asked}: use one of ${possible.map(({ name }) => name).join(', ')}`);
+/** Returns the node with this name or id, among those of `role` if one is given. Throws a usage error if there is none. */
+export function nodeNamed({ nodes }: Pick<StateView, 'nodes'>, nameOrId: string, role?: NodeView['role']): NodeView {
+  const candidates = nodes.filter((node) => role === undefined || node.role === role);
+  const found = findNode(candidates, nameOrId);
+  if (found === undefined) throw misused(`there is no ${role ?? 'node'} ${nameOrId}: use one of ${candidates.map(({ name }) => name).join(', ')}`);
   return found;
 }

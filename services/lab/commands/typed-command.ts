@@ -1,4 +1,4 @@
-/** Reads a cluster command on the command line with the parser that timelines and the HTTP API use. Commander only provides its help. */
+/** Parses a cluster command from the command line, with the parser that timelines and the HTTP API use. Commander only provides its help. */
 import type { Command } from 'commander';
 import { type ClusterCommand, optionsOf, parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
 import { misused } from '../failure.ts';

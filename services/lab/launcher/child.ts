@@ -1,19 +1,19 @@
 /**
- * One program of the cluster as a child process: started, watched, stopped, continued, ended.
+ * Starts, monitors, pauses, resumes and stops one child process of the cluster.
  *
- * It has a process group of its own, so that Ctrl-C in the terminal reaches the launcher alone, which then ends the
- * cluster in order. It ends by itself when the line to the launcher closes, however that came about.
+ * The child has its own process group, so Ctrl-C in the terminal reaches only the launcher, which then stops the cluster gracefully. The child exits
+ * by itself if its IPC channel to the launcher closes for any reason.
  */
 import { type ChildProcess, fork } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { guard } from './guard.ts';
 
 interface Program {
-  /** Told to the process for those who look at a list of processes. */
+  /** Passed as an argument, so that it appears in process listings. */
   readonly name: string;
   readonly script: string;
   readonly env: NodeJS.ProcessEnv;
-  /** Everything it prints is appended here. */
+  /** The child's output is appended to this file. */
   readonly logFile: string;
 }
 
@@ -24,33 +24,36 @@ export interface Ended {
 
 export interface Child {
   readonly pid: number | undefined;
-  /** Settled when the program listens; `false` where it ended before. */
+  /** Resolves to `true` when the child listens, or to `false` if it exits first. */
   readonly ready: Promise<boolean>;
   readonly ended: Promise<Ended>;
   alive(): boolean;
   paused(): boolean;
   signal(signal: NodeJS.Signals): void;
-  /** Asks the program to end, and after `graceMs` no longer asks. */
+  /** Sends SIGTERM, and SIGKILL after `graceMs`. */
   end(graceMs: number): Promise<Ended>;
   say(message: object): void;
 }
 
-/** As in the image: a heap of the size that a node needs (a small young generation saves it ten megabytes), and objects without the one property that input could abuse. */
-const options: readonly string[] = ['--max-old-space-size=128', '--max-semi-space-size=1', '--disable-proto=delete'];
+/**
+ * The same options as in the Docker image. They limit the heap to what a node needs (a small young generation saves 10 MB), and remove `__proto__`,
+ * which malicious input could abuse.
+ */
+const nodeOptions: readonly string[] = ['--max-old-space-size=128', '--max-semi-space-size=1', '--disable-proto=delete'];
 
-export function start({ name, script, env, logFile }: Program, hear: (message: unknown) => void): Child {
+export function start({ name, script, env, logFile }: Program, onMessage: (message: unknown) => void): Child {
   const log = openSync(logFile, 'a', 0o600);
-  const child: ChildProcess = fork(script, [name], { env, execArgv: [...options], detached: true, stdio: ['ignore', log, log, 'ipc'] });
+  const child: ChildProcess = fork(script, [name], { env, execArgv: [...nodeOptions], detached: true, stdio: ['ignore', log, log, 'ipc'] });
   closeSync(log);
-  let over: Ended | undefined;
-  let stopped = false;
-  let unguard = (): void => undefined;
+  let exitStatus: Ended | undefined;
+  let isPaused = false;
+  let cancelGuard = (): void => undefined;
 
-  const ended = new Promise<Ended>((resolve) => {
+  const exited = new Promise<Ended>((resolve) => {
     const finish = (code: number | null, signal: NodeJS.Signals | null): void => {
-      over = { code, signal };
-      unguard();
-      resolve(over);
+      exitStatus = { code, signal };
+      cancelGuard();
+      resolve(exitStatus);
     };
     child.once('exit', finish);
     child.once('error', () => child.pid === undefined && finish(null, null));
@@ -58,35 +61,35 @@ export function start({ name, script, env, logFile }: Program, hear: (message: u
   const ready = new Promise<boolean>((resolve) => {
     child.on('message', (message) => {
       if ((message as { readonly type?: unknown }).type === 'ready') resolve(true);
-      hear(message);
+      onMessage(message);
     });
     child.once('exit', () => resolve(false));
     child.once('error', () => resolve(false));
   });
 
   function signal(name: NodeJS.Signals): void {
-    if (over !== undefined || child.pid === undefined) return;
-    if (name === 'SIGSTOP' && !stopped) unguard = guard(child.pid);
+    if (exitStatus !== undefined || child.pid === undefined) return;
+    if (name === 'SIGSTOP' && !isPaused) cancelGuard = guard(child.pid);
     child.kill(name);
-    if (name === 'SIGSTOP') stopped = true;
+    if (name === 'SIGSTOP') isPaused = true;
     if (name !== 'SIGCONT') return;
-    stopped = false;
-    unguard();
+    isPaused = false;
+    cancelGuard();
   }
 
   return {
     pid: child.pid,
     ready,
-    ended,
-    alive: () => over === undefined,
-    paused: () => over === undefined && stopped,
+    ended: exited,
+    alive: () => exitStatus === undefined,
+    paused: () => exitStatus === undefined && isPaused,
     signal,
     end(graceMs) {
-      // A stopped process hears nothing until it goes on.
+      // A paused process cannot handle SIGTERM until it resumes.
       signal('SIGCONT');
       signal('SIGTERM');
-      const late = setTimeout(() => signal('SIGKILL'), graceMs);
-      return ended.finally(() => clearTimeout(late));
+      const killTimer = setTimeout(() => signal('SIGKILL'), graceMs);
+      return exited.finally(() => clearTimeout(killTimer));
     },
     say(message) {
       if (child.connected) child.send(message, () => undefined);

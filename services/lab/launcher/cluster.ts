@@ -1,6 +1,6 @@
 /**
- * The cluster of `npm start`, and of larger and smaller ones. Each clock starts wrong and runs wrong in its own way; the
- * numbers are those of the Compose file, so that the same lesson is seen in both worlds.
+ * Defines the default cluster of `npm start`, and larger and smaller ones. Each clock has its own offset and drift. The values match the Compose
+ * file, so that processes and containers behave alike.
  */
 import type { Role } from '../../../shared/node.ts';
 import { between, stream } from '../../../shared/random.ts';
@@ -11,7 +11,7 @@ export interface LabNode {
   readonly role: Role;
   readonly offsetMs: number;
   readonly driftPpm: number;
-  /** What else this node alone is to be told. */
+  /** Additional environment variables for this node only. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
@@ -31,18 +31,18 @@ const devices: readonly LabNode[] = [
 const ledger: LabNode = { id: 103, name: 'ledger', role: 'ledger', offsetMs: 170, driftPpm: -20 };
 
 export const fewestMembers = 1;
-/** Every node is a process or a container of its own: more of them than this are a matter for the simulator. */
+/** Every node is a separate process or container. Use the simulator for larger clusters. */
 export const mostMembers = 50;
 
-/** Members 1 to `count`, of whom the highest leads, the two devices, and the ledger. */
+/** Returns members 1 to `count` (the highest leads), the two devices, and the ledger. */
 export const clusterOf = (count: number = members.length): readonly LabNode[] => [
-  ...Array.from({ length: count }, (_, i) => members[i] ?? further(i + 1)),
+  ...Array.from({ length: count }, (_, i) => members[i] ?? generateMember(i + 1)),
   ...devices,
   ledger,
 ];
 
-/** A member beyond those with a name of their own: wrong by up to half a second and 100 ppm, the same way every time. */
-function further(id: number): LabNode {
-  const chance = stream(0, 'further', id);
-  return { id, name: `p${id}`, role: 'member', offsetMs: Math.round(between(chance, -500, 500)), driftPpm: Math.round(between(chance, -100, 100)) };
+/** Generates a member beyond the five named ones, with a repeatable offset of up to 500 ms and a drift of up to 100 ppm. */
+function generateMember(id: number): LabNode {
+  const random = stream(0, 'further', id);
+  return { id, name: `p${id}`, role: 'member', offsetMs: Math.round(between(random, -500, 500)), driftPpm: Math.round(between(random, -100, 100)) };
 }

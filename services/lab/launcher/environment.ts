@@ -1,4 +1,4 @@
-/** What each program of a cluster on loopback is told: the environment that a Compose file would give it. */
+/** Builds the environment variables of each process of a local cluster, as a Compose file does for containers. */
 import { join } from 'node:path';
 import type { Algorithm, Mode } from '../../../shared/elections/config.ts';
 import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
@@ -7,19 +7,19 @@ import { publicUrl } from './address.ts';
 import type { LabNode } from './cluster.ts';
 import { loopback, type Ports } from './ports.ts';
 
-/** What is left out stays as the launcher's own environment has it, or else as the programs do. */
+/** An omitted setting comes from the launcher's own environment, or else from the program's default. */
 export interface Settings {
   readonly clock?: 'cristian' | 'berkeley' | undefined;
   readonly election?: Algorithm | undefined;
   readonly mode?: Mode | undefined;
-  /** `off` where nobody is to take the critical section. */
+  /** `off` disables mutual exclusion. */
   readonly mutex?: MutexAlgorithm | 'off' | undefined;
   /** As in LINK_DELAY: `uniform:2ms:8ms`, or `none`. */
   readonly linkDelay?: string | undefined;
   readonly linkLoss?: number | undefined;
   readonly rhoPpm?: number | undefined;
   readonly seed?: number | undefined;
-  /** Whatever else every program is to be told. */
+  /** Additional environment variables for every process. */
   readonly env?: Readonly<Record<string, string>> | undefined;
 }
 
@@ -35,33 +35,33 @@ export const keyFileIn = (folder: string): string => join(folder, 'cluster.key')
 export const stateDirIn = (folder: string, name: string): string => join(folder, `${name}-state`);
 export const portOf = (ports: Ports, id: number): number => ports.base + id;
 
-export function nodeEnvironment(node: LabNode, nodes: readonly LabNode[], settings: Settings, place: Place): Environment {
+export function nodeEnvironment(node: LabNode, nodes: readonly LabNode[], settings: Settings, workspace: Place): Environment {
   return {
-    ...common(nodes, settings, place),
+    ...commonEnvironment(nodes, settings, workspace),
     NODE_ID: `${node.id}`,
     NODE_NAME: node.name,
-    STATE_DIR: stateDirIn(place.folder, node.name),
+    STATE_DIR: stateDirIn(workspace.folder, node.name),
     OFFSET_MS: `${node.offsetMs}`,
     DRIFT_PPM: `${node.driftPpm}`,
-    // UDP, so that the number is free where the node's own port is the only other of it.
-    NTP_PORT: `${portOf(place.ports, node.id)}`,
+    // NTP uses UDP, so it can share the number of the node's TCP port.
+    NTP_PORT: `${portOf(workspace.ports, node.id)}`,
     ...given({ SEED: settings.seed }),
     ...settings.env,
     ...node.env,
   };
 }
 
-export const consoleEnvironment = (nodes: readonly LabNode[], settings: Settings, place: Place): Environment => ({
-  ...common(nodes, settings, place),
+export const consoleEnvironment = (nodes: readonly LabNode[], settings: Settings, workspace: Place): Environment => ({
+  ...commonEnvironment(nodes, settings, workspace),
   RUNTIME: 'processes',
-  CONSOLE_PORT: `${place.ports.console}`,
-  METRICS_PORT: `${portOf(place.ports, consoleId)}`,
-  PUBLIC_URL: publicUrl(place.ports.console),
-  OPERATOR_TOKEN: place.token,
+  CONSOLE_PORT: `${workspace.ports.console}`,
+  METRICS_PORT: `${portOf(workspace.ports, consoleId)}`,
+  PUBLIC_URL: publicUrl(workspace.ports.console),
+  OPERATOR_TOKEN: workspace.token,
   ...settings.env,
 });
 
-const common = (
+const commonEnvironment = (
   nodes: readonly LabNode[],
   { clock, election, mode, mutex, rhoPpm, linkDelay, linkLoss }: Settings,
   { folder, ports }: Place,

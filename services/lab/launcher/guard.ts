@@ -1,14 +1,13 @@
 /**
- * A paused process hears nothing, not even that its launcher is gone, and would keep its memory and its port for ever. So a
- * shell waits beside it, on a pipe to the launcher. When the pipe closes, the shell lets the process go on, which then finds
- * its own line to the launcher closed, and ends.
+ * Prevents orphaned paused processes. A paused process cannot notice that its launcher has exited, and would hold its memory and port forever. So a
+ * shell waits on a pipe from the launcher. When the pipe closes, the shell resumes the process, which then finds its IPC channel closed and exits.
  */
 import { spawn } from 'node:child_process';
 
-/** To be called before the process is stopped; the answer ends the guard. */
+/** Call this before pausing the process. The returned function cancels the guard. */
 export function guard(pid: number): () => void {
   const shell = spawn('/bin/sh', ['-c', 'read -r _; kill -CONT "$0"', `${pid}`], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
-  // Without a shell a paused process is as it was: alone.
+  // If there is no shell, the process is paused without a guard.
   shell.once('error', () => undefined);
   return () => void shell.kill('SIGKILL');
 }

@@ -1,10 +1,9 @@
 /**
  * Runs a cluster as processes on loopback: one for each node, and one for the console.
  *
- * What a container runtime gives is given here by the operating system: a key file that only the user can read, a state
- * folder per node that outlives its process, a log file per program, and signals. The program that launches may kill, pause and
- * restart nodes; so may the console, over the line on which it was started. Nothing is left when the launcher ends, but
- * what was compiled: eight programs that start at once spend half of their time on that, and the next start need not.
+ * The launcher provides what a container runtime would: a key file that only the user can read, a state folder per node that outlives its process, a
+ * log file per process, and signals. Its caller can kill, pause and restart nodes, and so can the console, over its IPC channel. On exit, the
+ * launcher removes everything except the compile cache, because eight processes that start together spend half of their start-up time compiling.
  */
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -32,10 +31,10 @@ import { choosePorts, loopback, type Ports } from './ports.ts';
 
 export interface LaunchOptions extends Settings {
   readonly nodes: readonly LabNode[];
-  /** 0 asks for free ones. */
+  /** 0 picks free ports. */
   readonly ports: Ports;
-  /** Told of a program that ended although nobody had asked for it. The others go on. */
-  readonly died?: ((death: Death) => void) | undefined;
+  /** Called when a process exits unexpectedly. The others keep running. */
+  readonly died?: ((exit: Death) => void) | undefined;
 }
 
 export interface Death extends Ended {
@@ -47,14 +46,14 @@ const graceMs = 3_000;
 const readyWithinMs = 60_000;
 const rotateEveryMs = 10_000;
 const consoleName = 'console';
-/** How often the launcher looks whether its folder is still there. */
-const lookEveryMs = 1_000;
+/** How often the launcher checks that its run file still exists. */
+const runFileCheckMs = 1_000;
 
-/** Resolves when every program listens; throws a `Failure`, with nothing left running, where one cannot. */
+/** Resolves when every process listens. If one cannot start, stops the others and throws a `Failure`. */
 export async function launch(options: LaunchOptions): Promise<Launcher> {
   const home = privateFolder();
   sweep(home);
-  const ports = await choosePorts(options.nodes, options.ports, runningAt(options.ports, home));
+  const ports = await choosePorts(options.nodes, options.ports, alreadyRunningHints(options.ports, home));
   const launcher = new Launcher(options, home, ports);
   try {
     await launcher.ready();
@@ -65,68 +64,70 @@ export async function launch(options: LaunchOptions): Promise<Launcher> {
   return launcher;
 }
 
-/** A user who starts a second cluster from this folder may have forgotten the first. */
-const runningAt = ({ console }: Ports, home: string): readonly string[] =>
+/** Returns a hint for a user who starts a second cluster from this folder and may have forgotten the first. */
+const alreadyRunningHints = ({ console }: Ports, home: string): readonly string[] =>
   findRuns(home)
     .filter(({ checkout, consoleUrl }) => checkout === packageFolder && new URL(consoleUrl).port === String(console))
-    .map(({ consoleUrl, token }) => `a cluster of this folder runs already: ${consoleUrl}/#token=${token}; for another beside it:`);
+    .map(({ consoleUrl, token }) => `a cluster from this folder is already running: ${consoleUrl}/#token=${token}; to start a second one:`);
 
 export class Launcher {
   readonly nodes: readonly LabNode[];
   readonly place: Place;
   readonly consoleUrl: string;
-  /** The same for browsers, which may be elsewhere. */
+  /** The console's URL for browsers, which may be on another machine. */
   readonly publicUrl: string;
   readonly #home: string;
-  readonly #died: LaunchOptions['died'];
-  readonly #programs: ReadonlyMap<string, Program>;
+  readonly #onUnexpectedExit: LaunchOptions['died'];
+  readonly #programs: ReadonlyMap<string, ManagedProcess>;
   readonly #readyMs = new Map<string, number>();
   readonly #rotation = setInterval(() => {
     for (const { logFile } of this.#programs.values()) rotate(logFile);
   }, rotateEveryMs).unref();
   readonly #key = randomBytes(32);
-  readonly #passing = passing((verb, name) => this.#inTurn(verb, name));
-  /** Does to a program what cannot be done from inside it. What is asked of one program happens one after the other. */
-  readonly act = this.#passing.act;
-  #line: Line | undefined;
-  #looking: NodeJS.Timeout | undefined;
+  readonly #timedFaults = passing((command, name) => this.#enqueue(command, name));
+  /** Kills, pauses or restarts a process from outside. Commands for the same process run in order. */
+  readonly act = this.#timedFaults.act;
+  #controlServer: Line | undefined;
+  #runFileTimer: NodeJS.Timeout | undefined;
   #stopping = false;
 
   constructor(options: LaunchOptions, home: string, ports: Ports) {
     this.nodes = options.nodes;
-    this.#died = options.died;
+    this.#onUnexpectedExit = options.died;
     this.#home = home;
     this.place = { folder: mkdtempSync(join(home, `cluster-${process.pid}-`)), ports, token: randomBytes(16).toString('hex') };
-    // Not localhost, which may be [::1] for a client that asks: there a stranger could listen, and would be told the token.
+    // Not localhost, which a client may resolve to [::1]. Another process could listen there and receive the token.
     this.consoleUrl = `http://${loopback}:${ports.console}`;
     this.publicUrl = publicUrl(ports.console);
-    process.once('exit', this.#leaveNothing);
+    process.once('exit', this.#cleanUp);
 
-    this.#furnish();
-    const mistakes = this.#mistakes(options);
-    if (mistakes.length > 0) throw cannotStart(mistakes.join('\n'));
-    // The console first: it is the first thing that anybody looks at.
+    this.#ensureFiles();
+    const errors = this.#configErrors(options);
+    if (errors.length > 0) throw cannotStart(errors.join('\n'));
+    // Start the console first, because the user opens it first.
     this.#programs = new Map([
-      [consoleName, this.#begin(consoleName, 'console', consoleEnvironment(this.nodes, options, this.place))],
-      ...this.nodes.map((node) => [node.name, this.#begin(node.name, 'node', nodeEnvironment(node, this.nodes, options, this.place))] as const),
+      [consoleName, this.#startProgram(consoleName, 'console', consoleEnvironment(this.nodes, options, this.place))],
+      ...this.nodes.map(
+        (node) => [node.name, this.#startProgram(node.name, 'node', nodeEnvironment(node, this.nodes, options, this.place))] as const,
+      ),
     ]);
   }
 
-  /** What programs would refuse to start with, each thing once, instead of what the first of them says. */
-  #mistakes(options: LaunchOptions): readonly string[] {
+  /** Returns the distinct configuration errors of all processes, so that the user sees more than those of the first one to fail. */
+  #configErrors(options: LaunchOptions): readonly string[] {
     const { env } = process;
-    const read = [
+    const configs = [
       readConsoleConfig({ ...env, ...consoleEnvironment(this.nodes, options, this.place) }),
       ...this.nodes.map((node) => readNodeConfig({ ...env, ...nodeEnvironment(node, this.nodes, options, this.place) })),
     ];
-    return [...new Set(read.flatMap((config) => (config.ok ? [] : config.errors)))];
+    return [...new Set(configs.flatMap((config) => (config.ok ? [] : config.errors)))];
   }
 
   get ports(): Ports {
     return this.place.ports;
   }
 
-  /** How long each program took to listen, in milliseconds, in the order in which they did. */
+  /** How long each process took to listen, in milliseconds, in the order in which they became ready. */
   get readyMs(): ReadonlyMap<string, number> {
     return this.#readyMs;
   }
@@ -139,129 +140,131 @@ export class Launcher {
     const began = performance.now();
     await Promise.all(
       [...this.#programs.values()].map(async (program) => {
-        await listening(program);
+        await waitUntilListening(program);
         this.#readyMs.set(program.name, performance.now() - began);
       }),
     );
-    this.#line = await openLine(this.place.token, (request) => this.#ordered(request));
-    this.#remember();
-    // Systems tidy up what is old in their folder for temporary files, and a cluster may run for weeks.
-    this.#looking = setInterval(() => existsSync(runFileIn(this.place.folder)) || this.#remember(), lookEveryMs);
+    this.#controlServer = await openLine(this.place.token, (request) => this.#handleRequest(request));
+    this.#publishRunFile();
+    // Operating systems delete old temporary files, and a cluster may run for weeks.
+    this.#runFileTimer = setInterval(() => existsSync(runFileIn(this.place.folder)) || this.#publishRunFile(), runFileCheckMs);
   }
 
-  #inTurn(verb: OutsideVerb, name: string): Promise<Result> {
+  #enqueue(command: OutsideVerb, name: string): Promise<Result> {
     const program = this.#programs.get(name);
-    if (program === undefined) return Promise.resolve(refused(`there is no node ${name}`));
-    const acted = program.busy.then(() => this.#act(program, verb)).catch((error) => refused(`${verb} ${name}: ${reasonOf(error)}`));
-    program.busy = acted;
-    return acted;
+    if (program === undefined) return Promise.resolve(refusal(`there is no node ${name}`));
+    const pending = program.queue.then(() => this.#execute(program, command)).catch((error) => refusal(`${command} ${name}: ${reasonOf(error)}`));
+    program.queue = pending;
+    return pending;
   }
 
-  /** Ends everything in order, and what does not end within three seconds by force; or everything by force. */
-  async stop(atOnce = false): Promise<void> {
+  /** Stops all processes gracefully, and kills those that take more than three seconds. With `force`, kills them immediately. */
+  async stop(force = false): Promise<void> {
     this.#stopping = true;
-    clearInterval(this.#looking);
-    this.#line?.close();
-    const ends = [...this.#programs.values()].map(({ child }) => child.end(atOnce ? 0 : graceMs));
-    await Promise.all(ends);
-    process.off('exit', this.#leaveNothing);
-    this.#leaveNothing();
+    clearInterval(this.#runFileTimer);
+    this.#controlServer?.close();
+    const exits = [...this.#programs.values()].map(({ child }) => child.end(force ? 0 : graceMs));
+    await Promise.all(exits);
+    process.off('exit', this.#cleanUp);
+    this.#cleanUp();
   }
 
-  /** Asked for on the launcher's own line: the control room hears of it for its history. */
-  async #ordered({ verb, node, lasts, deadline }: LauncherRequest): Promise<Expired> {
-    const outcome: Expired = await (deadline === undefined ? this.act(verb, node, lasts) : this.#passing.expire(node, deadline));
+  /** Handles a request to the control server, and reports it to the console for the history. */
+  async #handleRequest({ verb: command, node, lasts: duration, deadline }: LauncherRequest): Promise<Expired> {
+    const outcome: Expired = await (deadline === undefined ? this.act(command, node, duration) : this.#timedFaults.expire(node, deadline));
     const { undid, remains, ...result } = outcome;
     if (deadline === undefined || undid || !result.ok)
-      this.#programs.get(consoleName)?.child.say({ type: 'done', verb, node, lasts, ...result } satisfies DoneMessage);
+      this.#programs.get(consoleName)?.child.say({ type: 'done', verb: command, node, lasts: duration, ...result } satisfies DoneMessage);
     return outcome;
   }
 
-  async #act(program: Program, verb: OutsideVerb): Promise<Result> {
+  async #execute(program: ManagedProcess, command: OutsideVerb): Promise<Result> {
     const { name, child } = program;
-    if (this.#stopping) return refused('the cluster is being stopped');
-    if (verb === 'restart') return this.#restart(program);
-    if (verb === 'wipe' || verb === 'stop') return this.#end(program, verb);
-    if (!child.alive()) return refused(`${name} is not running`);
-    if (verb !== 'kill' && process.platform === 'win32') return refused('Windows cannot pause a process');
+    if (this.#stopping) return refusal('the cluster is being stopped');
+    if (command === 'restart') return this.#restart(program);
+    if (command === 'wipe' || command === 'stop') return this.#stopOrWipe(program, command);
+    if (!child.alive()) return refusal(`${name} is not running`);
+    if (command !== 'kill' && process.platform === 'win32') return refusal('Windows cannot pause a process');
     // The limit of ten minutes counts from the newest pause.
-    if (verb === 'pause' && child.paused()) program.paused?.refresh();
-    if (verb === 'pause' && child.paused()) return refused(`${name} is paused already`);
-    if (verb === 'resume' && !child.paused()) return refused(`${name} is not paused`);
-    program.expected = verb === 'kill';
-    child.signal(verb === 'kill' ? 'SIGKILL' : verb === 'pause' ? 'SIGSTOP' : 'SIGCONT');
-    clearTimeout(program.paused);
-    // Nobody takes back all that he did.
-    if (verb === 'pause') program.paused = setTimeout(() => child.signal('SIGCONT'), longestSpell / 1_000).unref();
-    if (verb === 'kill') await child.ended;
+    if (command === 'pause' && child.paused()) program.resumeTimer?.refresh();
+    if (command === 'pause' && child.paused()) return refusal(`${name} is already paused`);
+    if (command === 'resume' && !child.paused()) return refusal(`${name} is not paused`);
+    program.isExitExpected = command === 'kill';
+    child.signal(command === 'kill' ? 'SIGKILL' : command === 'pause' ? 'SIGSTOP' : 'SIGCONT');
+    clearTimeout(program.resumeTimer);
+    // Resume after the maximum fault duration, so that a forgotten pause expires.
+    if (command === 'pause') program.resumeTimer = setTimeout(() => child.signal('SIGCONT'), longestSpell / 1_000).unref();
+    if (command === 'kill') await child.ended;
     return { ok: true };
   }
 
-  /** In good order, or at once and with everything that it has kept, whether it runs or not. */
-  async #end(program: Program, verb: 'stop' | 'wipe'): Promise<Result> {
+  /** `stop` shuts the process down gracefully. `wipe` kills it if it is running, and erases its persisted state. */
+  async #stopOrWipe(program: ManagedProcess, command: 'stop' | 'wipe'): Promise<Result> {
     const { name, child } = program;
-    if (verb === 'stop' && !child.alive()) return refused(`${name} is not running`);
-    if (verb === 'wipe' && name === consoleName) return refused('the control room keeps nothing on a disk');
-    program.expected = true;
-    await child.end(verb === 'stop' ? graceMs : 0);
-    if (verb === 'wipe') rmSync(stateDirIn(this.place.folder, name), { recursive: true, force: true });
+    if (command === 'stop' && !child.alive()) return refusal(`${name} is not running`);
+    if (command === 'wipe' && name === consoleName) return refusal('the console has no persisted state to wipe');
+    program.isExitExpected = true;
+    await child.end(command === 'stop' ? graceMs : 0);
+    if (command === 'wipe') rmSync(stateDirIn(this.place.folder, name), { recursive: true, force: true });
     return { ok: true };
   }
 
-  async #restart(program: Program): Promise<Result> {
-    program.expected = true;
+  async #restart(program: ManagedProcess): Promise<Result> {
+    program.isExitExpected = true;
     await program.child.end(graceMs);
-    this.#furnish();
+    this.#ensureFiles();
     program.child = program.start();
-    program.expected = false;
+    program.isExitExpected = false;
     try {
-      await listening(program);
+      await waitUntilListening(program);
     } catch (error) {
-      return refused(error instanceof Error ? error.message : String(error));
+      return refusal(error instanceof Error ? error.message : String(error));
     }
-    this.#remember();
+    this.#publishRunFile();
     return { ok: true };
   }
 
-  #begin(name: string, folder: 'node' | 'console', environment: Readonly<Record<string, string>>): Program {
+  #startProgram(name: string, folder: 'node' | 'console', environment: Readonly<Record<string, string>>): ManagedProcess {
     const script = fileURLToPath(new URL(`../../${folder}/main${extname(import.meta.url)}`, import.meta.url));
     const logFile = join(this.place.folder, `${name}.log`);
-    const begin = (): Child => {
+    const spawnChild = (): Child => {
       const env = { NODE_COMPILE_CACHE: join(this.#home, 'compiled'), ...process.env, ...environment };
-      const child = start({ name, script, env, logFile }, (message) => this.#hear(child, message));
+      const child = start({ name, script, env, logFile }, (message) => this.#handleMessage(child, message));
       void child.ended.then(async (ended) => {
-        // One that never listened is the failure of a start, and told as that.
+        // A process that never listened is reported as a failed start instead.
         if (!(await child.ready) || this.#stopping) return;
-        if (name === consoleName) this.#remember();
-        if (!program.expected) this.#died?.({ name, ...ended, lastLines: lastLines(logFile, 5) });
+        if (name === consoleName) this.#publishRunFile();
+        if (!program.isExitExpected) this.#onUnexpectedExit?.({ name, ...ended, lastLines: lastLines(logFile, 5) });
       });
       return child;
     };
-    const program: Program = { name, logFile, start: begin, child: begin(), expected: false, busy: Promise.resolve() };
+    const program: ManagedProcess = { name, logFile, start: spawnChild, child: spawnChild(), isExitExpected: false, queue: Promise.resolve() };
     return program;
   }
 
-  /** The console asks for what an operator asked of it. */
-  #hear(child: Child, message: unknown): void {
-    const { type, id, verb, node, lasts } = message as Partial<ActMessage>;
-    if (type !== 'act' || id === undefined || verb === undefined || node === undefined) return;
-    void this.act(verb, node, lasts as Duration | undefined).then((result) => child.say({ type: 'acted', id, ...result } satisfies ActedMessage));
+  /** Handles a command that the console forwards from an operator. */
+  #handleMessage(child: Child, message: unknown): void {
+    const { type, id, verb: command, node, lasts: duration } = message as Partial<ActMessage>;
+    if (type !== 'act' || id === undefined || command === undefined || node === undefined) return;
+    void this.act(command, node, duration as Duration | undefined).then((result) =>
+      child.say({ type: 'acted', id, ...result } satisfies ActedMessage),
+    );
   }
 
-  /** The folder and what programs look for in it, as far as it is missing. */
-  #furnish(): void {
+  /** Creates the cluster's folder, key file and state folders if they are missing. */
+  #ensureFiles(): void {
     const { folder } = this.place;
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     if (!existsSync(keyFileIn(folder))) writeFileSync(keyFileIn(folder), this.#key, { mode: 0o400 });
     for (const { name } of this.nodes) mkdirSync(stateDirIn(folder, name), { recursive: true, mode: 0o700 });
   }
 
-  /** Lets other verbs find the cluster. It goes on without them where nothing can be written. */
-  #remember(): void {
-    if (this.#stopping || this.#line === undefined) return;
+  /** Writes the run file, so that other commands can find the cluster. If the write fails, the cluster keeps running. */
+  #publishRunFile(): void {
+    if (this.#stopping || this.#controlServer === undefined) return;
     try {
-      this.#furnish();
-      this.#writeRunFile(this.#line);
+      this.#ensureFiles();
+      this.#writeRunFile(this.#controlServer);
     } catch (error) {
       if (!isOfTheSystem(error)) throw error;
     }
@@ -282,36 +285,36 @@ export class Launcher {
     });
   }
 
-  readonly #leaveNothing = (): void => {
+  readonly #cleanUp = (): void => {
     clearInterval(this.#rotation);
     for (const { child } of this.#programs?.values() ?? []) child.signal('SIGKILL');
     rmSync(this.place.folder, { recursive: true, force: true, maxRetries: 5 });
   };
 }
 
-interface Program {
+interface ManagedProcess {
   readonly name: string;
   readonly logFile: string;
   readonly start: () => Child;
   child: Child;
-  /** Whether somebody asked for its end. */
-  expected: boolean;
-  /** Lets it go on where nobody else does. */
-  paused?: NodeJS.Timeout;
-  busy: Promise<unknown>;
+  /** Whether the exit of the process was requested. */
+  isExitExpected: boolean;
+  /** Resumes a paused process after the maximum fault duration. */
+  resumeTimer?: NodeJS.Timeout;
+  queue: Promise<unknown>;
 }
 
-const refused = (error: string): Result => ({ ok: false, error });
+const refusal = (error: string): Result => ({ ok: false, error });
 
-/** Waits until the program listens, and throws what it said where it ended instead. */
-async function listening({ name, child, logFile }: Program): Promise<void> {
-  const late = AbortSignal.timeout(readyWithinMs);
-  const silent = new Promise<never>((_, reject) => {
-    late.addEventListener('abort', () => reject(cannotStart(`${name} does not listen after ${readyWithinMs / 1_000} s`)));
+/** Waits until the process listens. If it exits instead, throws its last log lines. */
+async function waitUntilListening({ name, child, logFile }: ManagedProcess): Promise<void> {
+  const timeout = AbortSignal.timeout(readyWithinMs);
+  const timedOut = new Promise<never>((_, reject) => {
+    timeout.addEventListener('abort', () => reject(cannotStart(`${name} did not start listening within ${readyWithinMs / 1_000} s`)));
   });
-  if (await Promise.race([child.ready, silent])) return;
+  if (await Promise.race([child.ready, timedOut])) return;
   const { code } = await child.ended;
   const why = lastLines(logFile, 3).join(' | ');
-  const message = `${name} could not start: ${why === '' ? `it ended with code ${code}` : why}`;
+  const message = `${name} could not start: ${why === '' ? `it exited with code ${code}` : why}`;
   throw new Failure(message, code === exitCodes.cannotStart ? exitCodes.cannotStart : exitCodes.failed);
 }

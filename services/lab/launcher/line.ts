@@ -1,6 +1,6 @@
 /**
- * The launcher's own line: what is done to processes from outside can be asked for here as well when the control room is one of
- * them, or is gone. Only who has the operator's token is heard.
+ * The launcher's control server. It accepts commands to kill, pause and restart processes, even if the console is the target or is down. Every
+ * request needs the operator token.
  */
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -26,26 +26,26 @@ export interface Line {
   close(): void;
 }
 
-/** Verbs ask one thing each, and go. */
-const strangers = 64;
+/** The limit on unauthenticated connections. Each command sends one request and disconnects. */
+const maxUnauthenticated = 64;
 
-/** Listens on any free port of loopback. */
-export async function openLine(operatorToken: string, act: (request: LauncherRequest) => Promise<Result>): Promise<Line> {
+/** Listens on a free port of loopback. */
+export async function openLine(operatorToken: string, handleRequest: (request: LauncherRequest) => Promise<Result>): Promise<Line> {
   const access: Access = { hosts: new Set(loopbackHosts), origins: new Set(), basePath: '', operatorToken, viewerToken: undefined };
   const { server, cutOff } = openPort((request, response) => {
-    const answer = (status: number, result: Result): void =>
+    const respond = (status: number, result: Result): void =>
       void response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(result));
     if (!knownHost(access, request.headers) || !mayCommand(access, bearer(request.headers)))
-      return answer(401, { ok: false, error: 'this needs the operator token' });
+      return respond(401, { ok: false, error: 'this request needs the operator token' });
     prove(request.socket);
     // On a busy machine a node may take a minute to start.
     response.setTimeout(0);
     json(request)
-      .then((body) => (isOrder(body) ? act(body) : { ok: false, error: 'this is no order' }))
-      .then((result) => answer(200, result))
-      .catch(() => answer(400, { ok: false, error: 'this is no order' }));
-  }, strangers);
-  await listening(server);
+      .then((body) => (isLauncherRequest(body) ? handleRequest(body) : { ok: false, error: 'this is not a valid request' }))
+      .then((result) => respond(200, result))
+      .catch(() => respond(400, { ok: false, error: 'this is not a valid request' }));
+  }, maxUnauthenticated);
+  await listen(server);
   return {
     url: `http://${loopback}:${(server.address() as AddressInfo).port}`,
     close: () => {
@@ -55,13 +55,13 @@ export async function openLine(operatorToken: string, act: (request: LauncherReq
   };
 }
 
-const listening = (server: Server): Promise<void> =>
+const listen = (server: Server): Promise<void> =>
   new Promise((resolve, reject) => {
     server.once('error', reject);
     server.listen(0, loopback, resolve);
   });
 
-const isOrder = (body: unknown): body is LauncherRequest =>
+const isLauncherRequest = (body: unknown): body is LauncherRequest =>
   typeof body === 'object' &&
   body !== null &&
   'verb' in body &&

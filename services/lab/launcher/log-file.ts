@@ -1,16 +1,16 @@
 /**
- * What a program of the cluster prints, in a file that does not grow for ever: as in containers, where the runtime sees to it.
+ * Rotates the log file of a cluster process, as a container runtime would.
  *
- * The program holds the file open and only appends. So what is there is copied beside it, and the file made empty where it stands; of
- * what is printed in that very moment a line may be lost.
+ * The process holds the file open and only appends. So the file is copied and then truncated in place; a line that is printed between the two steps
+ * may be lost.
  */
 import { copyFileSync, readFileSync, rmSync, statSync, truncateSync } from 'node:fs';
 
-const longestLog = 5 * 1024 * 1024;
+const maxLogBytes = 5 * 1024 * 1024;
 
-/** Begins anew where it has become too long; what it held is kept as `FILE.1` until the next time. */
-export function rotate(file: string, longest = longestLog): void {
-  if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) <= longest) return;
+/** Empties the file if it exceeds `maxBytes`. Its content is kept as `FILE.1` until the next rotation. */
+export function rotate(file: string, maxBytes = maxLogBytes): void {
+  if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) <= maxBytes) return;
   const attempt = (change: () => void): boolean => {
     try {
       change();
@@ -19,12 +19,11 @@ export function rotate(file: string, longest = longestLog): void {
       return false;
     }
   };
-  // On a full disk it is better to lose what was printed than to go on filling it; and one that takes no change ends no cluster.
+  // On a full disk, discard the old log instead of filling the disk further. A failure here must not stop the cluster.
   if (!attempt(() => copyFileSync(file, `${file}.1`))) attempt(() => rmSync(`${file}.1`, { force: true }));
   attempt(() => truncateSync(file));
 }
 
-/** The last lines that the program printed. */
 export function lastLines(file: string, count: number): readonly string[] {
   try {
     return readFileSync(file, 'utf8').trimEnd().slice(-8_192).split('\n').slice(-count);

@@ -1,12 +1,14 @@
-/** Several hosts, played on one: the nodes take them in turn, and each has a clock that is off by less than it vouches for. */
+/**
+ * Emulates several hosts on one machine. Nodes are assigned round-robin, and each host's clock has an offset that is within its reported error bound.
+ */
 import type { LabNode } from './cluster.ts';
 
-/** Two clocks at their limits are apart by more than a claim allows for, and two that are near the truth are not. */
-const vouchedMs = 5;
+/** Two host clocks at opposite limits differ by more than a node's error bound allows; two that are near true time do not. */
+const errorBoundMs = 5;
 const offsetsMs = [0, 3, -4, 2];
 
-/** What TRUE_TIME says on the host of this number, from nought. The control room is on the first. */
-export const playedHost = (host: number): string => `host-${host + 1}:${offsetsMs[host % offsetsMs.length]}:${vouchedMs}`;
+/** Returns the value of TRUE_TIME for a host, numbered from zero. The console runs on the first host. */
+export const playedHost = (host: number): string => `host-${host + 1}:${offsetsMs[host % offsetsMs.length]}:${errorBoundMs}`;
 
 export const onHosts = (nodes: readonly LabNode[], hosts: number): readonly LabNode[] =>
   nodes.map((node, i) => ({ ...node, env: { ...node.env, TRUE_TIME: playedHost(i % hosts) } }));

@@ -1,8 +1,8 @@
 /**
- * Which ports a cluster on loopback takes: the base plus each node's id, and the control room's own.
+ * Chooses the ports of a local cluster: the base plus each node's id, and the console's port.
  *
- * They are tried before anything is started, because a cluster of which half could not listen is worse than none. What is said
- * of a port that cannot be had is why, and a value of the variable that was tried and works.
+ * All ports are tested before any process starts, so that a cluster never starts only in part. The error for an unavailable port gives the reason,
+ * and a value of the variable that was tested and works.
  */
 import { createSocket } from 'node:dgram';
 import { createServer } from 'node:net';
@@ -12,59 +12,64 @@ import { cannotStart, misused, reasonOf } from '../failure.ts';
 export const loopback = '127.0.0.1';
 export const defaultPortBase = 4_100;
 export const defaultConsolePort = 8_080;
-const highest = 65_535;
+const maxPort = 65_535;
 
 export interface Ports {
-  /** A node listens on this plus its id, on UDP for NTP clients too, and the console's metrics on this plus the console's. */
+  /** A node listens on this port plus its id, on TCP and on UDP (for NTP). The console serves its metrics on this port plus its own id. */
   readonly base: number;
   readonly console: number;
 }
 
 type Variable = 'CONSOLE_PORT' | 'LOCKSTEP_PORT_BASE';
 
-/** What the variable says, 0 for any free port; `undefined` where it is not set, or empty. */
+/** Returns the port in the variable (0 means any free port), or `undefined` if it is unset or empty. */
 export function portIn(env: NodeJS.ProcessEnv, variable: Variable): number | undefined {
   const text = env[variable]?.trim();
   if (!text) return undefined;
-  if (!/^\d{1,5}$/.test(text) || Number(text) > highest)
-    throw misused(`${variable}=${text.slice(0, 80)} is refused: allowed is a port, 0 to ${highest}`);
+  if (!/^\d{1,5}$/.test(text) || Number(text) > maxPort)
+    throw misused(`${variable}=${text.slice(0, 80)} is invalid: use a port from 0 to ${maxPort}`);
   return Number(text);
 }
 
-interface Named {
+interface PortOwner {
   readonly id: number;
   readonly name: string;
 }
 
-/** Ports for these nodes; 0 asks for free ones. Where they cannot be had, `why` is said first. */
-export async function choosePorts(nodes: readonly Named[], wanted: Ports, why: readonly string[] = []): Promise<Ports> {
-  const trouble = await troubleWith(nodes, wanted);
-  if (trouble.length > 0) throw cannotStart([...why, ...trouble].join('\n'));
-  const base = wanted.base === 0 ? await freeBase(nodes) : wanted.base;
+/** Chooses the ports for these nodes; 0 picks free ports. If a port is unavailable, the error message begins with `hints`. */
+export async function choosePorts(nodes: readonly PortOwner[], wanted: Ports, hints: readonly string[] = []): Promise<Ports> {
+  const problems = await troubleWith(nodes, wanted);
+  if (problems.length > 0) throw cannotStart([...hints, ...problems].join('\n'));
+  const base = wanted.base === 0 ? await findFreeBase(nodes) : wanted.base;
   return { base, console: wanted.console === 0 ? await anyFree() : wanted.console };
 }
 
-/** Why these ports cannot be had, each reason with what to set instead. */
-export async function troubleWith(nodes: readonly Named[], { base, console }: Ports): Promise<readonly string[]> {
-  const takers = takersOf(nodes);
-  const last = takers.reduce((a, b) => (a.id > b.id ? a : b));
-  if (base + last.id > highest)
-    return [`LOCKSTEP_PORT_BASE=${base} is too high, since ${last.name} would listen on ${base + last.id}: set it to at most ${highest - last.id}`];
-  const refused =
-    base === 0 ? [] : await Promise.all(takers.map(async ({ id, name }) => ({ name, port: base + id, why: await refusalOfNode(base + id) })));
-  const [node] = refused.filter(({ why }) => why !== undefined);
-  const owner = base === 0 ? undefined : takers.find(({ id }) => base + id === console);
-  const why = console === 0 ? undefined : owner === undefined ? await refusal(console) : `is ${owner.name}'s, LOCKSTEP_PORT_BASE plus ${owner.id}`;
+/** Returns the reasons why these ports are unavailable, each with a setting that works. */
+export async function troubleWith(nodes: readonly PortOwner[], { base, console }: Ports): Promise<readonly string[]> {
+  const owners = portOwners(nodes);
+  const last = owners.reduce((a, b) => (a.id > b.id ? a : b));
+  if (base + last.id > maxPort)
+    return [`LOCKSTEP_PORT_BASE=${base} is too high, since ${last.name} would listen on ${base + last.id}: set it to at most ${maxPort - last.id}`];
+  const probes =
+    base === 0 ? [] : await Promise.all(owners.map(async ({ id, name }) => ({ name, port: base + id, why: await probeNodePort(base + id) })));
+  const [node] = probes.filter(({ why }) => why !== undefined);
+  const owner = base === 0 ? undefined : owners.find(({ id }) => base + id === console);
+  const why =
+    console === 0
+      ? undefined
+      : owner === undefined
+        ? await probeTcpPort(console)
+        : `is needed for ${owner.name} (LOCKSTEP_PORT_BASE plus ${owner.id})`;
   return [
-    ...(node === undefined ? [] : [`port ${node.port} (${node.name}) ${node.why}: set LOCKSTEP_PORT_BASE=${await freeBase(nodes, base)}`]),
-    ...(why === undefined ? [] : [`port ${console} (the control room) ${why}: set CONSOLE_PORT=${await freeAfter(console, base, takers)}`]),
+    ...(node === undefined ? [] : [`port ${node.port} (${node.name}) ${node.why}: set LOCKSTEP_PORT_BASE=${await findFreeBase(nodes, base)}`]),
+    ...(why === undefined ? [] : [`port ${console} (the console) ${why}: set CONSOLE_PORT=${await findFreePortAfter(console, base, owners)}`]),
   ];
 }
 
-const takersOf = (nodes: readonly Named[]): readonly Named[] => [...nodes, { id: consoleId, name: "the console's metrics" }];
+const portOwners = (nodes: readonly PortOwner[]): readonly PortOwner[] => [...nodes, { id: consoleId, name: "the console's metrics" }];
 
-/** A node's port is one of TCP, and one of UDP of the same number for NTP clients. */
-const refusalOfNode = async (port: number): Promise<string | undefined> => (await refusal(port)) ?? (await refusalOnUdp(port));
+/** A node needs its port number on TCP, and on UDP for NTP clients. */
+const probeNodePort = async (port: number): Promise<string | undefined> => (await probeTcpPort(port)) ?? (await probeUdpPort(port));
 
 export const anyFree = (): Promise<number> =>
   new Promise((resolve, reject) => {
@@ -76,52 +81,52 @@ export const anyFree = (): Promise<number> =>
     });
   });
 
-/** The first that is free behind this one, and no node's; below 1024 most users may open none. */
-async function freeAfter(port: number, base: number, takers: readonly Named[]): Promise<number> {
-  for (let next = port < 1_024 ? defaultConsolePort : port + 1; next <= highest; next += 1)
-    if (!takers.some(({ id }) => base + id === next) && (await refusal(next)) === undefined) return next;
+/** Returns the first free port after `port` that no node needs. Most users may not open ports below 1024. */
+async function findFreePortAfter(port: number, base: number, owners: readonly PortOwner[]): Promise<number> {
+  for (let next = port < 1_024 ? defaultConsolePort : port + 1; next <= maxPort; next += 1)
+    if (!owners.some(({ id }) => base + id === next) && (await probeTcpPort(next)) === undefined) return next;
   return 0;
 }
 
 /**
- * A base with which every node can listen: one near `near`, or else anywhere. All lie below the range from which systems hand out
- * ports by themselves, so that none is taken between trying it and using it.
+ * Returns a base at which every node can listen: close to `near` if it is given, or else random. All ports are below the ephemeral range, so the
+ * operating system does not assign one between the test and its use.
  */
-async function freeBase(nodes: readonly Named[], near?: number): Promise<number> {
-  const ids = takersOf(nodes).map(({ id }) => id);
+async function findFreeBase(nodes: readonly PortOwner[], near?: number): Promise<number> {
+  const ids = portOwners(nodes).map(({ id }) => id);
   const span = Math.max(...ids) + 1;
   const first = near === undefined || near < 1_024 ? defaultPortBase : near;
   for (let attempt = 1; attempt <= 200; attempt += 1) {
     const base = near === undefined ? 10_000 + 128 * Math.floor(Math.random() * 160) : first + 200 * attempt;
     if (base + span > 32_000) break;
-    const refusals = await Promise.all(ids.map((id) => refusalOfNode(base + id)));
-    if (refusals.every((why) => why === undefined)) return base;
+    const errors = await Promise.all(ids.map((id) => probeNodePort(base + id)));
+    if (errors.every((why) => why === undefined)) return base;
   }
   if (near === undefined) throw cannotStart('there are not enough free ports: set LOCKSTEP_PORT_BASE');
   return 0;
 }
 
-/** Why nobody can listen there; `undefined` where it works. */
-function refusal(port: number): Promise<string | undefined> {
+/** Returns why the port cannot be opened, or `undefined` if it can. */
+function probeTcpPort(port: number): Promise<string | undefined> {
   return new Promise((resolve) => {
     const server = createServer();
-    server.once('error', (error) => resolve(worded(error)));
+    server.once('error', (error) => resolve(describeListenError(error)));
     server.listen({ port, host: loopback, exclusive: true }, () => server.close(() => resolve(undefined)));
   });
 }
 
-function refusalOnUdp(port: number): Promise<string | undefined> {
+function probeUdpPort(port: number): Promise<string | undefined> {
   return new Promise((resolve) => {
     const socket = createSocket('udp4');
     socket.once('error', (error) => {
       socket.close();
-      resolve(worded(error));
+      resolve(describeListenError(error));
     });
     socket.bind({ port, address: loopback, exclusive: true }, () => socket.close(() => resolve(undefined)));
   });
 }
 
-function worded(error: NodeJS.ErrnoException): string {
+function describeListenError(error: NodeJS.ErrnoException): string {
   if (error.code === 'EADDRINUSE') return 'is in use';
-  return error.code === 'EACCES' ? 'is not for this user (permission denied)' : `cannot be had (${reasonOf(error)})`;
+  return error.code === 'EACCES' ? 'cannot be opened by this user (permission denied)' : `cannot be opened (${reasonOf(error)})`;
 }

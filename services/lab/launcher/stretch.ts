@@ -1,30 +1,30 @@
 /**
- * What a crowd must do less often. Every member talks to every other, so that what keeps a cluster together grows with the square of its
- * members, and the machine does not: heartbeats and pings keep to what they are in all among sixteen.
+ * Lengthens the intervals of a large cluster. Every member sends to every other, so background traffic grows with the square of the cluster's size.
+ * The scaled intervals keep the total rate of heartbeats and pings at that of 16 members.
  */
 import { settingOf } from '../../common/config/variables.ts';
 
-/** Up to here everything is as usual. */
-const few = 16;
+/** Up to this size, the default intervals apply. */
+const maxUnscaledMembers = 16;
 
-interface Stretched {
+interface ScaledIntervals {
   readonly env: Readonly<Record<string, string>>;
-  /** In words, as the start says it. */
+  /** The notice that is printed at the start. */
   readonly says: string;
 }
 
-/** `undefined` for a cluster that needs none. What `given` sets is left as it is. */
-export function stretched(members: number, given: NodeJS.ProcessEnv = {}): Stretched | undefined {
-  if (members <= few) return undefined;
-  const crowd = members / few;
-  const tens = (ms: number): string => `${Math.round(ms / 10) * 10}`;
-  const usual = {
-    HEARTBEAT_MS: tens(250 * crowd ** 2),
-    PING_MS: tens(500 * crowd ** 2),
-    ELECTION_OK_MS: tens(100 * crowd),
-    MUTEX_THINK_MS: tens(2_000 * crowd),
+/** Returns `undefined` if the cluster needs no scaling. Variables that are set in `given` are not changed. */
+export function stretched(members: number, given: NodeJS.ProcessEnv = {}): ScaledIntervals | undefined {
+  if (members <= maxUnscaledMembers) return undefined;
+  const ratio = members / maxUnscaledMembers;
+  const roundToTens = (ms: number): string => `${Math.round(ms / 10) * 10}`;
+  const scaled = {
+    HEARTBEAT_MS: roundToTens(250 * ratio ** 2),
+    PING_MS: roundToTens(500 * ratio ** 2),
+    ELECTION_OK_MS: roundToTens(100 * ratio),
+    MUTEX_THINK_MS: roundToTens(2_000 * ratio),
   };
-  const env = Object.fromEntries(Object.entries(usual).filter(([name]) => settingOf(given, name) === undefined));
-  const said = Object.entries(env).map(([name, ms]) => `${name}=${ms}`);
-  return { env, says: `${members} members talk less often: ${said.join(' ') || 'as the environment says'}` };
+  const env = Object.fromEntries(Object.entries(scaled).filter(([name]) => settingOf(given, name) === undefined));
+  const assignments = Object.entries(env).map(([name, ms]) => `${name}=${ms}`);
+  return { env, says: `${members} members need longer intervals: ${assignments.join(' ') || 'the environment already sets them'}` };
 }

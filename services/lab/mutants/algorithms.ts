@@ -1,11 +1,11 @@
-/** The bugs that are planted into algorithms: each stands beside its paper (`mutants.ts`). */
-import { mutants as ofBerkeley } from '../../../shared/clocks/berkeley/mutants.ts';
-import { mutants as ofCristian } from '../../../shared/clocks/cristian/mutants.ts';
-import { mutants as ofMarzullo } from '../../../shared/clocks/marzullo/mutants.ts';
+/** Pairs each mutant of an algorithm with a scenario that exposes it. The mutants are defined in the `mutants.ts` of each algorithm's folder. */
+import { mutants as berkeleyMutants } from '../../../shared/clocks/berkeley/mutants.ts';
+import { mutants as cristianMutants } from '../../../shared/clocks/cristian/mutants.ts';
+import { mutants as marzulloMutants } from '../../../shared/clocks/marzullo/mutants.ts';
 import type { ElectionConfig } from '../../../shared/elections/config.ts';
 import { electionNames } from '../../../shared/elections/index.ts';
 import { electionMutants } from '../../../shared/elections/mutants.ts';
-import { mutants as ofSafeBully } from '../../../shared/elections/safe-bully/mutants.ts';
+import { mutants as safeBullyMutants } from '../../../shared/elections/safe-bully/mutants.ts';
 import { constant, uniform } from '../../../shared/faults/delay.ts';
 import { lockNames } from '../../../shared/locks/index.ts';
 import { lockMutants, planting } from '../../../shared/locks/mutants.ts';
@@ -16,7 +16,7 @@ import type { Tuning } from '../../../shared/tuning.ts';
 import { clocks, crowd, device, electing, member, noticed, nowAndThen, onDemand } from './clusters.ts';
 import type { Mutant } from './mutant.ts';
 
-const tuned = (scenario: Scenario, tuning: Tuning): Scenario => ({
+const withTuning = (scenario: Scenario, tuning: Tuning): Scenario => ({
   ...scenario,
   tuning: {
     ...scenario.tuning,
@@ -26,36 +26,36 @@ const tuned = (scenario: Scenario, tuning: Tuning): Scenario => ({
   },
 });
 
-const five = clocks('berkeley', 60, -80, 30, -40, 70);
-const three = clocks('cristian', 60, -80, 300);
-const served: Scenario = { ...three, nodes: [...three.nodes, device(101, -90)] };
+const berkeleyCluster = clocks('berkeley', 60, -80, 30, -40, 70);
+const cristianCluster = clocks('cristian', 60, -80, 300);
+const cristianWithDevice: Scenario = { ...cristianCluster, nodes: [...cristianCluster.nodes, device(101, -90)] };
 /** Paths that are slower in one direction. */
 const asymmetric: Scenario = {
-  ...served,
-  nodes: [...three.nodes, device(101, -90), device(102, 70), device(103, 20), device(104, -10)],
+  ...cristianWithDevice,
+  nodes: [...cristianCluster.nodes, device(101, -90), device(102, 70), device(103, 20), device(104, -10)],
   links: [{ verb: 'delay', links: { from: ['p3'] }, delay: uniform(milliseconds(25), milliseconds(45)) }],
 };
-/** Where a bug of a clock rule shows, if not there. */
-const shows: Readonly<Record<string, Scenario>> = {
-  // Bounds so narrow that what a coordinator has yet to slew in does not fit into them.
+/** Scenarios for the clock mutants that the default scenario does not expose. */
+const exposingScenarios: Readonly<Record<string, Scenario>> = {
+  // The error bounds are so narrow that the coordinator's remaining slew exceeds them.
   'berkeley/forgets-unfinished-slew': {
-    ...five,
+    ...berkeleyCluster,
     nodes: [-190, -190, -190, 190].map((drift, i) => member(i + 1, 0, drift)),
     delay: uniform(milliseconds(0.1), milliseconds(0.1)),
   },
-  // Adjustments that take longer than a round.
+  // Adjustments take longer than a round to arrive.
   'berkeley/obeys-stale-adjustments': {
-    ...five,
+    ...berkeleyCluster,
     delay: { distribution: 'exponential', mean: milliseconds(120) },
     tuning: { berkeley: { discipline: 'offset', period: milliseconds(300), gather: milliseconds(200) } },
   },
   'cristian/guesses-least-delay': asymmetric,
   'cristian/claims-by-the-line': asymmetric,
   'cristian/claims-steadily-by-the-line': asymmetric,
-  'cristian/ignores-the-way-back': { ...served, tuning: { cristian: { discipline: 'offset' } } },
-  // Once nobody hears the leader any more, the rates of both clocks turn, each within what is allowed for.
+  'cristian/ignores-the-way-back': { ...cristianWithDevice, tuning: { cristian: { discipline: 'offset' } } },
+  // After the leader is cut off, the drift of every clock reverses, within the assumed maximum.
   'cristian/grows-by-drift-alone': {
-    ...three,
+    ...cristianCluster,
     nodes: [-190, -190, -190, 190].map((drift, i) => member(i + 1, 0, drift)),
     delay: constant(milliseconds(0.1)),
     timeline: [
@@ -68,37 +68,39 @@ const shows: Readonly<Record<string, Scenario>> = {
   },
 };
 
-/** A device that asks five members, of whom the one that answers last but one lies. */
-const surveyed: Scenario = {
-  ...five,
-  nodes: [...five.nodes, device(101, -90)],
+/** A device queries five members, and the member that answers second to last lies. */
+const marzulloCluster: Scenario = {
+  ...berkeleyCluster,
+  nodes: [...berkeleyCluster.nodes, device(101, -90)],
   links: [4, 5].map((id) => ({ verb: 'delay', links: { from: [`p${id}`], to: ['p101'] }, delay: constant(milliseconds(10 * id)) })),
   timeline: [{ at: none, verb: 'lie', node: 'p4', by: seconds(1), to: ['p101'] }],
   tuning: { servers: 'all' },
 };
 
-const ofClocks: readonly Mutant[] = [
-  ...ofBerkeley.map(({ plant, ...bug }) => {
-    const sound = shows[bug.name] ?? five;
-    return { ...bug, sound, planted: tuned(sound, { berkeley: { plant } }) };
+const clockCases: readonly Mutant[] = [
+  ...berkeleyMutants.map(({ plant, ...bug }): Mutant => {
+    const baseline = exposingScenarios[bug.name] ?? berkeleyCluster;
+    return { ...bug, sound: baseline, planted: withTuning(baseline, { berkeley: { plant } }) };
   }),
-  ...ofCristian.map(({ plant, ...bug }) => {
-    const sound = shows[bug.name] ?? served;
-    return { ...bug, sound, planted: tuned(sound, { cristian: { plant } }) };
+  ...cristianMutants.map(({ plant, ...bug }): Mutant => {
+    const baseline = exposingScenarios[bug.name] ?? cristianWithDevice;
+    return { ...bug, sound: baseline, planted: withTuning(baseline, { cristian: { plant } }) };
   }),
-  ...ofMarzullo.map(({ plant, ...bug }) => ({ ...bug, sound: surveyed, planted: tuned(surveyed, { marzullo: { plant } }) })),
+  ...marzulloMutants.map(
+    ({ plant, ...bug }): Mutant => ({ ...bug, sound: marzulloCluster, planted: withTuning(marzulloCluster, { marzullo: { plant } }) }),
+  ),
 ];
 
-const ofElections: readonly Mutant[] = electionNames.flatMap((algorithm) =>
-  electionMutants[algorithm].map(({ plant, where = {}, ...bug }) => {
+const electionCases: readonly Mutant[] = electionNames.flatMap((algorithm) =>
+  electionMutants[algorithm].map(({ plant, where = {}, ...bug }): Mutant => {
     const { nodes, down = nodes === undefined ? [10] : [], initiators, options } = where;
-    const held = (planted: Partial<ElectionConfig>): Scenario => noticed({ algorithm, ...options, ...planted }, nodes, down, initiators);
-    return { ...bug, sound: held({}), planted: held({ plant: plant as never }) };
+    const scenarioWith = (overrides: Partial<ElectionConfig>): Scenario => noticed({ algorithm, ...options, ...overrides }, nodes, down, initiators);
+    return { ...bug, sound: scenarioWith({}), planted: scenarioWith({ plant: plant as never }) };
   }),
 );
 
-/** 2 and 3 cannot hear each other; 1 hears both, lets one of them act, and starts anew again and again. */
-const torn: Scenario = {
+/** Nodes 2 and 3 cannot reach each other. Node 1 reaches both, votes for one of them, and restarts repeatedly. */
+const splitVote: Scenario = {
   ...electing(3),
   links: [{ verb: 'lose', links: { from: ['p2'], to: ['p3'], both: true }, probability: 1 }],
   timeline: Array.from({ length: 225 }, (_, i) => seconds(3 + i / 25)).flatMap((at): readonly Deed[] => [
@@ -106,13 +108,13 @@ const torn: Scenario = {
     { at, verb: 'restart', node: 'p1' },
   ]),
 };
-/** The leader is cut off from everybody. */
-const alone: Scenario = {
+/** The leader is cut off from all other nodes. */
+const isolatedLeader: Scenario = {
   ...electing(5),
   timeline: [{ at: seconds(5), verb: 'partition', sides: [['p5'], ['p1', 'p2', 'p3', 'p4']] }],
 };
-const ofVotes: readonly Mutant[] = ofSafeBully.map(({ plant, ...bug }) => {
-  const scenario = bug.name === 'safe-bully/outlives-its-lease' ? alone : torn;
+const safeBullyCases: readonly Mutant[] = safeBullyMutants.map(({ plant, ...bug }): Mutant => {
+  const scenario = bug.name === 'safe-bully/outlives-its-lease' ? isolatedLeader : splitVote;
   return {
     ...bug,
     sound: { ...scenario, election: { mode: 'safe' } },
@@ -120,17 +122,23 @@ const ofVotes: readonly Mutant[] = ofSafeBully.map(({ plant, ...bug }) => {
   };
 });
 
-const ofLocks: readonly Mutant[] = lockNames.flatMap((algorithm) =>
-  lockMutants[algorithm].map((bug) => {
+const lockCases: readonly Mutant[] = lockNames.flatMap((algorithm) =>
+  lockMutants[algorithm].map((bug): Mutant => {
     const name = `${algorithm}/${bug.name}`;
     const { wants, quorums } = bug.where ?? {};
-    const sound = crowd({
+    const baseline = crowd({
       algorithm,
       ...(wants && { workload: wants === 'once' ? onDemand : nowAndThen }),
       ...(quorums && { quorums: quorums.map((ids) => ids.map(nodeId)) }),
     });
-    return { name, says: bug.does, rule: bug.rule, sound, planted: { ...sound, mutex: { ...sound.mutex, plant: planting(algorithm, bug) } } };
+    return {
+      name,
+      says: bug.does,
+      rule: bug.rule,
+      sound: baseline,
+      planted: { ...baseline, mutex: { ...baseline.mutex, plant: planting(algorithm, bug) } },
+    };
   }),
 );
 
-export const algorithmMutants: readonly Mutant[] = [...ofClocks, ...ofElections, ...ofVotes, ...ofLocks];
+export const algorithmMutants: readonly Mutant[] = [...clockCases, ...electionCases, ...safeBullyCases, ...lockCases];

@@ -1,6 +1,6 @@
 /**
- * Elections without what keeps them from two hazards of the plain algorithm, which no option leaves out: a leader that starts again unnoticed,
- * and one that has lost its disk.
+ * Mutants that remove the protection against two hazards of the textbook elections: a leader that restarts unnoticed, and a leader that has lost its
+ * disk. No option disables that protection, so the node is mutated from outside.
  */
 import { type Incarnation, incarnation, type NodeId } from '../../../shared/protocol.ts';
 import type { Scenario } from '../../../shared/scenario/scenario.ts';
@@ -9,7 +9,7 @@ import { electing } from './clusters.ts';
 import type { Mutant } from './mutant.ts';
 import { doing, isBeat, type Mutation, taking } from './mutations.ts';
 
-/** It is back before anybody has missed it. */
+/** The leader is back before any node suspects it. */
 const leaderRestarts: Scenario = {
   ...electing(5),
   timeline: [
@@ -18,30 +18,33 @@ const leaderRestarts: Scenario = {
   ],
 };
 
-/** A process that starts again listens for no leader, and others do not see that it has started anew. */
-const unnoticed: Mutation = (protocol) => {
+/** A restarted node does not listen for a leader, and the other nodes do not see its new incarnation. */
+const hideRestarts: Mutation = (protocol) => {
   const known = new Map<NodeId, Incarnation>();
-  const deaf = doing((effect) => (effect.kind === 'set-timer' && effect.timer === 'election.listen' ? undefined : effect))(protocol);
-  const blind = taking((input) => {
+  const withoutListenTimer = doing((effect) => (effect.kind === 'set-timer' && effect.timer === 'election.listen' ? undefined : effect))(protocol);
+  const withFirstIncarnation = taking((input) => {
     if (!isBeat(input)) return input;
     const before = known.get(input.from) ?? input.message.incarnation;
     known.set(input.from, before);
     return { ...input, message: { ...input.message, incarnation: before } };
   })(protocol);
-  return { ...blind, start: (member, now, stored) => (stored === undefined ? protocol : deaf).start(member, now, stored) };
+  return {
+    ...withFirstIncarnation,
+    start: (member, now, stored) => (stored === undefined ? protocol : withoutListenTimer).start(member, now, stored),
+  };
 };
 
 export const hazardMutants: readonly Mutant[] = [
   {
     name: 'detector/misses-a-restart',
-    says: 'takes a leader that has started anew for the one before, and that one does not know that it led',
+    says: 'does not notice that the leader restarted, and the restarted node does not know that it was the leader',
     rule: 'election.agreement',
     sound: leaderRestarts,
-    mutate: unnoticed,
+    mutate: hideRestarts,
   },
   {
     name: 'node/numbers-terms-anew',
-    says: 'bears the same incarnation after each start, so that one without its disk leads in a term that there was',
+    says: 'reuses its incarnation after each restart, so a node that lost its disk leads in a term that was already used',
     rule: 'election.one-per-term',
     sound: {
       ...electing(3),

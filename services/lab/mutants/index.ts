@@ -1,4 +1,4 @@
-/** Every planted bug of the lab. */
+/** All mutants that `lockstep mutants` runs. */
 import { algorithmMutants } from './algorithms.ts';
 import { hazardMutants } from './hazards.ts';
 import type { Mutant } from './mutant.ts';

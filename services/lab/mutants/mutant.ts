@@ -1,6 +1,6 @@
 /**
- * A planted bug, and the whole cluster that runs with it: a checker that never failed has proven nothing. The same cluster runs without
- * it as well, under the same misfortunes, and there no rule may find a bug.
+ * Mutation testing of the checkers. A mutant is a deliberate bug, with a scenario in which a given invariant must catch it: a checker that has never
+ * failed proves nothing. The same scenario also runs without the bug, and then no invariant may report one.
  */
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
@@ -10,18 +10,19 @@ import { judge, type Scenario } from '../../../shared/scenario/scenario.ts';
 import { play } from '../../../shared/sim/play.ts';
 
 export interface Mutant {
-  /** What it is planted into, and what it does: `lamport/does-not-queue`. */
+  /** The mutated part and the bug, such as `lamport/does-not-queue`. */
   readonly name: string;
+  /** A description of the bug. */
   readonly says: string;
-  /** The rule that must find a bug. */
+  /** The invariant that must report the bug. */
   readonly rule: string;
-  /** The cluster as it is. */
+  /** The scenario without the bug. */
   readonly sound: Scenario;
-  /** The same cluster, told to run the bug, where an algorithm has a place for one. */
+  /** The same scenario with the bug enabled, if the algorithm has a hook for it. */
   readonly planted?: Scenario;
-  /** Otherwise the bug lies around the algorithms: in what a node takes, keeps and does. */
+  /** For a bug outside the algorithms: changes a node's inputs, state or effects. */
   readonly mutate?: (protocol: Protocol<Node>) => Protocol<Node>;
-  /** Or in what the oracle says. */
+  /** For a bug in the oracle: changes the recorded events. */
   readonly retell?: (event: HistoryEvent) => HistoryEvent;
 }
 
@@ -29,22 +30,30 @@ export interface Trial {
   readonly name: string;
   readonly says: string;
   readonly rule: string;
-  /** The rules that found a bug where it is planted, with their words. */
+  /** The `bug` verdicts of the run with the mutant. */
   readonly caughtBy: readonly Verdict[];
-  /** And where it is not: a false alarm. */
+  /** The `bug` verdicts of the run without the mutant, which are false alarms. */
   readonly alarms: readonly Verdict[];
   readonly isCaught: boolean;
 }
 
-/** One cluster is the control of many bugs, and is played once. */
-const controls = new WeakMap<Scenario, readonly Verdict[]>();
+/** Many mutants share a baseline scenario, so its verdicts are cached. */
+const baselineAlarms = new WeakMap<Scenario, readonly Verdict[]>();
 
-export function trial({ name, says, rule, sound, planted = sound, mutate, retell = (event) => event }: Mutant): Trial {
-  const run = play(planted, planted.seed, mutate);
-  const caughtBy = bugs(judge({ ...run, history: run.history.map(retell) }).verdicts);
-  const alarms = controls.get(sound) ?? bugs(judge(play(sound)).verdicts);
-  controls.set(sound, alarms);
+export function trial({
+  name,
+  says,
+  rule,
+  sound: baseline,
+  planted: mutated = baseline,
+  mutate,
+  retell: mutateEvent = (event) => event,
+}: Mutant): Trial {
+  const run = play(mutated, mutated.seed, mutate);
+  const caughtBy = bugVerdicts(judge({ ...run, history: run.history.map(mutateEvent) }).verdicts);
+  const alarms = baselineAlarms.get(baseline) ?? bugVerdicts(judge(play(baseline)).verdicts);
+  baselineAlarms.set(baseline, alarms);
   return { name, says, rule, caughtBy, alarms, isCaught: alarms.length === 0 && caughtBy.some((verdict) => verdict.rule === rule) };
 }
 
-const bugs = (verdicts: readonly Verdict[]): readonly Verdict[] => verdicts.filter(({ verdict }) => verdict === 'bug');
+const bugVerdicts = (verdicts: readonly Verdict[]): readonly Verdict[] => verdicts.filter(({ verdict }) => verdict === 'bug');

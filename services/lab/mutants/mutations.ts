@@ -1,28 +1,28 @@
-/** Ways to change what a node takes, remembers and does, from outside. */
+/** Wrappers that mutate a node's inputs, state and effects from outside. */
 import type { Node } from '../../../shared/node.ts';
 import type { Effect, Input, Protocol, Reading } from '../../../shared/protocol.ts';
 
 export type State = Node['state'];
 export type Mutation = (protocol: Protocol<Node>) => Protocol<Node>;
 type MemberState = Extract<State, { role: 'member' }>;
-type Said = Extract<Input<Node>, { kind: 'message' }>;
+type MessageInput = Extract<Input<Node>, { kind: 'message' }>;
 
-/** Takes another input in place of the one that came, or none. */
+/** Replaces each input, or drops it if `change` returns `undefined`. */
 export const taking =
   (change: (input: Input<Node>, state: State) => Input<Node> | undefined): Mutation =>
   (protocol) => ({
     ...protocol,
     step(state, input, now) {
-      const taken = change(input, state);
-      return taken === undefined ? { state, effects: [] } : protocol.step(state, taken, now);
+      const changed = change(input, state);
+      return changed === undefined ? { state, effects: [] } : protocol.step(state, changed, now);
     },
   });
 
-/** Reads a message otherwise than it was said. */
+/** Overwrites fields of each received message. */
 export const reading = (change: (message: Node['message']) => object): Mutation =>
   taking((input) => (input.kind === 'message' ? { ...input, message: { ...input.message, ...change(input.message) } as Node['message'] } : input));
 
-/** Remembers something else when it takes an input. */
+/** Changes the state before each input is handled. */
 export const remembering =
   (change: (state: State, input: Input<Node>, now: Reading) => State): Mutation =>
   (protocol) => ({ ...protocol, step: (state, input, now) => protocol.step(change(state, input, now), input, now) });
@@ -30,21 +30,21 @@ export const remembering =
 export const asMember = (state: State, change: (state: MemberState) => Partial<MemberState>): State =>
   state.role === 'member' ? { ...state, ...change(state) } : state;
 
-/** Does something else than it should, or does not. */
+/** Replaces each effect, or drops it if `change` returns `undefined`. */
 export const doing = (change: (effect: Effect<Node>) => Effect<Node> | undefined): Mutation => {
-  const done = (effects: readonly Effect<Node>[]): readonly Effect<Node>[] => effects.map(change).filter((effect) => effect !== undefined);
+  const mapEffects = (effects: readonly Effect<Node>[]): readonly Effect<Node>[] => effects.map(change).filter((effect) => effect !== undefined);
   return ({ start, step }) => ({
-    start(...told) {
-      const { state, effects } = start(...told);
-      return { state, effects: done(effects) };
+    start(...args) {
+      const { state, effects } = start(...args);
+      return { state, effects: mapEffects(effects) };
     },
-    step(...told) {
-      const { state, effects } = step(...told);
-      return { state, effects: done(effects) };
+    step(...args) {
+      const { state, effects } = step(...args);
+      return { state, effects: mapEffects(effects) };
     },
   });
 };
 
-export const isBeat = (input: Input<Node>): input is Said & { readonly message: { readonly kind: 'heartbeat.beat' } } =>
+export const isBeat = (input: Input<Node>): input is MessageInput & { readonly message: { readonly kind: 'heartbeat.beat' } } =>
   input.kind === 'message' && input.message.kind === 'heartbeat.beat';
 export const isTimer = (input: Input<Node>, timer: Node['timer']): boolean => input.kind === 'timer' && input.timer === timer;

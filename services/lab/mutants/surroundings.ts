@@ -1,6 +1,6 @@
 /**
- * Bugs around the algorithms: in the failure detector, the sessions, the node that puts all together, the ledger, the frames as they are
- * read, and the oracle. None of these has a place for a planted bug, so what a node takes, remembers and does is changed from outside.
+ * Mutants outside the algorithms: in the failure detector, the sessions, the node that combines the protocols, the ledger, the decoding of frames,
+ * and the oracle. These parts have no hook for a mutant, so a node's inputs, state and effects are changed from outside.
  */
 import { watchedBy } from '../../../shared/detector/heartbeat.ts';
 import { constant } from '../../../shared/faults/delay.ts';
@@ -14,20 +14,19 @@ import { clocks, electing, everyday, noticed } from './clusters.ts';
 import type { Mutant } from './mutant.ts';
 import { asMember, doing, isBeat, isTimer, reading, remembering, type State, taking } from './mutations.ts';
 
-/** The leader is killed. */
-const orphaned: Scenario = { ...electing(5), timeline: [{ at: seconds(4), verb: 'kill', node: 'p5' }] };
+const leaderKilled: Scenario = { ...electing(5), timeline: [{ at: seconds(4), verb: 'kill', node: 'p5' }] };
 
-const ofDetector: readonly Mutant[] = [
+const detectorMutants: readonly Mutant[] = [
   {
     name: 'detector/suspects-nobody',
-    says: 'never looks for who has been silent too long',
+    says: 'never checks for missed heartbeats',
     rule: 'election.agreement',
-    sound: orphaned,
+    sound: leaderKilled,
     mutate: taking((input) => (isTimer(input, 'heartbeat.check') ? undefined : input)),
   },
   {
     name: 'detector/never-forgives',
-    says: 'hears nobody any more whom it has suspected once',
+    says: 'ignores all heartbeats from a node that it has suspected once',
     rule: 'detector.suspicions',
     sound: {
       ...electing(5),
@@ -43,9 +42,9 @@ const ofDetector: readonly Mutant[] = [
   },
   {
     name: 'detector/mixes-up-who-speaks',
-    says: 'takes every beat for one of the highest',
+    says: 'attributes every heartbeat to the highest member',
     rule: 'detector.suspicions',
-    sound: orphaned,
+    sound: leaderKilled,
     mutate: taking((input) => (isBeat(input) ? { ...input, from: nodeId(5) } : input)),
   },
 ];
@@ -53,17 +52,17 @@ const ofDetector: readonly Mutant[] = [
 const lossy = everyday({ loss: 0.05, span: seconds(25) });
 const linkOf = (message: Node['message']) => ('link' in message && message.link !== undefined ? message.link : undefined);
 
-const ofLinks: readonly Mutant[] = [
+const linkMutants: readonly Mutant[] = [
   {
     name: 'links/never-send-again',
-    says: 'never send again what is not acknowledged',
+    says: 'never resend an unacknowledged message',
     rule: 'mutex.progress',
     sound: lossy,
     mutate: taking((input) => (isTimer(input, 'session.resend') ? undefined : input)),
   },
   {
     name: 'links/acknowledge-too-much',
-    says: 'acknowledge one more than has arrived',
+    says: 'acknowledge one more message than has arrived',
     rule: 'mutex.progress',
     sound: lossy,
     mutate: reading((message) => {
@@ -73,7 +72,7 @@ const ofLinks: readonly Mutant[] = [
   },
   {
     name: 'links/number-from-one-for-ever',
-    says: 'give every message the number 1, so that all but the first are taken for copies',
+    says: 'give every message the sequence number 1, so all but the first are treated as duplicates',
     rule: 'mutex.progress',
     sound: lossy,
     mutate: reading((message) => {
@@ -83,8 +82,8 @@ const ofLinks: readonly Mutant[] = [
   },
 ];
 
-/** What 3 announces to 1 takes three seconds; meanwhile 3 crashes, and 2 wins. */
-const late: Scenario = {
+/** The announcement from node 3 to node 1 takes three seconds. Meanwhile node 3 crashes and node 2 wins an election. */
+const lateAnnouncement: Scenario = {
   ...noticed({}, 3, [], [3]),
   links: [{ verb: 'delay', links: { from: ['p3'], to: ['p1'] }, delay: constant(seconds(3)) }],
   timeline: [
@@ -95,12 +94,12 @@ const late: Scenario = {
   span: seconds(5),
 };
 
-const ofNode: readonly Mutant[] = [
+const nodeMutants: readonly Mutant[] = [
   {
     name: 'node/follows-the-past',
-    says: 'follows a leader of an older term than it has seen',
+    says: 'follows a leader whose term is older than one that it has already seen',
     rule: 'election.term-order',
-    sound: late,
+    sound: lateAnnouncement,
     mutate: remembering((state, input) =>
       input.kind === 'message' && input.message.kind === 'bully.coordinator'
         ? asMember(state, ({ election }) => ({ election: { ...election, leadership: { ...election.leadership, seen: undefined } } }))
@@ -109,7 +108,7 @@ const ofNode: readonly Mutant[] = [
   },
   {
     name: 'node/acts-before-it-looks',
-    says: 'looks at the time only after it has acted, so that none has passed while it stood still',
+    says: 'reads the time only after it has acted, so it misses the time that passed while it was paused',
     rule: 'election.one-lease',
     sound: {
       ...electing(5),
@@ -122,21 +121,21 @@ const ofNode: readonly Mutant[] = [
     },
     mutate(protocol) {
       const seen = new Map<number, { readonly last: MonoTime; readonly now: MonoTime }>();
-      const stale = (state: State, now: Reading): Reading => {
+      const staleReading = (state: State, now: Reading): Reading => {
         const self = state.role === 'member' ? state.election.leadership.member.self : 0;
         const before = seen.get(self) ?? { last: now.mono, now: now.mono };
         const last = before.now === now.mono ? before.last : before.now;
         seen.set(self, { last, now: now.mono });
         return { ...now, mono: now.mono - last > seconds(0.5) ? last : now.mono };
       };
-      return { ...protocol, step: (state, input, now) => protocol.step(state, input, stale(state, now)) };
+      return { ...protocol, step: (state, input, now) => protocol.step(state, input, staleReading(state, now)) };
     },
   },
 ];
 
 const isWrite = (input: Input<Node>): boolean => input.kind === 'message' && input.message.kind === 'ledger.write';
 
-const ofClockMessages: readonly Mutant[] = [
+const clockMessageMutants: readonly Mutant[] = [
   {
     name: 'node/withholds-adjustments',
     says: 'never sends a Berkeley adjustment to one of its followers',
@@ -153,7 +152,7 @@ const ofClockMessages: readonly Mutant[] = [
   },
 ];
 
-const ofLedger: readonly Mutant[] = [
+const ledgerMutants: readonly Mutant[] = [
   {
     name: 'ledger/takes-stale-tokens',
     says: 'forgets the highest fencing token that it has seen',
@@ -165,7 +164,7 @@ const ofLedger: readonly Mutant[] = [
   },
   {
     name: 'ledger/answers-before-it-keeps',
-    says: 'answers at once, and writes every tenth value to its disk',
+    says: 'answers at once, and persists only every tenth value',
     rule: 'ledger.value',
     sound: everyday({
       timeline: [
@@ -177,57 +176,65 @@ const ofLedger: readonly Mutant[] = [
   },
   {
     name: 'ledger/adds-one-too-many',
-    says: 'stores another value than it was given',
+    says: 'stores a different value from the one that it received',
     rule: 'ledger.value',
     sound: everyday({}),
     mutate: reading((message) => (message.kind === 'ledger.write' ? { value: message.value + 1 } : {})),
   },
 ];
 
-const ofWire: readonly Mutant[] = [
+const wireMutants: readonly Mutant[] = [
   {
     name: 'wire/loses-the-sign',
-    says: 'reads a correction backwards as one forwards',
+    says: 'decodes a negative clock correction as a positive one',
     rule: 'clock.bound',
     sound: clocks('berkeley', 60, -80, 30, -40, 70),
     mutate: reading((message) => (message.kind === 'berkeley.adjust' ? { by: Math.abs(message.by) } : {})),
   },
   {
     name: 'wire/cuts-lists-short',
-    says: 'reads a list without its last',
+    says: 'decodes a list without its last element',
     rule: 'ring.winner',
     sound: noticed({ algorithm: 'ring' }, 8, [], [5]),
     mutate: reading((message) => (message.kind === 'ring.election' && message.list.length > 1 ? { list: message.list.slice(0, -1) } : {})),
   },
   {
     name: 'wire/rounds-logical-times',
-    says: 'reads the time of a request in round tens',
+    says: "rounds a request's logical time down to a multiple of ten",
     rule: 'mutex.exclusion',
     sound: everyday({}),
     mutate: reading((message) => (message.kind === 'ricart-agrawala.request' ? { time: message.time - (message.time % 10) } : {})),
   },
 ];
 
-const bent =
-  (change: (line: Extract<HistoryEvent, { kind: 'clock.line' }>) => object) =>
+const mutateSegments =
+  (change: (segment: Extract<HistoryEvent, { kind: 'clock.line' }>) => object) =>
   (event: HistoryEvent): HistoryEvent =>
     event.kind === 'clock.line' ? { ...event, ...change(event) } : event;
 
-const ofOracle: readonly Mutant[] = [
+const oracleMutants: readonly Mutant[] = [
   {
     name: 'oracle/overlooks-slews',
-    says: 'takes a clock that is being slewed for one that runs as it does by itself',
+    says: 'ignores slewing, and uses only the drift as the rate of a clock',
     rule: 'clock.bound',
     sound: clocks('berkeley', 60, -80, 30, -40, 70),
-    retell: bent(({ driftPpm }) => ({ ratePpm: driftPpm })),
+    retell: mutateSegments(({ driftPpm }) => ({ ratePpm: driftPpm })),
   },
   {
     name: 'oracle/takes-ahead-for-behind',
-    says: 'subtracts the clock from true time, and not true time from the clock',
+    says: "reverses the sign of a clock's error",
     rule: 'clock.bound',
     sound: clocks('berkeley', 60, -80, 30, -40, 70),
-    retell: bent(({ errorUs }) => ({ errorUs: -errorUs })),
+    retell: mutateSegments(({ errorUs }) => ({ errorUs: -errorUs })),
   },
 ];
 
-export const surroundingMutants: readonly Mutant[] = [...ofDetector, ...ofLinks, ...ofNode, ...ofClockMessages, ...ofLedger, ...ofWire, ...ofOracle];
+export const surroundingMutants: readonly Mutant[] = [
+  ...detectorMutants,
+  ...linkMutants,
+  ...nodeMutants,
+  ...clockMessageMutants,
+  ...ledgerMutants,
+  ...wireMutants,
+  ...oracleMutants,
+];

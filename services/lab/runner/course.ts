@@ -5,15 +5,15 @@ import { addStarts, addStops, firstEvents } from '../../../shared/replay/inferre
 import { leftBy } from '../../console/monitor/background.ts';
 import type { NodeView } from '../../console/protocol/live-frames.ts';
 
-/** In the order of true time, without the console's notes; `killed` are the nodes that do not run any more. */
+/** Returns the events ordered by true time, without the console's notes. `killed` are the nodes that are down at the end. */
 export function courseOf(collected: readonly HistoryEvent[], killed: ReadonlySet<number>): readonly HistoryEvent[] {
   const ordered = collected.filter(({ kind }) => !isNote(kind)).toSorted((a, b) => a.trueUs - b.trueUs);
   return addStops(ordered, killed);
 }
 
 /**
- * The console retains only the newest part of a long history, which begins earlier for one node than for another. This returns the span that
- * it has for every node, opened by the state of the cluster at that time. A history that has every start is returned whole.
+ * The console retains only the newest part of a long history, and that part begins at a different time for each node. This returns the span that is
+ * complete for every node, preceded by the state of the cluster at its start. A history that contains every node's start is returned whole.
  */
 export function commonSpan(
   history: readonly HistoryEvent[],

@@ -1,4 +1,4 @@
-/** What programs are told of a scenario, in their environment; the same for processes and containers. */
+/** Converts a scenario to environment variables, for both processes and containers. */
 import { deedArguments } from '../../../shared/faults/deed-text.ts';
 import { formatDelay } from '../../../shared/faults/delay.ts';
 import type { MutexConfig } from '../../../shared/locks/config.ts';
@@ -9,9 +9,9 @@ import { electionOf, mutexOf } from '../../../shared/tuning.ts';
 type Environment = Readonly<Record<string, string>>;
 
 const inMs = (us: number): string => `${us / milliseconds(1)}`;
-const onOrOff = (is: boolean): string => (is ? 'on' : 'off');
+const onOrOff = (enabled: boolean): string => (enabled ? 'on' : 'off');
 
-/** What nodes and console alike must know. Without elections in it, the highest leads for ever. */
+/** The variables that both the nodes and the console need. In a scenario without elections, the highest member always leads. */
 export function everyonesEnvironment(scenario: Scenario): Environment {
   const { algorithm, mode, begins, ring } = electionOf(scenario);
   return {
@@ -24,24 +24,24 @@ export function everyonesEnvironment(scenario: Scenario): Environment {
   };
 }
 
-/** What nodes must know. Clocks that were never corrected are left alone for `settle`, so that all can be there by then. */
+/** The variables of the nodes. The first clock correction is delayed by `settle`, so that all nodes can start before it. */
 export function nodesEnvironment(scenario: Scenario, seed: number, settle: Duration): Environment {
   const { clock, delay, loss, links = [], tuning = {} } = scenario;
-  const { servers, ...rules } = tuning;
+  const { servers, ...algorithmTuning } = tuning;
   return {
     ...everyonesEnvironment(scenario),
     CLOCK: clock,
     LINK_DELAY: formatDelay(delay),
     LINK_LOSS: `${loss}`,
-    LINKS: links.map((deed) => [deed.verb, ...deedArguments(deed)].join(' ')).join('; '),
+    LINKS: links.map((fault) => [fault.verb, ...deedArguments(fault)].join(' ')).join('; '),
     SETTLE_MS: inMs(settle),
-    TUNING: JSON.stringify(rules),
+    TUNING: JSON.stringify(algorithmTuning),
     ...(servers === undefined ? {} : { SERVERS: servers }),
     SEED: `${seed}`,
   };
 }
 
-/** Nobody takes the critical section in a scenario without a lock. */
+/** A scenario without a lock disables mutual exclusion. */
 function lockEnvironment({ mutex, fencing = true }: Pick<Scenario, 'mutex' | 'fencing'>): Environment {
   if (mutex === undefined) return { MUTEX: 'off' };
   const { algorithm, workload, onCrash, lease, quorums, yields, tree } = mutexOf(mutex);
@@ -58,8 +58,8 @@ function lockEnvironment({ mutex, fencing = true }: Pick<Scenario, 'mutex' | 'fe
   };
 }
 
-const toldOfElections: readonly string[] = ['algorithm', 'mode', 'begins', 'ring'];
-const toldOfLocks: readonly string[] = [
+const supportedElectionKeys: readonly string[] = ['algorithm', 'mode', 'begins', 'ring'];
+const supportedLockKeys: readonly string[] = [
   'algorithm',
   'workload',
   'onCrash',
@@ -69,8 +69,8 @@ const toldOfLocks: readonly string[] = [
   'tree',
 ] satisfies readonly (keyof MutexConfig)[];
 
-/** What of a scenario has no variable: such a one runs in the simulator only. */
+/** Returns the scenario's settings that have no environment variable. A scenario with any of them runs only in the simulator. */
 export const untold = ({ election = {}, mutex = {} }: Scenario): readonly string[] => [
-  ...Object.keys(election).filter((key) => !toldOfElections.includes(key)),
-  ...Object.keys(mutex).filter((key) => !toldOfLocks.includes(key)),
+  ...Object.keys(election).filter((key) => !supportedElectionKeys.includes(key)),
+  ...Object.keys(mutex).filter((key) => !supportedLockKeys.includes(key)),
 ];

@@ -1,4 +1,4 @@
-/** Finds the scenario that an argument means: a built-in one by its name, or a file. */
+/** Resolves a command-line argument to a scenario: a built-in one, or a file. */
 import { existsSync } from 'node:fs';
 import { matchName } from '../../../shared/names.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
@@ -9,10 +9,10 @@ import { readScenarioFile } from './scenario-source.ts';
 const names = scenarios.map(({ name }) => name);
 const builtInName = oneOf(names, 'See npx lockstep scenarios.');
 
-/** Parses the argument of a command line, without reading a file. A file may be named without its ending, unless a built-in scenario has that name. */
+/** Parses the argument without reading a file. A file's extension may be omitted, unless a built-in scenario has that name. */
 export function scenarioArgument(text: string): string {
   if (/[./\\]/.test(text)) return text;
-  const files = matchName(text, names) === undefined ? ['.yaml', '.yml', '.json'].map((ending) => text + ending) : [];
+  const files = matchName(text, names) === undefined ? ['.yaml', '.yml', '.json'].map((extension) => text + extension) : [];
   return files.find((file) => existsSync(file)) ?? builtInName(text);
 }
 

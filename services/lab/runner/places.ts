@@ -1,4 +1,4 @@
-/** Where a scenario can be played for real: by processes on loopback, or in containers. */
+/** Starts a scenario's cluster in a real runtime: as processes on loopback, or in containers. */
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,52 +19,52 @@ export type StageName = 'processes' | 'docker';
 
 export interface Stage {
   readonly console: Place;
-  act(verb: OutsideVerb, node: string): Promise<Result>;
+  act(command: OutsideVerb, node: string): Promise<Result>;
   stop(): Promise<void>;
 }
 
-/** Starts the scenario's cluster. Its clocks begin to be corrected `settle` after the start of their nodes. */
+/** Starts the scenario's cluster. Each clock is first corrected `settle` after its node starts. */
 export const begin = (scenario: Scenario, on: StageName, seed: number, settle: Duration): Promise<Stage> =>
-  on === 'processes' ? asProcesses(scenario, seed, settle) : asContainers(scenario, seed, settle);
+  on === 'processes' ? startAsProcesses(scenario, seed, settle) : startAsContainers(scenario, seed, settle);
 
 const labNodes = ({ nodes }: Scenario): readonly LabNode[] =>
   nodes.map(({ id, name, role, offset, drift }) => ({ id, name, role, offsetMs: offset / 1_000, driftPpm: drift }));
 
-async function asProcesses(scenario: Scenario, seed: number, settle: Duration): Promise<Stage> {
+async function startAsProcesses(scenario: Scenario, seed: number, settle: Duration): Promise<Stage> {
   const launcher = await launch({ nodes: labNodes(scenario), env: nodesEnvironment(scenario, seed, settle), ports: { base: 0, console: 0 } });
   return {
     console: { consoleUrl: launcher.consoleUrl, token: launcher.place.token },
-    act: (verb, node) => launcher.act(verb, node),
+    act: (command, node) => launcher.act(command, node),
     stop: () => launcher.stop(),
   };
 }
 
-/** Compose names are in lower case, and a scenario may write KMC. */
+/** Compose service names are in lower case, but a scenario may write KMC. */
 const serviceOf = (node: string): string => node.toLowerCase();
 
-/** Containers of the project's own Compose file, under another project name, told what the scenario says. */
-async function asContainers(scenario: Scenario, seed: number, settle: Duration): Promise<Stage> {
+/** Uses the project's Compose file, with a separate project name and the scenario's settings. */
+async function startAsContainers(scenario: Scenario, seed: number, settle: Duration): Promise<Stage> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-scenario-'));
   const override = join(folder, 'override.json');
   const token = randomBytes(16).toString('hex');
   const port = await anyFree();
   const cluster = scenario.nodes.map(({ id, name, role }) => `${id}=${name}:${role}@${serviceOf(name)}:4100`).join(',');
-  const told = labNodes(scenario).map(({ name, offsetMs, driftPpm }) => {
+  const nodeServices = labNodes(scenario).map(({ name, offsetMs, driftPpm }) => {
     const environment = { CLUSTER: cluster, ...nodesEnvironment(scenario, seed, settle), OFFSET_MS: `${offsetMs}`, DRIFT_PPM: `${driftPpm}` };
     return [serviceOf(name), { environment }] as const;
   });
   const console = { environment: { CLUSTER: cluster, ...everyonesEnvironment(scenario), OPERATOR_TOKEN: token } };
-  writeFileSync(override, JSON.stringify({ services: { ...Object.fromEntries(told), console } }));
+  writeFileSync(override, JSON.stringify({ services: { ...Object.fromEntries(nodeServices), console } }));
   const project = `lockstep-${scenario.name.toLowerCase()}`;
   const compose = composeProject(project, override, { CONSOLE_PORT: `${port}`, WAIT_FOR_PROMETHEUS: 'off' });
-  const leaveNothing = (): void => {
+  const cleanUp = (): void => {
     compose('down', '--volumes');
     rmSync(folder, { recursive: true, force: true });
   };
-  process.once('exit', leaveNothing);
+  process.once('exit', cleanUp);
   const stop = async (): Promise<void> => {
-    process.off('exit', leaveNothing);
-    leaveNothing();
+    process.off('exit', cleanUp);
+    cleanUp();
   };
   const { ok, error } = compose('up', '--detach', '--build', 'console', ...scenario.nodes.map(({ name }) => serviceOf(name)));
   if (!ok) {
@@ -72,9 +72,9 @@ async function asContainers(scenario: Scenario, seed: number, settle: Duration):
     throw cannotStart(`docker compose up failed: ${error ?? 'no reason given'}`);
   }
   const nodes = containers().filter((container) => container.project === project);
-  const act = async (verb: OutsideVerb, name: string): Promise<Result> => {
+  const control = async (command: OutsideVerb, name: string): Promise<Result> => {
     const node = nodes.find(({ service }) => service === serviceOf(name));
-    return node === undefined ? { ok: false, error: `there is no container of ${name}` } : actOn(node, verb);
+    return node === undefined ? { ok: false, error: `there is no container for ${name}` } : actOn(node, command);
   };
-  return { console: { consoleUrl: `http://${loopback}:${port}`, token }, act, stop };
+  return { console: { consoleUrl: `http://${loopback}:${port}`, token }, act: control, stop };
 }

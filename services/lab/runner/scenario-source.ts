@@ -25,7 +25,7 @@ const maxMebibytes = 4;
 const maxPrintedMistakes = 50;
 
 /** A mistake, and its index in the text. */
-interface Located {
+interface LocatedMistake {
   readonly offset: number;
   readonly message: string;
 }
@@ -41,7 +41,7 @@ export function readScenarioFile(path: string): Scenario {
   const lineCounter = new LineCounter();
   // The library's own check for repeated keys takes quadratic time.
   const document = parseDocument(text, { lineCounter, prettyErrors: false, uniqueKeys: false, logLevel: 'error' });
-  const failure = (mistakes: readonly Located[]): Failure => {
+  const failure = (mistakes: readonly LocatedMistake[]): Failure => {
     const sorted = mistakes.toSorted((a, b) => a.offset - b.offset);
     const lines = sorted
       .slice(0, maxPrintedMistakes)
@@ -61,7 +61,7 @@ export function readScenarioFile(path: string): Scenario {
   }
   const read = scenarioOf(value);
   if (read.ok) return read.scenario;
-  const offsetOf = locator(document);
+  const offsetOf = createLocator(document);
   throw failure(
     read.errors.map((message, i) => ({ offset: offsetOf(read.paths[i] ?? []), message: message + commaHint(document, text, read.paths[i]) })),
   );
@@ -94,17 +94,17 @@ function decode(bytes: Uint8Array): string {
   return hasMark || isUtf8(bytes) ? text : new TextDecoder('windows-1252').decode(bytes);
 }
 
-function syntaxMistake({ code, message, pos: [offset] }: YAMLError, text: string): Located {
+function syntaxMistake({ code, message, pos: [offset] }: YAMLError, text: string): LocatedMistake {
   if (text.includes('\0')) return { offset: 0, message: 'found binary data, expected YAML or JSON text in UTF-8 or UTF-16' };
   if (code === 'MULTIPLE_DOCS') return { offset, message: 'found a second document, expected one scenario in a file' };
   const [line = ''] = text.slice(offset === 0 ? 0 : text.lastIndexOf('\n', offset - 1) + 1).split('\n', 1);
-  const place = line.trim() === '' ? '' : ` in ${quote(line.trim())}`;
-  return { offset, message: `found a syntax error${place}, expected YAML or JSON: ${message.slice(0, 200)}` };
+  const context = line.trim() === '' ? '' : ` in ${quote(line.trim())}`;
+  return { offset, message: `found a syntax error${context}, expected YAML or JSON: ${message.slice(0, 200)}` };
 }
 
 /** Repeated keys and unknown aliases, which the conversion to a value would hide or report without a line. */
-function structuralMistakes(document: Document): readonly Located[] {
-  const mistakes: Located[] = [];
+function structuralMistakes(document: Document): readonly LocatedMistake[] {
+  const mistakes: LocatedMistake[] = [];
   const anchors = new Set<string>();
   visit(document, (_, node) => {
     if (!isNode(node)) return;
@@ -129,8 +129,8 @@ function structuralMistakes(document: Document): readonly Located[] {
 
 const startOf = (node: unknown): number => (isNode(node) ? (node.range?.[0] ?? 0) : 0);
 
-/** Finds where a path leads in the text. If the value is absent, the nearest value that contains it is taken. */
-function locator(document: Document): (path: Path) => number {
+/** Returns a function that finds the position of a path in the text. If the value is absent, it uses the nearest enclosing value. */
+function createLocator(document: Document): (path: Path) => number {
   const indexes = new Map<YAMLMap, ReadonlyMap<string, Pair>>();
   const pairOf = (map: YAMLMap, key: string): Pair | undefined => {
     const index = indexes.get(map) ?? new Map([foldKey, String].flatMap((form) => map.items.map((pair) => [form(String(pair.key)), pair] as const)));

@@ -1,17 +1,17 @@
 /**
  * Turns a timeline into the steps that give a live cluster the same faults as the simulator.
  *
- * Links and nodes end their own timed faults. What is done to a process from outside gets its end as a step of its own. A node that is paused or
- * stalled cannot take a command, so it gets the command when it runs again, for the time that is left.
+ * Links and nodes end their own timed faults. A process fault, which is injected from outside, gets a separate step that ends it. A paused or stalled
+ * node cannot receive a command, so it gets the command when it runs again, for the remaining duration.
  */
 import { NodeFaults } from '../../../shared/faults/node-faults.ts';
 import { type Deed, isUse, spelledOut } from '../../../shared/scenario/scenario.ts';
 import { type Duration, minus, sum } from '../../../shared/time.ts';
 import { outsideVerbs } from '../../console/control/outside.ts';
 
-export const nodeOf = (deed: Deed): string | undefined => ('node' in deed ? deed.node : undefined);
+export const nodeOf = (entry: Deed): string | undefined => ('node' in entry ? entry.node : undefined);
 
-/** In the order of time. Deeds without effect, such as the pause of a node that is down, are left out. */
+/** Returns the steps in time order. Entries without effect, such as pausing a node that is down, are omitted. */
 export function scheduleSteps(timeline: readonly Deed[]): readonly Deed[] {
   const nodes = new Map<string, NodeSchedule>();
   const scheduleOf = (name: string): NodeSchedule => nodes.get(name) ?? (nodes.set(name, new NodeSchedule()).get(name) as NodeSchedule);
@@ -30,22 +30,22 @@ class NodeSchedule {
   #stalledUntil = 0;
   #waiting: readonly Deed[] = [];
 
-  apply(deed: Deed): readonly Deed[] {
-    const isOutside = deed.verb === 'crash' || (outsideVerbs as readonly string[]).includes(deed.verb);
-    if (isUse(deed) || !isOutside || !('node' in deed)) {
-      if (this.#state !== 'down') this.#waiting = [...this.#waiting, deed];
-      return this.#release(deed.at);
+  apply(entry: Deed): readonly Deed[] {
+    const isProcessFault = entry.verb === 'crash' || (outsideVerbs as readonly string[]).includes(entry.verb);
+    if (isUse(entry) || !isProcessFault || !('node' in entry)) {
+      if (this.#state !== 'down') this.#waiting = [...this.#waiting, entry];
+      return this.#release(entry.at);
     }
-    if (deed.verb === 'pause' && this.#state === 'down') return [];
-    this.#faults.record(deed, deed.at);
-    return this.#fromOutside({ at: deed.at, verb: deed.verb, node: deed.node } as Deed);
+    if (entry.verb === 'pause' && this.#state === 'down') return [];
+    this.#faults.record(entry, entry.at);
+    return this.#applyProcessFault({ at: entry.at, verb: entry.verb, node: entry.node } as Deed);
   }
 
   expire(at: Duration): readonly Deed[] {
-    return [...this.#faults.expire(at).flatMap((end) => this.#fromOutside({ ...end, at })), ...this.#release(at)];
+    return [...this.#faults.expire(at).flatMap((end) => this.#applyProcessFault({ ...end, at })), ...this.#release(at)];
   }
 
-  #fromOutside(step: Deed): readonly Deed[] {
+  #applyProcessFault(step: Deed): readonly Deed[] {
     const before = this.#state;
     if (step.verb === 'pause' || step.verb === 'resume') {
       if (before !== (step.verb === 'pause' ? 'running' : 'paused')) return [];
@@ -64,12 +64,12 @@ class NodeSchedule {
   #release(at: Duration): readonly Deed[] {
     const steps: Deed[] = [];
     while (this.#state === 'running' && this.#stalledUntil <= at && this.#waiting.length > 0) {
-      const [deed, ...rest] = this.#waiting as readonly [Deed, ...Deed[]];
+      const [entry, ...rest] = this.#waiting as readonly [Deed, ...Deed[]];
       this.#waiting = rest;
-      const lasts = 'lasts' in deed && deed.lasts !== undefined ? minus(sum(deed.at, deed.lasts), at) : undefined;
-      if (lasts !== undefined && lasts <= 0) continue;
-      steps.push({ ...deed, at, ...(lasts === undefined ? {} : { lasts }) });
-      if (deed.verb === 'stall') this.#stalledUntil = sum(deed.at, deed.lasts);
+      const remaining = 'lasts' in entry && entry.lasts !== undefined ? minus(sum(entry.at, entry.lasts), at) : undefined;
+      if (remaining !== undefined && remaining <= 0) continue;
+      steps.push({ ...entry, at, ...(remaining === undefined ? {} : { lasts: remaining }) });
+      if (entry.verb === 'stall') this.#stalledUntil = sum(entry.at, entry.lasts);
     }
     return steps;
   }

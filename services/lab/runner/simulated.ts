@@ -1,4 +1,4 @@
-/** Plays a scenario in the simulator, and refuses a run that would exhaust the memory or never end. */
+/** Runs a scenario in the simulator, and rejects a run that would exhaust the memory or never end. */
 import { getHeapStatistics } from 'node:v8';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { estimateRunSize } from '../../../shared/scenario/file/size.ts';
@@ -15,25 +15,27 @@ export interface Limits {
 
 export const maxSteps = 200_000_000;
 const defaultLimits: Limits = { heapBytes: getHeapStatistics().heap_size_limit, steps: maxSteps };
-/** Node's limit includes the space for new objects, and the checkers need room too. */
+/** Node's limit includes the young generation, and the checkers need memory too. */
 const usableShareOfHeap = 0.85;
 const stepsBetweenHeapChecks = 1_024;
 
-const gigabytes = (bytes: number): string => `${(bytes / 1e9).toFixed(1)} GB`;
-const shrink = 'use a shorter span, fewer nodes or longer periods';
+const formatGigabytes = (bytes: number): string => `${(bytes / 1e9).toFixed(1)} GB`;
+const shrinkHint = 'use a shorter span, fewer nodes or longer periods';
 
 export function playWithinLimits(scenario: Scenario, seed: number, limits: Limits = defaultLimits): Run {
   const { name, nodes, span, timeline } = scenario;
   const tooLarge = (reason: string): Failure => misused(`${name} is too large to simulate (${nodes.length} nodes, span ${span / 1e6} s): ${reason}`);
   const { events, bytes, heartbeats } = estimateRunSize(scenario);
   if (bytes > limits.heapBytes)
-    throw tooLarge(`its history needs about ${gigabytes(bytes)}, and the limit is Node's heap of ${gigabytes(limits.heapBytes)}; ${shrink}`);
+    throw tooLarge(
+      `its history needs about ${formatGigabytes(bytes)}, and the limit is Node's heap of ${formatGigabytes(limits.heapBytes)}; ${shrinkHint}`,
+    );
   if (events + heartbeats > limits.steps)
-    throw tooLarge(`it takes about ${Math.round(events + heartbeats)} steps, and the limit is ${limits.steps}; ${shrink}`);
+    throw tooLarge(`it takes about ${Math.round(events + heartbeats)} steps, and the limit is ${limits.steps}; ${shrinkHint}`);
 
   const history: HistoryEvent[] = [];
   const sim = staged(scenario, { seed, vectors: true, observe: (event) => history.push(event) });
-  // With no delay, a whole election or clock round happens in one instant. The bound leaves room for that.
+  // With no delay, a whole election or clock round happens in one instant. The limit allows for that.
   const { berkeley, cristian } = scenario.tuning ?? {};
   const exchanges = Math.max(berkeley?.probes ?? 0, cristian?.attempts ?? 0, 8);
   const maxStepsAtOnce = 10_000 + timeline.length + nodes.length * (20 * nodes.length + 4 * exchanges);
@@ -45,11 +47,11 @@ export function playWithinLimits(scenario: Scenario, seed: number, limits: Limit
     instant = sim.now();
     if (stepsAtOnce > maxStepsAtOnce)
       throw misused(
-        `${name} never ends: ${moment()}, more than ${maxStepsAtOnce} steps took no time; use a delay, a hold time and time-outs above zero`,
+        `${name} never ends: ${moment()}, more than ${maxStepsAtOnce} steps took no time; use a delay, a hold time and timeouts above zero`,
       );
-    if (steps > limits.steps) throw tooLarge(`${moment()} it reached the limit of ${limits.steps} steps; ${shrink}`);
+    if (steps > limits.steps) throw tooLarge(`${moment()} it reached the limit of ${limits.steps} steps; ${shrinkHint}`);
     if (steps % stepsBetweenHeapChecks === 0 && getHeapStatistics().used_heap_size > usableShareOfHeap * limits.heapBytes)
-      throw tooLarge(`${moment()} its history filled Node's heap of ${gigabytes(limits.heapBytes)}; ${shrink}`);
+      throw tooLarge(`${moment()} its history filled Node's heap of ${formatGigabytes(limits.heapBytes)}; ${shrinkHint}`);
     return false;
   });
   return { scenario, history, from: 0 as TrueTime, epoch: labSheetEpoch, jitter: none };

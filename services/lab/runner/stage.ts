@@ -1,9 +1,9 @@
 /**
- * A scenario on a real stage: the same nodes, clocks and links as processes on loopback or in containers, the timeline done
- * to them from outside, and the history that the console collected of it.
+ * Runs a scenario in a real runtime: starts its nodes as processes or containers, executes the timeline from outside, and returns the history that
+ * the console collected.
  *
- * A simulated cluster is there at once; a real one takes seconds to start, and not always as many. So the beginning of the
- * scenario is an instant at which everybody is there: deeds are due by the host's monotonic clock from then on.
+ * A simulated cluster starts instantly, but a real one takes a varying number of seconds. So the scenario begins at an instant when all nodes are up,
+ * and timeline entries are scheduled from then on the host's monotonic clock.
  */
 
 import { longestOf } from '../../../shared/faults/delay.ts';
@@ -21,111 +21,116 @@ import { untold } from './environment.ts';
 import { begin, type StageName } from './places.ts';
 import { carryOut } from './timeline.ts';
 
-const settledWithinMs = 60_000;
-/** No frame that took longer than this, and than twice its link, for so long, and nobody suspected or trusted anew: the stage is calm. */
+const startTimeoutMs = 60_000;
+/**
+ * The cluster is stable once, for `stableUs`, no suspicion has changed and no message was slow. A message is slow if it took longer than both
+ * `slowUs` and twice the slowest link's delay.
+ */
 const slowUs = 50_000;
-const calmUs = 1_000_000;
-const calmWithinMs = 20_000;
-/** How long everybody is waited for before the first correction of a clock; longer, where that was too short. */
+const stableUs = 1_000_000;
+const stableWithinMs = 20_000;
+/** How long the first clock correction waits for all nodes to start. If a wait was too short, the run is repeated with the next one. */
 const startUpWaits: Readonly<Record<StageName, readonly Duration[]>> = {
   processes: [seconds(4), seconds(12), seconds(30)],
   docker: [seconds(12), seconds(30), seconds(50)],
 };
-/** From the start of a node to its first correction in the simulator. */
-const usualSettle = milliseconds(500);
-/** What the timers of a calm machine add to a delay, now and then. */
-const usualJitter = milliseconds(2);
+/** The time from a node's start to its first clock correction in the simulator. */
+const defaultSettle = milliseconds(500);
+/** The delay that the timers of an idle machine occasionally add. */
+const minJitter = milliseconds(2);
 
-/** Runs the scenario in real time, and returns once its span is over and everything is stopped again. */
+/** Runs the scenario in real time, and returns when its span has passed and the cluster has stopped. */
 export async function perform(scenario: Scenario, on: StageName, seed: number): Promise<Run> {
-  const unknown = untold(scenario);
-  if (unknown.length > 0) throw cannotStart(`${scenario.name} needs what only the simulator has (${unknown.join(', ')}): run it --on simulator`);
-  for (const waits of startUpWaits[on]) {
-    const run = await attempt(scenario, on, seed, scenario.election === undefined ? waits : milliseconds(0));
+  const unsupported = untold(scenario);
+  if (unsupported.length > 0)
+    throw cannotStart(`${scenario.name} uses settings that only the simulator supports (${unsupported.join(', ')}): run it --on simulator`);
+  for (const startUpWait of startUpWaits[on]) {
+    const run = await attemptRun(scenario, on, seed, scenario.election === undefined ? startUpWait : milliseconds(0));
     if (run !== undefined) return run;
   }
-  throw new Failure(`not every node of ${scenario.name} was there in time: this machine is too busy`);
+  throw new Failure(`not every node of ${scenario.name} started in time: this machine is too busy`);
 }
 
-/** Nothing, where the clocks began to be corrected before everybody was there. */
-async function attempt(scenario: Scenario, on: StageName, seed: number, waits: Duration): Promise<Run | undefined> {
-  const stage = await begin(scenario, on, seed, sum(usualSettle, waits));
+/** Returns `undefined` if clock corrections began before all nodes were up. */
+async function attemptRun(scenario: Scenario, on: StageName, seed: number, startUpWait: Duration): Promise<Run | undefined> {
+  const cluster = await begin(scenario, on, seed, sum(defaultSettle, startUpWait));
   try {
-    await allUp(stage.console);
-    const elects = scenario.election !== undefined;
-    const from = elects ? await untilAllTrusted(scenario, stage.console) : later(await started(scenario, stage.console), waits);
-    if (!elects && trueNow() > from) return undefined;
-    const done = (deed: Deed, error: string | undefined): void => {
+    await waitUntilAllUp(cluster.console);
+    const hasElections = scenario.election !== undefined;
+    const from = hasElections
+      ? await waitUntilAllTrusted(scenario, cluster.console)
+      : later(await fetchLeaderStart(scenario, cluster.console), startUpWait);
+    if (!hasElections && trueNow() > from) return undefined;
+    const onStep = (entry: Deed, error: string | undefined): void => {
       // A switch or a scramble that the cluster declines is a result of the run, as in the simulator.
-      if (error === undefined || deed.verb === 'switch' || deed.verb === 'scramble') return;
-      const { verb, args } = commandOf(deed);
+      if (error === undefined || entry.verb === 'switch' || entry.verb === 'scramble') return;
+      const { verb, args } = commandOf(entry);
       throw new Failure(`${[verb, ...args].join(' ')}: ${error}`);
     };
-    const down = await carryOut({ ...scenario, from, done }, stage);
+    const down = await carryOut({ ...scenario, from, done: onStep }, cluster);
     const killed = new Set(scenario.nodes.flatMap(({ id, name }) => (down.has(name) ? [id] : [])));
-    const course = courseOf(await fetchHistory(stage.console), killed);
-    const history = elects ? course.filter((event) => event.trueUs > from || !isRehearsal(event)) : course;
+    const collected = courseOf(await fetchHistory(cluster.console), killed);
+    const history = hasElections ? collected.filter((event) => event.trueUs > from || !isStartUpNoise(event)) : collected;
     return { scenario, history, from, epoch: wallNow() - trueNow(), jitter: jitterOf(scenario, history, from) };
   } finally {
-    await stage.stop();
+    await cluster.stop();
   }
 }
 
 const slowestLink = ({ delay, links = [] }: Scenario): Duration =>
-  longest(longestOf(delay), ...links.flatMap((deed) => (deed.verb === 'delay' ? [longestOf(deed.delay)] : [])));
+  longest(longestOf(delay), ...links.flatMap((entry) => (entry.verb === 'delay' ? [longestOf(entry.delay)] : [])));
 
-/** How much longer than its link takes at most a message truly took: a busy machine adds to all delays, and only the oracle sees it. */
+/** Returns the most by which a message exceeded the configured maximum delay. A busy machine adds to all delays, and only the oracle sees that. */
 function jitterOf(scenario: Scenario, history: readonly HistoryEvent[], from: TrueTime): Duration {
-  const asked = slowestLink(scenario);
-  const taken = history.flatMap((e) => (e.kind === 'message.received' && e.trueUs > from ? [e.delayUs - asked] : []));
-  return taken.reduce<number>((most, excess) => Math.max(most, excess), usualJitter) as Duration;
+  const maxDelay = slowestLink(scenario);
+  const excesses = history.flatMap((e) => (e.kind === 'message.received' && e.trueUs > from ? [e.delayUs - maxDelay] : []));
+  return excesses.reduce<number>((max, excess) => Math.max(max, excess), minJitter) as Duration;
 }
 
-/** Waits until the console hears from every node. */
-const allUp = (place: Place): Promise<true> =>
+/** Waits until the console reports every node as up. */
+const waitUntilAllUp = (endpoint: Place): Promise<true> =>
   eventually(
-    settledWithinMs,
+    startTimeoutMs,
     'not every node came up',
-    async () => (await fetchState(place).catch(() => undefined))?.nodes.every((n) => n.up) === true,
+    async () => (await fetchState(endpoint).catch(() => undefined))?.nodes.every((n) => n.up) === true,
   );
 
-/** When the highest member started, which leads from then on. */
-async function started({ nodes }: Scenario, place: Place): Promise<TrueTime> {
+/** Returns the start time of the highest member, which leads from then on. */
+async function fetchLeaderStart({ nodes }: Scenario, endpoint: Place): Promise<TrueTime> {
   const leader = Math.max(...nodes.flatMap(({ id, role }) => (role === 'member' ? [id] : [])));
-  const event = (await fetchHistory(place)).find(({ kind, node }) => kind === 'node.started' && node === leader);
-  if (event === undefined) throw new Failure(`node ${leader} did not say when it started`);
+  const event = (await fetchHistory(endpoint)).find(({ kind, node }) => kind === 'node.started' && node === leader);
+  if (event === undefined) throw new Failure(`node ${leader} did not report its start`);
   return event.trueUs;
 }
 
 /**
- * Waits until every member has heard every other, since a frame to one who cannot be reached yet would be counted as
- * unanswered, and until programs that are still busy with their own start have calmed down, or for so long at most. Tells
- * when the stage was set.
+ * Waits until every member trusts every other, because a message to a node that is not yet reachable would count as unanswered. Also waits, for at
+ * most `stableWithinMs`, until the start-up load has passed. Returns the time at which the cluster was ready.
  */
-async function untilAllTrusted(scenario: Scenario, place: Place): Promise<TrueTime> {
+async function waitUntilAllTrusted(scenario: Scenario, endpoint: Place): Promise<TrueTime> {
   const slowFrom = Math.max(slowUs, 2 * slowestLink(scenario));
   const members = scenario.nodes.filter(({ role }) => role === 'member').length;
-  const deadline = performance.now() + calmWithinMs;
-  let set = 0 as TrueTime;
-  await eventually(settledWithinMs, 'not every member heard every other', async () => {
-    const heard = new Map<string, HistoryEvent>();
-    const history = await fetchHistory(place);
-    for (const e of history) if (e.kind === 'heartbeat.trusted' || e.kind === 'heartbeat.suspected') heard.set(`${e.node} ${e.peer}`, e);
-    const slow = history.findLast((e) => e.kind === 'message.received' && e.delayUs > slowFrom)?.trueUs ?? 0;
-    const unquiet = Math.max(slow, ...[...heard.values()].map(({ trueUs }) => trueUs));
-    set = history.reduce((latest, { trueUs }) => Math.max(latest, trueUs), 0) as TrueTime;
-    const allTrusted = [...heard.values()].filter(({ kind }) => kind === 'heartbeat.trusted').length === members * (members - 1);
-    return allTrusted && (set - unquiet > calmUs || performance.now() > deadline);
+  const deadline = performance.now() + stableWithinMs;
+  let readyAt = 0 as TrueTime;
+  await eventually(startTimeoutMs, 'not every member received a heartbeat from every other', async () => {
+    const latestByPair = new Map<string, HistoryEvent>();
+    const history = await fetchHistory(endpoint);
+    for (const e of history) if (e.kind === 'heartbeat.trusted' || e.kind === 'heartbeat.suspected') latestByPair.set(`${e.node} ${e.peer}`, e);
+    const lastSlowUs = history.findLast((e) => e.kind === 'message.received' && e.delayUs > slowFrom)?.trueUs ?? 0;
+    const lastUnstableUs = Math.max(lastSlowUs, ...[...latestByPair.values()].map(({ trueUs }) => trueUs));
+    readyAt = history.reduce((latest, { trueUs }) => Math.max(latest, trueUs), 0) as TrueTime;
+    const allTrusted = [...latestByPair.values()].filter(({ kind }) => kind === 'heartbeat.trusted').length === members * (members - 1);
+    return allTrusted && (readyAt - lastUnstableUs > stableUs || performance.now() > deadline);
   });
-  return set;
+  return readyAt;
 }
 
 /**
- * Programs that start all at once miss each other at first, and are slow: that breaks no assumption of what is played
- * afterwards. Who has heard of whom, and where a lock's token is, counts from the start.
+ * Processes that start together are slow and miss each other's messages at first. That breaks no assumption of the scenario, which begins later.
+ * Trust events and lock messages are kept, because the checkers need them from the start.
  */
-function isRehearsal(event: HistoryEvent): boolean {
+function isStartUpNoise(event: HistoryEvent): boolean {
   if (event.kind === 'heartbeat.suspected' || event.kind === 'heartbeat.stalled') return true;
-  const ofTheLock = 'message' in event && typeof event.message === 'object' && partOf(event.message.kind) === 'mutex';
-  return isMessageEvent(event.kind) && !ofTheLock;
+  const isLockMessage = 'message' in event && typeof event.message === 'object' && partOf(event.message.kind) === 'mutex';
+  return isMessageEvent(event.kind) && !isLockMessage;
 }

@@ -1,7 +1,7 @@
 /**
- * Carries a timeline out on a cluster that runs: each deed when it is due, by the host's monotonic clock.
+ * Executes a timeline on a running cluster: each entry when it is due on the host's monotonic clock.
  *
- * `schedule.ts` decides the steps. If this is interrupted, every fault is undone at once.
+ * services/lab/runner/schedule.ts computes the steps. An interrupt undoes every fault immediately.
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as passed } from 'node:timers/promises';
@@ -15,41 +15,41 @@ import { fetchState, type Place, sendCommand } from '../client/console-client.ts
 import { eventually } from '../client/wait.ts';
 import { nodeOf, scheduleSteps } from './schedule.ts';
 
-/** How a cluster is reached. */
+/** The two ways to send a command to a cluster: through the console, or to a process from outside. */
 export interface Reach {
   readonly console: Place;
-  act(verb: OutsideVerb, node: string): Promise<Result>;
+  act(command: OutsideVerb, node: string): Promise<Result>;
 }
 
 export interface Course {
   readonly from: TrueTime;
   readonly timeline: readonly Deed[];
   readonly span: Duration;
-  /** Told of each deed that was done, and of what went wrong with it. */
-  readonly done: (deed: Deed, error: string | undefined) => void;
+  /** Called after each step, with its error if it failed. */
+  readonly done: (step: Deed, error: string | undefined) => void;
   readonly signal?: AbortSignal;
 }
 
 /**
- * Returns when the span is over, with the names of the nodes that are down. The steps of one node are carried out in order, and so are the link
- * faults of one instant; a slow step, such as a restart, delays no others.
+ * Returns when the span has passed, with the names of the nodes that are down. The steps of one node run in order, and so do the link faults of one
+ * instant. A slow step, such as a restart, delays no others.
  */
-export async function carryOut({ from, timeline, span, done, signal }: Course, cluster: Reach): Promise<ReadonlySet<string>> {
+export async function carryOut({ from, timeline, span, done: onStep, signal }: Course, cluster: Reach): Promise<ReadonlySet<string>> {
   const failed = new AbortController();
   const ended = AbortSignal.any([failed.signal, ...(signal === undefined ? [] : [signal])]);
   const queues = new Map<string, Promise<void>>();
-  /** By node, the command that undoes what was last done to it from outside. */
+  /** For each node, the command that undoes its latest process fault. */
   const undos = new Map<string, OutsideVerb | undefined>();
   const run = async (step: Deed): Promise<void> => {
     const node = nodeOf(step);
     if (ended.aborted) return;
-    if (node !== undefined && isOutside(step.verb)) undos.set(node, step.verb === 'stop' ? 'restart' : undone[step.verb]);
-    else if (node !== undefined) await heard(node, cluster.console);
-    done(step, await failure(step, cluster));
+    if (node !== undefined && isProcessCommand(step.verb)) undos.set(node, step.verb === 'stop' ? 'restart' : undone[step.verb]);
+    else if (node !== undefined) await waitUntilUp(node, cluster.console);
+    onStep(step, await executeStep(step, cluster));
   };
   // A node's fault that outlasts the span is still active at the end, as in the simulator. Plans round their times to a millisecond.
   for (const step of scheduleSteps(timeline).filter(({ at }) => at <= span + 1_000)) {
-    await until(later(from, step.at), ended);
+    await sleepUntil(later(from, step.at), ended);
     if (ended.aborted) break;
     const key = nodeOf(step) ?? `at ${step.at}`;
     const queued = (queues.get(key) ?? Promise.resolve()).then(() => run(step));
@@ -58,32 +58,34 @@ export async function carryOut({ from, timeline, span, done, signal }: Course, c
       queued.catch((error) => failed.abort(error)),
     );
   }
-  await until(later(from, span), ended);
+  await sleepUntil(later(from, span), ended);
   await Promise.all(queues.values());
   failed.signal.throwIfAborted();
   if (signal?.aborted === true) {
-    await Promise.all([...undos].map(([node, verb]) => verb && cluster.act(verb, node)));
+    await Promise.all([...undos].map(([node, command]) => command && cluster.act(command, node)));
     await sendCommand(cluster.console, { id: randomUUID(), verb: 'calm', args: [] });
   }
-  return new Set([...undos].flatMap(([node, verb]) => (verb === 'restart' ? [node] : [])));
+  return new Set([...undos].flatMap(([node, command]) => (command === 'restart' ? [node] : [])));
 }
 
-const heardWithinMs = 10_000;
+const upTimeoutMs = 10_000;
 
-const until = (at: TrueTime, signal: AbortSignal): Promise<unknown> =>
+const sleepUntil = (at: TrueTime, signal: AbortSignal): Promise<unknown> =>
   passed(Math.max(0, elapsed(trueNow(), at) / 1_000), undefined, { signal }).catch(() => undefined);
 
-/** A process that was started a moment ago may not listen yet. What is told to one that never does is refused, and says why. */
-const heard = (name: string, console: Place): Promise<unknown> =>
-  eventually(heardWithinMs, `${name} was not heard`, async () => findNode((await fetchState(console)).nodes, name)?.up === true).catch(
+/** A process that has just started may not listen yet. If it never does, the command that follows fails and reports why. */
+const waitUntilUp = (name: string, console: Place): Promise<unknown> =>
+  eventually(upTimeoutMs, `${name} did not come up`, async () => findNode((await fetchState(console)).nodes, name)?.up === true).catch(
     () => undefined,
   );
 
-async function failure(deed: Deed, cluster: Reach): Promise<string | undefined> {
-  const { verb, args } = commandOf(deed);
+async function executeStep(step: Deed, cluster: Reach): Promise<string | undefined> {
+  const { verb: command, args } = commandOf(step);
   const [node = ''] = args;
-  const { ok, error } = await (isOutside(verb) ? cluster.act(verb, node) : sendCommand(cluster.console, { id: randomUUID(), verb, args }));
-  return ok ? undefined : (error ?? 'it failed');
+  const { ok, error } = await (isProcessCommand(command)
+    ? cluster.act(command, node)
+    : sendCommand(cluster.console, { id: randomUUID(), verb: command, args }));
+  return ok ? undefined : (error ?? 'the command failed');
 }
 
-const isOutside = (verb: string): verb is OutsideVerb => (outsideVerbs as readonly string[]).includes(verb);
+const isProcessCommand = (command: string): command is OutsideVerb => (outsideVerbs as readonly string[]).includes(command);

@@ -1,44 +1,48 @@
-/** What changed from one state to the next, where it is worth a line of its own. */
+/** Describes the notable changes between two states of the cluster, one line each. */
 import type { StateView } from '../../console/protocol/live-frames.ts';
 
-/** Against nothing, everything that is not as it should be is a change. */
+/** If there is no earlier state, the leader and every verdict other than `holds` count as changes. */
 export function changesOf(before: StateView | undefined, after: StateView): readonly string[] {
-  return [...leaderChange(before, after), ...nodeChanges(before, after), ...verdictChanges(before, after), ...settled(before, after)];
+  return [...leaderChange(before, after), ...nodeChanges(before, after), ...verdictChanges(before, after), ...synchronisationChange(before, after)];
 }
 
 function leaderChange(before: StateView | undefined, { leader, term }: StateView): readonly string[] {
-  if (leader === (before?.leader ?? null) && (leader === null || number(term) === number(before?.term ?? null))) return [];
-  return [leader === null ? 'nobody leads' : `${leader} leads (term ${number(term)})`];
+  if (leader === (before?.leader ?? null) && (leader === null || termNumber(term) === termNumber(before?.term ?? null))) return [];
+  return [leader === null ? 'there is no leader' : `${leader} leads (term ${termNumber(term)})`];
 }
 
 function nodeChanges(before: StateView | undefined, after: StateView): readonly string[] {
   return after.nodes.flatMap(({ name, role, up, clock }) => {
-    const was = before?.nodes.find((node) => node.name === name);
-    if (was === undefined) return [];
-    if (was.up !== up) return [`${name} is ${up ? 'up' : 'down'}`];
-    return up && role !== 'ledger' && was.clock.status !== clock.status ? [`${name} is ${clock.status}`] : [];
+    const previous = before?.nodes.find((node) => node.name === name);
+    if (previous === undefined) return [];
+    if (previous.up !== up) return [`${name} is ${up ? 'up' : 'down'}`];
+    return up && role !== 'ledger' && previous.clock.status !== clock.status ? [`${name} is ${clock.status}`] : [];
   });
 }
 
-/** What befalls many rules at once has one cause, which stands last in the detail of each: it is told once. */
+/** When many verdicts change together, they have one cause, which is the last part of each detail. It is printed once. */
 function verdictChanges(before: StateView | undefined, after: StateView): readonly string[] {
-  const changed = after.verdicts.filter(({ rule, verdict }) => verdict !== (before?.verdicts.find((v) => v.rule === rule)?.verdict ?? 'holds'));
-  const alike = Map.groupBy(changed, ({ verdict, detail }) => (verdict === 'holds' ? 'hold again' : `${verdict}: ${detail.split('; ').at(-1)}`));
-  return [...alike].flatMap(([what, rules]) =>
-    rules.length >= many ? [`${rules.length} rules ${what}`] : rules.map(({ rule, verdict, detail }) => `${rule}: ${verdict} (${detail})`),
+  const changed = after.verdicts.filter(
+    ({ rule: invariant, verdict }) => verdict !== (before?.verdicts.find((v) => v.rule === invariant)?.verdict ?? 'holds'),
+  );
+  const groups = Map.groupBy(changed, ({ verdict, detail }) => (verdict === 'holds' ? 'hold again' : `${verdict}: ${detail.split('; ').at(-1)}`));
+  return [...groups].flatMap(([summary, verdicts]) =>
+    verdicts.length >= minGroupSize
+      ? [`${verdicts.length} invariants ${summary}`]
+      : verdicts.map(({ rule: invariant, verdict, detail }) => `${invariant}: ${verdict} (${detail})`),
   );
 }
 
-const many = 3;
+const minGroupSize = 3;
 
-/** Once all clocks that are up agree with their leader, the numbers are worth reading. */
-function settled(before: StateView | undefined, after: StateView): readonly string[] {
-  if (!isSettled(after) || (before !== undefined && isSettled(before))) return [];
-  return [`every clock that is up is synchronized, spread ${((after.spreadUs ?? 0) / 1_000).toFixed(1)} ms`];
+/** Reports the spread once all running clocks are synchronised, because it means little before that. */
+function synchronisationChange(before: StateView | undefined, after: StateView): readonly string[] {
+  if (!isSynchronised(after) || (before !== undefined && isSynchronised(before))) return [];
+  return [`every running clock is synchronised, spread ${((after.spreadUs ?? 0) / 1_000).toFixed(1)} ms`];
 }
 
-const isSettled = ({ nodes }: StateView): boolean =>
+const isSynchronised = ({ nodes }: StateView): boolean =>
   nodes.some(({ up }) => up) && nodes.every(({ up, role, clock }) => !up || role === 'ledger' || clock.status === 'synchronized');
 
-/** The number part of a term: node and incarnation say nothing to a reader. */
-const number = (term: string | null): string => term?.split('.')[0] ?? '-';
+/** The number of a term, without its node and incarnation. */
+const termNumber = (term: string | null): string => term?.split('.')[0] ?? '-';

@@ -7,81 +7,81 @@ import { caveatsOf } from '../../console/protocol/caveats.ts';
 import type { NodeView, StateView, VerdictView, VerdictWord } from '../../console/protocol/live-frames.ts';
 
 type Style = Parameters<typeof styleText>[0];
-/** Colours, where they are wanted. */
+/** Applies a style to text, or returns it unchanged if colours are off. */
 export type Paint = (style: Style, text: string) => string;
 export const plain: Paint = (_, text) => text;
-/** `styleText` itself asks the stream, NO_COLOR and FORCE_COLOR. */
+/** `styleText` checks the stream, NO_COLOR and FORCE_COLOR itself. */
 export const coloured: Paint = (style, text) => styleText(style, text, { stream: process.stdout });
 
 interface Column {
   readonly title: string;
-  readonly of: (node: NodeView) => string;
+  readonly cell: (node: NodeView) => string;
 }
 
-const shown = (us: number | null, as: (d: Duration) => string): string => (us === null ? '-' : as(us as Duration));
+const formatOptional = (us: number | null, formatter: (d: Duration) => string): string => (us === null ? '-' : formatter(us as Duration));
 
 const columns: readonly Column[] = [
-  { title: 'node', of: ({ name }) => name },
-  // Nobody sets the ledger's clock.
-  { title: 'status', of: ({ up, role, clock }) => (!up ? 'down' : role === 'ledger' ? 'ledger' : clock.status) },
-  { title: 'error', of: ({ clock }) => shown(clock.errorUs, format) },
-  { title: 'offset', of: ({ clock }) => shown(clock.offsetUs, format) },
-  { title: 'bound', of: ({ clock }) => shown(clock.boundUs, formatBound) },
+  { title: 'node', cell: ({ name }) => name },
+  // The ledger's clock is never synchronised.
+  { title: 'status', cell: ({ up, role, clock }) => (!up ? 'down' : role === 'ledger' ? 'ledger' : clock.status) },
+  { title: 'error', cell: ({ clock }) => formatOptional(clock.errorUs, format) },
+  { title: 'offset', cell: ({ clock }) => formatOptional(clock.offsetUs, format) },
+  { title: 'bound', cell: ({ clock }) => formatOptional(clock.boundUs, formatBound) },
   {
     title: 'drift',
-    of: ({ clock }) => (clock.driftPpm === null ? '-' : `${clock.driftPpm > 0 ? '+' : ''}${Math.round(clock.driftPpm)} ppm`),
+    cell: ({ clock }) => (clock.driftPpm === null ? '-' : `${clock.driftPpm > 0 ? '+' : ''}${Math.round(clock.driftPpm)} ppm`),
   },
 ];
 
 /**
- * Who leads and what is wrong stand first. With fewer `rows` than all this takes, rules that hold become one line, and of long lists
- * the end is only counted.
+ * The leader and any problems come first. If the table needs more than `rows` lines, the invariants that hold are summarised in one line, and long
+ * lists are truncated.
  */
 export function tableOf(state: StateView, paint: Paint, rows: number = Number.POSITIVE_INFINITY): readonly string[] {
   const { verdicts } = state;
   const caveats = caveatsOf(state).map((text) => `  ${paint('yellow', text)}`);
   const failing = verdicts.filter(({ verdict }) => verdict !== 'holds').map((verdict) => verdictLine(verdict, paint));
   const holding = verdicts.filter(({ verdict }) => verdict === 'holds').map((verdict) => verdictLine(verdict, paint));
-  const end = [...electionLine(state, paint), ...sectionOf(state)];
+  const footer = [...electionLine(state, paint), ...criticalSectionLine(state)];
   const spread = state.spreadUs === null ? '-' : format(state.spreadUs as Duration).slice(1);
-  const leader = `  leader ${state.leader ?? 'nobody'}${state.term === null ? '' : ` (term ${state.term.split('.')[0]})`}   spread ${spread}`;
-  const whole = [leader, ...caveats, ...failing, '', ...nodeLines(state, state.nodes, paint), '', ...end, ...holding];
-  if (whole.length <= rows) return whole;
+  const leader = `  leader ${state.leader ?? 'none'}${state.term === null ? '' : ` (term ${state.term.split('.')[0]})`}   spread ${spread}`;
+  const fullTable = [leader, ...caveats, ...failing, '', ...nodeLines(state, state.nodes, paint), '', ...footer, ...holding];
+  if (fullTable.length <= rows) return fullTable;
 
-  const summary = holding.length === 0 ? [] : [`  ${holding.length} rules hold`];
-  // The leader, two empty lines and the titles are always there.
-  const room = rows - 4 - caveats.length - end.length - summary.length;
-  const shownNodes = Math.max(1, Math.min(state.nodes.length, room - Math.min(failing.length, fewestFindings)));
-  const nodes = shownNodes < state.nodes.length ? byConcern(state) : state.nodes;
+  const summary = holding.length === 0 ? [] : [`  ${holding.length} invariants hold`];
+  // Four lines are always present: the leader, two empty lines and the column titles.
+  const freeRows = rows - 4 - caveats.length - footer.length - summary.length;
+  const shownNodes = Math.max(1, Math.min(state.nodes.length, freeRows - Math.min(failing.length, minFindings)));
+  const nodes = shownNodes < state.nodes.length ? sortByImportance(state) : state.nodes;
   return [
     leader,
     ...caveats,
-    ...shortened(failing, room - shownNodes, 'findings'),
+    ...truncateList(failing, freeRows - shownNodes, 'findings'),
     '',
-    ...shortened(nodeLines(state, nodes, paint), shownNodes + 1, 'nodes'),
+    ...truncateList(nodeLines(state, nodes, paint), shownNodes + 1, 'nodes'),
     '',
-    ...end,
+    ...footer,
     ...summary,
   ];
 }
 
-/** So many stay visible however many nodes there are. */
-const fewestFindings = 3;
+/** This many findings stay visible, however many nodes there are. */
+const minFindings = 3;
 
-/** The last of them tells how many are left out. */
-const shortened = (lines: readonly string[], most: number, what: string): readonly string[] =>
-  lines.length <= most ? lines : [...lines.slice(0, Math.max(0, most - 1)), `  ... and ${lines.length - Math.max(0, most - 1)} more ${what}`];
+/** Truncates a list to `max` lines. The last line gives the number of omitted lines. */
+const truncateList = (lines: readonly string[], max: number, noun: string): readonly string[] =>
+  lines.length <= max ? lines : [...lines.slice(0, Math.max(0, max - 1)), `  ... and ${lines.length - Math.max(0, max - 1)} more ${noun}`];
 
-/** The node that leads, then those with whom something is wrong. */
-function byConcern({ nodes, leader }: StateView): readonly NodeView[] {
-  const calm = ({ name, up, role, clock }: NodeView): number =>
+/** Sorts the leader first, then the nodes that are down or not synchronised. */
+function sortByImportance({ nodes, leader }: StateView): readonly NodeView[] {
+  const rank = ({ name, up, role, clock }: NodeView): number =>
     name === leader ? 0 : !up || (role !== 'ledger' && clock.status !== 'synchronized') ? 1 : 2;
-  return nodes.toSorted((a, b) => calm(a) - calm(b));
+  return nodes.toSorted((a, b) => rank(a) - rank(b));
 }
 
-/** The titles, and a line for each node. */
+/** Returns the column titles and one line per node. */
 function nodeLines({ leader }: StateView, nodes: readonly NodeView[], paint: Paint): readonly string[] {
-  const rows = [columns.map(({ title }) => title), ...nodes.map((node) => columns.map((column) => column.of(node)))];
+  const rows = [columns.map(({ title }) => title), ...nodes.map((node) => columns.map((column) => column.cell(node)))];
   const style = (cell: string, row: number, column: number): string => {
     const node = nodes[row - 1];
     if (node === undefined) return paint('dim', cell);
@@ -91,22 +91,23 @@ function nodeLines({ leader }: StateView, nodes: readonly NodeView[], paint: Pai
   return formatTable(rows, { leftColumns: 2, style }).map((line, row) => `${marks[row]} ${line}`);
 }
 
-const verdictLine = ({ rule, verdict, detail }: VerdictView, paint: Paint): string =>
-  `  ${rule} ${paint(styleOfVerdict[verdict], verdict)}${detail === '' ? '' : `: ${detail}`}`;
+const verdictLine = ({ rule: invariant, verdict, detail }: VerdictView, paint: Paint): string =>
+  `  ${invariant} ${paint(styleOfVerdict[verdict], verdict)}${detail === '' ? '' : `: ${detail}`}`;
 
-/** What the last election cost, once there was one. */
+/** Describes the last election and its message cost, if there was one. */
 function electionLine({ elections: { last } }: StateView, paint: Paint): readonly string[] {
   if (last === null) return [];
   const { verdict, detail } = last.verdict;
-  const called = `${last.initiators.join(', ')} called, ${last.leader ?? 'nobody'} leads (term ${last.term?.split('.')[0] ?? '-'})`;
-  return [`  last election: ${called}, ${paint(styleOfVerdict[verdict], verdict)}: ${detail}`];
+  const summary = `started by ${last.initiators.join(', ')}, ${last.leader ?? 'no node'} leads (term ${last.term?.split('.')[0] ?? '-'})`;
+  return [`  last election: ${summary}, ${paint(styleOfVerdict[verdict], verdict)}: ${detail}`];
 }
 
-function sectionOf({ mutex, ledger }: StateView): readonly string[] {
+function criticalSectionLine({ mutex, ledger }: StateView): readonly string[] {
   if (mutex === null) return [];
-  const inside = mutex.holders.length === 0 ? 'nobody inside' : `${mutex.holders.join(', ')} inside`;
-  const held = ledger === null ? '' : `; the ledger holds ${ledger.value ?? 'nothing yet'}, ${ledger.refused} refused, ${ledger.overlaps} overlaps`;
-  return [`  critical section by ${mutex.algorithm}: ${inside}, ${mutex.entries} entries${held}`];
+  const inside = mutex.holders.length === 0 ? 'free' : `${mutex.holders.join(', ')} inside`;
+  const ledgerText =
+    ledger === null ? '' : `; the ledger holds ${ledger.value ?? 'nothing yet'}, ${ledger.refused} refused, ${ledger.overlaps} overlaps`;
+  return [`  critical section (${mutex.algorithm}): ${inside}, ${mutex.entries} entries${ledgerText}`];
 }
 
 const styleOf = ({ up, clock }: NodeView): Style => {

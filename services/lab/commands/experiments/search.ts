@@ -1,4 +1,7 @@
-/** `lockstep search`: every interleaving of a small cluster under a lock, an election or the fenced register, and the shortest way to a violation. */
+/**
+ * `lockstep search`: model checking. Explores every interleaving of a small cluster that runs a lock, an election or the fenced register, and prints
+ * the shortest counterexample.
+ */
 
 import { writeFileSync } from 'node:fs';
 import { type Command, Option } from 'commander';
@@ -33,7 +36,7 @@ Examples:
 `;
 
 /** Shorter than half a lease, so that a holder leaves before it has to renew. */
-const hold = milliseconds(200);
+const holdTime = milliseconds(200);
 
 interface Flags {
   readonly nodes: number;
@@ -51,51 +54,51 @@ interface Flags {
   readonly scenario?: string;
   readonly json?: boolean;
 }
-type Found = Searched & { readonly timelines?: readonly Timeline[] };
+type SearchOutcome = Searched & { readonly timelines?: readonly Timeline[] };
 
 export function registerSearch(program: Command): void {
   program
     .command('search <name>')
-    .description('look at every interleaving of a small cluster, and print the shortest way to a violation')
+    .description('model-check an algorithm: explore every interleaving of a small cluster and print the shortest counterexample')
     .addHelpText('before', examples)
-    .option('--nodes <n>', 'members; in an election the highest of them has crashed', whole(1, 5), 3)
-    .option('--entries <n>', 'how often each wants to enter', whole(1, 5), 1)
-    .option('--crashes <n>', 'so many crash and start anew', whole(0, 3), 0)
-    .option('--losses <n>', 'so many messages are lost', whole(0, 3), 0)
-    .option('--timers <n>', 'so many time-outs run out earlier than they should', whole(0, 3), 0)
-    .option('--reorder', 'messages overtake others on their link')
-    .option('--no-yields', "Maekawa's arbiters do not ask grants back")
-    .option('--quorums <sets>', "whom each asks under Maekawa's lock, itself among them (default: a grid)", quorums)
-    .option('--mutant <name>', 'search a lock with one of its deliberate bugs, as `mutants` names them')
+    .option('--nodes <n>', 'number of members; in an election, the highest has crashed', whole(1, 5), 3)
+    .option('--entries <n>', 'critical section requests per member', whole(1, 5), 1)
+    .option('--crashes <n>', 'maximum number of crashes, each followed by a restart', whole(0, 3), 0)
+    .option('--losses <n>', 'maximum number of lost messages', whole(0, 3), 0)
+    .option('--timers <n>', 'maximum number of timeouts that expire too early', whole(0, 3), 0)
+    .option('--reorder', 'allow messages on a link to arrive out of order')
+    .option('--no-yields', "Maekawa's arbiters never ask for a grant back")
+    .option('--quorums <sets>', "each member's quorum in Maekawa's lock, including the member itself (default: a grid)", quorums)
+    .option('--mutant <name>', 'check a lock with one of its deliberate bugs; `lockstep mutants` lists them')
     .addOption(new Option('--planted <name>', 'the old name of --mutant').hideHelp().conflicts('mutant'))
-    .option('--unfenced', 'the register takes every write')
-    .addOption(new Option('--mode <mode>', 'how the winner of Bully comes to lead').choices(choices.mode).default('classic'))
-    .addOption(new Option('--states <n>', 'give up after so many states').argParser(whole(1, 10_000_000)).default(1_000_000))
-    .option('--scenario <file>', 'write the way to the violation there, as a scenario that `run` plays again')
+    .option('--unfenced', 'the register accepts every write, without checking fencing tokens')
+    .addOption(new Option('--mode <mode>', 'classic is the textbook Bully election; safe needs a majority').choices(choices.mode).default('classic'))
+    .addOption(new Option('--states <n>', 'stop after this many states').argParser(whole(1, 10_000_000)).default(1_000_000))
+    .option('--scenario <file>', 'write the counterexample to this file, as a scenario for `lockstep run`')
     .option('--json', 'print one JSON object')
     .action((name: string, { planted, ...given }: Flags & { readonly planted?: string }, command: Command) => {
       const flags = planted === undefined ? given : { ...given, mutant: planted };
-      const { timelines, ...found } = searched(name, flags);
-      for (const line of idle(command, [name], listeners)) console.error(line);
+      const { timelines, ...found } = runSearch(name, flags);
+      for (const line of idle(command, [name], optionScopes)) console.error(line);
       const { states, complete, violation } = found;
-      const told =
+      const lines =
         violation === null
-          ? [`${states} states, ${complete ? 'and nothing wrong in any of them' : 'not searched to the end: --states'}`]
+          ? [`${states} states, ${complete ? 'no violation found' : 'search incomplete: raise --states'}`]
           : [
-              `${violation.rule} after ${violation.steps.length} steps, found in ${states} states:`,
+              `${violation.rule} is violated after ${violation.steps.length} steps, found in ${states} states:`,
               ...violation.steps.map((step, i) => `${`${i + 1}`.padStart(3)}. ${step}`),
             ];
-      // What was found is said also where no scenario can be made of it.
-      if (flags.json !== true) console.log(told.join('\n'));
-      if (flags.scenario !== undefined && violation !== null) write(flags.scenario, name, flags, violation.rule, timelines);
+      // Print the result first, because writing the scenario can fail.
+      if (flags.json !== true) console.log(lines.join('\n'));
+      if (flags.scenario !== undefined && violation !== null) writeScenario(flags.scenario, name, flags, violation.rule, timelines);
       if (flags.scenario !== undefined && violation === null) console.error(`${flags.scenario} was not written: no violation was found`);
       if (flags.json === true) console.log(JSON.stringify(found));
       process.exitCode = violation === null && complete ? exitCodes.held : exitCodes.failed;
     });
 }
 
-/** What only some searches listen to. */
-const listeners: Readonly<Record<string, readonly string[]>> = {
+/** The options that apply only to some algorithms. */
+const optionScopes: Readonly<Record<string, readonly string[]>> = {
   entries: choices.mutex,
   losses: [...choices.mutex, ...choices.election],
   timers: [...choices.mutex, ...choices.election],
@@ -105,35 +108,35 @@ const listeners: Readonly<Record<string, readonly string[]>> = {
   unfenced: ['register'],
 };
 
-function searched(name: string, { states: mostStates, mode, ...flags }: Flags): Found {
+function runSearch(name: string, { states: maxStates, mode, ...flags }: Flags): SearchOutcome {
   const { nodes, crashes, losses, timers } = flags;
-  const ofLocks = Object.entries({ quorums: flags.quorums, mutant: flags.mutant }).find(([, value]) => value !== undefined);
-  if (ofLocks !== undefined && !isOneOf(choices.mutex, name)) throw misused(`--${ofLocks[0]} is for locks, and ${name} is none`);
+  const lockOption = Object.entries({ quorums: flags.quorums, mutant: flags.mutant }).find(([, value]) => value !== undefined);
+  if (lockOption !== undefined && !isOneOf(choices.mutex, name)) throw misused(`--${lockOption[0]} applies only to locks, and ${name} is not a lock`);
   if (flags.mutant !== undefined && flags.scenario !== undefined) throw misused('--scenario: a scenario cannot run a mutant');
   if (name === 'register') {
-    const { way, ...found } = searchRegister({ nodes, crashes, fencing: flags.unfenced !== true, mostStates });
+    const { way, ...found } = searchRegister({ nodes, crashes, fencing: flags.unfenced !== true, mostStates: maxStates });
     return found;
   }
   if (isOneOf(choices.election, name)) {
-    if (nodes < 2) throw misused('--nodes: an election needs two at least, of whom the highest has crashed');
-    if (!isVariant(name as Algorithm, mode)) throw misused(`--mode safe: ${whichIsSafe}, ${name} has none`);
-    return searchElection(name as Algorithm, mode, { nodes, crashes, losses, timers, mostStates });
+    if (nodes < 2) throw misused('--nodes: an election needs at least two members, because the highest has crashed');
+    if (!isVariant(name as Algorithm, mode)) throw misused(`--mode safe: ${whichIsSafe}; ${name} has no safe mode`);
+    return searchElection(name as Algorithm, mode, { nodes, crashes, losses, timers, mostStates: maxStates });
   }
   if (!isOneOf(choices.mutex, name))
-    throw misused(`there is no ${name} to search: there are ${[...choices.mutex, ...choices.election, 'register'].join(', ')}`);
+    throw misused(`there is no ${name} to search: use one of ${[...choices.mutex, ...choices.election, 'register'].join(', ')}`);
   const lock = name as MutexAlgorithm;
-  if (!searchable(lock)) throw misused(`${name} rests on timers, and time does not pass in a search`);
-  const plant = flags.mutant === undefined ? undefined : plantOf(lock, flags.mutant);
-  if (flags.mutant !== undefined && plant === undefined) throw misused(`--mutant: ${lock} has ${bugsOf(lock).join(', ')}`);
-  return searchLock(lock, { ...flags, ...quorumsFor(lock, flags), hold, mostStates }, plant);
+  if (!searchable(lock)) throw misused(`${name} depends on timers, and time does not pass in model checking`);
+  const mutation = flags.mutant === undefined ? undefined : plantOf(lock, flags.mutant);
+  if (flags.mutant !== undefined && mutation === undefined) throw misused(`--mutant: the mutants of ${lock} are ${bugsOf(lock).join(', ')}`);
+  return searchLock(lock, { ...flags, ...quorumsFor(lock, flags), hold: holdTime, mostStates: maxStates }, mutation);
 }
 
-function quorumsFor(lock: MutexAlgorithm, { nodes, quorums: asked }: Pick<Flags, 'nodes' | 'quorums'>): Pick<LockBounds, 'quorums'> {
-  if (asked === undefined) return {};
-  if (!locksOn('quorums').includes(lock)) throw misused(`--quorums: ${lock} has none, ${locksOn('quorums').join(' or ')} has`);
+function quorumsFor(lock: MutexAlgorithm, { nodes, quorums: requested }: Pick<Flags, 'nodes' | 'quorums'>): Pick<LockBounds, 'quorums'> {
+  if (requested === undefined) return {};
+  if (!locksOn('quorums').includes(lock)) throw misused(`--quorums: ${lock} has no quorums; use ${locksOn('quorums').join(' or ')}`);
   try {
     const members = Array.from({ length: nodes }, (_, i) => nodeId(i + 1));
-    return { quorums: quorumsOf(asked, members) };
+    return { quorums: quorumsOf(requested, members) };
   } catch (error) {
     throw misused(`--quorums: ${reasonOf(error)}`);
   }
@@ -142,12 +145,12 @@ function quorumsFor(lock: MutexAlgorithm, { nodes, quorums: asked }: Pick<Flags,
 const isOneOf = (names: readonly string[], name: string): boolean => names.includes(name);
 
 /** Writes the file only if a run of it violates `rule`. The file expects the verdicts of that run. */
-function write(path: string, name: string, flags: Flags, rule: string, timelines: Found['timelines']): void {
+function writeScenario(path: string, name: string, flags: Flags, invariant: string, timelines: SearchOutcome['timelines']): void {
   const found =
     timelines === undefined
       ? 'this search has no lock, and lets any process enter at any time; `lockstep run holder-paused-unfenced` shows a lost update'
-      : reproduce(rule, timelines, (timeline) => {
-          const read = scenarioOf(fileOf(name, flags, rule, timeline));
+      : reproduce(invariant, timelines, (timeline) => {
+          const read = scenarioOf(toScenarioFile(name, flags, invariant, timeline));
           if (!read.ok) throw new Failure(read.errors.join('\n'));
           return read.scenario;
         });
@@ -155,26 +158,29 @@ function write(path: string, name: string, flags: Flags, rule: string, timelines
   const violations = found.verdicts.filter(({ verdict }) => verdict !== 'holds' && verdict !== 'at-risk');
   const verdicts = Object.fromEntries(violations.map((each) => [each.rule, each.verdict]));
   try {
-    writeFileSync(path, stringify({ ...fileOf(name, flags, rule, found.timeline), seed: found.seed, expect: { verdicts } }, { lineWidth: 160 }));
+    writeFileSync(
+      path,
+      stringify({ ...toScenarioFile(name, flags, invariant, found.timeline), seed: found.seed, expect: { verdicts } }, { lineWidth: 160 }),
+    );
   } catch (error) {
     throw new Failure(`${path} cannot be written: ${reasonOf(error)}`);
   }
 }
 
-function fileOf(name: string, { nodes, mode, yields, quorums: sets }: Flags, rule: string, timeline: Timeline): object {
+function toScenarioFile(name: string, { nodes, mode, yields, quorums: sets }: Flags, invariant: string, timeline: Timeline): object {
   const ids = Array.from({ length: nodes }, (_, i) => i + 1);
-  const elects = isOneOf(choices.election, name);
-  const mutex = { algorithm: name, hold: `${hold / 1e3}ms`, yields, ...(sets && { quorums: sets }), links: 'fair-loss' };
+  const isElection = isOneOf(choices.election, name);
+  const mutex = { algorithm: name, hold: `${holdTime / 1e3}ms`, yields, ...(sets && { quorums: sets }), links: 'fair-loss' };
   return {
     lockstep: 1,
     name: `search-${name}`,
-    title: `What a search of ${name} has found against ${rule}.`,
+    title: `A counterexample to ${invariant}, found by model checking ${name}.`,
     nodes: Object.fromEntries(ids.map((id) => [`p${id}`, { id }])),
-    election: elects ? { algorithm: name, mode, begins: 'when-told' } : { begins: 'when-told' },
-    ...(elects ? {} : { mutex }),
+    election: isElection ? { algorithm: name, mode, begins: 'when-told' } : { begins: 'when-told' },
+    ...(isElection ? {} : { mutex }),
     delay: 'constant:1ms',
     // A wait counts as a violation only after more than 10 s.
-    span: elects ? '12s' : '30s',
-    timeline: [...(elects ? [`2s kill p${nodes}`] : []), ...timeline],
+    span: isElection ? '12s' : '30s',
+    timeline: [...(isElection ? [`2s kill p${nodes}`] : []), ...timeline],
   };
 }

@@ -1,4 +1,7 @@
-/** `lockstep simulate --election`: who is down, who notices, and what it costs until there is a leader, beside the closed forms. */
+/**
+ * `lockstep simulate --election`: measures the message cost of an election with given crashed members and initiators, and compares it with the
+ * theory.
+ */
 import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
 import { constant, type Delay } from '../../../../shared/faults/delay.ts';
 import { estimateElectionSteps } from '../../../../shared/sim/experiment-size.ts';
@@ -23,31 +26,34 @@ export interface ElectionFlags {
 
 export function simulateElection(flags: ElectionFlags): readonly [MeasuredElection, readonly string[]] {
   const { election = 'bully', mode, nodes = 10, down = [], delay = constant(milliseconds(10)), loss, runs, seed } = flags;
-  if (!isVariant(election, mode)) throw usage(`--mode safe: ${whichIsSafe}, ${election} has none`);
+  if (!isVariant(election, mode)) throw usageError(`--mode safe: ${whichIsSafe}; ${election} has no safe mode`);
   const alive = Array.from({ length: nodes }, (_, i) => i + 1).filter((id) => !down.includes(id));
   const initiators = flags.initiators ?? alive.slice(0, 1);
-  const strange = [...down, ...initiators].find((id) => id < 1 || id > nodes);
-  if (strange !== undefined) throw usage(`there is no member ${strange}: the ids are 1 to ${nodes}`);
-  const dead = initiators.find((id) => down.includes(id));
-  if (dead !== undefined) throw usage(`--initiators: ${dead} is down, and notices nothing`);
-  if (initiators.length === 0) throw usage('--down: somebody must be left to notice');
+  const unknownId = [...down, ...initiators].find((id) => id < 1 || id > nodes);
+  if (unknownId !== undefined) throw usageError(`there is no member ${unknownId}: the ids are 1 to ${nodes}`);
+  const downInitiator = initiators.find((id) => down.includes(id));
+  if (downInitiator !== undefined) throw usageError(`--initiators: ${downInitiator} is down, so it cannot start an election`);
+  if (initiators.length === 0) throw usageError('--down: at least one member must be running to start the election');
   const experiment = { algorithm: election, mode, nodes, down, initiators, delay, loss, span: flags.for, runs, seed };
   checkSize(estimateElectionSteps(experiment), '--runs, --nodes or --for');
   const measured = measureElection(experiment);
-  return [measured, told(measured)];
+  return [measured, formatResult(measured)];
 }
 
-const usage = (why: string): Failure => new Failure(why, exitCodes.usage);
+const usageError = (why: string): Failure => new Failure(why, exitCodes.usage);
 
-function told({ seed, leader, messages, delivered, expected, verdicts }: MeasuredElection): readonly string[] {
-  const limits = ({ least, most }: { readonly least: number; readonly most: number }): string =>
+function formatResult({ seed, leader, messages, delivered, expected, verdicts }: MeasuredElection): readonly string[] {
+  const formatRange = ({ least, most }: { readonly least: number; readonly most: number }): string =>
     least === most ? `${least}` : Number.isFinite(most) ? `${least} to ${most}` : `at least ${least}`;
   const theory = new Map(Object.entries(expected));
   return [
     `seed ${seed}, leader ${leader ?? 'none'}, ${delivered} messages delivered`,
     ...Object.entries(messages).map(([kind, m]) => {
-      const form = theory.get(kind);
-      const expectation = form === undefined ? '' : `; a run takes ${limits(form.attempted)}, ${limits(form.delivered)} delivered`;
+      const predicted = theory.get(kind);
+      const expectation =
+        predicted === undefined
+          ? ''
+          : `; theory per run: ${formatRange(predicted.attempted)} attempted, ${formatRange(predicted.delivered)} delivered`;
       return `  ${kind.padEnd(26)} ${m.attempted} attempted, ${m.delivered} delivered, ${m.dropped} dropped, ${m.unanswered} unanswered${expectation}`;
     }),
     ...verdicts.map((v) => `${v.verdict.padEnd(9)} ${v.rule}: ${v.detail}`),

@@ -1,4 +1,4 @@
-/** `lockstep simulate --mutex`: so many critical sections of a whole cluster, and what an entry costs beside the closed forms. */
+/** `lockstep simulate --mutex`: simulates a given number of critical sections, and compares the message cost per entry with the theory. */
 
 import { type Delay, uniform } from '../../../../shared/faults/delay.ts';
 import type { MutexAlgorithm, MutexConfig } from '../../../../shared/locks/config.ts';
@@ -33,30 +33,31 @@ export function simulateMutex(flags: MutexFlags): readonly [MeasuredMutex, reado
   const { loss, entries, tree, quorums, yields, onCrash, runs, seed } = flags;
   // --no-fifo must not take retransmission away from a lock that does not need ordered links.
   const links = !flags.fifo && fifoLocks.includes(algorithm) ? 'fair-loss' : flags.links;
-  const strange = down.find((id) => id < 1 || id > nodes);
-  if (strange !== undefined) throw usage(`there is no member ${strange}: the ids are 1 to ${nodes}`);
-  if (new Set(down).size === nodes) throw usage('--down: somebody must be left to enter');
+  const unknownId = down.find((id) => id < 1 || id > nodes);
+  if (unknownId !== undefined) throw usageError(`there is no member ${unknownId}: the ids are 1 to ${nodes}`);
+  if (new Set(down).size === nodes) throw usageError('--down: at least one member must be running to enter the critical section');
   if (quorums === 'plane' && locksOn('quorums').includes(algorithm) && nodes !== 7 && nodes !== 13)
-    throw usage('--quorums plane: there is one for 7 or 13 members');
+    throw usageError('--quorums plane: a projective plane needs 7 or 13 members');
   const workload = { think: flags.think ?? 'saturated', shortest: section, longest: section } as const;
   const lock = { algorithm, workload, tree, quorums, yields, onCrash, links };
   const experiment = { lock, nodes, down, entries, delay, loss, runs, seed };
   checkSize(estimateMutexSteps(experiment, section, flags.think), '--runs, --nodes, --entries, --section or --think');
   const measured = measureMutex(experiment);
-  return [measured, told(measured, algorithm)];
+  return [measured, formatResult(measured, algorithm)];
 }
 
-const usage = (why: string): Failure => new Failure(why, exitCodes.usage);
+const usageError = (why: string): Failure => new Failure(why, exitCodes.usage);
 
-function told({ seed, leader, messages, delivered, mutex, verdicts }: MeasuredMutex, algorithm: MutexAlgorithm): readonly string[] {
+function formatResult({ seed, leader, messages, delivered, mutex, verdicts }: MeasuredMutex, algorithm: MutexAlgorithm): readonly string[] {
   const { entries, overlaps, messagesPerEntry, expected, waits, holds, bypass } = mutex;
   const { least, most, exactly, light, saturated } = expected;
-  const limits = exactly?.map(rounded).join(' or ') ?? (Number.isFinite(most) ? `${rounded(least)} to ${rounded(most)}` : 'any number');
+  const limits =
+    exactly?.map(formatRounded).join(' or ') ?? (Number.isFinite(most) ? `${formatRounded(least)} to ${formatRounded(most)}` : 'any number');
   const means = [
-    light === undefined ? [] : [`${rounded(light)} at light load`],
-    saturated === undefined ? [] : [`${rounded(saturated)} in a crowd`],
+    light === undefined ? [] : [`${formatRounded(light)} at light load`],
+    saturated === undefined ? [] : [`${formatRounded(saturated)} at heavy load`],
   ].flat();
-  const times = ({ meanMs, p50Ms, p95Ms }: Times): string =>
+  const formatTimes = ({ meanMs, p50Ms, p95Ms }: Times): string =>
     `mean ${meanMs.toFixed(1)} ms, median ${p50Ms.toFixed(1)} ms, 95 % within ${p95Ms.toFixed(1)} ms`;
   return [
     `seed ${seed}, ${algorithm}, leader ${leader ?? 'none'}, ${delivered} messages delivered`,
@@ -64,12 +65,12 @@ function told({ seed, leader, messages, delivered, mutex, verdicts }: MeasuredMu
       ([kind, m]) => `  ${kind.padEnd(26)} ${m.attempted} attempted, ${m.delivered} delivered, ${m.dropped} dropped, ${m.unanswered} unanswered`,
     ),
     `entries   ${entries}, overlaps ${overlaps}`,
-    `messages  ${rounded(messagesPerEntry)} an entry; theory: ${[limits, ...means].join(', ')}`,
-    `waited    ${times(waits)}${waits.pending === 0 ? '' : `; ${waits.pending} still waiting at the end`}`,
-    `held      ${times(holds)}`,
-    `passed by at most ${bypass.largest} times, ${rounded(bypass.mean)} on average`,
+    `messages  ${formatRounded(messagesPerEntry)} per entry; theory: ${[limits, ...means].join(', ')}`,
+    `waited    ${formatTimes(waits)}${waits.pending === 0 ? '' : `; ${waits.pending} still waiting at the end`}`,
+    `held      ${formatTimes(holds)}`,
+    `overtaken at most ${bypass.largest} times, ${formatRounded(bypass.mean)} on average`,
     ...verdicts.map((v) => `${v.verdict.padEnd(9)} ${v.rule}: ${v.detail}`),
   ];
 }
 
-const rounded = (n: number): string => `${Math.round(n * 100) / 100}`;
+const formatRounded = (n: number): string => `${Math.round(n * 100) / 100}`;

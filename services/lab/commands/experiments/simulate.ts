@@ -1,4 +1,4 @@
-/** `lockstep simulate`: a parametrised experiment in the simulator, many runs of it, measured. */
+/** `lockstep simulate`: runs a parametrised experiment many times in the simulator, and prints its measurements. */
 
 import { type Command, Option } from 'commander';
 import type { Average } from '../../../../shared/clocks/agreement.ts';
@@ -57,53 +57,71 @@ Examples:
 export function registerSimulate(program: Command): void {
   program
     .command('simulate')
-    .description('run an experiment in the simulator and measure it')
+    .description('measure a clock, election or lock algorithm in the simulator')
     .addHelpText('before', examples)
-    .addOption(new Option('--clock <rule>', 'measure a clock rule').choices(['cristian', 'berkeley']).conflicts(['election', 'mutex']))
-    .addOption(new Option('--election <name>', 'measure an election').choices(choices.election).conflicts('mutex'))
-    .addOption(new Option('--mutex <name>', 'measure critical sections').choices(choices.mutex))
-    .option('--nodes <n>', 'members 1..N; the highest leads (default: 2 for cristian, 5 for berkeley and locks, 10 for elections)', whole(1, 1_000))
     .addOption(
-      new Option('--mode <mode>', "the textbook's election, or the one that needs a majority").choices(['classic', 'safe']).default('classic'),
+      new Option('--clock <algorithm>', 'measure a clock synchronisation algorithm')
+        .choices(['cristian', 'berkeley'])
+        .conflicts(['election', 'mutex']),
     )
+    .addOption(new Option('--election <name>', 'measure an election algorithm').choices(choices.election).conflicts('mutex'))
+    .addOption(new Option('--mutex <name>', 'measure a mutual exclusion algorithm').choices(choices.mutex))
+    .option(
+      '--nodes <n>',
+      'number of members; the highest id leads (default: 2 for cristian, 5 for berkeley and locks, 10 for elections)',
+      whole(1, 1_000),
+    )
+    .addOption(new Option('--mode <mode>', 'classic is the textbook election; safe needs a majority').choices(['classic', 'safe']).default('classic'))
     .option('--down <ids>', 'members that have crashed (default: none)', ids)
-    .option('--initiators <ids>', 'members that notice it, all at time zero (default: the lowest that lives)', ids)
-    .option('--delay <distribution>', 'one-way delay of each frame (default: uniform:5ms:25ms, for elections constant:10ms)', delay)
-    .option('--loss <p>', 'share of frames that is lost', real(0, 1), 0)
-    .option('--drift <ppm>', 'drifts alternate between plus and minus this', real(0, 10_000), 0)
-    .option('--offset <duration>', 'clocks start within this of true time (default: none)', duration)
-    .option('--samples <k>', "exchanges of a reading of Cristian's", whole(1, 1_000), 8)
-    .addOption(new Option('--estimator <name>', 'what is made of the samples').choices(['single', 'min-rtt', 'intersection']).default('min-rtt'))
-    .addOption(new Option('--average <rule>', "averaging rule of Berkeley's").choices(averages).default('gamma'))
-    .option('--accept <round-trip>', 'samples with a longer round trip are tried again', duration)
-    .option('--attempts <n>', 'exchanges tried for a reading (default: as many as samples, or 200 with --accept)', whole(1, 10_000))
-    .option('--min-delay <duration>', 'smallest one-way delay that is assumed (default: none)', duration)
-    .option('--gamma <duration>', 'clocks further apart are not averaged together (default: 20ms)', duration)
-    .option('--liars <n>', 'so many of the lowest members lie about their clocks', whole(0, 63), 0)
-    .option('--transactions <n>', 'the last run ends with so many transactions in turn, stamped by their nodes', whole(0, 100_000), 0)
-    .option('--no-wait', 'transactions do not wait until their timestamp is surely past')
-    .option('--entries <n>', 'critical sections of a run, of all members together', whole(1, 1_000_000), 200)
-    .option('--think <duration>', 'mean time from leaving to wanting again (default: none, everyone always wants in)', duration)
-    .addOption(new Option('--section <duration>', 'how long a critical section takes').argParser(duration).default(milliseconds(20), '20ms'))
-    .addOption(new Option('--tree <shape>', "of Raymond's").choices(['star', 'binary', 'line']).default('binary'))
-    .addOption(new Option('--quorums <how>', "how Maekawa's are drawn").choices(['grid', 'plane']).default('grid'))
-    .option('--no-yields', "Maekawa's arbiters do not ask their grants back")
+    .option('--initiators <ids>', 'members that start an election at time zero (default: the running member with the lowest id)', ids)
+    .option('--delay <distribution>', 'one-way delay of each message (default: uniform:5ms:25ms, for elections constant:10ms)', delay)
+    .option('--loss <p>', 'fraction of messages that are lost', real(0, 1), 0)
+    .option('--drift <ppm>', 'clock drift; its sign alternates from node to node', real(0, 10_000), 0)
+    .option('--offset <duration>', 'maximum initial offset of a clock from true time (default: none)', duration)
+    .option('--samples <k>', "exchanges per reading in Cristian's algorithm", whole(1, 1_000), 8)
     .addOption(
-      new Option('--links <kind>', 'the perfect links that locks are written for, or those that there are')
+      new Option('--estimator <name>', 'how the offset is estimated from the samples')
+        .choices(['single', 'min-rtt', 'intersection'])
+        .default('min-rtt'),
+    )
+    .addOption(new Option('--average <method>', "averaging method of Berkeley's algorithm").choices(averages).default('gamma'))
+    .option('--accept <round-trip>', 'retry samples with a longer round trip than this', duration)
+    .option('--attempts <n>', 'maximum exchanges per reading (default: as many as samples, or 200 with --accept)', whole(1, 10_000))
+    .option('--min-delay <duration>', 'assumed minimum one-way delay (default: none)', duration)
+    .option('--gamma <duration>', 'clocks further apart are not averaged together (default: 20ms)', duration)
+    .option('--liars <n>', 'number of members, from the lowest id, that report a false time', whole(0, 63), 0)
+    .option('--transactions <n>', 'end the last run with this many sequential transactions, each timestamped by its node', whole(0, 100_000), 0)
+    .option('--no-wait', 'skip commit wait: transactions do not wait until their timestamp is certainly in the past')
+    .option('--entries <n>', 'total critical sections per run', whole(1, 1_000_000), 200)
+    .option(
+      '--think <duration>',
+      "mean time from a member's exit to its next request (default: none, so every member requests again at once)",
+      duration,
+    )
+    .addOption(new Option('--section <duration>', 'how long a critical section takes').argParser(duration).default(milliseconds(20), '20ms'))
+    .addOption(new Option('--tree <shape>', "shape of the tree in Raymond's lock").choices(['star', 'binary', 'line']).default('binary'))
+    .addOption(new Option('--quorums <how>', "construction of the quorums in Maekawa's lock").choices(['grid', 'plane']).default('grid'))
+    .option('--no-yields', "Maekawa's arbiters never ask for a grant back")
+    .addOption(
+      new Option('--links <kind>', 'perfect links, which the locks assume, or the underlying fair-loss links')
         .choices(['perfect', 'fair-loss'])
         .default('perfect'),
     )
     .addOption(
       new Option('--no-fifo', "let messages of Lamport's lock overtake each other; for that lock, the same as --links fair-loss").conflicts('links'),
     )
-    .addOption(new Option('--on-crash <how>', 'what a missing permission is worth').choices(['block', 'suspect']).default('block'))
+    .addOption(
+      new Option('--on-crash <how>', "wait for a crashed member's permission (block), or continue once it is suspected (suspect)")
+        .choices(['block', 'suspect'])
+        .default('block'),
+    )
     .option('--for <duration>', 'how long each run lasts (default: one reading, or 60s of rounds)', span)
-    .option('--runs <n>', 'how many runs, each with a seed of its own', whole(1, 1_000_000), 1)
-    .option('--seed <n>', 'same seed, same bytes', seed, 1)
+    .option('--runs <n>', 'number of runs, each with its own seed', whole(1, 1_000_000), 1)
+    .option('--seed <n>', 'random seed; the same seed gives identical output', seed, 1)
     .option('--json', 'print one JSON object')
     .action(({ clock, ...flags }: Flags, command: Command) => {
-      for (const line of idle(command, [clock, flags.election, flags.mutex], listeners)) console.error(line);
-      const [measured, lines] = simulated(clock, flags);
+      for (const line of idle(command, [clock, flags.election, flags.mutex], optionScopes)) console.error(line);
+      const [measured, lines] = runExperiment(clock, flags);
       console.log(flags.json === true ? JSON.stringify(measured) : lines.join('\n'));
       process.exitCode = exitCodeOf(measured.verdicts);
     });
@@ -113,8 +131,8 @@ const elections: readonly string[] = choices.election;
 const locks: readonly string[] = choices.mutex;
 const clocks: readonly string[] = ['cristian', 'berkeley'];
 
-/** What only some experiments listen to. */
-const listeners: Readonly<Record<string, readonly string[]>> = {
+/** The options that apply only to some algorithms. */
+const optionScopes: Readonly<Record<string, readonly string[]>> = {
   mode: elections,
   down: [...elections, ...locks],
   initiators: elections,
@@ -142,17 +160,17 @@ const listeners: Readonly<Record<string, readonly string[]>> = {
   for: [...clocks, ...elections],
 };
 
-function simulated(clock: ClockRule | undefined, flags: Omit<Flags, 'clock'>): readonly [Pick<Measured, 'verdicts'>, readonly string[]] {
+function runExperiment(clock: ClockRule | undefined, flags: Omit<Flags, 'clock'>): readonly [Pick<Measured, 'verdicts'>, readonly string[]] {
   if (clock !== undefined) return simulateClock({ ...flags, clock });
   if (flags.mutex !== undefined) return simulateMutex(flags);
   if (flags.election !== undefined) return simulateElection(flags);
-  throw new Failure('say what to measure: --clock, --election or --mutex', exitCodes.usage);
+  throw new Failure('choose what to measure: --clock, --election or --mutex', exitCodes.usage);
 }
 
 function simulateClock(flags: ClockFlags): readonly [Measured, readonly string[]] {
   const nodes = flags.nodes ?? (flags.clock === 'cristian' ? 2 : 5);
   if (nodes < 2) throw new Failure('--nodes must be at least 2: one clock alone needs no synchronisation', exitCodes.usage);
-  if (flags.liars >= nodes) throw new Failure(`--liars must be less than the ${nodes} nodes there are`, exitCodes.usage);
+  if (flags.liars >= nodes) throw new Failure(`--liars must be less than the number of nodes (${nodes})`, exitCodes.usage);
   const experiment = {
     ...flags,
     delay: flags.delay ?? uniform(milliseconds(5), milliseconds(25)),
@@ -167,20 +185,20 @@ function simulateClock(flags: ClockFlags): readonly [Measured, readonly string[]
   };
   checkSize(estimateClockSteps(experiment), '--runs, --nodes or --for');
   const measured = measure(experiment);
-  return [measured, told(measured)];
+  return [measured, formatResult(measured)];
 }
 
-function told({ seed: used, leader, messages, delivered, clock, commits, verdicts }: Measured): readonly string[] {
+function formatResult({ seed: runSeed, leader, messages, delivered, clock, commits, verdicts }: Measured): readonly string[] {
   const ms = (us: number): string => `${(us / 1e3).toFixed(3)} ms`;
   return [
-    `seed ${used}, leader ${leader ?? 'none'}, ${delivered} messages delivered`,
+    `seed ${runSeed}, leader ${leader ?? 'none'}, ${delivered} messages delivered`,
     ...Object.entries(messages).map(
       ([kind, m]) => `  ${kind.padEnd(18)} ${m.attempted} attempted, ${m.delivered} delivered, ${m.dropped} dropped, ${m.unanswered} unanswered`,
     ),
-    `readings  ${clock.contained} of ${clock.samples} contained`,
+    `readings  ${clock.contained} of ${clock.samples} contained the true offset`,
     `bound     mean ${ms(clock.boundMeanUs)}`,
     `error     rms ${ms(clock.errorRmsUs)}, largest ${ms(clock.errorMaxUs)}`,
-    `spread    at most ${ms(clock.spreadUs)} as a run ended`,
+    `spread    at most ${ms(clock.spreadUs)} at the end of a run`,
     ...(commits === undefined
       ? []
       : [

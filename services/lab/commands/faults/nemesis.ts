@@ -1,4 +1,6 @@
-/** `lockstep nemesis` looses random misfortunes on the running cluster, and `lockstep profile` lets a node live as a phone or a laptop does. */
+/**
+ * `lockstep nemesis` injects random faults into the running cluster. `lockstep profile` injects the faults that are typical of a phone or a laptop.
+ */
 import { Argument, type Command, Option } from 'commander';
 import { isLinkDeed } from '../../../../shared/faults/deeds.ts';
 import { misfortunes } from '../../../../shared/faults/nemesis.ts';
@@ -26,57 +28,57 @@ Examples:
   npx lockstep nemesis --seed 7 --plan
 `;
 
-const forSoLong = (): Option => new Option('--for <time>', 'how long, up to ten minutes').default(defaultPlanDuration, '60s');
+const forOption = (): Option => new Option('--for <time>', 'how long, up to ten minutes').default(defaultPlanDuration, '60s');
 
 export function registerNemesis(program: Command): void {
   live(
     program
       .command('nemesis')
-      .description('loose random misfortunes on the cluster that runs; all of them are over at the end, also where it is interrupted')
+      .description('inject random faults into the running cluster; all are undone at the end, even after Ctrl-C')
       .addHelpText('before', examples)
-      .addOption(new Option('--seed <n>', 'same seed, same misfortunes').default(1))
-      .addOption(forSoLong())
-      .option('--kinds <names>', `by commas, of ${misfortunes.join(', ')}`)
-      .option('--plan', 'say what would happen, and do nothing'),
+      .addOption(new Option('--seed <n>', 'random seed; the same seed gives the same faults').default(1))
+      .addOption(forOption())
+      .option('--kinds <names>', `comma-separated kinds of fault: ${misfortunes.join(', ')}`)
+      .option('--plan', 'print the faults without injecting them'),
   ).action((_: Flags, command: Command) => injectPlan(command));
   live(
     program
       .command('profile')
-      .description('let a node live as a phone on 3G that sleeps and wakes, or as a laptop on WiFi')
+      .description('make a node behave like a phone on 3G that sleeps and wakes, or like a laptop on WiFi')
       .addHelpText('before', '\nExamples:\n  npx lockstep profile mobile kmc\n  npx lockstep profile laptop 3 --for 2min\n')
-      .addArgument(new Argument('<profile>', 'what it is to be').choices([...profiles]))
+      .addArgument(new Argument('<profile>', 'the kind of device').choices([...profiles]))
       .argument('<node>', 'the name or the id of a node')
-      .addOption(new Option('--seed <n>', 'when it sleeps').default(1))
-      .addOption(forSoLong()),
+      .addOption(new Option('--seed <n>', 'random seed for the times at which it sleeps').default(1))
+      .addOption(forOption()),
   ).action((_profile: string, _node: string, _flags: Flags, command: Command) => injectPlan(command));
 }
 
 function injectPlan(command: Command): Promise<void> {
   const typed = typedCommand<FaultPlan['verb']>(command);
   const flags = command.opts<Flags>();
-  return onCluster(flags, (cluster, meanwhile) => loose(typed, flags, cluster, meanwhile));
+  return onCluster(flags, (cluster, logProgress) => runPlan(typed, flags, cluster, logProgress));
 }
 
-async function loose(typed: FaultPlan, { plan }: Flags, cluster: Cluster, meanwhile: (line: string) => void): Promise<Done> {
-  const { seed: used, lasts: span = defaultPlanDuration } = typed;
+async function runPlan(typed: FaultPlan, { plan }: Flags, cluster: Cluster, logProgress: (line: string) => void): Promise<Done> {
+  const { seed, lasts: span = defaultPlanDuration } = typed;
   const state = await fetchState(cluster.console);
   const timeline = planFaults(typed.verb === 'profile' ? { ...typed, node: nodeNamed(state, typed.node).name } : typed, state.nodes);
-  const told = timeline.map((deed) => sentence(deed));
-  if (plan === true) return { said: { seed: used, plan: told }, text: [...told, `${told.length} misfortunes, none of them done`].join('\n') };
+  const lines = timeline.map((entry) => describeEntry(entry));
+  if (plan === true) return { said: { seed, plan: lines }, text: [...lines, `${lines.length} faults planned, none injected`].join('\n') };
   const failed: string[] = [];
   const interrupted = interruption();
-  const done = (deed: Deed, error: string | undefined): void => {
-    if (error !== undefined) failed.push(`${sentence(deed)}: ${error}`);
-    meanwhile(`${sentence(deed)}${error === undefined ? '' : `: ${error}`}`);
+  const onStep = (entry: Deed, error: string | undefined): void => {
+    if (error !== undefined) failed.push(`${describeEntry(entry)}: ${error}`);
+    logProgress(`${describeEntry(entry)}${error === undefined ? '' : `: ${error}`}`);
   };
-  await carryOut({ from: trueNow(), timeline, span, done, signal: interrupted }, cluster);
-  const happened = interrupted.aborted ? 'interrupted' : `${told.length} misfortunes`;
-  const refused = failed.length === 0 ? '' : `, of which ${failed.length} could not be done`;
-  return { said: { seed: used, plan: told, failed }, text: `${happened} with seed ${used}${refused}, and all that was done is undone` };
+  await carryOut({ from: trueNow(), timeline, span, done: onStep, signal: interrupted }, cluster);
+  const summary = interrupted.aborted ? 'interrupted' : `${lines.length} faults`;
+  const failureNote = failed.length === 0 ? '' : `, of which ${failed.length} could not be injected`;
+  return { said: { seed, plan: lines, failed }, text: `${summary} with seed ${seed}${failureNote}; all faults are undone` };
 }
 
-function sentence(deed: Deed): string {
-  const when = `${(deed.at / 1e6).toFixed(1).padStart(6)} s  `;
-  if (isUse(deed)) return `${when}${deed.node}: ${deed.verb}`;
-  return `${when}${isLinkDeed(deed) ? linkSentence(deed) : `${deed.node}: ${nodeSentence(deed)}`}`;
+function describeEntry(entry: Deed): string {
+  const when = `${(entry.at / 1e6).toFixed(1).padStart(6)} s  `;
+  if (isUse(entry)) return `${when}${entry.node}: ${entry.verb}`;
+  return `${when}${isLinkDeed(entry) ? linkSentence(entry) : `${entry.node}: ${nodeSentence(entry)}`}`;
 }

@@ -1,4 +1,4 @@
-/** `lockstep scramble`: sets the clocks of the running cluster apart again. */
+/** `lockstep scramble`: steps the clocks of the running cluster apart, so that they must synchronise again. */
 import type { Command } from 'commander';
 import { type LiveFlags, live, onCluster, order } from '../live.ts';
 import { typedCommand } from '../typed-command.ts';
@@ -7,13 +7,13 @@ const examples = `
 Examples:
   npx lockstep scramble
   npx lockstep scramble --json
-  npx lockstep status --watch    watch the clocks come together
+  npx lockstep status --watch    watch the clocks synchronise
 `;
 
 const note = 'These steps are clock faults, so clock.bound shows expected-violation';
 
 export function registerScramble(program: Command): void {
-  live(program.command('scramble').description('set the clocks apart again, to watch them synchronise').addHelpText('before', examples)).action(
+  live(program.command('scramble').description('step the clocks apart, to watch them synchronise again').addHelpText('before', examples)).action(
     (flags: LiveFlags, command: Command) => {
       const { verb } = typedCommand<'scramble'>(command);
       return onCluster(flags, async ({ console }) => {
