@@ -2,7 +2,7 @@
 import { getSystemErrorMap } from 'node:util';
 import { isFailure, type Verdict } from '../../shared/checkers/verdict.ts';
 
-/** `held` is success: the command worked and every invariant held. */
+/** `success` means that the command worked and that no invariant failed. */
 export const exitCodes = { held: 0, failed: 1, usage: 2, cannotStart: 78, interrupted: 130 } as const;
 
 export class Failure extends Error {

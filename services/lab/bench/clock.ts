@@ -6,7 +6,7 @@
  * clock, so they do not drift apart. Lockstep's clocks do, each at the rate of its simulated oscillator.
  */
 import { loadavg } from 'node:os';
-import { setTimeout as passed } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type Delay, formatDelay, uniform } from '../../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { type ClockLine, clockAt, holds } from '../../../shared/oracle.ts';
@@ -151,7 +151,7 @@ async function sampleErrors<T>(errors: () => readonly T[] | Promise<readonly T[]
   while (trueNow() < endUs) {
     const began = performance.now();
     if (trueNow() >= startUs) samples.push(...(await errors()));
-    await passed(Math.max(1, sampleIntervalMs - (performance.now() - began)));
+    await sleep(Math.max(1, sampleIntervalMs - (performance.now() - began)));
   }
   return samples;
 }
@@ -165,7 +165,7 @@ async function collectHistory({ consoleUrl, place: workspace }: Launcher, histor
     newest = events?.at(-1)?.seq ?? newest;
     for (const event of events ?? []) if (event.kind === 'clock.line' || event.kind === 'message.sent') history.push(event);
     if (last && events !== undefined) return;
-    await passed(fetchIntervalMs);
+    await sleep(fetchIntervalMs);
   }
 }
 

@@ -50,9 +50,9 @@ export async function startContainers(label: string, nodes: readonly LabNode[], 
   await found('waiting for the console', () => fetchState(endpoint).catch(() => undefined), 200);
   return {
     console: endpoint,
-    async act(verb, name) {
+    async act(command, name) {
       const container = containerOf(name);
-      return container === undefined ? { ok: false, error: `there is no container for ${name}` } : actOn(container, verb);
+      return container === undefined ? { ok: false, error: `there is no container for ${name}` } : actOn(container, command);
     },
     stop: async () => remove(),
   };

@@ -9,7 +9,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, mkdtempSync, openSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { setTimeout as passed } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { privateFolder } from '../client/run-file.ts';
 import { Failure } from '../failure.ts';
 import { anyFree, loopback } from '../launcher/ports.ts';
@@ -142,7 +142,7 @@ async function waitForNewLeader(members: readonly Member[], old: string | undefi
         const leader = (await statusOf(member.client))?.leader;
         latest.set(member, sighted(latest.get(member), { leader, asked: polledAt, heard: trueNow() }));
         if (performance.now() > deadline) throw new Failure(`etcd found no new leader within ${timeoutMs / 1_000} s`);
-        await passed(pollIntervalMs);
+        await sleep(pollIntervalMs);
       }
     }),
   );

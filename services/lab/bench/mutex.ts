@@ -2,7 +2,7 @@
  * The mutual exclusion benchmark. Five members request the critical section continuously and leave it at once, with no added link delay. It measures
  * the entries per second and the handover time (synchronisation delay).
  *
- * The cluster has no ledger, so only the lock is measured and nothing is written to disk.
+ * The cluster has no ledger, so only the lock is measured. The lock writes nothing to disk.
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { formatTable } from '../../../shared/table.ts';

@@ -1,5 +1,5 @@
 /** Types and helpers that the benchmarks share. A subject is the system under test: a cluster of five members. */
-import { setTimeout as passed } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure } from '../failure.ts';
 
 export const faults = ['kill', 'pause'] as const;
@@ -45,6 +45,6 @@ export async function found<T>(
     const answer = await poll();
     if (answer !== undefined) return answer;
     if (performance.now() > deadline) throw new Failure(`${description}: timed out after ${timeoutMs / 1_000} s`);
-    await passed(intervalMs);
+    await sleep(intervalMs);
   }
 }

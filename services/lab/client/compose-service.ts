@@ -37,6 +37,7 @@ export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undef
       if (found === undefined) throw misused(`there is no node ${nameOrId}: use one of ${nodes.map(({ name }) => name).join(', ')}`);
       return found.name;
     },
-    act: (verb, node, duration) => sendCommand(endpoint, { id: randomUUID(), verb, args: duration === undefined ? [node] : [node, `${duration}us`] }),
+    act: (command, node, duration) =>
+      sendCommand(endpoint, { id: randomUUID(), verb: command, args: duration === undefined ? [node] : [node, `${duration}us`] }),
   };
 }

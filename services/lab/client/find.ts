@@ -150,7 +150,7 @@ function containerCluster({ name, port, containers: all }: Project): Cluster {
       },
     },
     nameOf: (nameOrId) =>
-      named(
+      resolveName(
         nameOrId,
         nodes.map(({ service, env }) => ({ id: Number(env.NODE_ID ?? consoleId), name: service })),
       ),

@@ -1,5 +1,5 @@
 /** Waits for a condition instead of a fixed time, so that a slow machine works too, up to a timeout. */
-import { setTimeout as passed } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure } from '../failure.ts';
 
 const pollIntervalMs = 100;
@@ -11,6 +11,6 @@ export async function eventually<T>(timeoutMs: number, failureMessage: string, p
     const answer = await poll();
     if (answer !== undefined && answer !== false) return answer;
     if (performance.now() > deadline) throw new Failure(`${failureMessage} within ${timeoutMs / 1_000} s`);
-    await passed(pollIntervalMs);
+    await sleep(pollIntervalMs);
   }
 }

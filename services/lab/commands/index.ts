@@ -9,7 +9,7 @@ type Register = (program: Command) => void;
 /** The help lists these first, under their own heading. That heading comes first because `up` is registered first. */
 const firstCommands: readonly string[] = ['up', 'demo', 'status', 'kill', 'run', 'scenarios'];
 
-const sources: Readonly<Record<string, readonly (readonly [verbs: string, register: () => Promise<Register>])[]>> = {
+const sources: Readonly<Record<string, readonly (readonly [names: string, register: () => Promise<Register>])[]>> = {
   'Control a running cluster': [
     ['up', async () => (await import('./cluster/up.ts')).registerUp],
     ['demo', async () => (await import('./cluster/demo.ts')).registerDemo],
@@ -53,7 +53,7 @@ const sources: Readonly<Record<string, readonly (readonly [verbs: string, regist
 
 /** Each module, with its heading and the commands that it registers. */
 export const verbSources = Object.entries(sources).flatMap(([heading, modules]) =>
-  modules.map(([verbs, register]) => ({ heading, verbs: verbs.split(' '), register })),
+  modules.map(([names, register]) => ({ heading, verbs: names.split(' '), register })),
 );
 
 /** Registers the command `name`. If there is no such command, registers all commands in the order of the help. */

@@ -51,18 +51,18 @@ export async function troubleWith(nodes: readonly PortOwner[], { base, console }
   if (base + last.id > maxPort)
     return [`LOCKSTEP_PORT_BASE=${base} is too high, since ${last.name} would listen on ${base + last.id}: set it to at most ${maxPort - last.id}`];
   const probes =
-    base === 0 ? [] : await Promise.all(owners.map(async ({ id, name }) => ({ name, port: base + id, why: await probeNodePort(base + id) })));
-  const [node] = probes.filter(({ why }) => why !== undefined);
+    base === 0 ? [] : await Promise.all(owners.map(async ({ id, name }) => ({ name, port: base + id, reason: await probeNodePort(base + id) })));
+  const [node] = probes.filter(({ reason }) => reason !== undefined);
   const owner = base === 0 ? undefined : owners.find(({ id }) => base + id === console);
-  const why =
+  const reason =
     console === 0
       ? undefined
       : owner === undefined
         ? await probeTcpPort(console)
         : `is needed for ${owner.name} (LOCKSTEP_PORT_BASE plus ${owner.id})`;
   return [
-    ...(node === undefined ? [] : [`port ${node.port} (${node.name}) ${node.why}: set LOCKSTEP_PORT_BASE=${await findFreeBase(nodes, base)}`]),
-    ...(why === undefined ? [] : [`port ${console} (the console) ${why}: set CONSOLE_PORT=${await findFreePortAfter(console, base, owners)}`]),
+    ...(node === undefined ? [] : [`port ${node.port} (${node.name}) ${node.reason}: set LOCKSTEP_PORT_BASE=${await findFreeBase(nodes, base)}`]),
+    ...(reason === undefined ? [] : [`port ${console} (the console) ${reason}: set CONSOLE_PORT=${await findFreePortAfter(console, base, owners)}`]),
   ];
 }
 
@@ -100,7 +100,7 @@ async function findFreeBase(nodes: readonly PortOwner[], near?: number): Promise
     const base = near === undefined ? 10_000 + 128 * Math.floor(Math.random() * 160) : first + 200 * attempt;
     if (base + span > 32_000) break;
     const errors = await Promise.all(ids.map((id) => probeNodePort(base + id)));
-    if (errors.every((why) => why === undefined)) return base;
+    if (errors.every((reason) => reason === undefined)) return base;
   }
   if (near === undefined) throw cannotStart('there are not enough free ports: set LOCKSTEP_PORT_BASE');
   return 0;

@@ -23,7 +23,7 @@ import { carryOut } from './timeline.ts';
 
 const startTimeoutMs = 60_000;
 /**
- * The cluster is stable once, for `stableUs`, no suspicion has changed and no message was slow. A message is slow if it took longer than both
+ * The cluster is stable if no suspicion changed and no message was slow for `stableUs`. A message is slow if it took longer than both
  * `slowUs` and twice the slowest link's delay.
  */
 const slowUs = 50_000;

@@ -4,7 +4,7 @@
  * services/lab/runner/schedule.ts computes the steps. An interrupt undoes every fault immediately.
  */
 import { randomUUID } from 'node:crypto';
-import { setTimeout as passed } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { findNode } from '../../../shared/scenario/command-parser.ts';
 import type { Deed } from '../../../shared/scenario/scenario.ts';
 import { commandOf } from '../../../shared/scenario/text.ts';
@@ -71,7 +71,7 @@ export async function carryOut({ from, timeline, span, done: onStep, signal }: C
 const upTimeoutMs = 10_000;
 
 const sleepUntil = (at: TrueTime, signal: AbortSignal): Promise<unknown> =>
-  passed(Math.max(0, elapsed(trueNow(), at) / 1_000), undefined, { signal }).catch(() => undefined);
+  sleep(Math.max(0, elapsed(trueNow(), at) / 1_000), undefined, { signal }).catch(() => undefined);
 
 /** A process that has just started may not listen yet. If it never does, the command that follows fails and reports why. */
 const waitUntilUp = (name: string, console: Place): Promise<unknown> =>

@@ -33,7 +33,7 @@ export function registerStatus(program: Command): void {
       if (watch === true) {
         exitWhenInterrupted();
         await watching(cluster.console, show);
-      } else if (!hasNoFailure(state)) process.exitCode = exitCodes.failed;
+      } else if (!isHealthy(state)) process.exitCode = exitCodes.failed;
     });
 }
 
@@ -54,4 +54,4 @@ export async function watching(endpoint: Place, show: (state: StateView) => void
   }
 }
 
-const hasNoFailure = ({ verdicts }: StateView): boolean => verdicts.every(({ verdict }) => verdict !== 'bug' && verdict !== 'inconclusive');
+const isHealthy = ({ verdicts }: StateView): boolean => verdicts.every(({ verdict }) => verdict !== 'bug' && verdict !== 'inconclusive');

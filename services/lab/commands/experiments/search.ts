@@ -144,7 +144,7 @@ function quorumsFor(lock: MutexAlgorithm, { nodes, quorums: requested }: Pick<Fl
 
 const isOneOf = (names: readonly string[], name: string): boolean => names.includes(name);
 
-/** Writes the file only if a run of it violates `rule`. The file expects the verdicts of that run. */
+/** Writes the file only if a run of it violates `invariant`. The file expects the verdicts of that run. */
 function writeScenario(path: string, name: string, flags: Flags, invariant: string, timelines: SearchOutcome['timelines']): void {
   const found =
     timelines === undefined

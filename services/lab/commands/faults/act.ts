@@ -1,5 +1,5 @@
 /** `lockstep kill`, `restart`, `pause` and related commands. They control a node from outside, whether it is a process or a container. */
-import { setTimeout as passed } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { endOf } from '../../../../shared/faults/deeds.ts';
 import { nodeSentence } from '../../../../shared/faults/sentences.ts';
@@ -54,7 +54,7 @@ async function controlNode(cluster: Cluster, commandName: OutsideVerb, node: str
 
 /** An interrupt only shortens the wait, so the fault is still undone. */
 async function sleepUntilInterrupted(duration: Duration): Promise<void> {
-  await passed(duration / 1_000, undefined, { signal: interruption() }).catch(() => undefined);
+  await sleep(duration / 1_000, undefined, { signal: interruption() }).catch(() => undefined);
 }
 
 const examples = (commandName: OutsideVerb): string => `

@@ -22,8 +22,7 @@ const linkFaultCommands: Readonly<Record<LinkVerb, CommandHelp>> = {
     examples: ['partition kmc,mit/tapmi,sols,master', 'partition kmc,mit/master --for 30s', 'partition kmc/mit --one-way'],
   },
   delay: {
-    description:
-      "set a link's one-way latency; kmc/mit means both directions, kmc:mit one direction, kmc every link of that node, and all every link",
+    description: "set a link's one-way latency; <link> is kmc/mit (both directions), kmc:mit (one direction), kmc (every link of that node) or all",
     args: '<link> <distribution>',
     examples: [
       'delay kmc/mit constant:50ms',
