@@ -9,7 +9,7 @@ COPY package.json package-lock.json ./
 FROM base AS deps
 RUN npm ci --omit=dev --ignore-scripts --no-audit --no-fund && npm cache clean --force --loglevel error && chmod -R a+rX .
 
-# Builds the web UI; the tools that build it stay behind. A checkout may be readable by its owner alone (umask 077), so this stage also
+# Builds the web UI; the build tools stay in this stage. A checkout may be readable by its owner alone (umask 077), so this stage also
 # makes the sources readable for the user `node`. The last stage copies only from other stages, which keeps these modes.
 FROM base AS sources
 RUN npm ci --ignore-scripts --no-audit --no-fund && npm cache clean --force --loglevel error
@@ -21,14 +21,14 @@ COPY grafana ./grafana
 RUN chmod -R a+rX shared services grafana dist
 
 FROM ${NODE_IMAGE} AS runtime
-# No package manager is left in the image. The directories belong to the user so that fresh volumes mounted there do.
+# Removes the package managers. The directories belong to the user `node`, so that new volumes mounted there do too.
 RUN rm -rf /usr/local/lib/node_modules /usr/local/bin/npm /usr/local/bin/npx /usr/local/bin/corepack /usr/local/bin/yarn* /opt/yarn* \
  && install -d -o node -g node -m 0700 /run/lockstep /var/lib/lockstep \
  && install -d -o node -g node -m 0755 /etc/lockstep /app/compiled
 WORKDIR /app
 ENV NODE_ENV=production NODE_OPTIONS="--max-old-space-size=128 --max-semi-space-size=1 --disable-proto=delete" NODE_COMPILE_CACHE=/app/compiled
-# Peers are dialled by name for as long as it takes. The name of a container that is down is asked of the host's own servers, which may
-# not answer: that takes ten seconds by default, and four such names would keep all threads from finding those who are there.
+# Nodes redial peers by name until they answer. The name of a stopped container is forwarded to the host's DNS servers, which may not
+# respond. That takes ten seconds by default, and four such lookups would block all threads, so no running peer could be resolved.
 ENV RES_OPTIONS="timeout:1 attempts:1" UV_THREADPOOL_SIZE=32
 COPY --from=deps /app ./
 COPY --from=sources /app/shared ./shared
@@ -41,7 +41,7 @@ LABEL org.opencontainers.image.title="Lockstep" \
       org.opencontainers.image.licenses="MIT" \
       org.opencontainers.image.version="${VERSION}"
 USER node
-# Eleven programs start at once, and half of what that takes is compiling. Each is run up to the point where it misses its settings (78).
+# Fills the compile cache, because compiling is half of the start-up time of eleven programs. Each runs until it exits for lack of settings (78).
 RUN for program in node console; do node services/$program/main.ts 2>/dev/null; test $? = 78 || exit 1; done
 EXPOSE 4100
 CMD ["node", "services/node/main.ts"]

@@ -1,17 +1,17 @@
-# The cluster: five members, two devices, the ledger that critical sections write to, the console that watches them all, and
+# The cluster: five members, two devices, the ledger that critical sections write to, the console that monitors them, and
 # Prometheus and Grafana.
 #
 #   docker compose up                 then http://127.0.0.1:8080 and http://localhost:3000
-#   docker compose kill master        what happens next is the lesson; `docker compose start master` brings it back
+#   docker compose kill master        crashes the leader; `docker compose start master` brings it back
 #   docker compose --profile ten --env-file ten.env up    ten members, for the lab sheet's elections
 #   docker compose run --rm lockstep status           any `lockstep` command, without Node on the host
-#   docker compose down -v            forgets everything, the cluster key included
+#   docker compose down -v            deletes all state, including the cluster key
 #
 # Published ports are on loopback, nodes publish none, and nothing here is privileged. Every setting below that reads
-# ${...} can be given from the shell or an .env file, for all nodes at once: CLOCK=cristian docker compose up.
+# ${...} can be set in the shell or an .env file, for all nodes at once: CLOCK=cristian docker compose up.
 name: lockstep
 
-# What holds for every container, ours or not.
+# Settings for every container, including Prometheus and Grafana.
 x-hardened: &hardened
   restart: unless-stopped
   stop_grace_period: 5s
@@ -20,7 +20,7 @@ x-hardened: &hardened
   security_opt: ["no-new-privileges:true"]
   logging: {driver: json-file, options: {max-size: 5m, max-file: "3"}}
 
-# What we build ourselves: one image.
+# Settings for the containers that use Lockstep's own image.
 x-program: &program
   image: lockstep/node:${LOCKSTEP_VERSION:-dev}
   pull_policy: never
@@ -29,21 +29,21 @@ x-program: &program
   tmpfs: ["/tmp:size=16m,mode=1777,noexec,nosuid,nodev"]
   deploy: {resources: {limits: {memory: 192M, cpus: "0.50", pids: 128}}}
 
-# A node that takes part in the cluster. It waits for the key and for nothing else: peers come and go all the time.
+# A node of the cluster. It waits only for the key, because nodes must tolerate missing peers anyway.
 x-peer: &peer
   volumes: ["cluster-key:/run/lockstep:ro"]
   networks: [cluster]
   depends_on: {key: {condition: service_completed_successfully}}
-  # Once it has succeeded, the check itself waits 25 seconds before it asks again.
+  # After a success, the script sleeps 25 seconds before it checks again.
   healthcheck: {test: ["CMD", "bash", "services/node/health.sh"], interval: 5s, timeout: 35s, retries: 3, start_period: 30s}
 
 x-env: &env
-  # Who is who, in the same words for everybody; ten.env has those of the profile `ten`.
+  # The list of nodes, the same for every program. ten.env has the list for the profile `ten`.
   CLUSTER: &cluster "${CLUSTER:-1=kmc@kmc:4100,2=mit@mit:4100,3=tapmi@tapmi:4100,4=sols@sols:4100,5=master@master:4100,101=mobile:device@mobile:4100,102=laptop:device@laptop:4100,103=ledger:ledger@ledger:4100}"
   LOG_LEVEL: "${LOG_LEVEL:-info}"
   # `text` to read in a terminal, `json` for a log collector.
   LOG_FORMAT: "${LOG_FORMAT:-text}"
-  # How elections are held: the console judges them by it.
+  # Election settings. The console's checkers use them too.
   ELECTION: "${ELECTION:-bully}"
   MODE: "${MODE:-classic}"
   ELECTION_BEGINS:
@@ -51,9 +51,9 @@ x-env: &env
   HEARTBEAT_MS:
   ELECTION_OK_MS:
   LINK_DELAY: "${LINK_DELAY:-uniform:2ms:8ms}"
-  # From one reading or round to the next: the console judges clocks by it.
+  # The interval between clock readings or rounds. The console's checkers use it too.
   CLOCK_PERIOD_MS:
-  # How the critical section is guarded, and how often members want it; MUTEX=off leaves it alone.
+  # The mutual exclusion algorithm, and how often members request the lock. MUTEX=off disables it.
   MUTEX: "${MUTEX:-central-lease}"
   MUTEX_THINK_MS:
   MUTEX_HOLD_MS:
@@ -62,11 +62,11 @@ x-env: &env
   MUTEX_QUORUMS:
   MUTEX_YIELDS:
   MUTEX_TREE:
-  # From one ping to the next, on each connection.
+  # The interval between pings on each connection.
   PING_MS:
-  # What is taken for true time: `hosts` where there are several.
+  # The source of true time. Use `hosts` for a cluster on several hosts.
   TRUE_TIME:
-  # Whether the ledger refuses a write that comes too late: by its fencing token.
+  # Whether the ledger rejects a write with a stale fencing token.
   FENCING: "${FENCING:-on}"
 
 x-clock: &clock
@@ -74,13 +74,13 @@ x-clock: &clock
   LINK_LOSS: "${LINK_LOSS:-0}"
   LINKS:
   TUNING:
-  # Long enough to see the clocks apart before the first correction.
+  # Long enough to see the initial clock offsets before the first correction.
   SETTLE_MS: "${SETTLE_MS:-3000}"
   # The first correction also waits until this Prometheus has five samples of every clock; `off` for no wait.
   WAIT_FOR_PROMETHEUS: "${WAIT_FOR_PROMETHEUS:-http://prometheus:9090}"
-  # For NTP clients inside the network `cluster`: 123 would need a privilege, and nothing of it is published.
+  # For NTP clients inside the network `cluster`. Port 123 would need a privilege. The port is not published.
   NTP_PORT: "1123"
-  # Passed on only where they are set; the program's own defaults hold otherwise.
+  # Passed on only if they are set. Otherwise the program's defaults apply.
   SEED:
   RHO_PPM:
   WANDER_PPM:
@@ -94,12 +94,12 @@ x-clock: &clock
   SERVERS:
 
 services:
-  # Writes the key by which the nodes know each other, once, lays out what Prometheus and Grafana read, and is done. Nothing of the
-  # host is mounted anywhere, so that its modes, labels and users do not matter. The image is built here, for everybody.
+  # Writes the cluster key once, copies the configuration of Prometheus and Grafana to volumes, and exits. No host directory is
+  # mounted anywhere, so the host's file modes, labels and users do not matter. This service builds the image for all the others.
   key:
     <<: [*hardened, *program]
     build: {context: ., target: runtime, args: {VERSION: "${LOCKSTEP_VERSION:-dev}"}}
-    # Every `up` builds, so that it never runs an image of older sources. With unchanged sources the cache answers.
+    # Every `up` builds, so that it never runs an image of older sources. With unchanged sources the build is cached.
     pull_policy: build
     restart: "no"
     command: ["bash", "-c", "node services/node/key.ts && cp -r grafana/. /etc/lockstep"]
@@ -108,7 +108,7 @@ services:
     volumes: ["cluster-key:/run/lockstep", "monitoring:/etc/lockstep"]
     network_mode: none
 
-  # Each clock starts wrong and runs wrong in its own way: a second lies between kmc and mit at the start.
+  # Each clock has its own initial offset and drift. At the start, kmc and mit are one second apart.
   kmc:
     <<: [*hardened, *program, *peer]
     volumes: ["cluster-key:/run/lockstep:ro", "kmc-state:/var/lib/lockstep"]
@@ -130,7 +130,7 @@ services:
     volumes: ["cluster-key:/run/lockstep:ro", "master-state:/var/lib/lockstep"]
     environment: {<<: [*env, *clock], NODE_ID: "5", NODE_NAME: master, OFFSET_MS: "30", DRIFT_PPM: "15"}
 
-  # Profile `ten`: five more members, as the lab sheet's elections want them. They must be named in CLUSTER, as in ten.env.
+  # Profile `ten`: five more members, for the lab sheet's elections. They must be listed in CLUSTER, as in ten.env.
   p6:
     <<: [*hardened, *program, *peer]
     profiles: [ten]
@@ -167,13 +167,13 @@ services:
     volumes: ["cluster-key:/run/lockstep:ro", "laptop-state:/var/lib/lockstep"]
     environment: {<<: [*env, *clock], NODE_ID: "102", NODE_NAME: laptop, OFFSET_MS: "290", DRIFT_PPM: "-75"}
 
-  # What critical sections write to. Its register is kept in its volume, and with it the highest fencing token it has seen.
+  # The resource that critical sections write to. Its volume stores the register and the highest fencing token seen.
   ledger:
     <<: [*hardened, *program, *peer]
     volumes: ["cluster-key:/run/lockstep:ro", "ledger-state:/var/lib/lockstep"]
     environment: {<<: [*env, *clock], NODE_ID: "103", NODE_NAME: ledger, OFFSET_MS: "170", DRIFT_PPM: "-20"}
 
-  # The control room. LOCKSTEP_BIND=0.0.0.0 opens it, and only it, to a classroom.
+  # The console. LOCKSTEP_BIND=0.0.0.0 makes it, and no other service, reachable from a classroom network.
   console:
     <<: [*hardened, *program, *peer]
     command: ["node", "services/console/main.ts"]
@@ -184,11 +184,11 @@ services:
       CONSOLE_PORT: "8080"
       METRICS_PORT: "4100"
       TOKEN_FILE: /var/lib/lockstep/token
-      # Where a browser finds what is published below: on this host, or through a proxy in front of it (docs/behind-a-proxy.md).
+      # The URLs at which a browser reaches the published ports: on this host, or through a proxy (docs/behind-a-proxy.md).
       PUBLIC_URL: "${PUBLIC_URL:-http://127.0.0.1:${CONSOLE_PORT:-8080}}"
       GRAFANA_URL: "http://localhost:${GRAFANA_PORT:-3000}"
       PROMETHEUS_URL: "http://localhost:${PROMETHEUS_PORT:-9090}"
-      # For a classroom: who may watch, and by which names the page may be asked for.
+      # For a classroom: the access control for viewers, and the host names under which the web UI is served.
       OPERATOR_TOKEN:
       VIEWER_TOKEN:
       ALLOWED_HOSTS:
@@ -266,7 +266,7 @@ services:
     healthcheck: {test: ["CMD", "curl", "-fsS", "http://127.0.0.1:3000/api/health"], interval: 5s, timeout: 3s, retries: 12, start_period: 60s}
 
 networks:
-  # Nodes reach each other here and nothing else; what must be published stands on `edge` too.
+  # Nodes can reach only each other on this network. A service with a published port also joins `edge`.
   cluster: {internal: true}
   edge: {}
 

@@ -2,14 +2,14 @@
 # `npx lockstep compose --for swarm --nodes 9 --hosts 3` prints another.
 #
 #   docker stack deploy -c docker-stack.yml lockstep
-#   docker service scale lockstep_master=0        takes the leader away; =1 brings it back
+#   docker service scale lockstep_master=0        stops the leader; =1 brings it back
 #   docker stack rm lockstep
 #
-# Swarm listens on every address of a host: only the console is published, and every command asks for its token.
+# Swarm listens on every address of a host, so only the console is published, and every command requires its token.
 version: "3.9"
 
 x-program: &program
-  # Names lead to the containers themselves. A virtual address would outlive them.
+  # Names resolve directly to containers. A virtual address would still exist after its container has died.
   endpoint_mode: dnsrr
   resources: {limits: {memory: 192M, cpus: "0.50", pids: 128}}
   restart_policy: {condition: any, delay: 1s}
@@ -29,13 +29,13 @@ x-node: &node
   user: node
   networks: [cluster]
   secrets: [&key {source: cluster-key, target: cluster.key, uid: "1000", gid: "1000", mode: 0400}]
-  # Swarm ends what fails its health check, and a paused node is a lesson.
+  # Swarm kills a container that fails its health check, but a node that was paused on purpose must survive.
   healthcheck: {disable: true}
 
 x-env: &env
   CLUSTER: "1=kmc@kmc:4100,2=mit@mit:4100,3=tapmi@tapmi:4100,4=sols@sols:4100,5=master@master:4100,101=mobile:device@mobile:4100,102=laptop:device@laptop:4100,103=ledger:ledger@ledger:4100"
   KEY_FILE: /run/secrets/cluster.key
-  # Hosts share no counter: true time is what their own clocks hold for it.
+  # Hosts share no monotonic counter, so true time comes from their wall clocks.
   TRUE_TIME: hosts
   LOG_LEVEL: "${LOG_LEVEL:-info}"
   CLOCK: "${CLOCK:-berkeley}"
@@ -83,14 +83,14 @@ services:
     volumes: [*tmp, {type: volume, source: laptop-state, target: /var/lib/lockstep}]
     deploy: {<<: *program, placement: {constraints: ["node.labels.lockstep == 2"]}}
 
-  # What critical sections write to.
+  # The resource that critical sections write to.
   ledger:
     <<: *node
     environment: {<<: *env, NODE_ID: "103", NODE_NAME: ledger, OFFSET_MS: "170", DRIFT_PPM: "-20"}
     volumes: [*tmp, {type: volume, source: ledger-state, target: /var/lib/lockstep}]
     deploy: {<<: *program, placement: {constraints: ["node.labels.lockstep == 1"]}}
 
-  # The control room, on the first host. PUBLIC_URL is where browsers find that host.
+  # The console, on the first host. PUBLIC_URL is the URL at which browsers reach that host.
   console:
     <<: *node
     command: ["node", "services/console/main.ts"]
@@ -105,7 +105,7 @@ services:
     ports: [{target: 8080, published: 8080, mode: host}]
     deploy: {<<: *program, placement: {constraints: ["node.labels.lockstep == 1"]}}
 
-  # Asks the console whom to scrape. Nobody asks it for a password, so that it is not published.
+  # Gets its scrape targets from the console. It has no authentication, so it is not published.
   prometheus:
     <<: *hardened
     image: prom/prometheus:v3.13.2

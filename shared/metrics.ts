@@ -1,22 +1,20 @@
 /**
- * Every metric of the lab, and how an event becomes a sample: one of the renderings that are derived from events.
+ * The registry of all metrics. `shared/metrics/samples.ts` derives their samples from events.
  *
- * Pure data, so that programs register it, dashboards and alerts are checked against it, and nothing is exported that is
- * not named here. Label values come from closed lists or from the membership, never from the wire, so that every series
- * exists from the start, at nought, and their number is known.
+ * The registry is plain data: programs register their metrics from it, and tests check dashboards and alerts against it. Label values come from
+ * closed lists or from the membership, never from the wire, so every series exists from the start, at zero, and the number of series is known.
  *
- * Signs: *offset* is the leader's or peer's clock minus this one, positive where the other is ahead; *error* is a clock
- * minus true time, positive where it is fast; a *correction* is positive where the clock is moved forward.
+ * Signs: *offset* is the leader's or peer's clock minus this clock, positive if the other is ahead. *Error* is a clock minus true time, positive if
+ * the clock is ahead. A *correction* is positive if it moves the clock forward.
  */
 import type { Status } from './clocks/sync-state.ts';
 
-/** Who exports a metric. */
+/** The kinds of program that export metrics. */
 export type Exporter = 'member' | 'device' | 'ledger' | 'console';
 
 /**
- * A closed list of values, or where the program that exports it finds them: in the membership (everybody it is linked to,
- * or the members among them), the kinds of messages it sends, the rules it judges, the clock rule, the election and the
- * exclusion that it runs, what it is.
+ * A closed list of values, or the name of a list that the exporting program supplies: its peers, the members among them, the message kinds that it
+ * sends, the invariants that it checks, or the algorithm that it runs. `own` is a value that the program sets itself, such as its version.
  */
 export type LabelValues = readonly string[] | 'peers' | 'members' | 'kinds' | 'rules' | 'clock' | 'election' | 'mutex' | 'own';
 
@@ -25,18 +23,20 @@ export interface Metric {
   readonly help: string;
   readonly labels: Readonly<Record<string, LabelValues>>;
   readonly on: readonly Exporter[];
-  /** Of a histogram, in seconds. There are no more of them than tell something: each is a series, for each peer where it has one. */
+  /**
+   * The bucket bounds of a histogram, in seconds. Keep them few: each bucket is a series, multiplied by the number of peers if there is a peer label.
+   */
   readonly buckets?: readonly number[];
 }
 
-const nodes: readonly Exporter[] = ['member', 'device'];
-const linked: readonly Exporter[] = ['member', 'device', 'ledger'];
-const everyone: readonly Exporter[] = ['member', 'device', 'ledger', 'console'];
+const clockNodes: readonly Exporter[] = ['member', 'device'];
+const allNodes: readonly Exporter[] = ['member', 'device', 'ledger'];
+const allPrograms: readonly Exporter[] = ['member', 'device', 'ledger', 'console'];
 const members: readonly Exporter[] = ['member'];
-const control: readonly Exporter[] = ['console'];
-const register: readonly Exporter[] = ['ledger'];
+const consoleOnly: readonly Exporter[] = ['console'];
+const ledgerOnly: readonly Exporter[] = ['ledger'];
 
-/** As labels, where a hyphen would be in the way. */
+/** The label value of each clock status. These use underscores in place of hyphens. */
 export const clockStates: Readonly<Record<Status, string>> = {
   unknown: 'unknown',
   synchronized: 'synchronized',
@@ -44,21 +44,21 @@ export const clockStates: Readonly<Record<Status, string>> = {
   disrupted: 'disrupted',
 };
 
-/** What part a node plays in elections. */
+/** The roles of a node in elections. */
 export const electionParts = ['follower', 'candidate', 'leader'] as const;
 export type ElectionPart = (typeof electionParts)[number];
 
-/** Where a process stands with the critical section. */
+/** The states of a node with respect to the critical section. */
 export const mutexStates = ['idle', 'wanted', 'held'] as const;
 
-/** What is done to a node from inside it, as its operator ordered or its environment says. A pause or a crash it cannot tell itself. */
+/** The faults that a node injects into itself, by command or by configuration. A node cannot report its own pause or crash. */
 const faults = ['drift', 'freeze', 'strobe', 'wander', 'sine', 'lie', 'loss'] as const;
 export type Fault = (typeof faults)[number];
 
-/** What is done to a raw clock in one moment. A step is over at once, and so is in force at no time at which anybody asks. */
+/** The faults of a raw clock, counted when they are injected. A step is instantaneous, so no scrape would see it as active. */
 const clockFaults = ['step', 'flip', 'drift', 'freeze', 'strobe', 'wander', 'sine'] as const;
 
-/** What a closed form says of one entry. */
+/** The values of the message cost formula for one entry: minimum, maximum, and the means under light and saturated load. */
 const edges = ['least', 'most', 'light', 'saturated'] as const;
 export type Edge = (typeof edges)[number];
 
@@ -76,174 +76,187 @@ const histogram = (on: readonly Exporter[], buckets: readonly number[], help: st
   on,
   buckets,
 });
-const doubling = (first: number, count: number): readonly number[] => Array.from({ length: count }, (_, i) => first * 2 ** i);
+const exponentialBuckets = (first: number, count: number): readonly number[] => Array.from({ length: count }, (_, i) => first * 2 ** i);
 
 export const metrics = {
-  lockstep_build_info: gauge(everyone, 'Versions of the build, of what it speaks, and of Node; always 1.', {
+  lockstep_build_info: gauge(allPrograms, 'Versions of Lockstep, its wire protocol and Node; always 1.', {
     version: 'own',
     wire: 'own',
     node_version: 'own',
   }),
 
-  lockstep_clock_error_seconds: gauge(nodes, 'Disciplined clock minus true time; positive: this clock is fast.'),
+  lockstep_clock_error_seconds: gauge(clockNodes, 'Disciplined clock minus true time; positive: this clock is ahead.'),
   lockstep_clock_offset_seconds: gauge(
-    nodes,
-    "Leader's clock minus this clock, unfinished slews included, as this node estimates it; positive: the leader is ahead. Opposite in sign to an error of this clock. NaN where nothing is claimed.",
+    clockNodes,
+    "Leader's clock minus this clock, unfinished slews included, as this node estimates it; positive: the leader is ahead. The sign is opposite to that of the clock error. NaN if there is no estimate.",
   ),
   lockstep_clock_true_offset_seconds: gauge(
-    nodes,
-    "Leader's clock minus this clock, as it truly is; positive: the leader is ahead. NaN while the leader is not heard.",
+    clockNodes,
+    "True value of the leader's clock minus this clock; positive: the leader is ahead. NaN while there is no data from the leader.",
   ),
-  lockstep_clock_offset_bound_seconds: gauge(nodes, 'How far the node claims its offset may be from the true one; +Inf when withdrawn.'),
-  lockstep_clock_offset_steady_bound_seconds: gauge(nodes, 'The narrower claim that rests on steady crystals as well; +Inf where there is none.'),
-  lockstep_clock_state: gauge(nodes, 'What the node says of its clock: 1 for the state it is in.', { state: Object.values(clockStates) }),
-  lockstep_clock_drift_estimate_ratio: gauge(
-    nodes,
-    'Rate of the raw clock minus 1 as this node estimates it against its leader (0.0001 is 100 ppm fast).',
-  ),
-  lockstep_clock_frequency_error_ratio: gauge(nodes, 'Rate of the raw clock minus 1 (0.0001 is 100 ppm fast).'),
+  lockstep_clock_offset_bound_seconds: gauge(clockNodes, 'Error bound of the estimated offset; +Inf if the node has no bound.'),
+  lockstep_clock_offset_steady_bound_seconds: gauge(clockNodes, 'Tighter error bound that also assumes constant drift rates; +Inf if there is none.'),
+  lockstep_clock_state: gauge(clockNodes, 'Synchronisation status that the node reports; 1 for the current state.', {
+    state: Object.values(clockStates),
+  }),
+  lockstep_clock_drift_estimate_ratio: gauge(clockNodes, 'Estimated rate of the raw clock relative to the leader, minus 1 (0.0001 is 100 ppm fast).'),
+  lockstep_clock_frequency_error_ratio: gauge(clockNodes, 'Rate of the raw clock minus 1 (0.0001 is 100 ppm fast).'),
   lockstep_clock_frequency_correction_ratio: gauge(
-    nodes,
-    'How much faster than its raw clock the disciplined one runs, slews left out: what makes up for the rate (0.0001 is 100 ppm).',
+    clockNodes,
+    'Frequency correction: how much faster the disciplined clock runs than the raw clock, without slewing (0.0001 is 100 ppm).',
   ),
-  lockstep_clock_correction_pending_seconds: gauge(nodes, 'Correction that is decided but not yet slewed in; positive: forward.'),
-  lockstep_clock_slewed_seconds_total: counter(nodes, 'Time corrected by slewing.', { direction: ['forward', 'backward'] }),
-  lockstep_clock_steps_total: counter(nodes, 'Corrections made at once. A jump by command is none: see lockstep_clock_faults_total.', {
+  lockstep_clock_correction_pending_seconds: gauge(clockNodes, 'Part of the correction that slewing has not applied yet; positive: forward.'),
+  lockstep_clock_slewed_seconds_total: counter(clockNodes, 'Time corrected by slewing.', { direction: ['forward', 'backward'] }),
+  lockstep_clock_steps_total: counter(clockNodes, 'Corrections applied as one step. Injected jumps are counted in lockstep_clock_faults_total.', {
     direction: ['forward', 'backward'],
   }),
   lockstep_clock_spread_seconds: gauge(
-    control,
+    consoleOnly,
     "Largest difference between two members' disciplined clocks, at one instant. NaN while fewer than two are up.",
   ),
 
   lockstep_true_time_error_seconds: gauge(
-    control,
-    "How far what two nodes take for true time may be apart: 0 on one host, what the hosts' own clocks vouch for on several, +Inf where that is unknown.",
+    consoleOnly,
+    "Maximum difference between the true times of two nodes: 0 on one host, derived from the hosts' clock error bounds on several, +Inf if unknown.",
   ),
 
-  lockstep_sync_rounds_total: counter(nodes, 'Rounds of Berkeley, readings of Cristian and surveys of Marzullo, by how they ended.', {
+  lockstep_sync_rounds_total: counter(clockNodes, 'Berkeley rounds, Cristian readings and Marzullo surveys, by result.', {
     algorithm: 'clock',
     result: ['ok', 'timeout', 'rejected', 'refused'],
   }),
   lockstep_sync_samples_discarded_total: counter(
-    nodes,
-    'Readings of other clocks that were not used: outside the largest group, too late, or of an older round.',
+    clockNodes,
+    'Discarded clock readings: outside the largest group of agreeing clocks, too late, or from an earlier round.',
     {
       reason: ['outlier', 'slow', 'stale'],
     },
   ),
-  lockstep_sync_round_trip_seconds: histogram(nodes, doubling(0.001, 10), 'Round trip of clock probes, on the raw clock of the node that asked.', {
-    algorithm: 'clock',
-  }),
+  lockstep_sync_round_trip_seconds: histogram(
+    clockNodes,
+    exponentialBuckets(0.001, 10),
+    'Round-trip time of clock requests, on the raw clock of the requester.',
+    {
+      algorithm: 'clock',
+    },
+  ),
   lockstep_sync_root_delay_seconds: gauge(
-    nodes,
-    'Round trip to the leader, as the last accepted sample implies it; 0 for the leader. NaN where nothing is claimed.',
+    clockNodes,
+    'Round-trip time to the leader, from the last accepted sample; 0 for the leader. NaN if the node has no error bound.',
   ),
   lockstep_sync_root_dispersion_seconds: gauge(
-    nodes,
-    'Uncertainty that has grown since the last accepted sample; 0 for the leader. NaN where nothing is claimed.',
+    clockNodes,
+    'Growth of the error bound since the last accepted sample; 0 for the leader. NaN if the node has no error bound.',
   ),
-  lockstep_sync_last_success_timestamp_seconds: gauge(nodes, 'Host time of the last accepted round; process start before the first.'),
+  lockstep_sync_last_success_timestamp_seconds: gauge(clockNodes, 'Host time of the last accepted round; process start before the first.'),
 
-  lockstep_peer_up: gauge(linked, '1 if this node believes the peer is alive: it is connected to it, and does not suspect it.', { peer: 'peers' }),
+  lockstep_peer_up: gauge(allNodes, '1 if this node believes the peer is alive: it is connected to it, and does not suspect it.', { peer: 'peers' }),
   lockstep_peer_offset_seconds: gauge(
-    nodes,
-    'Clock of the peer, a member, minus this clock, as last read; positive: the peer is ahead. NaN where it was not read.',
+    clockNodes,
+    'Clock of the peer, a member, minus this clock, as last read; positive: the peer is ahead. NaN if there is no reading.',
     { peer: 'members' },
   ),
-  lockstep_peer_round_trip_seconds: gauge(nodes, 'Last round trip of a clock probe to the peer, a member. NaN where there was none.', {
+  lockstep_peer_round_trip_seconds: gauge(clockNodes, 'Round-trip time of the last clock request to the peer, a member. NaN if there was none.', {
     peer: 'members',
   }),
   lockstep_peer_line_exchanges: gauge(
-    nodes,
-    'Newest exchanges with the peer, a member, that lie along one line; fewer than before where it has bent. NaN where no line is laid.',
+    clockNodes,
+    'Number of recent exchanges with the peer, a member, that fit one straight line; it drops when a clock rate changes. NaN if there is no fit.',
     { peer: 'members' },
   ),
-  lockstep_peer_send_queue_bytes: gauge(linked, 'Bytes waiting in the socket to the peer.', { peer: 'peers' }),
-  lockstep_peer_reconnects_total: counter(linked, 'Links to peers that were opened again.'),
-  lockstep_peer_auth_failures_total: counter(linked, 'Peers refused in the handshake, by why.', {
+  lockstep_peer_send_queue_bytes: gauge(allNodes, 'Bytes waiting in the socket to the peer.', { peer: 'peers' }),
+  lockstep_peer_reconnects_total: counter(allNodes, 'Reconnections to peers.'),
+  lockstep_peer_auth_failures_total: counter(allNodes, 'Failed handshakes, by reason.', {
     reason: ['bad_proof', 'replay', 'version', 'cluster', 'peer', 'malformed', 'timeout'],
   }),
-  lockstep_link_delay_seconds: histogram(linked, [0.002, 0.008, 0.032], 'True one-way delay of frames from the peer.', { peer: 'peers' }),
+  lockstep_link_delay_seconds: histogram(allNodes, [0.002, 0.008, 0.032], 'True one-way delay of frames from the peer.', { peer: 'peers' }),
 
-  lockstep_messages_total: counter(linked, 'Messages sent by this node, by what became of them.', {
+  lockstep_messages_total: counter(allNodes, 'Messages sent by this node, by kind and outcome.', {
     kind: 'kinds',
     outcome: ['delivered', 'dropped', 'unanswered'],
   }),
   lockstep_messages_expected: gauge(
-    control,
-    'Messages that the closed form says the last election had to deliver, at most where it names a range. NaN before the first to which it applies.',
+    consoleOnly,
+    'Delivered messages that the formula predicts for the last election; the maximum if it gives a range. NaN until the formula applies to an election.',
     { kind: 'kinds' },
   ),
-  lockstep_frames_rejected_total: counter(linked, 'Frames not used, by why.', {
+  lockstep_frames_rejected_total: counter(allNodes, 'Rejected frames, by reason.', {
     reason: ['stale', 'duplicate', 'malformed', 'implausible', 'unknown_kind', 'switched_off', 'rate', 'overflow'],
   }),
-  lockstep_frame_fields_ignored_total: counter(linked, 'Fields of frames that only a newer wire version knows, and that were left out.'),
-  lockstep_ntp_requests_total: counter(nodes, 'Datagrams of NTP clients, by what became of them.', { result: ['answered', 'ignored', 'limited'] }),
-  lockstep_stalls_total: counter(linked, 'Event-loop gaps beyond the stall limit (pause, freeze, blocking).'),
+  lockstep_frame_fields_ignored_total: counter(allNodes, 'Frame fields that were ignored because only a newer wire version defines them.'),
+  lockstep_ntp_requests_total: counter(clockNodes, 'Datagrams from NTP clients, by result.', { result: ['answered', 'ignored', 'limited'] }),
+  lockstep_stalls_total: counter(allNodes, 'Event-loop gaps beyond the stall limit (pause, freeze, blocking).'),
 
-  lockstep_election_is_leader: gauge(members, '1 if this node leads.'),
-  lockstep_election_has_leader: gauge(nodes, '1 if this node knows a leader.'),
-  lockstep_election_term: gauge(nodes, 'Number part of the accepted term; terms compare as (number, node id, incarnation).'),
-  lockstep_election_state: gauge(members, 'What part this node plays: 1 for the one it plays now.', { state: electionParts }),
-  lockstep_election_started_total: counter(members, 'Elections that this node called, or was drawn into.', { algorithm: 'election' }),
-  lockstep_election_duration_seconds: histogram(members, doubling(0.01, 10), 'From the first call of this node until it knew the leader.', {
-    algorithm: 'election',
-  }),
+  lockstep_election_is_leader: gauge(members, '1 if this node is the leader.'),
+  lockstep_election_has_leader: gauge(clockNodes, '1 if this node knows a leader.'),
+  lockstep_election_term: gauge(clockNodes, 'Number part of the accepted term; terms compare as (number, node id, incarnation).'),
+  lockstep_election_state: gauge(members, 'Role of this node in elections; 1 for the current role.', { state: electionParts }),
+  lockstep_election_started_total: counter(members, 'Elections that this node started or joined.', { algorithm: 'election' }),
+  lockstep_election_duration_seconds: histogram(
+    members,
+    exponentialBuckets(0.01, 10),
+    'Time from when this node started or joined an election until it knew the leader.',
+    {
+      algorithm: 'election',
+    },
+  ),
   lockstep_election_leader_changes_seen_total: counter(
-    nodes,
-    'How often this node saw another node lead than the one before. The same one elected again is no change, and neither is the first of which it hears.',
+    clockNodes,
+    'Changes of leader that this node saw. The first leader and a re-election of the same leader are not counted.',
   ),
 
   lockstep_suspicions_total: counter(members, 'Peers that this node began to suspect: they were silent for too long, or could not be reached.', {
     why: ['missed', 'unreachable'],
   }),
   lockstep_failure_detection_seconds: histogram(
-    control,
+    consoleOnly,
     [0.25, 0.5, 0.75, 1, 1.25, 1.5, 2, 3, 5, 10],
-    'From the last sign of life of a node that stopped to the first suspicion.',
+    'Time from the last sign of life of a stopped node to the first suspicion.',
   ),
-  lockstep_false_suspicions_total: counter(control, 'Suspicions of nodes that were alive, and ran.'),
+  lockstep_false_suspicions_total: counter(consoleOnly, 'Suspicions of nodes that were in fact running.'),
 
-  lockstep_mutex_state: gauge(members, 'Where this node stands with the critical section: 1 for the state it is in.', { state: mutexStates }),
+  lockstep_mutex_state: gauge(members, 'Lock state of this node; 1 for the current state.', { state: mutexStates }),
   lockstep_mutex_entries_total: counter(members, 'Critical sections that this node entered.', { algorithm: 'mutex' }),
-  lockstep_mutex_wait_seconds: histogram(members, doubling(0.005, 11), 'From wanting the critical section to entering it.'),
-  lockstep_mutex_hold_seconds: histogram(members, doubling(0.01, 8), 'From entering the critical section to leaving it.'),
+  lockstep_mutex_wait_seconds: histogram(members, exponentialBuckets(0.005, 11), 'Time from requesting the critical section to entering it.'),
+  lockstep_mutex_hold_seconds: histogram(members, exponentialBuckets(0.01, 8), 'Time from entering the critical section to leaving it.'),
   lockstep_mutex_incidents_total: counter(
     members,
-    'What happened around critical sections: waits for a suspected node began, one in vain was asked for again, one was passed over, a lease ended inside, a grant was taken back, a token made anew, a write refused, a write given up. The value asked-again is a deprecated alias of recovered: leave it out of sums.',
+    'Unusual lock events: a wait for a suspected node (blocked), a resent message (recovered), a node passed over (skipped), a lease that expired in the critical section (lapsed), a revoked grant (reclaimed), a new token (regenerated), a rejected write (fenced), an abandoned write (unwritten). The value asked-again is a deprecated alias of recovered: leave it out of sums.',
     { what: incidents },
   ),
-  lockstep_mutex_overlaps_total: counter(control, 'Critical sections that overlapped another in true time.'),
+  lockstep_mutex_overlaps_total: counter(consoleOnly, 'Critical sections that overlapped another in true time.'),
   lockstep_mutex_messages_per_entry_expected: gauge(
-    control,
-    'Messages that the closed form allows for one entry, at least and at most, and the mean at a light load and in a crowd. NaN where there is none.',
+    consoleOnly,
+    'Messages per entry according to the formula: minimum, maximum, and the means under light and saturated load. NaN if there is no formula.',
     { algorithm: 'mutex', edge: edges },
   ),
   lockstep_ledger_writes_total: counter(
-    register,
-    'Writes to the register: accepted, refused for a fencing token older than one seen before, or accepted in spite of that, because fencing is off.',
+    ledgerOnly,
+    'Writes to the register: accepted, refused because of a stale fencing token, or accepted with a stale token because fencing is off.',
     { result: ['accepted', 'refused', 'stale_accepted'] },
   ),
 
-  lockstep_faults_active: gauge(linked, 'Faults in force inside this node, by kind: how many. What it was set up with is no fault, except loss.', {
-    kind: faults,
-  }),
+  lockstep_faults_active: gauge(
+    allNodes,
+    'Number of active faults in this node, by kind. Configured settings are not counted, except message loss.',
+    {
+      kind: faults,
+    },
+  ),
   lockstep_clock_faults_total: counter(
-    linked,
-    'What was done to the raw clock by command, by kind. A step is a jump, and no correction of the node: those are in lockstep_clock_steps_total.',
+    allNodes,
+    'Faults injected into the raw clock, by kind. A step here is an injected jump; corrections are counted in lockstep_clock_steps_total.',
     { kind: clockFaults },
   ),
 
-  lockstep_rule_verdict: gauge(control, 'What the checkers find of each rule: 1 for the verdict in force.', { rule: 'rules', verdict: verdicts }),
-  lockstep_rule_violations_total: counter(control, 'Rules found violated, counted once each.', {
+  lockstep_rule_verdict: gauge(consoleOnly, 'Verdict on each invariant; 1 for the current verdict.', { rule: 'rules', verdict: verdicts }),
+  lockstep_rule_violations_total: counter(consoleOnly, 'Invariant violations, each counted once.', {
     rule: 'rules',
     verdict: ['expected-violation', 'bug'],
   }),
-  lockstep_console_info: gauge(control, 'Where a browser finds the control room; always 1.', { url: 'own' }),
-  lockstep_console_viewers: gauge(control, 'Pages connected.'),
-  lockstep_console_frames_dropped_total: counter(control, 'Frames not sent to slow pages.'),
-  lockstep_console_events_unreadable_total: counter(control, 'Events of nodes left out, since they do not say what an event of their kind says.'),
+  lockstep_console_info: gauge(consoleOnly, 'URL of the web UI; always 1.', { url: 'own' }),
+  lockstep_console_viewers: gauge(consoleOnly, 'Browsers connected to the web UI.'),
+  lockstep_console_frames_dropped_total: counter(consoleOnly, 'Frames not sent to slow browsers.'),
+  lockstep_console_events_unreadable_total: counter(consoleOnly, 'Node events that were ignored because they do not match the schema of their kind.'),
 } as const satisfies Readonly<Record<string, Metric>>;
 
 export type MetricName = keyof typeof metrics;

@@ -1,9 +1,8 @@
 /**
- * The first dashboard: are the clocks in step, and does every node keep what it claims?
+ * The clocks dashboard: are the clocks synchronised, and is each node's error bound correct?
  *
- * Clocks of two targets are never subtracted here: scrapes lie up to a second apart, and a clock that is slewed at 5 %
- * moves 50 ms in that time. A node exports its offset, the true one and its bound together, and the spread comes from
- * the console, for one instant.
+ * No query subtracts the clocks of two targets: scrapes are up to a second apart, and a clock that is slewed at 5% moves 50 ms in that time. A node
+ * exports its estimated offset, true offset and error bound together, and the console computes the spread for one instant.
  */
 import { colour } from './colours.ts';
 import { dashboard } from './dashboard.ts';
@@ -28,14 +27,14 @@ import type { Override, Step } from './schema.ts';
 const algorithm = algorithmOf('clock');
 const offset = `lockstep_clock_offset_seconds{${node}}`;
 const trueOffset = `lockstep_clock_true_offset_seconds{${node}}`;
-/** A claim that is withdrawn is infinite, and is a gap. */
+/** A node without an error bound exports +Inf, which is drawn as a gap. */
 const bound = `(lockstep_clock_offset_bound_seconds{${node}} < Inf)`;
-/** The narrower one beside it, where there is one. */
+/** The tighter bound that assumes constant drift, if the node has one. */
 const steady = `(lockstep_clock_offset_steady_bound_seconds{${node}} < Inf)`;
 const roundTrip = 'lockstep_sync_round_trip_seconds';
-const share = 'abs(lockstep_clock_offset_seconds - lockstep_clock_true_offset_seconds) / (lockstep_clock_offset_bound_seconds > 0)';
+const errorToBound = 'abs(lockstep_clock_offset_seconds - lockstep_clock_true_offset_seconds) / (lockstep_clock_offset_bound_seconds > 0)';
 
-const much: readonly Step[] = [
+const offsetThresholds: readonly Step[] = [
   { color: 'red', value: null },
   { color: 'transparent', value: -0.05 },
   { color: 'red', value: 0.05 },
@@ -93,7 +92,7 @@ const boundFigures = [
   stat({
     title: 'Worst error / bound',
     description: "The error of a node's estimated offset divided by its error bound, for the worst node. Above 100% a bound is wrong.",
-    queries: [{ expr: `max(${share})`, legend: 'share' }],
+    queries: [{ expr: `max(${errorToBound})`, legend: 'share' }],
     unit: 'percentunit',
     steps: [
       { color: 'green', value: null },
@@ -132,7 +131,7 @@ const offsets = timeSeries({
   queries: [{ expr: offset, legend: '{{node}}' }],
   unit: 's',
   axis: 'symlog',
-  thresholds: much,
+  thresholds: offsetThresholds,
 });
 
 const spread = timeSeries({
@@ -178,7 +177,7 @@ const rate = timeSeries({
   unit: 'ppm',
 });
 
-const lines = timeSeries({
+const fitSamples = timeSeries({
   title: 'Samples in the drift estimate',
   description:
     'The number of recent exchanges with a peer that fit one straight line of offset over time. The number drops when the rate of either hardware clock changes.',
@@ -217,7 +216,7 @@ const quantiles = timeSeries({
   min: 0,
 });
 
-const seen = timeSeries({
+const measuredOffsets = timeSeries({
   title: 'Offsets measured by the leader',
   description: "Each member's clock minus the leader's clock, as the leader last measured it. The Berkeley algorithm averages these values.",
   queries: [{ expr: 'lockstep_peer_offset_seconds and on (node) (lockstep_election_is_leader == 1)', legend: '{{peer}} measured by {{node}}' }],
@@ -252,7 +251,7 @@ const containment = timeSeries({
   ],
 });
 
-const made = timeSeries({
+const rootDistance = timeSeries({
   title: 'Root distance and error bound',
   description:
     'Root distance is half the round-trip time to the leader plus the uncertainty added since the last sample. Dashed: the error bound, which is at least as large.',
@@ -306,7 +305,7 @@ const verdicts = timeline({
   states: verdictStates,
 });
 
-const claim = timeSeries({
+const errorBound = timeSeries({
   title: 'Error bound of $node',
   description:
     "The line is the estimated offset minus the true offset. The band is the node's error bound; the bound is wrong if the line leaves it. Dashed: the tighter bound that also assumes a constant drift rate.",
@@ -345,11 +344,11 @@ export const clocks = dashboard({
     {
       title: 'Offsets and corrections',
       rows: [
-        { height: 9, panels: [offsets, seen] },
+        { height: 9, panels: [offsets, measuredOffsets] },
         { height: 9, panels: [pending, corrected, steps] },
       ],
     },
-    { title: 'Drift', rows: [{ height: 9, panels: [drift, rate, lines] }] },
+    { title: 'Drift', rows: [{ height: 9, panels: [drift, rate, fitSamples] }] },
     {
       title: 'Synchronisation rounds and round-trip times',
       rows: [
@@ -362,8 +361,8 @@ export const clocks = dashboard({
       title: 'Error bounds',
       rows: [
         { height: 4, panels: boundFigures },
-        { height: 8, panels: [containment, made] },
-        { height: 8, panels: [repeated(claim, 'node', 4)] },
+        { height: 8, panels: [containment, rootDistance] },
+        { height: 8, panels: [repeated(errorBound, 'node', 4)] },
       ],
     },
   ],

@@ -1,4 +1,4 @@
-/** What is the same for every dashboard: five minutes that move each second, what can be chosen, annotations, links. */
+/** The settings that all dashboards share: time range, refresh interval, variables, annotations and links. */
 import { electionNames } from '../../shared/elections/index.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import type { Choice } from './expressions.ts';
@@ -12,21 +12,21 @@ interface Annotation {
   readonly titleFormat: string;
 }
 
-interface About {
+interface DashboardSpec {
   readonly uid: string;
   readonly title: string;
   readonly description: string;
-  /** What is chosen beside the nodes, and the counter by whose label: where there is a choice. */
+  /** The algorithm selector, if the dashboard has one. Its values come from the `algorithm` label of `counter`. */
   readonly algorithms?: { readonly choice: Choice; readonly label: string; readonly counter: string };
   readonly rows: readonly Row[];
   readonly sections?: readonly Section[];
 }
 
-/** The console and the ledger are targets too, but have no clock to be kept in step. */
+/** The console and the ledger are scrape targets too, but their clocks are not synchronised. */
 const NODES = 'label_values(up{job="lockstep",role=~"member|device"}, node)';
-/** Where the console says that it is found. */
+/** The URL of the web UI, as the console reports it. */
 const CONSOLE = 'label_values(lockstep_console_info, url)';
-/** Until it was asked. */
+/** The default until Grafana has run that query. */
 const LOCAL = 'http://localhost:8080';
 
 /**
@@ -35,41 +35,41 @@ const LOCAL = 'http://localhost:8080';
  */
 const allValues = { node: '.+', clock: '.+', election: `(${electionNames.join('|')})`, mutex: `(${lockNames.join('|')})` };
 
-/** What passes between two scrapes is marked all the same: a step of the graph may be longer. */
-const here = '[$__rate_interval]';
+/** A graph step can be longer than the scrape interval. This range covers the whole step, so that no event is missed. */
+const stepRange = '[$__rate_interval]';
 
-/** Grafana marks where a value is above nought, and nothing else. */
+/** Grafana draws an annotation only for values above zero. */
 const annotations: readonly Annotation[] = [
-  // `increase` and not `changes`: a node that restarts counts from nought again.
+  // `increase`, not `changes`: the counter of a restarted node starts from zero again.
   {
     name: 'Leader changes',
-    expr: `max(increase(lockstep_election_leader_changes_seen_total${here})) > 0`,
+    expr: `max(increase(lockstep_election_leader_changes_seen_total${stepRange})) > 0`,
     iconColor: 'purple',
     titleFormat: 'Leader changed',
   },
   {
     name: 'Elections',
-    expr: `sum by (algorithm) (increase(lockstep_election_started_total${here})) > 0`,
+    expr: `sum by (algorithm) (increase(lockstep_election_started_total${stepRange})) > 0`,
     iconColor: 'blue',
     titleFormat: 'Election: {{algorithm}}',
   },
-  // A clock that is made to jump is over with it at once, and is in force at no scrape.
+  // A clock step is instantaneous, so no scrape sees it as an active fault.
   {
     name: 'Faults',
-    expr: `sum by (kind) (max_over_time(lockstep_faults_active${here})) > 0 or sum by (kind) (increase(lockstep_clock_faults_total{kind="step"}${here})) > 0`,
+    expr: `sum by (kind) (max_over_time(lockstep_faults_active${stepRange})) > 0 or sum by (kind) (increase(lockstep_clock_faults_total{kind="step"}${stepRange})) > 0`,
     iconColor: 'orange',
     titleFormat: 'Fault: {{kind}}',
   },
   { name: 'Alerts', expr: 'ALERTS{alertstate="firing"} > 0', iconColor: 'yellow', titleFormat: '{{alertname}} {{node}}' },
   {
     name: 'Nodes down',
-    expr: `min_over_time(up{job="lockstep"}${here}) == bool 0 > 0`,
+    expr: `min_over_time(up{job="lockstep"}${stepRange}) == bool 0 > 0`,
     iconColor: 'red',
     titleFormat: '{{node}} is down',
   },
 ];
 
-export function dashboard({ uid, title, description, algorithms, rows, sections }: About): Dashboard {
+export function dashboard({ uid, title, description, algorithms, rows, sections }: DashboardSpec): Dashboard {
   return {
     uid,
     title,
@@ -84,13 +84,13 @@ export function dashboard({ uid, title, description, algorithms, rows, sections 
     timezone: 'browser',
     links: [
       link({ type: 'dashboards', title: 'Lockstep', tags: ['lockstep'], includeVars: true }),
-      // It is told the range, but is live: all that it can show is the last minute.
+      // The link passes the time range, but the web UI is live and shows only the last minute.
       link({ type: 'link', title: 'Web UI', url: '$console', targetBlank: true }),
     ],
     templating: {
       list: [
-        chosen('node', 'Node', NODES),
-        ...(algorithms === undefined ? [] : [chosen(algorithms.choice, algorithms.label, `label_values(${algorithms.counter}, algorithm)`)]),
+        selector('node', 'Node', NODES),
+        ...(algorithms === undefined ? [] : [selector(algorithms.choice, algorithms.label, `label_values(${algorithms.counter}, algorithm)`)]),
         { ...variable('console', 'Web UI', CONSOLE), hide: 2, current: { text: LOCAL, value: LOCAL } },
       ],
     },
@@ -101,13 +101,13 @@ export function dashboard({ uid, title, description, algorithms, rows, sections 
   };
 }
 
-/** One that leads to the same range of time. */
-const link = ({ type, title, ...about }: Pick<Link, 'type' | 'title'> & Partial<Link>): Link => ({
+/** A link that keeps the current time range. */
+const link = ({ type, title, ...options }: Pick<Link, 'type' | 'title'> & Partial<Link>): Link => ({
   ...{ type, title, icon: 'external link', tooltip: '', tags: [], asDropdown: false, keepTime: true, includeVars: false, targetBlank: false },
-  ...about,
+  ...options,
 });
 
-/** Of what was there in the range that is shown, also where that is over. */
+/** A variable whose values come from the whole displayed time range, including series that have ended. */
 const variable = (name: string, label: string, query: string): Variable => ({
   type: 'query',
   name,
@@ -119,7 +119,7 @@ const variable = (name: string, label: string, query: string): Variable => ({
   sort: 0,
 });
 
-const chosen = (name: keyof typeof allValues, label: string, query: string): Variable => ({
+const selector = (name: keyof typeof allValues, label: string, query: string): Variable => ({
   ...variable(name, label, query),
   multi: true,
   includeAll: true,

@@ -1,4 +1,4 @@
-/** The second dashboard: who leads, since when, and what it cost to find out. */
+/** The elections dashboard: the current leader, changes of leader, and the cost of elections. */
 import { colour, electionKindOverrides } from './colours.ts';
 import { dashboard } from './dashboard.ts';
 import {
@@ -20,7 +20,7 @@ import { dashed, stat, timeline, timeSeries } from './panels.ts';
 
 const algorithm = algorithmOf('election');
 const kind = kindOf('election');
-const parts = stateOf('lockstep_election_state', 'state', ['follower', 'leader', 'candidate'], 'node', node);
+const roles = stateOf('lockstep_election_state', 'state', ['follower', 'leader', 'candidate'], 'node', node);
 
 const headline = [
   leader,
@@ -61,7 +61,7 @@ const headline = [
 const leadership = timeline({
   title: 'Role of each member',
   description: 'Follower, candidate or leader. A candidate is waiting for the result of an election. A gap means that the member was down.',
-  queries: [{ expr: parts, legend: '{{node}}' }],
+  queries: [{ expr: roles, legend: '{{node}}' }],
   states: [
     { text: 'follower', color: 'gray' },
     { text: 'leader', color: 'purple' },
@@ -69,7 +69,7 @@ const leadership = timeline({
   ],
 });
 
-const knows = timeline({
+const leaderKnown = timeline({
   title: 'Leader known',
   description: 'Whether each node knows a leader. A gap means that the node was down.',
   queries: [{ expr: `lockstep_election_has_leader{${node}}`, legend: '{{node}}' }],
@@ -116,7 +116,7 @@ const messages = timeSeries({
   overrides: [...electionKindOverrides, dashed('/ expected$/')],
 });
 
-const fates = timeSeries({
+const outcomes = timeSeries({
   title: 'Election messages by outcome',
   description: 'Messages in the last ten seconds: delivered, dropped by the network, or unanswered because the receiver had crashed.',
   queries: [{ expr: counted(`lockstep_messages_total{${kind}}`, 'outcome'), legend: '{{outcome}}' }],
@@ -161,9 +161,9 @@ export const elections = dashboard({
   algorithms: { choice: 'election', label: 'Election algorithm', counter: 'lockstep_election_started_total' },
   rows: [
     { height: 4, panels: headline },
-    { height: 9, panels: [leadership, knows] },
+    { height: 9, panels: [leadership, leaderKnown] },
     { height: 7, panels: [terms, started, duration] },
-    { height: 8, panels: [messages, fates] },
+    { height: 8, panels: [messages, outcomes] },
     { height: 7, panels: [suspicions, detection] },
     { height: 8, panels: [verdicts] },
   ],

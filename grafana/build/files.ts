@@ -1,4 +1,4 @@
-/** Every dashboard by the name of its file, as the text that the file holds. */
+/** The file name and JSON text of every dashboard. */
 import { clocks } from './clocks.ts';
 import { elections } from './elections.ts';
 import { mutex } from './mutex.ts';

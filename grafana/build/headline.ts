@@ -1,4 +1,4 @@
-/** Figures that more than one dashboard begins with. */
+/** Stat panels that appear at the top of several dashboards. */
 import { orNobody, plain } from './expressions.ts';
 import { stat } from './panels.ts';
 

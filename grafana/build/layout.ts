@@ -23,7 +23,7 @@ export function layout(rows: readonly Row[], sections: readonly Section[] = []):
   const place = (placed: readonly Row[], top: number): Panel[] =>
     placed.flatMap(({ height, panels }, row) => {
       const w = WIDTH / panels.length;
-      if (!Number.isInteger(w)) throw new Error(`${panels.length} panels do not share a row of ${WIDTH} evenly`);
+      if (!Number.isInteger(w)) throw new Error(`${panels.length} panels do not divide a row of ${WIDTH} columns evenly`);
       const y = top + heightOf(placed.slice(0, row));
       return panels.map((panel, column) => ({ id: ++lastId, gridPos: { h: height, w, x: column * w, y }, ...panel }));
     });

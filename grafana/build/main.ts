@@ -1,4 +1,4 @@
-/** `npm run dashboards`: writes every dashboard where Grafana is provisioned from. The files are committed, and never edited. */
+/** `npm run dashboards`: writes the dashboards to Grafana's provisioning folder. The files are committed; do not edit them by hand. */
 import { writeFileSync } from 'node:fs';
 import { files } from './files.ts';
 

@@ -1,4 +1,4 @@
-/** The third dashboard: who is inside the critical section, who waits for it, and what each entry cost. */
+/** The mutual exclusion dashboard: the lock holder, the waiting members, and the message cost of each entry. */
 import { dashboard } from './dashboard.ts';
 import {
   algorithmOf,
@@ -97,7 +97,7 @@ const total = timeSeries({
   min: 0,
 });
 
-const times = (title: string, description: string, metric: string) =>
+const percentilePanel = (title: string, description: string, metric: string) =>
   timeSeries({
     title,
     description,
@@ -106,12 +106,12 @@ const times = (title: string, description: string, metric: string) =>
     min: 0,
   });
 
-const waits = times(
+const waits = percentilePanel(
   'Waiting time',
   'The time from requesting the lock to entering the critical section: median and 95th percentile over the last minute.',
   'lockstep_mutex_wait_seconds',
 );
-const holds = times(
+const holds = percentilePanel(
   'Time in the critical section',
   'The time from entering the critical section to leaving it: median and 95th percentile over the last minute.',
   'lockstep_mutex_hold_seconds',
@@ -136,7 +136,7 @@ const kinds = timeSeries({
   min: 0,
 });
 
-const fates = timeSeries({
+const outcomes = timeSeries({
   title: 'Lock messages by outcome',
   description:
     'Messages in the last ten seconds: delivered, dropped by the network, or unanswered because the receiver had crashed. A request can wait forever unless a lost message is sent again.',
@@ -184,7 +184,7 @@ export const mutex = dashboard({
     { height: 8, panels: [holders] },
     { height: 7, panels: [entries, total, cost] },
     { height: 7, panels: [waits, holds] },
-    { height: 7, panels: [kinds, fates] },
+    { height: 7, panels: [kinds, outcomes] },
     { height: 7, panels: [writes, incidents, overlaps] },
     { height: 8, panels: [verdicts] },
   ],

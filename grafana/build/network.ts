@@ -1,7 +1,7 @@
 /**
- * The fourth dashboard: what became of the frames, and whether the programs themselves are well.
+ * The network dashboard: message delivery and process health.
  *
- * Who hears whom comes last: it is repeated for each node, and pushes down whatever stands below it.
+ * The link panels come last, because they are repeated for each node and would push other panels down.
  */
 import { dashboard } from './dashboard.ts';
 import { averaged, counted, node, none, plain } from './expressions.ts';
@@ -63,7 +63,7 @@ const headline = [
   }),
 ];
 
-const hears = timeline({
+const linksToNode = timeline({
   title: 'Links to $node',
   description:
     'Each row is a peer of this node. Up means that the peer is connected to the node and does not suspect it. A gap means that the peer was down.',
@@ -158,7 +158,7 @@ const faults = timeSeries({
 const lag = timeSeries({
   title: 'Event loop lag',
   description: 'How late each process runs its timers (99th percentile). Above 10 ms the host is overloaded, and timing measurements are unreliable.',
-  // From one look at the clock to the next: a tenth of a second, where it is not late (`services/common/metrics.ts`).
+  // The metric includes the sampling interval of 0.1 s (`services/common/metrics.ts`), so the query subtracts it.
   queries: [{ expr: 'clamp_min(nodejs_eventloop_lag_p99_seconds{job="lockstep"} - 0.1, 0)', legend: '{{node}}' }],
   unit: 's',
   min: 0,
@@ -168,7 +168,9 @@ const lag = timeSeries({
   ],
 });
 
-/** As the alert reads it: a node that stands still is asked in vain, tells of it afterwards, and is held against what it told last. */
+/**
+ * The same query as the alert. A paused node misses scrapes and reports the stall afterwards, so the counter is compared with its last known value.
+ */
 const stalled =
   'max_over_time(sum by (node) (clamp_min(lockstep_stalls_total - last_over_time(lockstep_stalls_total[10m] offset 10s), 0))[$__interval:1s])';
 
@@ -218,6 +220,6 @@ export const network = dashboard({
     { height: 7, panels: [links, queue, faults] },
     { height: 7, panels: [lag, stalls, memory] },
     { height: 6, panels: [ntp, viewers] },
-    { height: 9, panels: [repeated(hears, 'node', 4)] },
+    { height: 9, panels: [repeated(linksToNode, 'node', 4)] },
   ],
 });

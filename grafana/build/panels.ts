@@ -1,9 +1,9 @@
 /**
- * Small builders for Grafana panels. A dashboard is then a page of TypeScript that says what each panel shows and asks,
- * and not two thousand lines of JSON in which nobody sees a wrong metric.
+ * Builders for Grafana panels. They make a dashboard a short TypeScript file of titles and queries, in place of thousands of lines of JSON in which a
+ * wrong metric is hard to see.
  *
- * They write the classic model, which is the one that file provisioning takes. Nothing here reads a clock or draws a
- * number: the same source gives the same bytes, and a test compares them with the committed files.
+ * They produce the classic dashboard model, which file provisioning requires. The output is deterministic, and a test compares it with the committed
+ * files.
  */
 import { nodeOverrides } from './colours.ts';
 import type { Defaults, Kind, Options, Override, Panel, Step, Target } from './schema.ts';
@@ -16,7 +16,7 @@ export interface Query {
   readonly legend: string;
 }
 
-interface About {
+interface PanelSpec {
   readonly title: string;
   readonly description: string;
   readonly queries: readonly Query[];
@@ -34,18 +34,18 @@ const targets = (queries: readonly Query[], format: NonNullable<Target['format']
     format,
   }));
 
-/** `defaults` are those of every series, from which `overrides` depart. */
-const panel = <K extends Kind>(type: K, about: About, defaults: Defaults<K>, options: Options<K>, overrides: readonly Override[] = []): Panel => ({
+/** `defaults` apply to every series; `overrides` change them for some series. */
+const panel = <K extends Kind>(type: K, spec: PanelSpec, defaults: Defaults<K>, options: Options<K>, overrides: readonly Override[] = []): Panel => ({
   type,
-  title: about.title,
-  description: about.description,
+  title: spec.title,
+  description: spec.description,
   datasource: DATASOURCE,
-  targets: targets(about.queries, type === 'heatmap' ? 'heatmap' : 'time_series', type === 'stat'),
-  fieldConfig: { defaults: { ...(about.unit === undefined ? {} : { unit: about.unit }), ...defaults }, overrides },
+  targets: targets(spec.queries, type === 'heatmap' ? 'heatmap' : 'time_series', type === 'stat'),
+  fieldConfig: { defaults: { ...(spec.unit === undefined ? {} : { unit: spec.unit }), ...defaults }, overrides },
   options,
 });
 
-const coloursOf = ({ queries }: About): readonly Override[] =>
+const coloursOf = ({ queries }: PanelSpec): readonly Override[] =>
   queries.some(({ legend }) => /^\{\{(node|peer)\}\}/.test(legend)) ? nodeOverrides : [];
 
 const legend = { displayMode: 'list', placement: 'bottom', showLegend: true, calcs: [] } as const;
@@ -57,7 +57,7 @@ const axes = {
   symlog: { scaleDistribution: { type: 'symlog', log: 10, linearThreshold: 0.0001 } },
 } as const;
 
-interface Lines extends About {
+interface TimeSeriesSpec extends PanelSpec {
   readonly overrides?: readonly Override[];
   /** Drawn as dashed lines. */
   readonly thresholds?: readonly Step[];
@@ -69,7 +69,7 @@ interface Lines extends About {
 }
 
 /** Lines over time, with a gap while a node is down. */
-export function timeSeries({ overrides = [], thresholds, decimals, min, axis = 'from-zero', noValue, ...about }: Lines): Panel {
+export function timeSeries({ overrides = [], thresholds, decimals, min, axis = 'from-zero', noValue, ...spec }: TimeSeriesSpec): Panel {
   const defaults: Defaults<'timeseries'> = {
     // `palette-classic-by-name` hashes the series name, and can give two series of one panel the same colour.
     color: { mode: 'palette-classic' },
@@ -89,18 +89,18 @@ export function timeSeries({ overrides = [], thresholds, decimals, min, axis = '
       thresholdsStyle: { mode: thresholds === undefined ? 'off' : 'dashed' },
     },
   };
-  return panel('timeseries', about, defaults, { legend, tooltip: { mode: 'multi', sort: 'desc' } }, [...coloursOf(about), ...overrides]);
+  return panel('timeseries', spec, defaults, { legend, tooltip: { mode: 'multi', sort: 'desc' } }, [...coloursOf(spec), ...overrides]);
 }
 
-interface Stat extends About {
+interface StatSpec extends PanelSpec {
   readonly steps: readonly Step[];
   readonly decimals?: number;
-  /** The name of the series, where that is the answer, instead of its value. */
+  /** `name` shows the name of the series instead of its value. */
   readonly shows?: 'value' | 'name';
 }
 
 /** One number, or one name, in large type. */
-export function stat({ steps, decimals, shows = 'value', ...about }: Stat): Panel {
+export function stat({ steps, decimals, shows = 'value', ...spec }: StatSpec): Panel {
   const defaults: Defaults<'stat'> = {
     color: { mode: 'thresholds' },
     noValue: '–',
@@ -109,7 +109,7 @@ export function stat({ steps, decimals, shows = 'value', ...about }: Stat): Pane
   };
   return panel(
     'stat',
-    about,
+    spec,
     defaults,
     {
       colorMode: 'value',
@@ -122,16 +122,16 @@ export function stat({ steps, decimals, shows = 'value', ...about }: Stat): Pane
       percentChangeColorMode: 'standard',
       reduceOptions: { calcs: ['lastNotNull'], fields: '', values: false },
     },
-    coloursOf(about),
+    coloursOf(spec),
   );
 }
 
 /** A band of colour for each series; equal neighbours are merged, and a gap means that the node was down. */
-export function timeline(about: About & { readonly states: readonly { readonly text: string; readonly color: string }[] }): Panel {
-  const options = Object.fromEntries(about.states.map(({ text, color }, index) => [String(index), { text, color, index }]));
+export function timeline(spec: PanelSpec & { readonly states: readonly { readonly text: string; readonly color: string }[] }): Panel {
+  const options = Object.fromEntries(spec.states.map(({ text, color }, index) => [String(index), { text, color, index }]));
   return panel(
     'state-timeline',
-    about,
+    spec,
     // Grafana's default colour mode for this panel is a continuous one, for which it draws no legend.
     { color: { mode: 'fixed', fixedColor: 'gray' }, mappings: [{ type: 'value', options }], custom: { fillOpacity: 75, lineWidth: 0 } },
     { mergeValues: true, showValue: 'auto', alignValue: 'left', rowHeight: 0.85, legend, tooltip: { mode: 'single', sort: 'none' } },
@@ -142,10 +142,10 @@ export function timeline(about: About & { readonly states: readonly { readonly t
  * Histogram buckets over time, one row for each bucket. `rowsFrame.yBucketScale` must stay unset: with it Grafana takes each `le` label as
  * the lower bound of its cell, and draws every count one bucket too high.
  */
-export function heatmap({ unit, ...about }: About & { readonly unit: string }): Panel {
+export function heatmap({ unit, ...spec }: PanelSpec & { readonly unit: string }): Panel {
   return panel(
     'heatmap',
-    about,
+    spec,
     { custom: {} },
     {
       calculate: false,
@@ -162,15 +162,15 @@ export function heatmap({ unit, ...about }: About & { readonly unit: string }): 
   );
 }
 
-/** Lines whose name matches are dashed: theory, or an estimate, beside what is. */
+/** Draws the matching series as dashed lines, for example to set a prediction or an estimate apart from a measurement. */
 export const dashed = (names: string): Override => ({
   matcher: { id: 'byRegexp', options: names },
   properties: [{ id: 'custom.lineStyle', value: { fill: 'dash', dash: [6, 4] } }],
 });
 
-/** The same panel once for each value of a variable. */
-export const repeated = (each: Panel, variable: string, maxPerRow: number): Panel => ({
-  ...each,
+/** Repeats a panel for each value of a variable. */
+export const repeated = (original: Panel, variable: string, maxPerRow: number): Panel => ({
+  ...original,
   repeat: variable,
   repeatDirection: 'h',
   maxPerRow,

@@ -1,15 +1,15 @@
-# promtool test rules alerts.test.yml: each alert does not fire, fires, and heals. One sample a second, as in the lab.
+# promtool test rules alerts.test.yml: each alert is first inactive, then fires, then resolves. One sample a second, as in a real cluster.
 rule_files: [recording.yml, alerts.yml]
 evaluation_interval: 1s
 tests:
   - name: LockstepClockOffsetHigh
     interval: 1s
     input_series:
-      # In step for ten seconds, then off and running away, then slewed back.
+      # Synchronised for ten seconds, then drifting away, then slewed back.
       - {series: 'lockstep_clock_offset_seconds{node="kmc"}', values: '0.001x10 0.06+0.001x20 0.08-0.004x20 0x20'}
-      # As far off for good, and read with jitter.
+      # The same offset, but constant, and measured with jitter.
       - {series: 'lockstep_clock_offset_seconds{node="sols"}', values: '0.001x30 0.0701 0.0699 0.0702 0.0700 0.0698 0.0701 0.0697 0.0700 0.0699 0.0697 0.0698 0.0696 0.0697x20 0.001x20'}
-      # As far off, on the way back.
+      # The same offset, but shrinking.
       - {series: 'lockstep_clock_offset_seconds{node="mit"}', values: '-0.4+0.005x60'}
     alert_rule_test:
       - {eval_time: 10s, alertname: LockstepClockOffsetHigh, exp_alerts: []}
@@ -17,12 +17,12 @@ tests:
         alertname: LockstepClockOffsetHigh
         exp_alerts:
           - exp_labels: {node: kmc, severity: warning}
-            exp_annotations: {summary: 'The clock of the leader is 0.069 s ahead of that of kmc, which does not catch up.'}
+            exp_annotations: {summary: 'The leader is 0.069 s ahead of kmc, and the offset is not shrinking.'}
       - eval_time: 50s
         alertname: LockstepClockOffsetHigh
         exp_alerts:
           - exp_labels: {node: sols, severity: warning}
-            exp_annotations: {summary: 'The clock of the leader is 0.070 s ahead of that of sols, which does not catch up.'}
+            exp_annotations: {summary: 'The leader is 0.070 s ahead of sols, and the offset is not shrinking.'}
       - {eval_time: 70s, alertname: LockstepClockOffsetHigh, exp_alerts: []}
 
   - name: LockstepClockBoundBroken
@@ -31,11 +31,11 @@ tests:
       - {series: 'lockstep_clock_offset_seconds{node="kmc"}', values: '0.002x10 0.009x10 0.002x10'}
       - {series: 'lockstep_clock_true_offset_seconds{node="kmc"}', values: '0x30'}
       - {series: 'lockstep_clock_offset_bound_seconds{node="kmc"}', values: '0.005x30'}
-      # One scrape, in the moment at which it is let go on.
+      # A single scrape, taken just as the node resumes.
       - {series: 'lockstep_clock_offset_seconds{node="sols"}', values: '0.002x14 0.009 0.002x14'}
       - {series: 'lockstep_clock_true_offset_seconds{node="sols"}', values: '0x30'}
       - {series: 'lockstep_clock_offset_bound_seconds{node="sols"}', values: '0.005x30'}
-      # Wrong, but it claims nothing.
+      # The estimate is wrong, but the node reports no error bound.
       - {series: 'lockstep_clock_offset_seconds{node="mit"}', values: '0.5x30'}
       - {series: 'lockstep_clock_true_offset_seconds{node="mit"}', values: '0x30'}
       - {series: 'lockstep_clock_offset_bound_seconds{node="mit"}', values: 'Inf+0x30'}
@@ -45,14 +45,14 @@ tests:
         alertname: LockstepClockBoundBroken
         exp_alerts:
           - exp_labels: {node: kmc, severity: critical}
-            exp_annotations: {summary: 'kmc is wrong about its offset by 0.009000 s, which is more than it claims.'}
+            exp_annotations: {summary: 'The estimated offset of kmc is wrong by 0.009000 s, which exceeds its error bound.'}
       - {eval_time: 25s, alertname: LockstepClockBoundBroken, exp_alerts: []}
 
   - name: LockstepClockNotSynchronised
     interval: 1s
     input_series:
       - {series: 'lockstep_clock_state{node="kmc",state="synchronized"}', values: '1x10 0x10 1x10'}
-      # For as long as a change of leader takes.
+      # Only for the duration of a change of leader.
       - {series: 'lockstep_clock_state{node="mit",state="synchronized"}', values: '1x10 0x3 1x17'}
     alert_rule_test:
       - {eval_time: 9s, alertname: LockstepClockNotSynchronised, exp_alerts: []}
@@ -60,7 +60,7 @@ tests:
         alertname: LockstepClockNotSynchronised
         exp_alerts:
           - exp_labels: {node: kmc, state: synchronized, severity: warning}
-            exp_annotations: {summary: kmc claims nothing of its clock.}
+            exp_annotations: {summary: kmc is not synchronised.}
       - {eval_time: 25s, alertname: LockstepClockNotSynchronised, exp_alerts: []}
 
   - name: LockstepClockNotSynchronised after a start
@@ -74,7 +74,7 @@ tests:
         alertname: LockstepClockNotSynchronised
         exp_alerts:
           - exp_labels: {node: kmc, state: synchronized, severity: warning}
-            exp_annotations: {summary: kmc claims nothing of its clock.}
+            exp_annotations: {summary: kmc is not synchronised.}
 
   - name: LockstepNoLeader
     interval: 1s
@@ -103,7 +103,7 @@ tests:
         alertname: LockstepTwoLeaders
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: 2 nodes lead at once.}
+            exp_annotations: {summary: 2 nodes are leaders at the same time.}
       - {eval_time: 15s, alertname: LockstepTwoLeadersInOnePartition, exp_alerts: []}
       - {eval_time: 25s, alertname: LockstepTwoLeaders, exp_alerts: []}
 
@@ -120,13 +120,13 @@ tests:
         alertname: LockstepTwoLeadersInOnePartition
         exp_alerts:
           - exp_labels: {node: sols, severity: critical}
-            exp_annotations: {summary: 'sols leads, and hears another who leads.'}
+            exp_annotations: {summary: 'sols is a leader, and is connected to another leader.'}
       - {eval_time: 25s, alertname: LockstepTwoLeadersInOnePartition, exp_alerts: []}
 
   - name: LockstepLeaderChurn
     interval: 1s
     input_series:
-      # One failover and one return are no churn; five changes are.
+      # One failover and one return are not churn; five changes are.
       - {series: 'lockstep_election_leader_changes_seen_total{node="kmc"}', values: '1x60 2x30 3x60 3+1x4 7x120'}
     alert_rule_test:
       - {eval_time: 120s, alertname: LockstepLeaderChurn, exp_alerts: []}
@@ -167,7 +167,7 @@ tests:
     interval: 1s
     input_series:
       - {series: 'lockstep_ledger_writes_total{node="ledger",result="stale_accepted"}', values: '0x10 1x100'}
-      # A refusal is the fencing at work.
+      # A refused write shows that fencing works.
       - {series: 'lockstep_ledger_writes_total{node="ledger",result="refused"}', values: '0+1x110'}
     alert_rule_test:
       - {eval_time: 9s, alertname: LockstepStaleWriteAccepted, exp_alerts: []}
@@ -175,14 +175,14 @@ tests:
         alertname: LockstepStaleWriteAccepted
         exp_alerts:
           - exp_labels: {node: ledger, result: stale_accepted, severity: critical}
-            exp_annotations: {summary: 'The ledger took a write with an old fencing token: its fencing is off.'}
+            exp_annotations: {summary: 'The ledger accepted a write with a stale fencing token: fencing is off.'}
       - {eval_time: 100s, alertname: LockstepStaleWriteAccepted, exp_alerts: []}
 
   - name: LockstepNodeDown
     interval: 1s
     input_series:
       - {series: 'up{job="lockstep",node="master",role="member"}', values: '1x10 0x10 1x10'}
-      # One scrape that came too late.
+      # A single scrape that timed out.
       - {series: 'up{job="lockstep",node="kmc",role="member"}', values: '1x10 0 1x19'}
       - {series: 'up{job="another",node="else"}', values: '0x30'}
     alert_rule_test:
@@ -198,10 +198,10 @@ tests:
     interval: 1s
     input_series:
       - {series: 'lockstep_stalls_total{node="kmc"}', values: '0x10 1x100'}
-      # Paused for half a minute, in which it is not heard; and for seven.
+      # Paused for 30 seconds, without scrapes; another node is paused for seven.
       - {series: 'lockstep_stalls_total{node="mit"}', values: '0x10 stale _x28 1x100'}
       - {series: 'lockstep_stalls_total{node="sols"}', values: '2x70 stale _x428 3x30'}
-      # Started anew.
+      # Restarted.
       - {series: 'lockstep_stalls_total{node="tapmi"}', values: '4x60 stale _x5 0x60'}
     alert_rule_test:
       - {eval_time: 9s, alertname: LockstepEventLoopStalled, exp_alerts: []}
@@ -209,20 +209,20 @@ tests:
         alertname: LockstepEventLoopStalled
         exp_alerts:
           - exp_labels: {node: kmc, severity: warning}
-            exp_annotations: {summary: 'kmc stood still for half a second or more: it was paused, or something blocked it.'}
+            exp_annotations: {summary: 'kmc stalled for half a second or more: it was paused or blocked.'}
       - {eval_time: 30s, alertname: LockstepEventLoopStalled, exp_alerts: []}
       - eval_time: 45s
         alertname: LockstepEventLoopStalled
         exp_alerts:
           - exp_labels: {node: mit, severity: warning}
-            exp_annotations: {summary: 'mit stood still for half a second or more: it was paused, or something blocked it.'}
+            exp_annotations: {summary: 'mit stalled for half a second or more: it was paused or blocked.'}
       - {eval_time: 60s, alertname: LockstepEventLoopStalled, exp_alerts: []}
       - {eval_time: 70s, alertname: LockstepEventLoopStalled, exp_alerts: []}
       - eval_time: 505s
         alertname: LockstepEventLoopStalled
         exp_alerts:
           - exp_labels: {node: sols, severity: warning}
-            exp_annotations: {summary: 'sols stood still for half a second or more: it was paused, or something blocked it.'}
+            exp_annotations: {summary: 'sols stalled for half a second or more: it was paused or blocked.'}
       - {eval_time: 515s, alertname: LockstepEventLoopStalled, exp_alerts: []}
 
   - name: LockstepTimingUnreliable
@@ -234,14 +234,14 @@ tests:
         alertname: LockstepTimingUnreliable
         exp_alerts:
           - exp_labels: {node: kmc, severity: info}
-            exp_annotations: {summary: 'kmc comes 0.035 s late: the host is overloaded, and timings do not count.'}
+            exp_annotations: {summary: 'kmc runs its timers 0.035 s late: the host is overloaded, and timings are unreliable.'}
       - {eval_time: 25s, alertname: LockstepTimingUnreliable, exp_alerts: []}
 
   - name: LockstepBug
     interval: 1s
     input_series:
       - {series: 'lockstep_rule_violations_total{node="console",rule="clock.bound",verdict="bug"}', values: '0x10 1x100'}
-      # A lesson: what the rule needs was taken away.
+      # An expected violation: an assumption of the invariant was broken.
       - {series: 'lockstep_rule_violations_total{node="console",rule="election.one-leader",verdict="expected-violation"}', values: '0x10 1x100'}
     alert_rule_test:
       - {eval_time: 9s, alertname: LockstepBug, exp_alerts: []}
@@ -249,7 +249,7 @@ tests:
         alertname: LockstepBug
         exp_alerts:
           - exp_labels: {rule: clock.bound, severity: critical}
-            exp_annotations: {summary: clock.bound was broken although all that it needs was given.}
+            exp_annotations: {summary: clock.bound was violated although all its assumptions held.}
       - {eval_time: 100s, alertname: LockstepBug, exp_alerts: []}
 
   - name: recording rules

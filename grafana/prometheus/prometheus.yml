@@ -1,7 +1,7 @@
-# Every node and the console, each second. The rest of a second is the control room's: it draws ten pictures in one.
+# Scrapes every node and the console once a second. For finer detail use the web UI, which updates ten times a second.
 #
-# Who there is, the console says (`/targets`, from CLUSTER), however many there are. Node identity is a label of the target, never of the
-# metric: a node cannot take another's name. The file uses only what Prometheus 2.42 and later all know.
+# The console lists the targets (`/targets`, from CLUSTER), so this file suits any number of nodes. A node's name is a target label, not a
+# metric label, so a node cannot report under another name. The file works with Prometheus 2.42 and later.
 global:
   scrape_interval: 1s
   scrape_timeout: 900ms

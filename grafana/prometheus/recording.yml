@@ -1,5 +1,5 @@
-# Sums that panels and alerts share, named level:metric:operations. Clocks of two targets are never subtracted here: scrapes
-# lie up to a second apart. The file uses only what Prometheus 2.42 and later all know.
+# Recording rules for panels and alerts, named level:metric:operations. No rule subtracts the clocks of two targets, because scrapes
+# are up to a second apart. The file works with Prometheus 2.42 and later.
 groups:
   - name: lockstep
     rules:
@@ -9,11 +9,11 @@ groups:
       - record: cluster:lockstep_messages:rate5s
         expr: sum by (kind, outcome) (rate(lockstep_messages_total[5s]))
 
-      # Half the round trip and what has grown since: chrony's bound, to be held against the node's own.
+      # Root distance as chrony defines it: half the round trip plus the dispersion. Compare it with the node's own error bound.
       - record: node:lockstep_sync_root_distance_seconds:sum
         expr: lockstep_sync_root_dispersion_seconds + 0.5 * lockstep_sync_root_delay_seconds
 
-      # A kind is named after its algorithm. Where nobody entered there is nothing to divide by, and no value.
+      # A message kind starts with the name of its algorithm. Without entries the ratio has no value.
       - record: algorithm:lockstep_mutex_messages_per_entry:ratio30s
         expr: >-
           sum by (algorithm) (label_replace(rate(lockstep_messages_total{outcome="delivered"}[30s]), "algorithm", "$1", "kind", "([a-z-]+)[.].*"))

@@ -14,10 +14,10 @@ resources: [namespace.yaml, nodes.yaml, console.yaml, network.yaml]
 configMapGenerator:
   - name: cluster
     envs: [cluster.env]
-  # One line a pod, in the order of their ordinals.
+  # One line per pod, in the order of their ordinals.
   - name: nodes
     files: [nodes]
-# By which the nodes know each other. A new one is a new name, and all pods start anew with it.
+# The key with which nodes authenticate each other. A new key changes the Secret's name, which restarts all pods.
 secretGenerator:
   - name: cluster-key
     files: [cluster.key]

@@ -1,4 +1,4 @@
-# Nodes speak to each other and to names of the cluster; Prometheus comes in on the same port, and nothing else does.
+# Nodes may connect only to each other and to the cluster's DNS. Prometheus may connect to the same port; other traffic is blocked.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: cluster}

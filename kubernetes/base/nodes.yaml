@@ -1,10 +1,10 @@
-# Every node is a pod of one StatefulSet: it comes back under its own name, with its own disk. `nodes` says who is who.
+# Every node is a pod of one StatefulSet, so it restarts with the same name and disk. The file `nodes` assigns a node to each pod.
 apiVersion: v1
 kind: Service
 metadata: {name: nodes}
 spec:
   clusterIP: None
-  # Nodes find each other before they are ready, since that takes the others.
+  # Nodes must find each other before they are ready, because readiness requires a majority.
   publishNotReadyAddresses: true
   selector: {app.kubernetes.io/component: node}
   ports: [{name: peers, port: 4100}]
@@ -26,7 +26,7 @@ spec:
       enableServiceLinks: false
       terminationGracePeriodSeconds: 5
       securityContext: {runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, seccompProfile: {type: RuntimeDefault}}
-      # As far apart as the machines allow: the loss of one should not take the majority.
+      # Spreads the pods over the machines, so that the loss of one machine does not remove the majority.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -44,7 +44,7 @@ spec:
           envFrom: [{configMapRef: {name: cluster}}]
           ports: [{name: peers, containerPort: 4100}]
           readinessProbe: {httpGet: {path: /readyz, port: peers}, periodSeconds: 2}
-          # Longer than a pause that a lesson takes.
+          # Longer than the pauses that the lessons inject.
           livenessProbe: {httpGet: {path: /healthz, port: peers}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
           resources: {requests: {cpu: 50m, memory: 128Mi}, limits: {cpu: 500m, memory: 192Mi}}
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
@@ -61,7 +61,7 @@ spec:
     - metadata: {name: state}
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 16Mi}}}
 ---
-# A drained machine takes one node away at a time.
+# Draining a machine evicts one node at a time.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: node}

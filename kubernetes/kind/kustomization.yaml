@@ -1,4 +1,4 @@
-# On a laptop: the image that `kind load docker-image lockstep/node:dev` has brought. All machines of kind share a kernel, and so a counter.
+# For a laptop: uses the image from `kind load docker-image lockstep/node:dev`. All kind machines share a kernel, and so a monotonic counter.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [../base]

@@ -1,30 +1,29 @@
 /**
- * Runs things once an instant of true time has come: never before it, as soon after it as the event loop allows, and in the
- * order of their instants.
+ * Runs callbacks at instants of true time, in time order. A callback never runs early, and is only as late as the event loop makes it.
  *
- * The host's own timers count milliseconds, and may fire a fraction of one early or not at all beyond 24 days.
+ * Node's timers are not enough: they count whole milliseconds, can fire slightly early, and cannot wait longer than 24 days.
  */
 import { Agenda } from '../../shared/host/agenda.ts';
 import type { TrueTime } from '../../shared/time.ts';
 import { trueNow } from './clock.ts';
 
-const longestMs = 2 ** 31 - 1;
+const maxTimeoutMs = 2 ** 31 - 1;
 
 export class Alarms {
-  readonly #agenda = new Agenda();
+  readonly #queue = new Agenda();
   #timer: NodeJS.Timeout | undefined;
-  /** When the timer is to fire. */
-  #set = Number.POSITIVE_INFINITY;
+  /** The instant for which the timer is set. */
+  #armedFor = Number.POSITIVE_INFINITY;
   #stopped = false;
 
-  /** Whether something is due that has not run yet. */
+  /** True if a callback is due but has not run yet. */
   get late(): boolean {
-    return (this.#agenda.next ?? Number.POSITIVE_INFINITY) <= trueNow();
+    return (this.#queue.next ?? Number.POSITIVE_INFINITY) <= trueNow();
   }
 
   at(due: TrueTime, run: () => void): void {
-    this.#agenda.at(due, run);
-    if (due < this.#set) this.#arm();
+    this.#queue.at(due, run);
+    if (due < this.#armedFor) this.#arm();
   }
 
   stop(): void {
@@ -34,17 +33,17 @@ export class Alarms {
 
   #arm(): void {
     clearTimeout(this.#timer);
-    const { next } = this.#agenda;
-    this.#set = next ?? Number.POSITIVE_INFINITY;
+    const { next } = this.#queue;
+    this.#armedFor = next ?? Number.POSITIVE_INFINITY;
     if (next === undefined || this.#stopped) return;
     const remaining = Math.ceil((next - trueNow()) / 1_000);
-    this.#timer = setTimeout(() => this.#ring(), Math.min(Math.max(remaining, 0), longestMs));
+    this.#timer = setTimeout(() => this.#fire(), Math.min(Math.max(remaining, 0), maxTimeoutMs));
   }
 
-  /** What becomes due meanwhile has to wait for its turn, so that the event loop gets to the sockets in between. */
-  #ring(): void {
+  /** Runs the due callbacks. One that becomes due meanwhile waits for the next timer, so that the event loop can read the sockets. */
+  #fire(): void {
     const now = trueNow();
-    while (!this.#stopped && (this.#agenda.next ?? Number.POSITIVE_INFINITY) <= now) this.#agenda.take()?.happen();
+    while (!this.#stopped && (this.#queue.next ?? Number.POSITIVE_INFINITY) <= now) this.#queue.take()?.happen();
     this.#arm();
   }
 }

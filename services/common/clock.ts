@@ -1,39 +1,39 @@
 /**
- * Where a real node's true time comes from: the monotonic clock of the host, which all containers on it share.
+ * The source of true time for a real node: the host's monotonic clock, which all containers on the host share.
  *
- * Only worlds, the oracle and the checkers may know it. It counts from the host's start, so that it can be compared only
- * where the boot id is the same. Where a cluster has several hosts, true time is what they all hold for it (`hosts.ts`).
+ * Only runtimes, the oracle and the checkers may read it. It counts from the host's boot, so two readings are comparable only if their boot ids are
+ * equal. A cluster on several hosts uses their wall clocks instead (`services/common/hosts.ts`).
  */
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import type { TrueTime } from '../../shared/time.ts';
 
-/** What true time showed when the counter was at nought, and whose time it is. The same from the start of a program to its end. */
+/** True time at the moment when the monotonic counter was zero. It stays constant while the program runs. */
 let zeroUs = 0;
 let host: string | undefined;
 
 export const trueNow = (): TrueTime => (Number(process.hrtime.bigint() / 1_000n) + zeroUs) as TrueTime;
 
-/** To be called once, before anything is timed. */
-export function countFrom(zero: number, of: string): void {
-  zeroUs = zero;
-  host = of;
+/** Sets the origin of true time, and the name that `bootId` returns. Call it once, before any time is measured. */
+export function countFrom(originUs: number, hostId: string): void {
+  zeroUs = originUs;
+  host = hostId;
 }
 
-/** The host's wall clock, in microseconds since 1970. Nothing is timed by it. */
+/** The host's wall clock, in microseconds since 1970. It is never used to measure a duration. */
 export const wallNow = (): number => Date.now() * 1_000;
 
 /**
- * Names one start of one host. Where the kernel does not tell, the name of the host must do on a desktop, whose
- * processes share it; a process that knows neither shares its true time with nobody.
+ * Identifies one boot of one host. If the kernel provides no boot id, the host name is used, which is enough on a desktop. Without either, the id is
+ * random, so the process shares its true time with no other.
  */
 export function bootId(): string {
-  host ??= bootOf();
+  host ??= readBootId();
   return host;
 }
 
-function bootOf(): string {
+function readBootId(): string {
   try {
     return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
   } catch {

@@ -1,20 +1,20 @@
-/** The files that a node needs before it starts: each is there and fit for use, or it is said what to do about it. */
+/** Checks the files that a node needs before it starts. Each error message says how to fix the problem. */
 import { accessSync, constants, existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 
 const keyBytes = 32;
 
-/** The cluster key, or why there is none. */
+/** Returns the cluster key, or an error message. */
 export function readKey(file: string): Buffer | string {
-  const remedy = `make one for all nodes with: KEY_FILE=${file} node services/node/key.ts`;
+  const remedy = `create one key for all nodes with: KEY_FILE=${file} node services/node/key.ts`;
   try {
     const key = readFileSync(file);
-    return key.length === keyBytes ? key : `has ${key.length} bytes, and a key has ${keyBytes}; ${remedy}`;
+    return key.length === keyBytes ? key : `has ${key.length} bytes, but a key has ${keyBytes}; ${remedy}`;
   } catch (error) {
     return `${why(error)}; ${remedy}`;
   }
 }
 
-/** Why the directory cannot be written to; it is made where only it is missing. */
+/** Returns an error message if the directory is not writable. Creates the directory if it is missing and its parent exists. */
 export function unwritable(directory: string): string | undefined {
   try {
     if (!existsSync(directory)) mkdirSync(directory);
@@ -26,17 +26,16 @@ export function unwritable(directory: string): string | undefined {
   }
 }
 
-/** Why the system refused to keep what a node must remember, and what to do about it. */
-export const unusableState = (error: unknown): string =>
-  `${why(error)}; set STATE_DIR to a directory that has room and that this program may write to`;
+/** The error message for a failed write to the state directory. */
+export const unusableState = (error: unknown): string => `${why(error)}; set STATE_DIR to a writable directory with free space`;
 
-/** In words that follow a path. */
+/** Describes a file system error as a phrase that follows the path. */
 export function why(error: unknown): string {
   const code = (error as NodeJS.ErrnoException).code;
   if (code === 'ENOENT') return 'does not exist';
-  if (code === 'EACCES' || code === 'EPERM') return 'may not be used by this program';
+  if (code === 'EACCES' || code === 'EPERM') return 'is not accessible to this program';
   if (code === 'ENOTDIR' || code === 'EEXIST') return 'is not a directory';
   if (code === 'ENOSPC' || code === 'EDQUOT') return 'has no space left';
-  if (code === 'EROFS') return 'can only be read';
+  if (code === 'EROFS') return 'is read-only';
   return `cannot be used (${code})`;
 }

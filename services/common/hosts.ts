@@ -1,17 +1,17 @@
 /**
- * True time where a cluster has several hosts: the wall clock of each, as its NTP daemon keeps it, and how far that vouches for it.
+ * True time for a cluster on several hosts: each host's wall clock, with the error bound that its NTP daemon reports.
  *
- * The wall clock is read once, and the counter goes on from there: true time never jumps. Where the host's clock is set later, what it is
- * off by then is added to the error. Programs of one host read the same clock, some microseconds apart.
+ * The wall clock is read once and the monotonic counter continues from there, so true time never jumps. If the host's clock is set later, the
+ * difference is added to the error. Programs on one host agree to within a few microseconds.
  */
 import { execFile } from 'node:child_process';
 import { bootId, countFrom } from './clock.ts';
 import { WallAnchor } from './wall-anchor.ts';
 
-/** What TRUE_TIME says: the host's own counter, the clocks of the hosts, or a host that is played, off by so much and vouching for so much. */
+/** The value of TRUE_TIME: the host's monotonic counter, the hosts' wall clocks, or a simulated host with a given offset and error bound. */
 export type TrueTimeSource = 'counter' | 'hosts' | { readonly host: string; readonly offsetUs: number; readonly withinUs: number };
 
-/** How far this host's true time may be from that of others, in microseconds; `null` where nobody knows. */
+/** The error of this host's true time, in microseconds; `null` if it is unknown. The source `played` is a simulated host. */
 export interface HostClock {
   readonly source: 'counter' | 'chronyd' | 'kernel' | 'played' | 'unknown';
   readonly estimatedUs: number | null;
@@ -19,10 +19,10 @@ export interface HostClock {
 }
 
 const unknown: HostClock = { source: 'unknown', estimatedUs: null, maximumUs: null };
-const everyMs = 16_000;
+const pollMs = 16_000;
 const timeoutMs = 1_000;
 
-/** Sets what this program takes for true time, and answers what is known of it from then on. */
+/** Selects the source of true time for this program. Returns a function that reports the current error of that source. */
 export function reckonBy(source: TrueTimeSource): () => HostClock {
   if (source === 'counter') return () => ({ ...unknown, source });
   const wall = new WallAnchor();
@@ -32,36 +32,36 @@ export function reckonBy(source: TrueTimeSource): () => HostClock {
     return () => ({ source: 'played', estimatedUs: withinUs, maximumUs: withinUs });
   }
   countFrom(wall.now(), `${bootId()} by its wall clock`);
-  const since = new WallAnchor();
-  let newest = unknown;
-  const ask = (): void => void read().then((clock) => (newest = clock));
-  ask();
-  setInterval(ask, everyMs).unref();
+  const anchorShift = new WallAnchor();
+  let latest = unknown;
+  const poll = (): void => void readHostClock().then((clock) => (latest = clock));
+  poll();
+  setInterval(poll, pollMs).unref();
   return () => {
-    const asideUs = Math.abs(since.now());
-    const { source: from, estimatedUs, maximumUs } = newest;
-    return { source: from, estimatedUs, maximumUs: maximumUs === null ? null : Math.ceil(maximumUs + asideUs) };
+    const shiftUs = Math.abs(anchorShift.now());
+    const { source: from, estimatedUs, maximumUs } = latest;
+    return { source: from, estimatedUs, maximumUs: maximumUs === null ? null : Math.ceil(maximumUs + shiftUs) };
   };
 }
 
-/** The daemon knows better than the kernel, which takes any crystal to be as bad as they come. A container reaches only the kernel. */
-async function read(): Promise<HostClock> {
-  return byDaemon(await output('chronyc', ['-c', '-n', 'tracking'])) ?? byKernel(await output('perl', ['-e', adjtimex])) ?? unknown;
+/** Prefers chronyd to the kernel, whose bound assumes the worst possible drift. Inside a container only the kernel is available. */
+async function readHostClock(): Promise<HostClock> {
+  return byDaemon(await runProgram('chronyc', ['-c', '-n', 'tracking'])) ?? byKernel(await runProgram('perl', ['-e', adjtimex])) ?? unknown;
 }
 
-/** adjtimex(2) with no mode set only reads; its number is that of the machine's architecture. Perl is part of every Debian. */
-const numbers: Partial<Record<NodeJS.Architecture, number>> = { x64: 159, arm64: 171 };
-const adjtimex = `$t = pack("x256"); $state = syscall(${numbers[process.arch] ?? -1}, $t); print join(",", $state, (unpack("LLqqqqi", $t))[4, 5]);`;
+/** The system call number of adjtimex(2) on each architecture. With no mode set, the call only reads. Every Debian image includes Perl. */
+const syscallNumbers: Partial<Record<NodeJS.Architecture, number>> = { x64: 159, arm64: 171 };
+const adjtimex = `$t = pack("x256"); $state = syscall(${syscallNumbers[process.arch] ?? -1}, $t); print join(",", $state, (unpack("LLqqqqi", $t))[4, 5]);`;
 
-/** What `adjtimex` prints: the state of the clock, its maximum and its estimated error. */
+/** Parses the output of the `adjtimex` script: clock state, maximum error and estimated error. */
 export function byKernel(text: string): HostClock | undefined {
   const [state = Number.NaN, maximumUs = Number.NaN, estimatedUs = Number.NaN] = text.split(',').map(Number);
-  // 5: nobody sets it. An estimate of nought is that of a client which estimates nothing, such as systemd-timesyncd.
+  // State 5 means unsynchronised. An estimate of zero comes from a client that makes no estimate, such as systemd-timesyncd.
   if (!(state >= 0 && state < 5 && maximumUs >= 0 && estimatedUs > 0)) return undefined;
   return { source: 'kernel', estimatedUs, maximumUs };
 }
 
-/** What `chronyc -c tracking` prints: the clock is at most as far off as the last correction, the dispersion and half the delay together. */
+/** Parses the output of `chronyc -c tracking`. The maximum error is the last offset plus the root dispersion plus half the root delay. */
 export function byDaemon(text: string): HostClock | undefined {
   const fields = text.trim().split(',');
   const [offset = Number.NaN, , rms = Number.NaN, , , , delay = Number.NaN, dispersion = Number.NaN] = fields.slice(4).map(Number);
@@ -70,5 +70,5 @@ export function byDaemon(text: string): HostClock | undefined {
   return { source: 'chronyd', estimatedUs: Math.round((Math.abs(offset) + rms) * 1e6), maximumUs: Math.ceil(maximum * 1e6) };
 }
 
-const output = (program: string, args: readonly string[]): Promise<string> =>
+const runProgram = (program: string, args: readonly string[]): Promise<string> =>
   new Promise((resolve) => execFile(program, args, { timeout: timeoutMs }, (error, text) => resolve(error === null ? text : '')));

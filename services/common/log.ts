@@ -19,21 +19,21 @@ export function createLog(name: string, level: string, format: LogFormat): Logge
   return pino(options, new Printer(1, undefined, format === 'text' ? toText : undefined));
 }
 
-const seldomMs = 10_000;
+const throttleMs = 10_000;
 
 /**
- * Says a thing at once, and again only after a while, with how often it has happened meanwhile. What others cause, as often as they
- * like, must not fill a disk. `what` comes from a list that no stranger can make longer.
+ * Returns a rate limiter for log messages, so that a peer cannot fill the disk. The first message with a given `key` is logged at once. Repeats
+ * within ten seconds are only counted, and the next message reports the count. Keys must come from a bounded set.
  */
-export function seldom(nowMs: () => number = () => performance.now()): (what: string, say: (since: { readonly times?: number }) => void) => void {
-  const said = new Map<string, { readonly atMs: number; times: number }>();
-  return (what, say) => {
-    const last = said.get(what);
-    if (last !== undefined && nowMs() - last.atMs < seldomMs) {
+export function seldom(nowMs: () => number = () => performance.now()): (key: string, write: (since: { readonly times?: number }) => void) => void {
+  const lastLogged = new Map<string, { readonly atMs: number; times: number }>();
+  return (key, write) => {
+    const last = lastLogged.get(key);
+    if (last !== undefined && nowMs() - last.atMs < throttleMs) {
       last.times += 1;
       return;
     }
-    said.set(what, { atMs: nowMs(), times: 0 });
-    say(last === undefined || last.times === 0 ? {} : { times: last.times + 1 });
+    lastLogged.set(key, { atMs: nowMs(), times: 0 });
+    write(last === undefined || last.times === 0 ? {} : { times: last.times + 1 });
   };
 }

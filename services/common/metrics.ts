@@ -1,9 +1,9 @@
 /**
- * Registers what the registry of metrics names, and nothing else, with the Prometheus client.
+ * Registers the metrics of `shared/metrics.ts` with the Prometheus client.
  *
- * Every series exists from the start, at nought: an increase from nothing to one is none. What the labels may say is a
- * closed list too, so that no frame can make up a series. Where another algorithm is switched on, its series come and
- * those of the one before end; should that one come back, its counters go on from where they were.
+ * Every series starts at zero, because Prometheus sees no increase in a series that first appears at one. Label values come from closed lists, so a
+ * frame cannot create a series. A switch of algorithm adds the new algorithm's series and removes the old one's. If the old algorithm returns, its
+ * counters continue from their previous values.
  */
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
 import type { RunningLabels } from '../../shared/metrics/kinds.ts';
@@ -12,118 +12,118 @@ import { type Exporter, type LabelValues, type Metric, type MetricName, metrics 
 
 type Labels = Readonly<Record<string, string>>;
 
-/** What this program fills the open label lists with. Its own version is set, not listed. */
+/** The label values that depend on this program. Its version is not listed here: it is passed to `set`. */
 export type OwnLabels = RunningLabels & Readonly<Record<'peers' | 'members' | 'rules', readonly string[]>>;
 
 export interface Meters {
-  /** Raises a counter, or lets a histogram observe. */
+  /** Increments a counter, or adds an observation to a histogram. */
   add(sample: Sample): void;
   set(metric: MetricName, labels: Labels, value: number): void;
-  /** Other algorithms run from now on, or other rules are judged; what is not named stays as it is. */
+  /** Updates the label values after a switch of algorithms or invariants. Lists that are omitted stay unchanged. */
   run(labels: Partial<OwnLabels>): void;
-  /** The text that Prometheus reads. */
+  /** The metrics in Prometheus's text format. */
   text(): Promise<string>;
   readonly contentType: string;
 }
 
 export function meters(exporter: Exporter, own: OwnLabels): Meters {
   const registry = new Registry();
-  const named = new Map<MetricName, Meter>();
-  let listed = own;
-  // As it comes, the library wakes an idle process a hundred times a second to see whether it is late.
+  const byName = new Map<MetricName, Meter>();
+  let labelValues = own;
+  // By default the library wakes an idle process 100 times a second to measure event loop lag.
   collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: 100, eventLoopUtilizationTimeout: 1_000 });
   for (const [name, metric] of Object.entries(metrics) as [MetricName, Metric][]) {
     if (!metric.on.includes(exporter)) continue;
-    const made = meter(name, metric, registry);
-    made.show(combinations(metric.labels, own));
-    named.set(name, made);
+    const created = createMeter(name, metric, registry);
+    created.setSeries(combinations(metric.labels, own));
+    byName.set(name, created);
   }
 
   return {
-    add: ({ metric, labels, value }) => named.get(metric)?.take(labels, value),
-    set: (metric, labels, value) => named.get(metric)?.take(labels, value),
+    add: ({ metric, labels, value }) => byName.get(metric)?.record(labels, value),
+    set: (metric, labels, value) => byName.get(metric)?.record(labels, value),
     run(labels) {
-      listed = { ...listed, ...labels };
-      for (const [name, made] of named) made.show(combinations(metrics[name].labels, listed));
+      labelValues = { ...labelValues, ...labels };
+      for (const [name, created] of byName) created.setSeries(combinations(metrics[name].labels, labelValues));
     },
     text: () => registry.metrics(),
     contentType: registry.contentType,
   };
 }
 
-/** One metric, and which series of it there are. */
+/** One metric and the series that it exports. */
 interface Meter {
-  show(series: readonly Labels[]): void;
-  /** To a series that is not shown, nothing is added that Prometheus could see. */
-  take(labels: Labels, value: number): void;
+  setSeries(series: readonly Labels[]): void;
+  /** Records a value. Prometheus does not see it while the series is not exported. */
+  record(labels: Labels, value: number): void;
 }
 
-function meter(name: MetricName, metric: Metric, registry: Registry): Meter {
-  const about = { name, help: metric.help, labelNames: Object.keys(metric.labels), registers: [registry] };
-  const free = Object.values(metric.labels).includes('own');
+function createMeter(name: MetricName, metric: Metric, registry: Registry): Meter {
+  const options = { name, help: metric.help, labelNames: Object.keys(metric.labels), registers: [registry] };
+  const hasFreeLabels = Object.values(metric.labels).includes('own');
   switch (metric.kind) {
     case 'counter': {
-      const counter = new Counter(about);
+      const counter = new Counter(options);
       const totals = new Map<string, number>();
-      return shown({
-        begin: (labels) => counter.inc(labels, totals.get(keyOf(labels)) ?? 0),
-        end: (labels) => counter.remove(labels),
-        take(labels, value, isShown) {
+      return trackSeries({
+        create: (labels) => counter.inc(labels, totals.get(keyOf(labels)) ?? 0),
+        remove: (labels) => counter.remove(labels),
+        record(labels, value, isExported) {
           totals.set(keyOf(labels), (totals.get(keyOf(labels)) ?? 0) + value);
-          if (isShown) counter.inc(labels, value);
+          if (isExported) counter.inc(labels, value);
         },
       });
     }
     case 'histogram': {
-      const histogram = new Histogram({ ...about, buckets: [...(metric.buckets ?? [])] });
-      return shown({
-        begin: (labels) => histogram.zero(labels),
-        end: (labels) => histogram.remove(labels),
-        take: (labels, value, isShown) => isShown && histogram.observe(labels, value),
+      const histogram = new Histogram({ ...options, buckets: [...(metric.buckets ?? [])] });
+      return trackSeries({
+        create: (labels) => histogram.zero(labels),
+        remove: (labels) => histogram.remove(labels),
+        record: (labels, value, isExported) => isExported && histogram.observe(labels, value),
       });
     }
     case 'gauge': {
-      const gauge = new Gauge(about);
-      return shown({
-        begin: (labels) => gauge.set(labels, 0),
-        end: (labels) => gauge.remove(labels),
-        take: (labels, value, isShown) => (isShown || free) && gauge.set(labels, value),
+      const gauge = new Gauge(options);
+      return trackSeries({
+        create: (labels) => gauge.set(labels, 0),
+        remove: (labels) => gauge.remove(labels),
+        record: (labels, value, isExported) => (isExported || hasFreeLabels) && gauge.set(labels, value),
       });
     }
   }
 }
 
-interface Series {
-  begin(labels: Labels): void;
-  end(labels: Labels): void;
-  take(labels: Labels, value: number, isShown: boolean): void;
+interface SeriesOperations {
+  create(labels: Labels): void;
+  remove(labels: Labels): void;
+  record(labels: Labels, value: number, isExported: boolean): void;
 }
 
-function shown({ begin, end, take }: Series): Meter {
+function trackSeries({ create, remove, record }: SeriesOperations): Meter {
   let series = new Map<string, Labels>();
   return {
-    show(now) {
-      const next = new Map(now.map((labels) => [keyOf(labels), labels]));
-      for (const [key, labels] of series) if (!next.has(key)) end(labels);
-      for (const [key, labels] of next) if (!series.has(key)) begin(labels);
+    setSeries(wanted) {
+      const next = new Map(wanted.map((labels) => [keyOf(labels), labels]));
+      for (const [key, labels] of series) if (!next.has(key)) remove(labels);
+      for (const [key, labels] of next) if (!series.has(key)) create(labels);
       series = next;
     },
-    take: (labels, value) => take(labels, value, series.has(keyOf(labels))),
+    record: (labels, value) => record(labels, value, series.has(keyOf(labels))),
   };
 }
 
-/** The same for the same labels, in whichever order they are given. */
+/** A key for a set of labels, independent of their order. */
 const keyOf = (labels: Labels): string =>
   Object.keys(labels)
     .sort()
     .map((label) => labels[label])
     .join('\n');
 
-/** Every combination of label values; one without labels where there are none. */
+/** Every combination of label values. A metric without labels has one empty combination. */
 function combinations(labels: Metric['labels'], own: OwnLabels): readonly Labels[] {
   const listed = (values: LabelValues): readonly string[] => (typeof values !== 'string' ? values : values === 'own' ? [] : own[values]);
   return Object.entries(labels).reduce<readonly Labels[]>(
-    (all, [label, values]) => all.flatMap((so) => listed(values).map((value) => ({ ...so, [label]: value }))),
+    (all, [label, values]) => all.flatMap((partial) => listed(values).map((value) => ({ ...partial, [label]: value }))),
     [{}],
   );
 }

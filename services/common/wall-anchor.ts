@@ -1,24 +1,24 @@
 /**
- * Where the zero of true time lies on the host's wall clock, to a few microseconds, although that one is read in whole
+ * Finds the wall-clock time at which true time was zero (the anchor) to within a few microseconds, although the wall clock is read in whole
  * milliseconds.
  *
- * A reading says only that the zero lies within a millisecond from it on. What every reading allows is known far better,
- * best by one right after the wall clock has ticked. A reading that contradicts tells that the host's clock was set.
+ * One reading limits the anchor to an interval of 1 ms. The intersection of many readings is much narrower, especially if one is taken just after the
+ * wall clock ticks. A reading that contradicts the anchor shows that the host's clock was set.
  */
 import { elapsed, later, milliseconds } from '../../shared/time.ts';
 import { trueNow, wallNow } from './clock.ts';
 
-/** Two readings of the counter further apart than this do not tell when the one between them was made. */
-const atOnceUs = 50;
+/** A wall-clock reading is discarded if the counter readings before and after it are further apart than this. */
+const maxReadGapUs = 50;
 const tickUs = 1_000;
 
-/** The nearest to `anchor` that a reading allows, which says that it is `from` or less than a tick more. */
+/** Moves `anchor` into the interval that a reading allows: from `from` to just under one tick later. */
 export const allowed = (anchor: number, from: number): number => Math.min(Math.max(anchor, from), from + tickUs - 1);
 
 export class WallAnchor {
   #anchor = Number.NEGATIVE_INFINITY;
 
-  /** Reads for a few ticks, so that one of the readings is made right after one. */
+  /** Reads for a few ticks, so that one reading falls just after a tick. */
   constructor() {
     const end = later(trueNow(), milliseconds(5));
     while (trueNow() < end || this.#anchor === Number.NEGATIVE_INFINITY) this.#read();
@@ -33,6 +33,6 @@ export class WallAnchor {
   #read(): void {
     const before = trueNow();
     const from = wallNow() - before;
-    if (elapsed(before, trueNow()) <= atOnceUs) this.#anchor = allowed(this.#anchor, from);
+    if (elapsed(before, trueNow()) <= maxReadGapUs) this.#anchor = allowed(this.#anchor, from);
   }
 }

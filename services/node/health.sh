@@ -1,18 +1,17 @@
 #!/usr/bin/env bash
-# The health check of a container: exit code 0 if the program beside it answers GET /healthz with 200, else 1.
+# The health check of a container: exit code 0 if its program answers GET /healthz with 200, else 1.
 #
-# It runs for as long as the container does, on half a core, next to a program that is keeping time. So it is a shell and no
-# second Node, and once the program has answered it waits before it asks again: engines before version 25 know one interval for the
-# start, which should be short, and for all the time after it. HEALTH_EVERY is how many seconds it waits,
-# and HEALTH_WITHIN how many the answer may take.
+# The check runs for the container's whole life, on half a core shared with a timing-sensitive program. So it is a shell script, not a
+# second Node process. After a success it sleeps before it checks again, because engines before version 25 have only one interval, which
+# must be short at the start. HEALTH_EVERY is the sleep and HEALTH_WITHIN the response timeout, both in seconds.
 
-# A node's port stands in its own entry of CLUSTER, `id=name[:role]@host:port`; the console has one for itself.
+# A node's port is in its own entry of CLUSTER, `id=name[:role]@host:port`. The console uses METRICS_PORT.
 own=",${CLUSTER//[[:space:]]/}"
 own="${own#*",$NODE_ID="}"
 own="${own%%,*}"
 port="${METRICS_PORT:-${own##*:}}"
 
-# In a folder that is empty whenever the container starts.
+# Marks an earlier success. The folder is empty whenever the container starts.
 answered="${TMPDIR:-/tmp}/answered"
 if [ -e "$answered" ]; then sleep "${HEALTH_EVERY:-25}"; fi
 

@@ -1,9 +1,8 @@
 /**
- * Writes the cluster key once: 32 random bytes that only their owner may read.
+ * Writes the cluster key once: 32 random bytes that only the file's owner may read.
  *
- * It runs before any node does, in a container without a network, and its file is all that the nodes have in common.
- * A key that is there is kept, so that a cluster which is started again knows its own members. The file appears whole
- * or not at all: it is written beside its place and renamed.
+ * This program runs before any node, in a container without a network. The key is the only file that the nodes share. An existing key is kept, so the
+ * nodes of a restarted cluster still accept each other. The write is atomic: a temporary file is renamed.
  */
 import { randomBytes } from 'node:crypto';
 import { renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -12,29 +11,29 @@ import { createLog, plain } from '../common/log.ts';
 
 const KEY_BYTES = 32;
 
-function refuse(message: string): never {
+function exitWithError(message: string): never {
   process.stderr.write(`${message}\n`);
   process.exit(78);
 }
 
-// Not read through `variables.ts`: every container waits for this program, and that module loads all the algorithms.
+// Not read through `services/common/config/variables.ts`: every container waits for this program, and that module loads all the algorithms.
 const format = process.env.LOG_FORMAT?.trim().toLowerCase() || 'json';
-if (format !== 'text' && format !== 'json') refuse(`LOG_FORMAT=${plain(format)} is refused: allowed is text or json`);
+if (format !== 'text' && format !== 'json') exitWithError(`LOG_FORMAT=${plain(format)} is invalid: expected text or json`);
 
 const file = process.env.KEY_FILE?.trim() || '/run/lockstep/cluster.key';
-const beside = `${file}.new`;
-const kept = statSync(file, { throwIfNoEntry: false })?.size === KEY_BYTES;
+const temporaryFile = `${file}.new`;
+const keyExists = statSync(file, { throwIfNoEntry: false })?.size === KEY_BYTES;
 
-if (!kept) {
+if (!keyExists) {
   try {
-    rmSync(beside, { force: true });
-    writeFileSync(beside, randomBytes(KEY_BYTES), { mode: 0o400, flag: 'wx', flush: true });
-    renameSync(beside, file);
+    rmSync(temporaryFile, { force: true });
+    writeFileSync(temporaryFile, randomBytes(KEY_BYTES), { mode: 0o400, flag: 'wx', flush: true });
+    renameSync(temporaryFile, file);
   } catch (error) {
-    refuse(`KEY_FILE=${file} ${why(error)}; set it to a path in a directory that has room and that this program may write to`);
+    exitWithError(`KEY_FILE=${file} ${why(error)}; set it to a path in a writable directory with free space`);
   }
 }
 createLog('key', 'info', format).info(
-  { file, key: kept ? 'kept' : 'written' },
-  `${kept ? 'kept the existing' : 'wrote a new'} cluster key in ${file}`,
+  { file, key: keyExists ? 'kept' : 'written' },
+  `${keyExists ? 'kept the existing' : 'wrote a new'} cluster key in ${file}`,
 );

@@ -1,8 +1,8 @@
 /**
- * One node, put together: its clock, its world, its mesh, its history and its port.
+ * Assembles one node from its clock, runtime, mesh, history and HTTP port.
  *
- * Everything that happens goes into `record`, and from there into the history, the log and the metrics. Nothing here
- * decides anything: what the node does is the protocol's affair, and how is the business of the parts.
+ * Every event passes through `record`, which feeds the history, the log and the metrics. This file only connects the parts; the protocol makes all
+ * decisions.
  */
 import type { Server } from 'node:http';
 import type { HistoryEvent } from '../../shared/history.ts';
@@ -36,23 +36,23 @@ import { type Restored, restore, StateError } from './state.ts';
 
 export interface RunningNode {
   readonly server: Server;
-  /** What NTP clients ask, if any may. */
+  /** The NTP server, if NTP_PORT is set. */
   readonly ntp: NtpServer | undefined;
-  /** Resolves, with what to say of it, once another process runs under this node's id that was started later. */
+  /** Resolves with an error message when a later process runs with this node's id. */
   readonly superseded: Promise<string>;
-  /** Says goodbye to everybody, and resolves when the port is free. */
+  /** Closes all connections, and resolves when the port is free. */
   stop(): Promise<void>;
 }
 
-const fail = (why: string): never => {
-  throw new Error(why);
+const fail = (reason: string): never => {
+  throw new Error(reason);
 };
 
-/** What was found out of the crystal since is lost with a process that is killed. */
-const keepFrequencyEveryMs = 30_000;
+/** A killed process loses what it has learned about its oscillator's drift since the last save. */
+const persistFrequencyEveryMs = 30_000;
 
-/** Cut off after this long, a peer that has not said goodbye in return. */
-const farewellMs = 500;
+/** A connection that has not finished closing after this time is terminated. */
+const closeTimeoutMs = 500;
 
 const stateFound: Readonly<Record<Restored['found'], string>> = {
   nothing: 'found no saved state',
@@ -61,43 +61,43 @@ const stateFound: Readonly<Record<Restored['found'], string>> = {
   'an unreadable file': 'found a damaged state file',
 };
 
-/** A node that comes back finds a cluster that keeps time, and has no first picture to wait for. */
-const returning = (node: NodeConfig): NodeConfig => {
+/** Shortens the settle time for a restarted node: the cluster is already synchronised, so there are no initial offsets to display. */
+const configForRestart = (node: NodeConfig): NodeConfig => {
   const settle = shortest(node.berkeley.settle, milliseconds(200));
   return { ...node, cristian: { ...node.cristian, settle }, berkeley: { ...node.berkeley, settle } };
 };
 
-/** A node that starts for the first time starts with its cluster, which needs a moment to meet before it elects anybody. */
-const meeting = (node: NodeConfig): NodeConfig => {
+/** Lengthens the listen time on a first start: the whole cluster is starting, and the nodes must connect before they hold an election. */
+const configForFirstStart = (node: NodeConfig): NodeConfig => {
   if (node.election === undefined) return node;
   const listen = longest(node.election.listen, shortest(node.berkeley.settle, seconds(1)));
   return { ...node, election: { ...node.election, listen } };
 };
 
 /**
- * `host` tells how good this host's true time is. `end` is called where the node's state cannot be kept, at the start or later, and must end the process at once: what a node would
- * forget it must not promise.
+ * Starts a node. `host` reports the error of this host's true time. `exit` is called if the state cannot be persisted, at the start or later. It must
+ * end the process at once, because a node must not make a promise that it could forget.
  */
 export function startNode(
   config: Config,
   version: string,
   log: Logger,
   host = reckonBy(config.trueTime),
-  end: (why: string) => never = fail,
+  exit: (why: string) => never = fail,
 ): RunningNode {
   const { cluster, self, seed } = config;
   const names = new Map([...cluster, { id: consoleId, name: 'console' }].map(({ id, name }) => [id as number, name]));
   const nameOf = (id: number): string => names.get(id) ?? `node ${id}`;
   const boot = bootId();
-  const kept = <T>(write: () => T): T => {
+  const persistOrExit = <T>(write: () => T): T => {
     try {
       return write();
     } catch (error) {
-      throw error instanceof StateError ? end(error.message) : error;
+      throw error instanceof StateError ? exit(error.message) : error;
     }
   };
   const start = { bootId: boot, now: trueNow(), wallUs: wallNow(), oscillator: config.oscillator, seed };
-  const restored = kept(() => restore(config.stateDir, start));
+  const restored = persistOrExit(() => restore(config.stateDir, start));
   log.info({ seed, incarnation: restored.incarnation, mode: config.mode, clock: config.node.clock }, `${stateFound[restored.found]} (SEED=${seed})`);
   if (restored.unreadable !== undefined) {
     const lost = self.role === 'ledger' ? 'term, clock, register and highest fencing token' : 'term and clock';
@@ -107,53 +107,53 @@ export function startNode(
   const identity: Identity = { key: config.key, cluster: fingerprint(cluster), id: self.id, incarnation: restored.incarnation };
   const history = new History();
   const logEvent = eventLogger(log, nameOf, config.node.berkeley.average);
-  const sparing = seldom();
-  const exclusion = new Exclusion(config.node.mutex);
+  const throttle = seldom();
+  const mutexTracker = new Exclusion(config.node.mutex);
   const firstSamples = new FirstSamples({ url: config.waitForPrometheus, cluster, log });
   const superseded = Promise.withResolvers<string>();
   const transport: Transport = new Transport(self, cluster, identity, stream(seed, 'redial', self.id), config.pingMs, {
     hear(from, frame, arrived) {
-      if (frame.type !== 'line') return world.receive(from, frame, arrived);
+      if (frame.type !== 'line') return runtime.receive(from, frame, arrived);
       firstSamples.observePeer(from, frame.line);
-      world.heard(from, frame.line);
+      runtime.heard(from, frame.line);
     },
-    up(peer, again) {
+    up(peer, isReconnect) {
       log.debug({ peer: peer.name }, `connected to ${peer.name}`);
-      if (again) meters.add({ metric: 'lockstep_peer_reconnects_total', labels: {}, value: 1 });
-      world.connected(peer.id);
+      if (isReconnect) meters.add({ metric: 'lockstep_peer_reconnects_total', labels: {}, value: 1 });
+      runtime.connected(peer.id);
     },
     down(peer, why) {
       log.debug({ peer: peer.name }, `lost the connection to ${peer.name}: ${plain(why)}`);
-      metered.lost(peer);
-      world.disconnected(peer.id);
+      nodeMetrics.lost(peer);
+      runtime.disconnected(peer.id);
     },
-    unreachable: (peer) => world.unreachable(peer.id),
+    unreachable: (peer) => runtime.unreachable(peer.id),
     rejected(peer, reason, detail) {
-      // A later version may say much that this one does not know.
+      // A newer version may send many message kinds that this one does not know.
       const level = reason === 'unknown_kind' ? 'debug' : 'warn';
-      sparing(`${peer.name} ${reason}`, (since) =>
+      throttle(`${peer.name} ${reason}`, (since) =>
         log[level]({ peer: peer.name, reason, ...since }, `rejected a message from ${peer.name}: ${plain(detail)}`),
       );
       meters.add({ metric: 'lockstep_frames_rejected_total', labels: { reason }, value: 1 });
     },
     left: (fields) => meters.add({ metric: 'lockstep_frame_fields_ignored_total', labels: {}, value: fields }),
-    refused: (peer, reason, detail) => refused(peer?.name ?? 'an unknown peer', reason, detail),
+    refused: (peer, reason, detail) => reportHandshakeFailure(peer?.name ?? 'an unknown peer', reason, detail),
     superseded(peer) {
-      const who = `${self.id} (${self.name})`;
-      superseded.resolve(
-        `another process runs as node ${who}, was started later, and is connected to ${peer.name}: ids must be unique, so give each node a NODE_ID of its own`,
-      );
+      const label = `${self.id} (${self.name})`;
+      superseded.resolve(`another process with the id ${label} started later and is connected to ${peer.name}: give each node a unique NODE_ID`);
     },
   });
-  const measured = { config, peers: transport.peers, version, oscillator: () => restored.clock.oscillator, nameOf };
-  const metered = metering(measured, wallNow());
-  const { meters } = metered;
-  const counts = new Counts(metered.kinds, (kind, outcome) => meters.add({ metric: 'lockstep_messages_total', labels: { kind, outcome }, value: 1 }));
+  const metricsSetup = { config, peers: transport.peers, version, oscillator: () => restored.clock.oscillator, nameOf };
+  const nodeMetrics = metering(metricsSetup, wallNow());
+  const { meters } = nodeMetrics;
+  const counts = new Counts(nodeMetrics.kinds, (kind, outcome) =>
+    meters.add({ metric: 'lockstep_messages_total', labels: { kind, outcome }, value: 1 }),
+  );
 
-  const world = new NodeWorld({
+  const runtime = new NodeWorld({
     self,
     member: { self: self.id, incarnation: restored.incarnation, members: membersOf(cluster) },
-    protocol: firstSamples.hold(nodeProtocol(restored.found === 'nothing' ? meeting(config.node) : returning(config.node))),
+    protocol: firstSamples.hold(nodeProtocol(restored.found === 'nothing' ? configForFirstStart(config.node) : configForRestart(config.node))),
     clock: restored.clock,
     drift: config.oscillator.drift,
     rules: config.rules,
@@ -161,11 +161,11 @@ export function startNode(
     mesh: transport,
     counts,
     found: restored.stored,
-    keep: (stored) => kept(() => restored.keep(stored)),
+    keep: (stored) => persistOrExit(() => restored.keep(stored)),
     record,
   });
-  /** Why the protocol did not do what it was told to. */
-  let declined: string | undefined;
+  /** The reason why the protocol declined the last command. */
+  let declineReason: string | undefined;
   const watchers = new Watchers({
     greeting: () => ({
       version,
@@ -174,27 +174,27 @@ export function startNode(
       name: self.name,
       role: self.role,
       incarnation: restored.incarnation,
-      ...setupOf(world.glance()),
-      ...generationOf(world.glance()),
+      ...setupOf(runtime.glance()),
+      ...generationOf(runtime.glance()),
     }),
     history,
-    recorded: () => world.recorded(),
+    recorded: () => runtime.recorded(),
     host,
     counts: () => counts.all(),
-    awaits: () => exclusion.awaits(world.glance().state),
+    awaits: () => mutexTracker.awaits(runtime.glance().state),
     pingMs: config.pingMs,
-    obey(verb, args) {
-      const parsed = parseNodeCommand(verb, args, cluster);
+    obey(command, args) {
+      const parsed = parseNodeCommand(command, args, cluster);
       if (!parsed.ok) return parsed;
       if (parsed.order.kind === 'process') return prepare(parsed.order, config.stateDir);
-      const error = unable(parsed.order);
+      const error = checkCommand(parsed.order);
       if (error !== undefined) return { ok: false, error };
-      declined = undefined;
-      world.obey(parsed.order);
-      return declined === undefined ? { ok: true } : { ok: false, error: declined };
+      declineReason = undefined;
+      runtime.obey(parsed.order);
+      return declineReason === undefined ? { ok: true } : { ok: false, error: declineReason };
     },
   });
-  const about = {
+  const nodeInfo = {
     id: self.id,
     name: self.name,
     role: self.role,
@@ -210,17 +210,17 @@ export function startNode(
     {
       missing,
       state() {
-        const glance = world.glance();
+        const snapshot = runtime.glance();
         return {
-          ...shown(glance, nameOf),
-          ...about,
-          ...(self.role === 'member' ? { mutex: exclusion.shown(glance.state, nameOf) } : {}),
-          ...registerOf(glance.state, config.node.ledger),
+          ...shown(snapshot, nameOf),
+          ...nodeInfo,
+          ...(self.role === 'member' ? { mutex: mutexTracker.shown(snapshot.state, nameOf) } : {}),
+          ...registerOf(snapshot.state, config.node.ledger),
           peers: transport.peers.map(({ id, name }) => ({ id, name, up: transport.isUp(id) })),
           messages: counts.all(),
         };
       },
-      metrics: { contentType: meters.contentType, text: () => metered.text(world.glance(), transport) },
+      metrics: { contentType: meters.contentType, text: () => nodeMetrics.text(runtime.glance(), transport) },
     },
     ['/peer', '/history'],
     (path, socket, admit) => {
@@ -232,7 +232,7 @@ export function startNode(
           if (outcome.ok) {
             admit();
             watchers.add(socket);
-          } else if (outcome.reason !== 'closed') refused('a console', outcome.reason, outcome.detail);
+          } else if (outcome.reason !== 'closed') reportHandshakeFailure('a console', outcome.reason, outcome.detail);
         },
       );
     },
@@ -243,7 +243,7 @@ export function startNode(
       : new NtpServer({
           host: config.listenHost,
           port: config.ntpPort,
-          glance: (at) => world.glance(at),
+          glance: (at) => runtime.glance(at),
           told: (result) => meters.add({ metric: 'lockstep_ntp_requests_total', labels: { result }, value: 1 }),
           failed: (error) => log.error({ error: error.message }, `NTP socket error: ${error.message}`),
         });
@@ -251,70 +251,70 @@ export function startNode(
     log.warn({ forUs }, `was paused or too busy to run for ${inMilliseconds(forUs)}`);
     meters.add({ metric: 'lockstep_stalls_total', labels: {}, value: 1 });
   });
-  // A node that cannot listen must not take the place of the one that does.
+  // Dial only after the port is open: a duplicate process that cannot listen must not replace the running node.
   server.once('listening', () => transport.start());
 
   function record(event: HistoryEvent): void {
-    if (event.kind === 'node.unswitched') declined = event.why;
+    if (event.kind === 'node.unswitched') declineReason = event.why;
     history.record(event);
     logEvent(event);
-    exclusion.observe(event);
-    metered.observe(event, wallNow());
+    mutexTracker.observe(event);
+    nodeMetrics.observe(event, wallNow());
   }
 
-  function refused(who: string, reason: Refusal, detail: string): void {
-    sparing(`${who} ${reason}`, (since) => log.warn({ reason, ...since }, `the handshake with ${who} failed: ${plain(detail)}`));
+  function reportHandshakeFailure(peerName: string, reason: Refusal, detail: string): void {
+    throttle(`${peerName} ${reason}`, (since) => log.warn({ reason, ...since }, `the handshake with ${peerName} failed: ${plain(detail)}`));
     meters.add({ metric: 'lockstep_peer_auth_failures_total', labels: { reason }, value: 1 });
   }
 
   function missing(): readonly string[] {
     const members = membersOf(cluster);
     const reached = members.filter((id) => id === self.id || transport.isUp(id)).length;
-    const { status } = world.glance().line;
-    // Nobody sets the ledger's clock, and nothing asks what it shows.
-    const set = self.role === 'ledger' || status === 'synchronized' || status === 'free-running';
+    const { status } = runtime.glance().line;
+    // The ledger's clock is neither synchronised nor used.
+    const isClockReady = self.role === 'ledger' || status === 'synchronized' || status === 'free-running';
     return [
       ...(reached * 2 > members.length ? [] : [`a majority of members: ${reached} of ${members.length} are connected`]),
-      ...(set ? [] : [`a clock that is set: its status is ${status}`]),
+      ...(isClockReady ? [] : [`a synchronised clock: its status is ${status}`]),
     ];
   }
 
-  /** Why this node cannot do what is asked of it. */
-  function unable(order: NodeCommand): string | undefined {
-    if (order.kind !== 'command' || order.command.kind !== 'mutex.enter') return undefined;
-    if (self.role !== 'member') return `${self.name} is a ${self.role}: only members take the critical section`;
-    const { state } = world.glance();
-    const guarded = state.role === 'member' && state.mutex !== undefined;
-    return guarded ? undefined : 'the critical section is guarded by no algorithm at present';
+  /** Returns the reason why this node cannot run the command, if there is one. */
+  function checkCommand(request: NodeCommand): string | undefined {
+    if (request.kind !== 'command' || request.command.kind !== 'mutex.enter') return undefined;
+    if (self.role !== 'member') return `${self.name} is a ${self.role}: only members enter the critical section`;
+    const { state } = runtime.glance();
+    const hasMutex = state.role === 'member' && state.mutex !== undefined;
+    return hasMutex ? undefined : 'no mutual exclusion algorithm is running';
   }
 
-  /** The next start is better for it, and nobody was promised it: where it cannot be kept, this one goes on. */
-  const keepFrequency = (): void => {
+  /** Persists the frequency correction. It only speeds up the next start, so a failed write is logged and the node continues. */
+  const persistFrequency = (): void => {
     try {
-      restored.keepFrequency(world.glance().reading.frequency);
+      restored.keepFrequency(runtime.glance().reading.frequency);
     } catch (error) {
       if (!(error instanceof StateError)) throw error;
-      sparing('drift file', (since) => log.warn(since, `could not save the clock's drift estimate: ${error.message}`));
+      throttle('drift file', (since) => log.warn(since, `could not save the clock's drift estimate: ${error.message}`));
     }
   };
-  const driftFile = setInterval(keepFrequency, keepFrequencyEveryMs);
+  const frequencyTimer = setInterval(persistFrequency, persistFrequencyEveryMs);
 
   async function stop(): Promise<void> {
     unwatch();
     firstSamples.stop();
-    clearInterval(driftFile);
-    keepFrequency();
+    clearInterval(frequencyTimer);
+    persistFrequency();
     ntp?.close();
-    world.stop();
+    runtime.stop();
     watchers.close();
     transport.close();
     const closed = new Promise<void>((resolve) => server.close(() => resolve()));
-    const late = setTimeout(() => {
+    const closeTimer = setTimeout(() => {
       transport.terminate();
       cutOff();
-    }, farewellMs);
+    }, closeTimeoutMs);
     await closed;
-    clearTimeout(late);
+    clearTimeout(closeTimer);
   }
 
   return { server, ntp, superseded: superseded.promise, stop };

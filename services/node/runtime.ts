@@ -1,8 +1,8 @@
 /**
- * The five ports of a real node: the host's monotonic clock, its timers, sockets, a disk, and the code that hears the history.
+ * The runtime of a real node. It implements `Ports` with the host's monotonic clock, timers, sockets, disk and history.
  *
- * The node that leads tells the others the lines of its clock beside the protocol, so that each node knows how wrong its own estimate is: for
- * metrics and the oracle, never for an algorithm.
+ * The leader also sends its clock segments to the other nodes, outside the protocol, so that each node can compute the true error of its estimate.
+ * Only metrics and the oracle use them, never an algorithm.
  */
 import type { Lie } from '../../shared/faults/lies.ts';
 import { Links } from '../../shared/faults/links.ts';
@@ -25,9 +25,9 @@ import type { Peer } from '../common/cluster.ts';
 import type { NodeCommand } from '../common/control/commands.ts';
 import { answeredMs, OwnDeeds } from '../common/control/own-deeds.ts';
 
-/** What the world needs of the mesh. */
+/** The interface that the runtime needs from the mesh. */
 export interface Mesh {
-  /** Whether an open link took it. */
+  /** Returns true if an open link accepted the frame. */
   send(to: NodeId, text: string): boolean;
   broadcast(frame: Frame): void;
 }
@@ -42,13 +42,13 @@ export interface WorldSetup {
   readonly seed: number;
   readonly mesh: Mesh;
   readonly counts: Counts;
-  /** What an earlier start kept, and where this one keeps its own. */
+  /** The state that an earlier incarnation persisted. */
   readonly found: PersistentState | undefined;
-  readonly keep: (keep: PersistentState) => void;
+  readonly keep: (state: PersistentState) => void;
   readonly record: (event: HistoryEvent) => void;
 }
 
-/** The node at one instant, its clock as the oracle knows it. */
+/** The node's state at one instant, including the oracle's view of its clock. */
 export interface Glance {
   readonly reading: ClockReadings;
   readonly line: ClockLine;
@@ -61,16 +61,16 @@ export class NodeWorld implements Ports {
   readonly #setup: WorldSetup;
   readonly #links: Links;
   readonly #alarms = new Alarms();
-  /** The newest line of each peer that is connected. Only the oracle looks at it. */
-  readonly #lines = new Map<NodeId, ClockLine>();
+  /** The latest clock segment of each connected peer. Only the oracle reads it. */
+  readonly #peerSegments = new Map<NodeId, ClockLine>();
   readonly #host: Host;
-  readonly #deeds = new OwnDeeds({
+  readonly #faults = new OwnDeeds({
     disturb: (fault) => this.#host.disturb(fault),
     lie: (by, to) => this.#lie(by, to),
     at: (due, run) => this.#alarms.at(due, run),
   });
   #sent = 0;
-  #led = false;
+  #wasLeader = false;
 
   constructor(setup: WorldSetup) {
     const { self, seed, rules } = setup;
@@ -86,24 +86,24 @@ export class NodeWorld implements Ports {
   }
 
   /**
-   * The delay of a link runs here, in the sender, and what it holds back is lost with it. A message departs as long before it is handed to
-   * its socket as its delay says: that this process was busy, or that an alarm rang late, is no part of the way.
+   * Applies the link delay in the sender, so delayed messages are lost if the sender crashes. The departure timestamp is the time of the socket write
+   * minus the delay. A busy process or a late timer therefore does not add to the measured one-way delay.
    */
   transmit(envelope: Envelope, at: TrueTime, sender: Sender): void {
     const { to, stamp, message, sent: sentUs } = envelope;
-    const whole = unstamped({ type: 'message', seq: ++this.#sent, stamp, message, oracle: { sentUs } });
+    const encodeWithDeparture = unstamped({ type: 'message', seq: ++this.#sent, stamp, message, oracle: { sentUs } });
     const { mesh, clock } = this.#setup;
     const delay = elapsed(sentUs, at);
     const send = (): boolean => {
-      const text = whole(clock.raw(later(trueNow(), minus(none, delay))));
+      const text = encodeWithDeparture(clock.raw(later(trueNow(), minus(none, delay))));
       return mesh.send(to, envelope.corrupted === true ? text.slice(0, text.length / 2) : text);
     };
     if (at > trueNow() || this.#alarms.late) {
       this.#alarms.at(at, () => sender.carries(envelope) && sender.handed(envelope, send()));
       return;
     }
-    const taken = send();
-    this.#alarms.at(at, () => sender.handed(envelope, taken));
+    const accepted = send();
+    this.#alarms.at(at, () => sender.handed(envelope, accepted));
   }
 
   keep(state: PersistentState): void {
@@ -114,25 +114,25 @@ export class NodeWorld implements Ports {
     this.#setup.record(event);
     if (event.kind !== 'clock.line') return;
     const { kind, seq, node, incarnation, clockUs, lamport, vector, hybrid, ...line } = event;
-    const leads = line.leader === node;
-    // A node that leads no more says so once.
-    if (leads || this.#led) this.#setup.mesh.broadcast({ type: 'line', line });
-    this.#led = leads;
+    const isLeader = line.leader === node;
+    // A former leader sends one more segment, which shows that it no longer leads.
+    if (isLeader || this.#wasLeader) this.#setup.mesh.broadcast({ type: 'line', line });
+    this.#wasLeader = isLeader;
   }
 
-  // What comes from outside.
+  // Inputs from the mesh and the operator.
 
   receive(from: NodeId, { stamp, message, departed, oracle }: Extract<Frame, { type: 'message' }>, arrived: TrueTime): void {
     this.#host.receive({ from, message, told: toldOf(message), stamp, departed, sent: oracle.sentUs }, arrived);
   }
 
-  /** A link opened: its other end is told where our clock is. */
+  /** Sends this node's current clock segment to a peer that has just connected. */
   connected(to: NodeId): void {
     this.#setup.mesh.send(to, encode({ type: 'line', line: this.#host.line() }));
   }
 
   disconnected(from: NodeId): void {
-    this.#lines.delete(from);
+    this.#peerSegments.delete(from);
   }
 
   /** The connection to a peer closed, and its host refused a new one. */
@@ -141,24 +141,24 @@ export class NodeWorld implements Ports {
   }
 
   heard(from: NodeId, line: ClockLine): void {
-    this.#lines.set(from, line);
+    this.#peerSegments.set(from, line);
   }
 
-  /** Carries out what an operator ordered, at once. */
-  obey(order: Exclude<NodeCommand, { readonly kind: 'process' }>): void {
-    switch (order.kind) {
+  /** Runs an operator's command at once. */
+  obey(request: Exclude<NodeCommand, { readonly kind: 'process' }>): void {
+    switch (request.kind) {
       case 'command':
-        this.#host.deliver(order);
+        this.#host.deliver(request);
         break;
       case 'deed':
-        this.#deeds.suffer(order.deed);
+        this.#faults.suffer(request.deed);
         break;
       case 'crash':
         setTimeout(() => process.kill(process.pid, 'SIGKILL'), answeredMs);
         break;
       case 'links':
-        this.#links.suffer(order.deed, trueNow());
-        this.#host.shape(order.deed);
+        this.#links.suffer(request.deed, trueNow());
+        this.#host.shape(request.deed);
         break;
       case 'commit':
         commit(this.#host, this);
@@ -166,7 +166,7 @@ export class NodeWorld implements Ports {
     }
   }
 
-  /** Everything up to the instant that is answered has been recorded. */
+  /** Returns the instant up to which all events have been recorded. */
   recorded(): TrueTime {
     return this.#host.line().trueUs;
   }
@@ -176,20 +176,20 @@ export class NodeWorld implements Ports {
     const { state } = this.#host;
     const line = this.#host.line(at);
     const { leader, leading } = syncStateOf(state);
-    const leaders = leading ? line : leader === undefined ? undefined : this.#lines.get(leader);
-    return { reading, line, clock: clockAt(line, leaders, line.trueUs), state };
+    const leaderSegment = leading ? line : leader === undefined ? undefined : this.#peerSegments.get(leader);
+    return { reading, line, clock: clockAt(line, leaderSegment, line.trueUs), state };
   }
 
-  /** The last word of a node that is asked to leave. */
+  /** Records an orderly stop and cancels all timers. */
   stop(): void {
-    this.#deeds.stop();
+    this.#faults.stop();
     this.#host.end('left');
     this.#alarms.stop();
   }
 
   #lie(by: Duration, to: readonly NodeId[] | undefined): void {
     const lie: Lie = { from: this.#setup.self.id, by, ...(to === undefined ? {} : { to }) };
-    // A lie of nothing is the truth again.
+    // A lie of zero removes all lies.
     this.#links.deceive(by === none ? [] : [...this.#links.lies, lie]);
     this.#host.record({ kind: 'node.lies', by, to: to ?? [] });
   }

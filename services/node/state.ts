@@ -1,12 +1,13 @@
 /**
- * What a node remembers over its own death: how often it was started, which oscillator it has and what makes up for its rate, the newest
- * leadership that it agreed to, and what stands in the ledger's register.
+ * The state that survives a node's restart: its incarnation, its oscillator and frequency correction, the highest term that it accepted, and the
+ * ledger's register.
  *
- * An oscillator goes on whatever happens to the process that reads it, so a node that starts again on the same host must
- * find the same one: it is told by where it began and by the seed of its wander, and is run forward from there. The file
- * appears whole or not at all. One that makes no sense is amnesia, which is said and survived, and the file is kept. Where nothing
- * can be written, nothing may be promised either: the node has to end. It also ends, and leaves the file as it is, if the file is of a
- * later version or the system refuses to read it: such a file may hold a valid term and fencing token.
+ * A hardware oscillator keeps running when a process dies, so a node that restarts on the same host must find the same one. The file stores the
+ * oscillator's start time and wander seed, and the oscillator is advanced from there.
+ *
+ * Writes are atomic. A damaged file is set aside, and the node logs a warning and starts without its state. If the state cannot be written, the node
+ * exits, because it could not keep its promises. It also exits, and leaves the file unchanged, if the file has a later version or cannot be read:
+ * such a file may hold a valid term and fencing token.
  */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -31,66 +32,69 @@ export interface Start {
 export interface Restored {
   readonly incarnation: Incarnation;
   readonly clock: VirtualClock;
-  /** What the protocol kept; nothing where the file is new or unreadable. */
+  /** The protocol's persisted state; `undefined` if the file is new or damaged. */
   readonly stored: PersistentState | undefined;
-  /** Returns when it is on the disk, and throws a `StateError` where it cannot be. */
+  /** Persists the state before returning. Throws a `StateError` if the write fails. */
   readonly keep: (stored: PersistentState) => void;
-  /** The same for what makes up for the rate of the oscillator, as a drift file does; written where it has changed. */
+  /** Persists the frequency correction, like an NTP drift file. Writes only if the value has changed noticeably. */
   readonly keepFrequency: (frequency: Ppm) => void;
-  /** What is worth telling of how it was found. */
+  /** What the node found at the start, for the log. */
   readonly found: 'nothing' | 'the same oscillator' | 'another oscillator' | 'an unreadable file';
-  /** Where an unreadable file was put. */
+  /** The path to which a damaged file was moved. */
   readonly unreadable?: string;
 }
 
 /** The state cannot be read or written, so the node must not run. The message says what to do. */
 export class StateError extends Error {}
 
-type Kept = Pick<NodeState, 'term' | 'register'>;
+type ProtocolFields = Pick<NodeState, 'term' | 'register'>;
 
 export function restore(directory: string, start: Start): Restored {
   const file = join(directory, 'node.json');
-  const saved = read(file, start.wallUs);
-  const before = typeof saved === 'object' ? saved : undefined;
-  const same = before !== undefined && continues(before.oscillator, start);
+  const saved = readState(file, start.wallUs);
+  const previous = typeof saved === 'object' ? saved : undefined;
+  const isSame = previous !== undefined && isSameOscillator(previous.oscillator, start);
   const next: NodeState = {
-    incarnation: Math.max((before?.incarnation ?? 0) + 1, start.wallUs),
-    oscillator: same ? before.oscillator : { bootId: start.bootId, began: start.now, ...start.oscillator, seed: start.seed },
-    ...kept(before ?? { term: null }),
-    // Another oscillator is wrong in another way.
-    frequency: same ? before.frequency : 0,
+    incarnation: Math.max((previous?.incarnation ?? 0) + 1, start.wallUs),
+    oscillator: isSame ? previous.oscillator : { bootId: start.bootId, began: start.now, ...start.oscillator, seed: start.seed },
+    ...pickProtocolFields(previous ?? { term: null }),
+    // A new oscillator has a different drift, so the old correction does not apply.
+    frequency: isSame ? previous.frequency : 0,
   };
   const unreadable = saved === 'unreadable' ? setAside(file) : undefined;
-  write(file, next);
+  writeState(file, next);
   let latest = next;
-  const keep = (change: Partial<NodeState>): void => {
+  const update = (change: Partial<NodeState>): void => {
     latest = { ...latest, ...change };
-    write(file, latest);
+    writeState(file, latest);
   };
   const found =
-    saved === 'unreadable' ? 'an unreadable file' : before === undefined ? 'nothing' : same ? 'the same oscillator' : 'another oscillator';
+    saved === 'unreadable' ? 'an unreadable file' : previous === undefined ? 'nothing' : isSame ? 'the same oscillator' : 'another oscillator';
   return {
     incarnation: incarnation(next.incarnation),
-    clock: clockOf(next, start),
-    stored: before === undefined ? undefined : (kept(before) as PersistentState),
-    keep: (stored) => keep(kept(stored as Kept)),
-    keepFrequency: (frequency) => Math.abs(frequency - latest.frequency) > noticeable && keep({ frequency }),
+    clock: restoreClock(next, start),
+    stored: previous === undefined ? undefined : (pickProtocolFields(previous) as PersistentState),
+    keep: (stored) => update(pickProtocolFields(stored as ProtocolFields)),
+    keepFrequency: (frequency) => Math.abs(frequency - latest.frequency) > minFrequencyChange && update({ frequency }),
     found,
     ...(unreadable === undefined ? {} : { unreadable }),
   };
 }
 
-/** What the protocol keeps, without what the world keeps beside it. */
-const kept = ({ term, register: held }: Kept): Kept => ({ term, ...(held === undefined ? {} : { register: held }) });
+/** Selects the protocol's fields from the state, without those of the runtime. */
+const pickProtocolFields = ({ term, register: held }: ProtocolFields): ProtocolFields => ({
+  term,
+  ...(held === undefined ? {} : { register: held }),
+});
 
-/** Another host, another start of it, or other settings: another oscillator. */
-const continues = (o: NodeState['oscillator'], { bootId, now, oscillator: { offset, drift, wander } }: Start): boolean =>
+/** Whether the stored oscillator is still valid: same host, same boot and same settings. */
+const isSameOscillator = (o: NodeState['oscillator'], { bootId, now, oscillator: { offset, drift, wander } }: Start): boolean =>
   o.bootId === bootId && o.began <= now && o.offset === offset && o.drift === drift && o.wander === wander;
 
-/** In parts per million: a clock that is off by that much errs by as many microseconds in ten seconds. */
-const noticeable = 0.1;
+/** In parts per million. A rate error of this size adds 1 µs in ten seconds. */
+const minFrequencyChange = 0.1;
 
-function clockOf(
+function restoreClock(
   { oscillator: { began, seed }, frequency }: NodeState,
   { now, oscillator: { offset, drift, wander: deviation } }: Start,
 ): VirtualClock {
@@ -102,7 +106,7 @@ function clockOf(
 }
 
 /** Returns `undefined` if there is no file. Throws a `StateError` for a file that must not be replaced. */
-function read(file: string, wallUs: number): NodeState | 'unreadable' | undefined {
+function readState(file: string, wallUs: number): NodeState | 'unreadable' | undefined {
   const text = readText(file);
   if (text === undefined) return undefined;
   const parsed = parseState(text, wallUs);
@@ -129,22 +133,22 @@ function readText(file: string): string | undefined {
 function setAside(file: string): string {
   let path = `${file}.unreadable`;
   for (let number = 2; existsSync(path); number += 1) path = `${file}.unreadable.${number}`;
-  attempt(dirname(file), () => renameSync(file, path));
+  runFileOperation(dirname(file), () => renameSync(file, path));
   return path;
 }
 
-function write(file: string, saved: NodeState): void {
-  const beside = `${file}.new`;
-  attempt(dirname(file), () => {
-    // A user who tidies up takes the folder away from under a node at work, which still knows everything.
+function writeState(file: string, saved: NodeState): void {
+  const temporaryFile = `${file}.new`;
+  runFileOperation(dirname(file), () => {
+    // The user may have deleted the folder while the node runs. The node still has its whole state in memory.
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-    writeFileSync(beside, serializeState(saved), { mode: 0o600, flush: true });
-    renameSync(beside, file);
+    writeFileSync(temporaryFile, serializeState(saved), { mode: 0o600, flush: true });
+    renameSync(temporaryFile, file);
   });
 }
 
-/** One that may fail for reasons that the user can do something about. */
-function attempt(directory: string, change: () => void): void {
+/** Runs a file operation, and converts its failure into a `StateError` that tells the user what to do. */
+function runFileOperation(directory: string, change: () => void): void {
   try {
     change();
   } catch (error) {

@@ -1,73 +1,73 @@
-/** What is to happen, in the order of its instants; what is due at one instant happens in the order in which it was asked for. */
+/** A queue of scheduled tasks in time order. Tasks for the same instant run in the order in which they were added. */
 import TinyQueue from 'tinyqueue';
 import type { TrueTime } from '../time.ts';
 
-/** Something that is to happen once. A message on its way is one such object, and not several: there may be a million at once. */
+/** A task that runs once. A message in transit is itself a task, to save allocations: there may be a million at once. */
 export abstract class Due {
-  /** When, and in which order among others of that instant: set by the agenda. */
+  /** The due time. The queue sets it, and `order`, which breaks ties. */
   at = 0 as TrueTime;
   order = 0;
-  /** Asked for next, and due at the same instant: it needs no place in the heap, which a broadcast would fill otherwise. */
+  /** The task that was added next, if it is due at the same instant. Chaining keeps a broadcast from filling the heap. */
   next: Due | undefined = undefined;
 
   abstract happen(): void;
 }
 
-class Call extends Due {
-  readonly #run: () => void;
+class CallbackTask extends Due {
+  readonly #callback: () => void;
 
-  constructor(run: () => void) {
+  constructor(callback: () => void) {
     super();
-    this.#run = run;
+    this.#callback = callback;
   }
 
   happen(): void {
-    this.#run();
+    this.#callback();
   }
 }
 
 export class Agenda {
   readonly #heap = new TinyQueue<Due>([], (a, b) => a.at - b.at || a.order - b.order);
-  /** What follows the thing that was taken last, at its instant. */
+  /** The next task in the chain of the task that was taken last. */
   #head: Due | undefined;
   #last: Due | undefined;
   #order = 0;
-  /** Below all others; not so far that engines would keep each order as a number of its own in memory. */
-  #first = -(2 ** 30);
+  /** Below every normal `order`, but still a small integer, which JavaScript engines store without an allocation. */
+  #priorityOrder = -(2 ** 30);
 
-  at(instant: TrueTime, run: () => void): void {
-    this.add(instant, new Call(run));
+  at(instant: TrueTime, callback: () => void): void {
+    this.add(instant, new CallbackTask(callback));
   }
 
-  add(instant: TrueTime, due: Due): void {
-    due.at = instant;
-    due.order = this.#order++;
-    if (this.#last?.at === instant) this.#last.next = due;
-    else this.#heap.push(due);
-    this.#last = due;
+  add(instant: TrueTime, task: Due): void {
+    task.at = instant;
+    task.order = this.#order++;
+    if (this.#last?.at === instant) this.#last.next = task;
+    else this.#heap.push(task);
+    this.#last = task;
   }
 
-  /** Before all else that is due at that instant, whenever that was asked for. */
-  first(instant: TrueTime, run: () => void): void {
-    const due = new Call(run);
-    due.at = instant;
-    due.order = this.#first++;
-    this.#heap.push(due);
+  /** Schedules a callback before all normal tasks of that instant, even those that were added earlier. */
+  first(instant: TrueTime, callback: () => void): void {
+    const task = new CallbackTask(callback);
+    task.at = instant;
+    task.order = this.#priorityOrder++;
+    this.#heap.push(task);
   }
 
-  /** When the next thing is due; never, where there is none. */
+  /** The due time of the next task; `undefined` if the queue is empty. */
   get next(): TrueTime | undefined {
     return (this.#head ?? this.#heap.peek())?.at;
   }
 
-  /** Takes the next thing off the agenda, for the caller to let it happen. */
+  /** Removes and returns the next task. The caller runs it. */
   take(): Due | undefined {
-    const due = this.#head ?? this.#heap.pop();
-    if (due === undefined) return undefined;
-    this.#head = due.next;
-    // What has happened keeps nothing in memory that is still to come.
-    due.next = undefined;
-    if (due === this.#last) this.#last = undefined;
-    return due;
+    const task = this.#head ?? this.#heap.pop();
+    if (task === undefined) return undefined;
+    this.#head = task.next;
+    // Unlink the chain, so that a finished task does not keep later ones in memory.
+    task.next = undefined;
+    if (task === this.#last) this.#last = undefined;
+    return task;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A transaction that commits once its timestamp is surely past on every clock (Corbett and others 2012, "Spanner", section 4.1.2):
- * it takes the latest time that it might be as its timestamp, and waits until that is over at the earliest.
+ * Commit wait (Corbett and others 2012, "Spanner", section 4.1.2). A transaction takes the latest possible current time as its timestamp. It commits
+ * once the earliest possible current time is later than that, so the timestamp is in the past on every clock.
  */
 import { interval, isPast } from '../clocks/estimation/interval.ts';
 import type { Happening } from '../history.ts';
@@ -9,31 +9,31 @@ import type { ClockReadings } from '../protocol.ts';
 import { elapsed, half, later, milliseconds } from '../time.ts';
 import type { Ports } from './ports.ts';
 
-/** What a transaction needs of the process that it runs on; one that is down has no state. */
+/** The interface that a transaction needs from its node. `state` is `undefined` while the node is down. */
 export interface Site {
   readonly state: Node['state'] | undefined;
   reading(): ClockReadings;
-  record(happening: Happening): void;
+  record(event: Happening): void;
 }
 
-/** How often a waiting transaction looks at its clock. */
+/** The interval at which a waiting transaction reads the clock. */
 export const glance = milliseconds(0.05);
 
-/** On which clock a transaction now might be, at the earliest and at the latest; nothing where the node claims nothing. */
-export const timeAt = (site: Site): ReturnType<typeof interval> => site.state && interval(syncStateOf(site.state), site.reading());
+/** The earliest and latest possible current time; `undefined` if the node has no error bound. */
+export const timeAt = (host: Site): ReturnType<typeof interval> => host.state && interval(syncStateOf(host.state), host.reading());
 
-/** Recorded when it is stamped and when it commits. Answers whether it began: where the node claims nothing, it does not. */
-export function commit(site: Site, ports: Pick<Ports, 'now' | 'wakeAt'>): boolean {
+/** Starts a transaction, and records an event at its timestamp and at its commit. Returns false, and starts none, if the node has no error bound. */
+export function commit(host: Site, ports: Pick<Ports, 'now' | 'wakeAt'>): boolean {
   const began = ports.now();
-  const first = timeAt(site);
+  const first = timeAt(host);
   if (first === undefined) return false;
   const timestamp = first.latest;
-  site.record({ kind: 'transaction.stamped', timestamp, bound: half(elapsed(first.earliest, first.latest)) });
-  const look = (): void => {
-    const time = timeAt(site);
-    if (time !== undefined && isPast(timestamp, time)) site.record({ kind: 'transaction.committed', timestamp, waited: elapsed(began, ports.now()) });
-    else ports.wakeAt(later(ports.now(), glance), look);
+  host.record({ kind: 'transaction.stamped', timestamp, bound: half(elapsed(first.earliest, first.latest)) });
+  const poll = (): void => {
+    const time = timeAt(host);
+    if (time !== undefined && isPast(timestamp, time)) host.record({ kind: 'transaction.committed', timestamp, waited: elapsed(began, ports.now()) });
+    else ports.wakeAt(later(ports.now(), glance), poll);
   };
-  look();
+  poll();
   return true;
 }

@@ -1,16 +1,16 @@
-/** What became of messages, by kind: taken where they are handed to the link, and nowhere else. */
+/** Counts messages by kind and outcome. Messages are counted only at the point where they are passed to the link. */
 import type { MessageCount } from '../history.ts';
 
 export type MessageOutcome = 'delivered' | 'dropped' | 'unanswered';
 
 export class Counts {
   readonly #counts = new Map<string, { -readonly [K in keyof MessageCount]: number }>();
-  readonly #told: (kind: string, outcome: MessageOutcome) => void;
+  readonly #onOutcome: (kind: string, outcome: MessageOutcome) => void;
 
-  /** These kinds from the start, so that a nought is told as one. */
-  constructor(kinds: readonly string[] = [], told: (kind: string, outcome: MessageOutcome) => void = () => undefined) {
-    this.#told = told;
-    for (const kind of kinds) this.#of(kind);
+  /** The counts of `kinds` exist from the start, so that they are reported as zero. */
+  constructor(kinds: readonly string[] = [], onOutcome: (kind: string, outcome: MessageOutcome) => void = () => undefined) {
+    this.#onOutcome = onOutcome;
+    for (const kind of kinds) this.#countOf(kind);
   }
 
   get byKind(): ReadonlyMap<string, MessageCount> {
@@ -18,19 +18,19 @@ export class Counts {
   }
 
   attempted(kind: string): void {
-    this.#of(kind).attempted += 1;
+    this.#countOf(kind).attempted += 1;
   }
 
   ended(kind: string, outcome: MessageOutcome): void {
-    this.#of(kind)[outcome] += 1;
-    this.#told(kind, outcome);
+    this.#countOf(kind)[outcome] += 1;
+    this.#onOutcome(kind, outcome);
   }
 
   all(): Readonly<Record<string, MessageCount>> {
     return Object.fromEntries([...this.#counts].map(([kind, count]) => [kind, { ...count }]));
   }
 
-  #of(kind: string): { -readonly [K in keyof MessageCount]: number } {
+  #countOf(kind: string): { -readonly [K in keyof MessageCount]: number } {
     const known = this.#counts.get(kind);
     if (known !== undefined) return known;
     const count = { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };

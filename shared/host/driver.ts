@@ -1,10 +1,9 @@
 /**
- * Runs one protocol in a world. The same driver runs in a container, in the simulator and in a browser; only the world
- * differs, and a world is seven verbs wide.
+ * Runs one protocol. The same driver runs in a container, in the simulator and in a browser; only the seven methods of its context differ.
  *
- * One input is taken at a time, and every effect of it is carried out before the next: a world never calls back into
- * the driver from inside an effect. The driver also keeps the logical clocks and stamps every message and event with
- * them. Protocols see none of it but the Lamport time, which some order their requests by.
+ * The driver handles one input at a time, and performs all its effects before the next input. The context must never call back into the driver during
+ * an effect. The driver also maintains the logical clocks, and stamps every message and event with them. Protocols see only the Lamport time, which
+ * some use to order requests.
  */
 import * as hybrid from '../logical/hybrid.ts';
 import * as lamport from '../logical/lamport.ts';
@@ -32,50 +31,50 @@ export interface World<P extends Vocabulary> {
   setTimer(timer: P['timer'], after: Duration): void;
   clearTimer(timer: P['timer']): void;
   adjustClock(adjustment: Adjustment): void;
-  /** Returns when it is kept, so that no later effect can be seen by anyone before. */
-  persist(keep: PersistentState): void;
+  /** Persists the state before returning, so that no later effect is visible before the state is stored. */
+  persist(state: PersistentState): void;
   observe(event: P['event'], stamp: Stamp): void;
 }
 
 export class Driver<P extends Vocabulary> {
   readonly #protocol: Protocol<P>;
   readonly #member: Member;
-  readonly #world: World<P>;
+  readonly #context: World<P>;
   readonly #vectors: boolean;
   #state: P['state'] | undefined;
   #stamp: Stamp = unstamped(0 as ClockTime);
   #busy = false;
 
-  /** Without `vectors`, no vector clock is kept, and every stamp has an empty one. */
-  constructor(protocol: Protocol<P>, member: Member, world: World<P>, vectors: boolean) {
+  /** If `vectors` is false, no vector clock is maintained, and every stamp has an empty one. */
+  constructor(protocol: Protocol<P>, member: Member, context: World<P>, vectors: boolean) {
     this.#protocol = protocol;
     this.#member = member;
-    this.#world = world;
+    this.#context = context;
     this.#vectors = vectors;
   }
 
-  /** There is none before the protocol has started. */
+  /** Undefined before `start`. */
   get state(): P['state'] {
     return this.#state as P['state'];
   }
 
-  /** Comes before anything else. `found` is what the world has kept of an earlier start. */
-  start(found?: PersistentState): void {
-    const now = this.#world.now();
+  /** Must be called first. `stored` is the state that an earlier incarnation persisted. */
+  start(stored?: PersistentState): void {
+    const now = this.#context.now();
     this.#stamp = unstamped(now.clock);
     this.#begin();
-    this.#carryOut(this.#protocol.start(this.#member, this.#read(now), found), now.clock);
+    this.#applyStep(this.#protocol.start(this.#member, this.#toReading(now), stored), now.clock);
   }
 
-  /** Takes one input. `now` is when it arrived, where the world noted that earlier than now. */
-  deliver(input: Input<P>, now: ClockReadings = this.#world.now()): void {
+  /** Handles one input. `now` is its arrival time, which the runtime may have recorded earlier. */
+  deliver(input: Input<P>, now: ClockReadings = this.#context.now()): void {
     this.#begin();
-    this.#carryOut(this.#protocol.step(this.state, input, this.#read(now)), now.clock);
+    this.#applyStep(this.#protocol.step(this.state, input, this.#toReading(now)), now.clock);
   }
 
   /**
-   * Stamps the receipt, when the disciplined clock shows `clock`, of a message that was stamped `sent`. The message itself is
-   * then delivered as an input.
+   * Updates the logical clocks for the receipt of a message with the stamp `sent`. `clock` is the disciplined clock at that moment. The caller then
+   * delivers the message as an input.
    */
   receive(sent: Stamp, clock: ClockTime): Stamp {
     const own = this.#stamp;
@@ -87,7 +86,7 @@ export class Driver<P extends Vocabulary> {
     return this.#stamp;
   }
 
-  /** Stamps an event that the world itself observed when the disciplined clock showed `clock`, such as a change of its rate. */
+  /** Advances the logical clocks for a send or a local event, and returns the stamp. `clock` is the disciplined clock at that moment. */
   stamp(clock: ClockTime): Stamp {
     const own = this.#stamp;
     this.#stamp = {
@@ -98,41 +97,41 @@ export class Driver<P extends Vocabulary> {
     return this.#stamp;
   }
 
-  #read({ mono, raw, clock, pending, slewing, frequency, chance }: ClockReadings): Reading {
+  #toReading({ mono, raw, clock, pending, slewing, frequency, chance }: ClockReadings): Reading {
     return { mono, raw, clock, pending, slewing, frequency, chance, lamport: this.#stamp.lamport };
   }
 
   #begin(): void {
-    if (this.#busy) throw new Error('a world called back into the driver from inside an effect');
+    if (this.#busy) throw new Error('the runtime called back into the driver during an effect');
     this.#busy = true;
   }
 
-  #carryOut({ state, effects }: Step<P>, clock: ClockTime): void {
+  #applyStep({ state, effects }: Step<P>, clock: ClockTime): void {
     this.#state = state;
     for (const effect of effects) this.#perform(effect, clock);
     this.#busy = false;
   }
 
-  /** Everything that one input leads to happens at its instant, so that is what the clock shows for all of it. */
+  /** All effects of one input happen at the same instant, so they share the value of `clock`. */
   #perform(effect: Effect<P>, clock: ClockTime): void {
     switch (effect.kind) {
       case 'send':
-        this.#world.send(effect.to, effect.message, this.stamp(clock));
+        this.#context.send(effect.to, effect.message, this.stamp(clock));
         break;
       case 'set-timer':
-        this.#world.setTimer(effect.timer, effect.after);
+        this.#context.setTimer(effect.timer, effect.after);
         break;
       case 'clear-timer':
-        this.#world.clearTimer(effect.timer);
+        this.#context.clearTimer(effect.timer);
         break;
       case 'adjust-clock':
-        this.#world.adjustClock(effect.adjustment);
+        this.#context.adjustClock(effect.adjustment);
         break;
       case 'persist':
-        this.#world.persist(effect.keep);
+        this.#context.persist(effect.keep);
         break;
       case 'emit':
-        this.#world.observe(effect.event, this.stamp(clock));
+        this.#context.observe(effect.event, this.stamp(clock));
         break;
       default:
         unreachable(effect);

@@ -1,9 +1,9 @@
 /**
- * One start of one process, in any world: it reads the clock, sets the timers, hands messages to the links, counts them,
- * and tells the history of it. The world only has to fill five ports.
+ * Runs one incarnation of one node in any runtime. The host reads the clock, sets timers, passes messages to the links, counts them, and records the
+ * history. A runtime only implements the five methods of `Ports`.
  *
- * Inputs are taken one at a time, each at one instant: everything that it leads to belongs to that instant. Where the line of
- * the clock bends, which may be while nothing else happens, the oracle is told with the very instant of the bend.
+ * Inputs are handled one at a time, and all effects of an input happen at its instant. The clock's rate can also change without an input (a
+ * breakpoint). The host then records a new clock segment for the oracle, with the exact instant of the breakpoint.
  */
 import type { ClockFault } from '../clocks/oscillator.ts';
 import type { SyncState } from '../clocks/sync-state.ts';
@@ -25,67 +25,68 @@ export class Host implements World<Node>, Sender {
   readonly #setup: HostSetup;
   readonly #ports: Ports;
   readonly #driver: Driver<Node>;
-  readonly #instruments: Instruments;
+  readonly #clocks: Instruments;
   readonly #recorder: Recorder;
-  /** Which of the wakings that were asked for is the one that a timer still waits for. */
+  /** The token of each timer's current wake-up. A wake-up with another token is out of date. */
   readonly #timers = new Map<Node['timer'], object>();
-  readonly #held: (() => void)[] = [];
+  readonly #queuedInputs: (() => void)[] = [];
   #paused = false;
-  #over = false;
+  #isStopped = false;
   #adjusted = false;
   #published: SyncState | undefined;
 
   constructor(setup: HostSetup, ports: Ports) {
-    const { member, protocol, name, role, found, vectors } = setup;
+    const { member, protocol, name, role, found: stored, vectors } = setup;
     this.#setup = setup;
     this.#ports = ports;
-    this.#instruments = new Instruments(setup, ports, (at) => this.#line(at));
-    this.#recorder = new Recorder(setup, this.#instruments, ports);
+    this.#clocks = new Instruments(setup, ports, (at) => this.#recordSegment(at));
+    this.#recorder = new Recorder(setup, this.#clocks, ports);
     this.#driver = new Driver(protocol, member, this, vectors);
-    this.#recorder.record({ kind: 'node.started', name, role }, unstamped(this.#instruments.shown()));
-    this.#driver.start(found);
-    this.#settle();
+    this.#recorder.record({ kind: 'node.started', name, role }, unstamped(this.#clocks.shown()));
+    this.#driver.start(stored);
+    this.#publishClockChange();
   }
 
   get state(): Node['state'] {
     return this.#driver.state;
   }
 
-  // What the driver asks for.
+  // Methods that the driver calls.
 
   now(): ClockReadings {
-    return this.#instruments.read();
+    return this.#clocks.read();
   }
 
-  send(to: NodeId, honest: Node['message'], stamp: Stamp): void {
+  send(to: NodeId, original: Node['message'], stamp: Stamp): void {
     const { links, counts, member } = this.#setup;
     const from = member.self;
-    const message = links.applyLies(from, to, honest);
-    const told = toldOf(message);
-    if (told !== null) {
-      counts.attempted(told.kind);
-      this.#recorder.sent(to, told, stamp);
+    const message = links.applyLies(from, to, original);
+    const recorded = toldOf(message);
+    if (recorded !== null) {
+      counts.attempted(recorded.kind);
+      this.#recorder.sent(to, recorded, stamp);
     }
-    const sent = this.#instruments.now;
-    const envelope: Envelope = { from, to, message, told, stamp, departed: this.#setup.clock.raw(sent), sent, repeated: false };
-    const fate = links.fate({ from, to, kind: carriedKind(message) }, sent);
-    if (typeof fate === 'string') {
-      if (fate === 'corrupted') this.#ports.transmit({ ...envelope, repeated: true, corrupted: true }, sent, this);
-      if (told === null) return;
-      counts.ended(told.kind, 'dropped');
-      this.#observed({ kind: 'message.dropped', to, message: told, why: fate });
+    const sent = this.#clocks.now;
+    const envelope: Envelope = { from, to, message, told: recorded, stamp, departed: this.#setup.clock.raw(sent), sent, repeated: false };
+    const outcome = links.fate({ from, to, kind: carriedKind(message) }, sent);
+    if (typeof outcome === 'string') {
+      if (outcome === 'corrupted') this.#ports.transmit({ ...envelope, repeated: true, corrupted: true }, sent, this);
+      if (recorded === null) return;
+      counts.ended(recorded.kind, 'dropped');
+      this.#recordEvent({ kind: 'message.dropped', to, message: recorded, why: outcome });
       return;
     }
-    for (let i = 0; i < fate.length; i += 1) this.#ports.transmit(i === 0 ? envelope : { ...envelope, repeated: true }, fate[i] as TrueTime, this);
+    for (let i = 0; i < outcome.length; i += 1)
+      this.#ports.transmit(i === 0 ? envelope : { ...envelope, repeated: true }, outcome[i] as TrueTime, this);
   }
 
   setTimer(timer: Node['timer'], after: Duration): void {
-    const waking = {};
-    this.#timers.set(timer, waking);
-    this.#ports.wakeAt(later(this.#instruments.now, microseconds(after / (1 + this.#setup.drift / 1e6))), () =>
-      // A timer that is due while the process stands still can still be cleared by what comes before it.
+    const token = {};
+    this.#timers.set(timer, token);
+    this.#ports.wakeAt(later(this.#clocks.now, microseconds(after / (1 + this.#setup.drift / 1e6))), () =>
+      // A timer that expires during a pause can still be cancelled by an input that is queued before it.
       this.take(() => {
-        if (this.#timers.get(timer) !== waking) return;
+        if (this.#timers.get(timer) !== token) return;
         this.#timers.delete(timer);
         this.#driver.deliver({ kind: 'timer', timer });
       }),
@@ -97,141 +98,144 @@ export class Host implements World<Node>, Sender {
   }
 
   adjustClock(adjustment: Adjustment): void {
-    this.#instruments.adjust(adjustment);
+    this.#clocks.adjust(adjustment);
     this.#adjusted = true;
   }
 
-  persist(keep: PersistentState): void {
-    this.#ports.keep(keep);
+  persist(state: PersistentState): void {
+    this.#ports.keep(state);
   }
 
   observe(event: Node['event'], stamp: Stamp): void {
     this.#recorder.record(event, stamp);
   }
 
-  // What the world tells it.
+  // Methods that the runtime calls.
 
-  /** Takes an input at `at`, when it arrived, or as soon as the process goes on. */
+  /** Handles an input at its arrival time `at`, or queues it until the node resumes. */
   take(input: () => void, at: TrueTime = this.#ports.now()): void {
-    if (this.#over) return;
+    if (this.#isStopped) return;
     if (this.#paused) {
-      this.#held.push(input);
+      this.#queuedInputs.push(input);
       return;
     }
-    this.#instruments.moveTo(at);
+    this.#clocks.moveTo(at);
     input();
-    this.#settle();
+    this.#publishClockChange();
   }
 
-  /** A command, a hint, or a message of its own that comes back. */
+  /** Delivers a command, a failure hint, or one of this node's messages that could not be delivered. */
   deliver(input: Input<Node>): void {
     this.take(() => this.#driver.deliver(input));
   }
 
-  /** A message has arrived, at `at`. What comes while the process stands still is on its way until it goes on: nobody reads it before. */
-  receive({ from, message, told, stamp, departed, sent }: Arrival, at: TrueTime = this.#ports.now()): void {
+  /** Handles a message that arrived at `at`. If the node is paused, the message counts as in transit until the node resumes. */
+  receive({ from, message, told: recorded, stamp, departed, sent }: Arrival, at: TrueTime = this.#ports.now()): void {
     const arrived = this.#paused ? undefined : at;
     this.take(() => {
-      const delayUs = elapsed(sent, arrived ?? this.#instruments.now);
-      const received = this.#driver.receive(stamp, this.#instruments.shown());
-      if (told !== null) this.#recorder.received(from, told, delayUs, stamp.lamport, received);
+      const delayUs = elapsed(sent, arrived ?? this.#clocks.now);
+      const received = this.#driver.receive(stamp, this.#clocks.shown());
+      if (recorded !== null) this.#recorder.received(from, recorded, delayUs, stamp.lamport, received);
       this.#driver.deliver({ kind: 'message', from, message, departed });
     }, at);
   }
 
-  /** Whether somebody took what was transmitted. Its sender cannot know, but a reader of the history should; only what was to be passed on comes back. */
-  handed({ to, message, told, repeated }: Envelope, taken: boolean): void {
+  /**
+   * Records whether the receiver accepted a message. The history shows this, but the protocol learns of a failure only for a message that it must
+   * forward.
+   */
+  handed({ to, message, told: recorded, repeated }: Envelope, accepted: boolean): void {
     if (repeated) return;
-    if (told !== null) this.#setup.counts.ended(told.kind, taken ? 'delivered' : 'unanswered');
-    if (taken) return;
-    if (told !== null) this.record({ kind: 'message.unanswered', to, message: told });
+    if (recorded !== null) this.#setup.counts.ended(recorded.kind, accepted ? 'delivered' : 'unanswered');
+    if (accepted) return;
+    if (recorded !== null) this.record({ kind: 'message.unanswered', to, message: recorded });
     if (isForwarded(message)) this.deliver({ kind: 'undelivered', to, message });
   }
 
-  carries({ from, to, told, sent, repeated }: Envelope): boolean {
+  carries({ from, to, told: recorded, sent, repeated }: Envelope): boolean {
     const { links, counts } = this.#setup;
     if (!links.lostTail({ from, to }, sent)) return true;
-    if (repeated || told === null) return false;
-    counts.ended(told.kind, 'dropped');
-    this.record({ kind: 'message.dropped', to, message: told, why: 'lost' });
+    if (repeated || recorded === null) return false;
+    counts.ended(recorded.kind, 'dropped');
+    this.record({ kind: 'message.dropped', to, message: recorded, why: 'lost' });
     return false;
   }
 
-  /** Something is done to the links. */
-  shape(deed: LinkDeed<NodeId>): void {
-    const shaped = shapedBy(deed, this.#setup.member.self);
+  /** Records a link fault in the history. */
+  shape(fault: LinkDeed<NodeId>): void {
+    const shaped = shapedBy(fault, this.#setup.member.self);
     if (shaped !== undefined) this.record({ kind: 'link.shaped', ...shaped });
   }
 
-  /** Something is done to the raw clock: what a fault does, never what synchronisation does. */
+  /** Applies a fault to the raw clock. Synchronisation never calls this. */
   disturb(fault: ClockFault): void {
-    this.#instruments.moveTo();
-    this.#instruments.disturb(fault);
-    this.#observed({ kind: 'clock.fault', ...fault });
+    this.#clocks.moveTo();
+    this.#clocks.disturb(fault);
+    this.#recordEvent({ kind: 'clock.fault', ...fault });
     this.#adjusted = true;
-    this.#settle();
+    this.#publishClockChange();
   }
 
-  /** What the instruments show at `at`, whether or not there is an input. */
+  /** The clock readings at `at`. It can be called between inputs. */
   reading(at?: TrueTime): ClockReadings {
-    this.#instruments.moveTo(at);
+    this.#clocks.moveTo(at);
     return this.now();
   }
 
-  /** What the oracle knows of the clock at `at`. Everything that happened here before has been told. */
+  /** The oracle's clock segment at `at`. All earlier events of this node have been recorded when it returns. */
   line(at?: TrueTime): ClockLine {
-    this.#instruments.moveTo(at);
-    return this.#setup.clock.line(this.#instruments.now, syncStateOf(this.state));
+    this.#clocks.moveTo(at);
+    return this.#setup.clock.line(this.#clocks.now, syncStateOf(this.state));
   }
 
-  /** Records what the world around the protocol observed now. */
-  record(happening: Happening): void {
-    this.#instruments.moveTo();
-    this.#observed(happening);
+  /** Records an event that comes from the runtime, not from the protocol. */
+  record(event: Happening): void {
+    this.#clocks.moveTo();
+    this.#recordEvent(event);
   }
 
-  /** It stands still: inputs wait, the clock does not. */
+  /** Pauses the node: inputs are queued, but the clock keeps running. */
   pause(): void {
     this.#paused = true;
   }
 
   resume(): void {
     this.#paused = false;
-    for (const input of this.#held.splice(0)) this.take(input);
+    for (const input of this.#queuedInputs.splice(0)) this.take(input);
   }
 
   awake(run: () => void): void {
-    if (this.#paused) this.#held.push(run);
+    if (this.#paused) this.#queuedInputs.push(run);
     else run();
   }
 
-  /** The last word of this start. */
+  /** Records the last event of this incarnation. */
   end(how: 'left' | 'crashed'): void {
     this.record({ kind: 'node.stopped', how });
-    this.#over = true;
-    this.#instruments.stop();
-    this.#held.length = 0;
+    this.#isStopped = true;
+    this.#clocks.stop();
+    this.#queuedInputs.length = 0;
   }
 
-  /** Tells the oracle where the clock's line changes: now, if it did, and at the next bend. */
-  #settle(): void {
+  /** Records a new clock segment if the clock or its synchronisation state has changed, and schedules the next breakpoint. */
+  #publishClockChange(): void {
     const sync = syncStateOf(this.state);
     if (!this.#adjusted && sync === this.#published) return;
     this.#adjusted = false;
     this.#published = sync;
-    this.#line(this.#instruments.now);
-    this.#instruments.awaitBend();
+    this.#recordSegment(this.#clocks.now);
+    this.#clocks.awaitBend();
   }
 
-  #line(at: TrueTime): void {
-    if (!this.#over) this.#recorder.line(this.#setup.clock.line(at, syncStateOf(this.state)), this.#stampAt(at));
+  #recordSegment(at: TrueTime): void {
+    if (!this.#isStopped) this.#recorder.line(this.#setup.clock.line(at, syncStateOf(this.state)), this.#stampAt(at));
   }
 
-  #observed(happening: Happening): void {
-    if (!this.#over) this.#recorder.record(happening, this.#stampAt(this.#instruments.now));
+  #recordEvent(event: Happening): void {
+    if (!this.#isStopped) this.#recorder.record(event, this.#stampAt(this.#clocks.now));
   }
 
   #stampAt(at: TrueTime): Stamp {
-    return this.#driver.stamp(this.#instruments.shown(at));
+    return this.#driver.stamp(this.#clocks.shown(at));
   }
 }

@@ -1,8 +1,8 @@
 /**
- * A node's clocks, moved on to one instant at a time, and the bends of their line.
+ * Advances a node's clocks from instant to instant, and reports their breakpoints.
  *
- * Instants never run back: an input that arrived before the last one was handled is taken at that one's instant. A bend, where the
- * rate of the clock changes by itself, is told of with the very instant at which it happened, also where nothing else happens then.
+ * Time never goes back: an input that arrived before the previous one was handled gets that one's instant. A breakpoint is an instant at which the
+ * clock's rate changes without an input. Each is reported with its exact instant, even if nothing else happens then.
  */
 import type { ClockFault } from '../clocks/oscillator.ts';
 import type { Adjustment, ClockReadings } from '../protocol.ts';
@@ -12,89 +12,89 @@ import type { Ports } from './ports.ts';
 import type { VirtualClock } from './virtual-clock.ts';
 
 export interface Clocks {
-  /** What outlives a start: the oscillator, and how fast its crystal runs without any fault. */
+  /** The clock survives a restart, as does `drift`, the oscillator's drift without any fault. */
   readonly clock: VirtualClock;
   readonly drift: Ppm;
-  /** Each reading comes with a number for the protocol to draw from. */
+  /** The source of the random number that the protocol gets with each reading. */
   readonly chance: Random;
 }
 
 export class Instruments {
-  readonly #clocks: Clocks;
+  readonly #setup: Clocks;
   readonly #ports: Pick<Ports, 'now' | 'wakeAt'>;
-  /** Hears of each bend, in order. */
-  readonly #bent: (at: TrueTime) => void;
+  /** Called for each breakpoint, in order. */
+  readonly #onBreakpoint: (at: TrueTime) => void;
   #now: TrueTime;
-  /** What the disciplined clock shows at `#shownAt`: every event of an instant asks for it. */
-  #shown = 0 as ClockTime;
-  #shownAt = Number.NaN;
-  #bendsAt: TrueTime | undefined;
-  /** Which of the wakings that were asked for is the one for the next bend. */
-  #waking = 0;
+  /** The disciplined clock at `#cachedAt`. It is cached because every event of an instant reads it. */
+  #cachedTime = 0 as ClockTime;
+  #cachedAt = Number.NaN;
+  #nextBreakpoint: TrueTime | undefined;
+  /** The number of the wake-up for the next breakpoint. A wake-up with another number is out of date. */
+  #wakeUpNumber = 0;
 
-  constructor(clocks: Clocks, ports: Pick<Ports, 'now' | 'wakeAt'>, bent: (at: TrueTime) => void) {
-    this.#clocks = clocks;
+  constructor(setup: Clocks, ports: Pick<Ports, 'now' | 'wakeAt'>, onBreakpoint: (at: TrueTime) => void) {
+    this.#setup = setup;
     this.#ports = ports;
-    this.#bent = bent;
+    this.#onBreakpoint = onBreakpoint;
     this.#now = ports.now();
-    clocks.clock.pass(this.#now);
+    setup.clock.pass(this.#now);
   }
 
   get now(): TrueTime {
     return this.#now;
   }
 
-  /** All of them at this instant. The counter is of the same crystal as the clock, but no fault can move it. */
+  /** Reads all clocks at the current instant. The monotonic counter has the oscillator's configured drift, but no fault affects it. */
   read(): ClockReadings {
-    const { clock, drift, chance } = this.#clocks;
-    return clock.reading(this.#now, microseconds(this.#now * (1 + drift / 1e6)) as number as MonoTime, chance());
+    const { clock, drift, chance: random } = this.#setup;
+    return clock.reading(this.#now, microseconds(this.#now * (1 + drift / 1e6)) as number as MonoTime, random());
   }
 
-  /** What the disciplined clock shows. */
+  /** The value of the disciplined clock. */
   shown(at: TrueTime = this.#now): ClockTime {
-    if (at !== this.#shownAt) this.#shown = this.#clocks.clock.shown(at);
-    this.#shownAt = at;
-    return this.#shown;
+    if (at !== this.#cachedAt) this.#cachedTime = this.#setup.clock.shown(at);
+    this.#cachedAt = at;
+    return this.#cachedTime;
   }
 
   moveTo(at: TrueTime = this.#ports.now()): void {
-    if (this.#bendsAt !== undefined && this.#bendsAt < at) this.#passBends(at);
+    if (this.#nextBreakpoint !== undefined && this.#nextBreakpoint < at) this.#passBreakpoints(at);
     if (at > this.#now) this.#now = at;
   }
 
   adjust(adjustment: Adjustment): void {
-    this.#clocks.clock.adjust(this.#now, adjustment);
-    this.#shownAt = Number.NaN;
+    this.#setup.clock.adjust(this.#now, adjustment);
+    this.#cachedAt = Number.NaN;
   }
 
   disturb(fault: ClockFault): void {
-    this.#clocks.clock.disturb(this.#now, fault);
-    this.#shownAt = Number.NaN;
+    this.#setup.clock.disturb(this.#now, fault);
+    this.#cachedAt = Number.NaN;
   }
 
-  /** The next bend is another one than before. */
+  /** Schedules a wake-up for the next breakpoint, in place of the previous one. */
   awaitBend(): void {
-    const waking = ++this.#waking;
-    this.#bendsAt = this.#clocks.clock.nextBend();
-    if (this.#bendsAt === undefined) return;
-    this.#ports.wakeAt(this.#bendsAt, () => {
-      if (this.#waking === waking) this.#passBends(this.#ports.now());
+    const wakeUpNumber = ++this.#wakeUpNumber;
+    this.#nextBreakpoint = this.#setup.clock.nextBend();
+    if (this.#nextBreakpoint === undefined) return;
+    this.#ports.wakeAt(this.#nextBreakpoint, () => {
+      if (this.#wakeUpNumber === wakeUpNumber) this.#passBreakpoints(this.#ports.now());
     });
   }
 
-  /** No bend is told of any more. */
+  /** Stops reporting breakpoints. */
   stop(): void {
-    this.#waking += 1;
-    this.#bendsAt = undefined;
+    this.#wakeUpNumber += 1;
+    this.#nextBreakpoint = undefined;
   }
 
-  #passBends(until: TrueTime): void {
-    const { clock } = this.#clocks;
-    for (let at = this.#bendsAt; at !== undefined && at <= until; at = clock.nextBend()) {
+  #passBreakpoints(until: TrueTime): void {
+    const { clock } = this.#setup;
+    for (let at = this.#nextBreakpoint; at !== undefined && at <= until; at = clock.nextBend()) {
       clock.pass(at);
-      this.#shownAt = Number.NaN;
+      this.#cachedAt = Number.NaN;
       if (at > this.#now) this.#now = at;
-      this.#bent(at);
+      this.#onBreakpoint(at);
     }
     this.awaitBend();
   }

@@ -1,8 +1,7 @@
 /**
- * What a host needs of the world that it runs in: five ports, and nothing else. A simulator, a process and a page of a
- * browser each fill them in a few dozen lines.
+ * The five methods that a host needs from its runtime. The simulator, a real process and a browser tab each implement them in a few dozen lines.
  *
- * All instants are true time, in whole microseconds: what an ideal clock shows, and what no algorithm gets to see.
+ * All instants are true time, in whole microseconds. True time is the value of an ideal clock, and no algorithm can read it.
  */
 import type { HistoryEvent } from '../history.ts';
 import type { Stamp } from '../logical/stamp.ts';
@@ -11,52 +10,52 @@ import type { NodeId, PersistentState } from '../protocol.ts';
 import type { RawTime, TrueTime } from '../time.ts';
 
 export interface Ports {
-  /** Never runs back. */
+  /** Never decreases. */
   now(): TrueTime;
   /**
-   * Runs `wake` once `at` has come: never earlier, maybe a little later, and never before this call has returned. What is due
-   * at one instant runs in the order in which it was asked for. It cannot be called off: the host knows what is out of date.
+   * Runs `wake` at `at` or slightly later, and never before this call has returned. Callbacks for the same instant run in the order in which they
+   * were scheduled. A wake-up cannot be cancelled; the host ignores those that are out of date.
    */
   wakeAt(at: TrueTime, wake: () => void): void;
   /**
-   * Carries a message, so that it leaves the shaped link at `at`. It may be lost after that, and arrives at most once; what is
-   * handed over in some order to one receiver arrives in that order. The sender is told whether somebody took it, but not before
-   * this call has returned.
+   * Sends a message so that it leaves the simulated link at `at`. It may still be lost after that, and arrives at most once. Messages to one receiver
+   * arrive in the order in which they leave the link. `sender` learns whether the receiver accepted the message, but only after this call has
+   * returned.
    */
   transmit(envelope: Envelope, at: TrueTime, sender: Sender): void;
-  /** Returns when it is kept, so that no later effect can be seen by anyone before. Throws where it cannot be. */
+  /** Persists the state before returning, so that no later effect is visible before the state is stored. Throws if the write fails. */
   keep(state: PersistentState): void;
-  /** Hears of everything that happens, in the order in which it does; must not call back. */
+  /** Receives every event, in order. It must not call back into the host. */
   publish(event: HistoryEvent): void;
 }
 
-/** A message on its way. */
+/** A message in transit. */
 export interface Envelope {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: Node['message'];
-  /** The same as histories tell it (`toldOf`). */
+  /** The message as the history records it; `null` if it is not recorded. */
   readonly told: Node['message'] | null;
   readonly stamp: Stamp;
-  /** What the sender's raw clock showed when it was sent. A world in which sending takes time says how late it truly left. */
+  /** The sender's raw clock at the send. A runtime in which sending takes time substitutes the actual departure time. */
   readonly departed: RawTime;
-  /** When it was sent: for the oracle alone. */
+  /** The true time of the send. Only the oracle uses it. */
   readonly sent: TrueTime;
-  /** A further copy of one that is on its way already: what becomes of it is not counted. */
+  /** True for a duplicate of a message in transit. The outcome of a duplicate is not counted. */
   readonly repeated: boolean;
-  /** It is to arrive in a shape that nobody can read. That was counted when it was sent. */
+  /** The message must arrive in an unreadable form. It was already counted as dropped when it was sent. */
   readonly corrupted?: true;
 }
 
-/** What its receiver gets of it. */
+/** The fields of an envelope that the receiver gets. */
 export type Arrival = Pick<Envelope, 'from' | 'message' | 'told' | 'stamp' | 'departed' | 'sent'>;
 
-/** The host that transmits. */
+/** The callbacks of the host that sent a message. */
 export interface Sender {
-  /** Whether somebody took the message. */
-  handed(envelope: Envelope, taken: boolean): void;
-  /** Whether the message still is on its way when it should leave the link: where the connection has broken, it is lost. */
+  /** Reports whether the receiver accepted the message. */
+  handed(envelope: Envelope, accepted: boolean): void;
+  /** Called when the message is due to leave the link. Returns false if it was lost because the connection broke. */
   carries(envelope: Envelope): boolean;
-  /** Runs what waits in this process, such as a message that has not left it, once it does not stand still. */
+  /** Runs `run` at once, or when the node resumes if it is paused. It is used for work such as sending a delayed message. */
   awake(run: () => void): void;
 }

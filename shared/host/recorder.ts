@@ -1,7 +1,7 @@
 /**
- * Writes down what happens at one start of a process: each event is numbered, and stamped on every timescale.
+ * Records the events of one incarnation of a node. Each event gets a sequence number and a timestamp on every timescale.
  *
- * Three of four events are of messages. They are put together in one piece, which costs a fraction of copying their fields.
+ * Three in four events are about messages. Those are built as one object literal, which is much faster than spreading their fields.
  */
 import type { Happening } from '../history.ts';
 import type { LamportTime } from '../logical/lamport.ts';
@@ -16,42 +16,42 @@ import type { HostSetup } from './setup.ts';
 
 export class Recorder {
   readonly #setup: Pick<HostSetup, 'member' | 'numbers'>;
-  readonly #instruments: Instruments;
+  readonly #clocks: Instruments;
   readonly #ports: Pick<Ports, 'publish'>;
 
-  constructor(setup: Pick<HostSetup, 'member' | 'numbers'>, instruments: Instruments, ports: Pick<Ports, 'publish'>) {
+  constructor(setup: Pick<HostSetup, 'member' | 'numbers'>, clocks: Instruments, ports: Pick<Ports, 'publish'>) {
     this.#setup = setup;
-    this.#instruments = instruments;
+    this.#clocks = clocks;
     this.#ports = ports;
   }
 
-  record(happening: Happening, { lamport, vector, hybrid }: Stamp, trueUs: TrueTime = this.#instruments.now): void {
-    const { seq, node, incarnation } = this.#next();
-    const clockUs = this.#instruments.shown(trueUs);
-    this.#ports.publish({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, ...happening });
+  record(event: Happening, { lamport, vector, hybrid }: Stamp, trueUs: TrueTime = this.#clocks.now): void {
+    const { seq, node, incarnation } = this.#nextHeader();
+    const clockUs = this.#clocks.shown(trueUs);
+    this.#ports.publish({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, ...event });
   }
 
-  /** Its instant is that of the event. */
-  line(line: ClockLine, stamp: Stamp): void {
-    this.record({ kind: 'clock.line', ...line }, stamp, line.trueUs);
+  /** Records a clock segment. The event gets the segment's start time. */
+  line(segment: ClockLine, stamp: Stamp): void {
+    this.record({ kind: 'clock.line', ...segment }, stamp, segment.trueUs);
   }
 
   sent(to: NodeId, message: Node['message'], { lamport, vector, hybrid }: Stamp): void {
-    const { seq, node, incarnation } = this.#next();
-    const trueUs = this.#instruments.now;
-    const clockUs = this.#instruments.shown();
+    const { seq, node, incarnation } = this.#nextHeader();
+    const trueUs = this.#clocks.now;
+    const clockUs = this.#clocks.shown();
     this.#ports.publish({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, kind: 'message.sent', to, message });
   }
 
   received(from: NodeId, message: Node['message'], delayUs: number, sentLamport: LamportTime, { lamport, vector, hybrid }: Stamp): void {
-    const { seq, node, incarnation } = this.#next();
-    const trueUs = this.#instruments.now;
-    const clockUs = this.#instruments.shown();
+    const { seq, node, incarnation } = this.#nextHeader();
+    const trueUs = this.#clocks.now;
+    const clockUs = this.#clocks.shown();
     const kind = 'message.received';
     this.#ports.publish({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, kind, from, message, delayUs, sentLamport });
   }
 
-  #next() {
+  #nextHeader() {
     const { member, numbers } = this.#setup;
     return { seq: numbers.next++, node: member.self, incarnation: member.incarnation };
   }

@@ -1,4 +1,4 @@
-/** What a host is given: which node it runs, and what that node shares with others or outlives a start of it. */
+/** The inputs of a host: the node to run, and the objects that are shared with other nodes or survive a restart. */
 import type { Links } from '../faults/links.ts';
 import type { Node } from '../node.ts';
 import type { Member, PersistentState, Protocol } from '../protocol.ts';
@@ -12,10 +12,10 @@ export interface HostSetup extends Clocks {
   readonly protocol: Protocol<Node>;
   readonly links: Links;
   readonly counts: Counts;
-  /** Numbers the events: of this node alone, or of a whole simulated cluster. */
+  /** The counter for event sequence numbers: one per real node, or one for a whole simulated cluster. */
   readonly numbers: { next: number };
-  /** What an earlier start kept. */
+  /** The state that an earlier incarnation persisted. */
   readonly found: PersistentState | undefined;
-  /** Keep vector clocks, for those who read the history. Otherwise every stamp has an empty one. */
+  /** Whether to maintain vector clocks for the history. If false, every stamp has an empty one. */
   readonly vectors: boolean;
 }

@@ -1,4 +1,6 @@
-/** Who sends which kinds of messages. A kind that is switched off is not exported, and what keeps the cluster together is not counted. */
+/**
+ * The message kinds that each program exports metrics for. Kinds of inactive algorithms and housekeeping messages, such as heartbeats, are left out.
+ */
 import { clockRules } from '../clocks/index.ts';
 import type { ElectionConfig } from '../elections/config.ts';
 import { electionKinds } from '../elections/index.ts';
@@ -7,24 +9,24 @@ import { kindsOf } from '../locks/index.ts';
 import type { Exporter, LabelValues } from '../metrics.ts';
 import type { ClockRule } from '../node.ts';
 
-/** What a node runs, or what the nodes run that a console watches. It may be switched. */
+/** The algorithms that a node runs, or that a console's nodes run. A switch can change them. */
 export interface Running {
-  /** Its clock rule: a device's is Cristian's, or Marzullo's. */
+  /** The clock algorithm. A device uses Cristian's or Marzullo's. */
   readonly clock: ClockRule | 'marzullo';
   readonly election?: Pick<ElectionConfig, 'algorithm' | 'mode'> | undefined;
   readonly mutex?: MutexAlgorithm | undefined;
 }
 
-/** What the running parts fill the open label lists with. */
+/** The label values that depend on the running algorithms. */
 export type RunningLabels = Readonly<Record<Extract<LabelValues, 'kinds' | 'clock' | 'election' | 'mutex'>, readonly string[]>>;
 
 export function labelsOf(exporter: Exporter, { clock, election, mutex }: Running): RunningLabels {
-  const votes = exporter === 'member' || exporter === 'console';
-  const elections = !votes || election === undefined ? [] : electionKinds(election.algorithm, election.mode);
-  const locks = !votes || mutex === undefined ? [] : kindsOf(mutex);
+  const hasMemberLabels = exporter === 'member' || exporter === 'console';
+  const elections = !hasMemberLabels || election === undefined ? [] : electionKinds(election.algorithm, election.mode);
+  const locks = !hasMemberLabels || mutex === undefined ? [] : kindsOf(mutex);
   const { purposes } = clockRules[clock];
   const kinds: Readonly<Record<Exporter, readonly string[]>> = {
-    // The leader answers devices, whatever the members' own rule.
+    // The leader answers devices with Cristian's messages, whichever algorithm the members use.
     member: [
       ...new Set([...Object.keys(purposes), ...clockRules.cristian.commands]),
       ...elections,
@@ -33,13 +35,13 @@ export function labelsOf(exporter: Exporter, { clock, election, mutex }: Running
     ],
     device: Object.entries(purposes).flatMap(([kind, purpose]) => (purpose === 'request' ? [kind] : [])),
     ledger: ['ledger.accepted', 'ledger.refused'],
-    // Of which it knows a closed form for each kind.
+    // The console exports the expected count of each election message kind.
     console: elections,
   };
   return {
     kinds: kinds[exporter],
     clock: [clock],
-    election: votes && election !== undefined ? [election.algorithm] : [],
-    mutex: votes && mutex !== undefined ? [mutex] : [],
+    election: hasMemberLabels && election !== undefined ? [election.algorithm] : [],
+    mutex: hasMemberLabels && mutex !== undefined ? [mutex] : [],
   };
 }

@@ -1,19 +1,19 @@
-/** What an event adds to counters and histograms: one of the five renderings of an event. */
+/** Converts an event into samples for counters and histograms. */
 import type { HistoryEvent } from '../history.ts';
 import type { MutexEvent } from '../locks/events.ts';
 import type { MetricName } from '../metrics.ts';
 import type { LedgerEvent } from '../register/fenced-register.ts';
 import type { Duration } from '../time.ts';
 
-/** A counter to raise by `value`, or an observation of `value` by a histogram. */
+/** An increment of a counter, or an observation for a histogram. */
 export interface Sample {
   readonly metric: MetricName;
   readonly labels: Readonly<Record<string, string>>;
   readonly value: number;
 }
 
-/** What an event adds to counters and histograms. `name` tells the name of a peer, which is its label. */
-export function samples(event: HistoryEvent | MutexEvent | LedgerEvent, name: (id: number) => string): readonly Sample[] {
+/** `nameOf` returns a peer's name, which is its label value. */
+export function samples(event: HistoryEvent | MutexEvent | LedgerEvent, nameOf: (id: number) => string): readonly Sample[] {
   switch (event.kind) {
     case 'berkeley.sampled':
       return [roundTrip('berkeley', event.roundTrip)];
@@ -24,46 +24,46 @@ export function samples(event: HistoryEvent | MutexEvent | LedgerEvent, name: (i
     case 'berkeley.round-finished':
       return [
         round('berkeley', 'ok'),
-        one('lockstep_sync_samples_discarded_total', { reason: 'outlier' }, Math.max(0, event.heard - event.agreeing)),
+        sample('lockstep_sync_samples_discarded_total', { reason: 'outlier' }, Math.max(0, event.heard - event.agreeing)),
       ];
     case 'berkeley.round-refused':
       return [round('berkeley', 'refused')];
     case 'berkeley.adjusted':
-      return [corrected(event.how, event.by)];
+      return [correction(event.how, event.by)];
     case 'cristian.read':
-      return [round('cristian', 'ok'), corrected(event.how, event.by)];
+      return [round('cristian', 'ok'), correction(event.how, event.by)];
     case 'cristian.failed':
-      return [round('cristian', failures[event.reason])];
+      return [round('cristian', failureResults[event.reason])];
     case 'marzullo.selected':
       return [
         round('marzullo', 'ok'),
-        one('lockstep_sync_samples_discarded_total', { reason: 'outlier' }, event.falsetickers.length),
-        corrected(event.how, event.by),
+        sample('lockstep_sync_samples_discarded_total', { reason: 'outlier' }, event.falsetickers.length),
+        correction(event.how, event.by),
       ];
     case 'marzullo.refused':
       return [round('marzullo', 'refused')];
     case 'berkeley.ignored':
     case 'cristian.ignored':
     case 'marzullo.ignored':
-      return ignored(event.reason);
+      return samplesOfIgnored(event.reason);
     case 'clock.fault':
-      // What ends a fault is none.
-      return event.fault === 'thaw' || event.fault === 'steady' ? [] : [one('lockstep_clock_faults_total', { kind: event.fault })];
+      // Reverting a fault does not count as a fault.
+      return event.fault === 'thaw' || event.fault === 'steady' ? [] : [sample('lockstep_clock_faults_total', { kind: event.fault })];
     case 'message.received':
-      // Below nought, the sender's true time is another host's.
-      return event.delayUs < 0 ? [] : [one('lockstep_link_delay_seconds', { peer: name(event.from) }, inSeconds(event.delayUs))];
+      // A negative delay means that the sender's true time comes from another host.
+      return event.delayUs < 0 ? [] : [sample('lockstep_link_delay_seconds', { peer: nameOf(event.from) }, inSeconds(event.delayUs))];
     case 'election.stale':
-      return [rejected('stale')];
+      return [rejectedFrame('stale')];
     case 'node.ignored':
-      return [rejected('switched_off')];
+      return [rejectedFrame('switched_off')];
     case 'heartbeat.suspected':
-      return [one('lockstep_suspicions_total', { why: event.why })];
+      return [sample('lockstep_suspicions_total', { why: event.why })];
     case 'mutex.entered':
-      return [one('lockstep_mutex_wait_seconds', {}, inSeconds(event.waited))];
+      return [sample('lockstep_mutex_wait_seconds', {}, inSeconds(event.waited))];
     case 'mutex.exited':
-      return [one('lockstep_mutex_hold_seconds', {}, inSeconds(event.held))];
+      return [sample('lockstep_mutex_hold_seconds', {}, inSeconds(event.held))];
     case 'mutex.blocked':
-      // For nobody any more: that is the end of what was counted when it began.
+      // An empty list marks the end of a wait that was counted when it began.
       return event.on.length === 0 ? [] : [incident('blocked')];
     case 'mutex.recovered':
       return [incident('recovered'), incident('asked-again')];
@@ -75,44 +75,47 @@ export function samples(event: HistoryEvent | MutexEvent | LedgerEvent, name: (i
     case 'mutex.unwritten':
       return [incident(event.kind.slice('mutex.'.length))];
     case 'mutex.refused':
-      return [rejected(event.why === 'duplicate' ? 'duplicate' : 'stale')];
+      return [rejectedFrame(event.why === 'duplicate' ? 'duplicate' : 'stale')];
     case 'ledger.accepted':
-      return [one('lockstep_ledger_writes_total', { result: event.stale ? 'stale_accepted' : 'accepted' })];
+      return [sample('lockstep_ledger_writes_total', { result: event.stale ? 'stale_accepted' : 'accepted' })];
     case 'ledger.refused':
-      return [one('lockstep_ledger_writes_total', { result: 'refused' })];
+      return [sample('lockstep_ledger_writes_total', { result: 'refused' })];
     default:
       return [];
   }
 }
 
-const failures = { timeout: 'timeout', contradiction: 'rejected', panic: 'rejected', 'server-not-synchronized': 'refused' } as const;
+const failureResults = { timeout: 'timeout', contradiction: 'rejected', panic: 'rejected', 'server-not-synchronized': 'refused' } as const;
 
 const inSeconds = (us: number): number => us / 1e6;
 
-const one = (metric: MetricName, labels: Sample['labels'], value = 1): Sample => ({ metric, labels, value });
-const incident = (what: string): Sample => one('lockstep_mutex_incidents_total', { what });
-const rejected = (reason: 'stale' | 'duplicate' | 'switched_off'): Sample => one('lockstep_frames_rejected_total', { reason });
-const round = (algorithm: 'cristian' | 'berkeley' | 'marzullo', result: string): Sample => one('lockstep_sync_rounds_total', { algorithm, result });
-const roundTrip = (algorithm: 'cristian' | 'berkeley' | 'marzullo', of: Duration): Sample =>
-  one('lockstep_sync_round_trip_seconds', { algorithm }, inSeconds(of));
+const sample = (metric: MetricName, labels: Sample['labels'], value = 1): Sample => ({ metric, labels, value });
+const incident = (what: string): Sample => sample('lockstep_mutex_incidents_total', { what });
+const rejectedFrame = (reason: 'stale' | 'duplicate' | 'switched_off'): Sample => sample('lockstep_frames_rejected_total', { reason });
+const round = (algorithm: 'cristian' | 'berkeley' | 'marzullo', result: string): Sample =>
+  sample('lockstep_sync_rounds_total', { algorithm, result });
+const roundTrip = (algorithm: 'cristian' | 'berkeley' | 'marzullo', duration: Duration): Sample =>
+  sample('lockstep_sync_round_trip_seconds', { algorithm }, inSeconds(duration));
 
-function corrected(how: 'step' | 'slew', by: Duration): Sample {
+function correction(how: 'step' | 'slew', by: Duration): Sample {
   const direction = by < 0 ? 'backward' : 'forward';
   return how === 'step'
-    ? one('lockstep_clock_steps_total', { direction })
-    : one('lockstep_clock_slewed_seconds_total', { direction }, inSeconds(Math.abs(by)));
+    ? sample('lockstep_clock_steps_total', { direction })
+    : sample('lockstep_clock_slewed_seconds_total', { direction }, inSeconds(Math.abs(by)));
 }
 
-/** A stale command is a frame not used; a late or unasked answer is a reading not used. */
-function ignored(reason: Extract<HistoryEvent, { kind: 'berkeley.ignored' | 'cristian.ignored' | 'marzullo.ignored' }>['reason']): readonly Sample[] {
+/** A stale command counts as a rejected frame. A late or unrequested reply counts as a discarded sample. */
+function samplesOfIgnored(
+  reason: Extract<HistoryEvent, { kind: 'berkeley.ignored' | 'cristian.ignored' | 'marzullo.ignored' }>['reason'],
+): readonly Sample[] {
   switch (reason) {
     case 'stale-term':
-      return [rejected('stale')];
+      return [rejectedFrame('stale')];
     case 'stale-round':
-      return [one('lockstep_sync_samples_discarded_total', { reason: 'stale' })];
+      return [sample('lockstep_sync_samples_discarded_total', { reason: 'stale' })];
     case 'unasked':
     case 'slow':
-      return [one('lockstep_sync_samples_discarded_total', { reason: 'slow' })];
+      return [sample('lockstep_sync_samples_discarded_total', { reason: 'slow' })];
     case 'not-leader':
     case 'not-synchronized':
     case 'panic':

@@ -5,6 +5,6 @@ providers:
     folder: Lockstep
     folderUid: lockstep
     disableDeletion: true
-    # The files are built by `npm run dashboards`; what is changed in the browser is not kept.
+    # `npm run dashboards` generates the files. Changes made in the browser are not saved.
     allowUiUpdates: false
     options: {path: /etc/lockstep/dashboards}

@@ -1,4 +1,4 @@
-/** The configured link delays and faults, from the environment. Time-outs are derived from the delays. */
+/** Reads the link delays and link faults from the environment. Timeouts are derived from the delays. */
 
 import { type Names, type Parsed, parseDeed } from '../../../shared/faults/deed-text.ts';
 import { isLinkVerb, type LinkDeed, linkVerbs, renamed, rulesOfDeed } from '../../../shared/faults/deeds.ts';
@@ -17,8 +17,10 @@ export type LinkFault = Exclude<LinkDeed<string>, { verb: 'heal' | 'break' }>;
 function parseLinks(text: string, names: Names): readonly Parsed<LinkDeed<string>>[] {
   const entries = text.split(';').filter((entry) => entry.trim() !== '');
   return entries.map((entry) => {
-    const [verb = '', ...args] = entry.trim().split(/\s+/);
-    return isLinkVerb(verb) ? parseDeed(verb, args, names) : { ok: false, error: `there is no ${verb}: use ${linkVerbs.join(', ')}` };
+    const [command = '', ...args] = entry.trim().split(/\s+/);
+    return isLinkVerb(command)
+      ? parseDeed(command, args, names)
+      : { ok: false, error: `unknown link fault "${command}": use ${linkVerbs.join(', ')}` };
   });
 }
 
@@ -31,13 +33,13 @@ export function networkOf({ LINK_DELAY, LINKS = '' }: NetworkValues): Network {
 /** The faults of LINKS, or an error message. */
 export function linkFaultsOf({ LINKS = '' }: NetworkValues, cluster: Cluster): readonly LinkFault[] | string {
   const entries = parseLinks(LINKS, namesIn({ nodes: cluster, messages: messageKinds }));
-  const refused = entries.find((entry) => !entry.ok);
-  return refused === undefined
+  const invalid = entries.find((entry) => !entry.ok);
+  return invalid === undefined
     ? entries.flatMap((entry) => (entry.ok && entry.deed.verb !== 'heal' && entry.deed.verb !== 'break' ? [entry.deed] : []))
-    : `LINKS=${LINKS} is refused: ${refused.error}`;
+    : `LINKS=${LINKS} is invalid: ${invalid.error}`;
 }
 
-/** The rules of LINKS, or an error message. */
+/** The link rules of LINKS, or an error message. */
 export function linkRulesOf(values: NetworkValues, cluster: Cluster): readonly Rule[] | string {
   const faults = linkFaultsOf(values, cluster);
   return typeof faults === 'string'

@@ -1,8 +1,7 @@
 /**
- * A node's configuration, from its environment: everything that is wrong with it is said at once.
+ * Reads a node's configuration from the environment, and reports all errors at once.
  *
- * A value is taken or refused here, before anything is opened, so that a node that starts is one that was meant. Each
- * refusal names the variable, what stood in it and what is allowed.
+ * Every value is validated before the node opens a port. Each error names the variable, its value and the allowed values.
  */
 import { randomInt } from 'node:crypto';
 import type { Rule } from '../../../shared/faults/rules.ts';
@@ -29,9 +28,9 @@ export interface Config {
   readonly mode: 'classic' | 'safe';
   readonly rules: readonly Rule[];
   readonly seed: number;
-  /** From one ping to the next, on each connection. */
+  /** The interval between pings on each connection. */
   readonly pingMs: number;
-  /** Where NTP clients may ask, on UDP; `null` for nowhere. */
+  /** The UDP port for NTP clients; `null` disables NTP. */
   readonly ntpPort: number | null;
   readonly trueTime: TrueTimeSource;
   /** The URL of the Prometheus that the first clock correction waits for; `null` for no wait. */
@@ -40,7 +39,7 @@ export interface Config {
   readonly logFormat: LogFormat;
 }
 
-/** How the raw clock is wrong from the start. */
+/** The initial error of the raw clock. */
 export interface OscillatorConfig {
   readonly offset: Duration;
   readonly drift: Ppm;
@@ -51,23 +50,25 @@ export type Read = { readonly ok: true; readonly config: Config } | { readonly o
 
 export function readConfig(env: NodeJS.ProcessEnv): Read {
   const errors: string[] = [];
-  const say = (name: Name, what: string): void => {
+  const addError = (name: Name, problem: string): void => {
     const given = settingOf(env, name);
-    errors.push(given === undefined ? `${name} is not set, and ${what}` : `${name}=${plain(given).slice(0, 200)} ${what}`);
+    errors.push(given === undefined ? `${name} is not set, and ${problem}` : `${name}=${plain(given).slice(0, 200)} ${problem}`);
   };
-  const values = readVariables(env, (name, allowed) => say(name, settingOf(env, name) ? `is refused: allowed is ${allowed}` : `must be: ${allowed}`));
+  const values = readVariables(env, (name, allowed) =>
+    addError(name, settingOf(env, name) ? `is invalid: expected ${allowed}` : `must be ${allowed}`),
+  );
   const cluster = readCluster(values, errors);
-  const self = findSelf(values, cluster, say);
+  const self = findSelf(values, cluster, addError);
   const key = values.KEY_FILE === undefined ? undefined : readKey(values.KEY_FILE);
   if (typeof key === 'string') errors.push(`KEY_FILE=${values.KEY_FILE} ${key}`);
-  const unfit = values.STATE_DIR === undefined ? undefined : unwritable(values.STATE_DIR);
-  if (unfit !== undefined) errors.push(`STATE_DIR=${values.STATE_DIR} ${unfit}`);
+  const directoryError = values.STATE_DIR === undefined ? undefined : unwritable(values.STATE_DIR);
+  if (directoryError !== undefined) errors.push(`STATE_DIR=${values.STATE_DIR} ${directoryError}`);
   errors.push(...unheld(values), ...unguarded(values, cluster));
   const links = linkRulesOf(values, cluster ?? []);
   if (typeof links === 'string') errors.push(links);
   const node = protocolConfig(values, self?.role ?? 'member', cluster ?? []);
   if (node.berkeley.gather >= node.berkeley.period)
-    errors.push(`BERKELEY_GATHER_MS is ${node.berkeley.gather / 1e3}: allowed is less than CLOCK_PERIOD_MS, which is ${node.berkeley.period / 1e3}`);
+    errors.push(`BERKELEY_GATHER_MS is ${node.berkeley.gather / 1e3}: it must be less than CLOCK_PERIOD_MS, which is ${node.berkeley.period / 1e3}`);
 
   if (errors.length > 0 || cluster === undefined || self === undefined || typeof key !== 'object' || typeof links === 'string')
     return { ok: false, errors };
@@ -84,7 +85,7 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
     oscillator,
     node,
     mode: MODE,
-    rules: rulesOf(values, links),
+    rules: buildLinkRules(values, links),
     seed,
     pingMs: PING_MS,
     ntpPort: NTP_PORT,
@@ -102,19 +103,23 @@ function readCluster({ CLUSTER }: Values, errors: string[]): Cluster | undefined
   return parsed?.ok === true ? parsed.cluster : undefined;
 }
 
-function findSelf({ NODE_ID, NODE_NAME }: Values, cluster: Cluster | undefined, say: (name: Name, what: string) => void): Config['self'] | undefined {
+function findSelf(
+  { NODE_ID, NODE_NAME }: Values,
+  cluster: Cluster | undefined,
+  addError: (name: Name, problem: string) => void,
+): Config['self'] | undefined {
   if (cluster === undefined || NODE_ID === undefined) return undefined;
   const self = cluster.find((peer) => peer.id === NODE_ID);
   if (self === undefined) {
-    say('NODE_ID', `is refused: allowed are the ids in CLUSTER: ${cluster.map(({ id, name }) => `${id} (${name})`).join(', ')}`);
+    addError('NODE_ID', `is invalid: expected one of the ids in CLUSTER: ${cluster.map(({ id, name }) => `${id} (${name})`).join(', ')}`);
     return undefined;
   }
-  if (NODE_NAME !== undefined && NODE_NAME !== self.name) say('NODE_NAME', `is refused: node ${self.id} is named ${self.name} in CLUSTER`);
+  if (NODE_NAME !== undefined && NODE_NAME !== self.name) addError('NODE_NAME', `is invalid: node ${self.id} is named ${self.name} in CLUSTER`);
   return self;
 }
 
-/** A loss stands before the delay that shapes whatever is not lost. */
-const rulesOf = ({ LINK_LOSS = 0, LINK_DELAY }: Values, links: readonly Rule[]): readonly Rule[] => [
+/** The loss rule comes before the delay rules, which then apply to the messages that are not lost. */
+const buildLinkRules = ({ LINK_LOSS = 0, LINK_DELAY }: Values, links: readonly Rule[]): readonly Rule[] => [
   ...(LINK_LOSS > 0 ? [{ does: 'lose', probability: LINK_LOSS } as const] : []),
   ...links,
   ...(LINK_DELAY ? [{ does: 'delay', delay: LINK_DELAY } as const] : []),

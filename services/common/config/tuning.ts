@@ -1,4 +1,4 @@
-/** TUNING: what scenarios change about the clock rules, as JSON. Times are in microseconds and rates in parts per million, as in the library. */
+/** Parses TUNING, the JSON with which a scenario overrides clock algorithm settings. Times are in microseconds and rates in parts per million. */
 
 import { z } from 'zod';
 import { parseJson } from '../../../shared/formats/json.ts';
@@ -7,14 +7,14 @@ import type { Tuning } from '../../../shared/tuning.ts';
 
 const schema = z.strictObject(clockRules(z.int().min(0).max(3_600_000_000)));
 
-type Tuned = Pick<Tuning, 'cristian' | 'berkeley'>;
+type ClockTuning = Pick<Tuning, 'cristian' | 'berkeley'>;
 
 export const tuning = z
   .string()
   .max(4_096)
-  .transform((text, context): Tuned => {
+  .transform((text, context): ClockTuning => {
     const parsed = schema.safeParse(parseJson(text));
-    if (parsed.success) return parsed.data as Tuned;
-    context.addIssue('no tuning');
+    if (parsed.success) return parsed.data as ClockTuning;
+    context.addIssue('invalid tuning');
     return {};
   });

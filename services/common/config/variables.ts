@@ -1,4 +1,4 @@
-/** Each variable of a node's environment: what may stand in it, and what holds where it is not set. */
+/** The environment variables of a node, with their allowed values and defaults. */
 import { z } from 'zod';
 import { type Delay, delayExamples, parseDelay } from '../../../shared/faults/delay.ts';
 import { matchName } from '../../../shared/names.ts';
@@ -13,45 +13,45 @@ import { tuning } from './tuning.ts';
 /** Zod would otherwise probe for `eval`, which the image's options may forbid. */
 z.config({ jitless: true });
 
-/** One of these names, in any letter case and with `_` for `-`. */
+/** A schema for one of these names. It ignores letter case and accepts `_` for `-`. */
 export const choice = <const T extends string>(names: readonly T[]) =>
   z.preprocess((text) => (typeof text === 'string' ? matchName(text, names) : text), z.enum(names));
 
-const decimal = (least: number, most: number) =>
+const decimal = (min: number, max: number) =>
   z
     .string()
     .regex(/^[+-]?\d{1,12}(\.\d{1,9})?$/)
     .transform(Number)
-    .pipe(z.number().min(least).max(most));
-const whole = (least: number, most: number) => decimal(least, most).pipe(z.int());
-const duration = (least: number, most: number) => decimal(least, most).transform((ms): Duration => milliseconds(ms));
-const rate = (least: number, most: number) => decimal(least, most).transform((rate): Ppm => ppm(rate));
+    .pipe(z.number().min(min).max(max));
+const integer = (min: number, max: number) => decimal(min, max).pipe(z.int());
+const duration = (min: number, max: number) => decimal(min, max).transform((ms): Duration => milliseconds(ms));
+const rate = (min: number, max: number) => decimal(min, max).transform((rate): Ppm => ppm(rate));
 
-/** `null` is a link that nothing shapes. */
+/** A link delay; `null` means no added delay. */
 const delay = z.string().transform((text, context): Delay | null => {
   const parsed = text.toLowerCase() === 'none' ? null : parseDelay(text);
-  if (parsed === undefined) context.addIssue('no delay');
+  if (parsed === undefined) context.addIssue('invalid delay');
   return parsed ?? null;
 });
 
-/** What may guard the critical section; by default what guards it in every scenario that does not say. */
+/** The values of MUTEX. The default is the same as in scenarios. */
 export const guards = [...choices.mutex, 'off'] as const;
 export const usualGuard = mutexOf({}).algorithm;
 
 const onOrOff = choice(['on', 'off', 'true', 'false', 'yes', 'no']).transform((word) => ['on', 'true', 'yes'].includes(word));
 const text = z.string().min(1).max(4_096);
 
-/** Milliseconds between two others: `50:200`. */
-const span = z
+/** A range in milliseconds, such as `50:200`. */
+const durationRange = z
   .string()
   .regex(/^\d{1,7}(\.\d{1,3})?:\d{1,7}(\.\d{1,3})?$/)
   .transform((text) => text.split(':').map((ms) => milliseconds(Number(ms))) as [shortest: Duration, longest: Duration])
   .refine(([shortest, longest]) => shortest <= longest && longest <= milliseconds(3_600_000));
 
-/** `null` is a node that no NTP client can ask. */
-const port = z.union([choice(['off']).transform(() => null), whole(1, 65_535)]);
+/** The NTP port; `null` disables NTP. */
+const port = z.union([choice(['off']).transform(() => null), integer(1, 65_535)]);
 
-/** The numbers are limited so that nodes of several hosts can still be watched together. */
+/** The offset and error of a simulated host are limited, so that the console can still monitor nodes of several hosts together. */
 const trueTime = z.union([
   choice(['counter', 'hosts']),
   z
@@ -63,16 +63,16 @@ const trueTime = z.union([
     }),
 ]);
 
-/** Thousands of nodes. */
-const longestCluster = 65_536;
+/** Enough for thousands of nodes. */
+const maxClusterLength = 65_536;
 
-/** Ids with commas between them. */
+/** Comma-separated node ids. */
 const idList = z
   .string()
   .regex(/^\s*\d{1,4}\s*(?:,\s*\d{1,4}\s*)*$/)
   .transform((ids): readonly NodeId[] => ids.split(',').map((id) => nodeId(Number(id))));
 
-/** Lists of ids with slashes between them. */
+/** The name of a quorum system, or lists of ids separated by slashes. */
 const quorums = z.union([
   choice(['grid', 'plane']),
   z
@@ -82,8 +82,8 @@ const quorums = z.union([
 ]);
 
 export const variables = {
-  CLUSTER: { type: z.string().max(longestCluster), allowed: `the nodes of the cluster, in at most ${longestCluster} characters` },
-  NODE_ID: { type: whole(0, 9_999), allowed: 'a whole number, the id of one of the nodes in CLUSTER' },
+  CLUSTER: { type: z.string().max(maxClusterLength), allowed: `the nodes of the cluster, in at most ${maxClusterLength} characters` },
+  NODE_ID: { type: integer(0, 9_999), allowed: 'a whole number, the id of one of the nodes in CLUSTER' },
   NODE_NAME: { type: text.toLowerCase().optional(), allowed: 'the name of this node in CLUSTER' },
   LISTEN_HOST: { type: text.default('0.0.0.0'), allowed: 'a name or an address of this machine' },
   KEY_FILE: { type: text.default('/run/lockstep/cluster.key'), allowed: 'the path of a file of 32 random bytes' },
@@ -105,18 +105,18 @@ export const variables = {
       .default('by-itself'),
     allowed: 'auto or manual',
   },
-  ELECTION_RING: { type: idList.optional(), allowed: 'the nodes of the ring in order: the id of each member once, with commas between' },
+  ELECTION_RING: { type: idList.optional(), allowed: 'the ring order: the id of each member once, separated by commas' },
   MODE: { type: choice(['classic', 'safe']).default('classic'), allowed: 'classic or safe' },
   HEARTBEAT_MS: { type: duration(20, 60_000).optional(), allowed: 'milliseconds, 20 to 60000' },
   ELECTION_OK_MS: { type: duration(5, 60_000).optional(), allowed: 'milliseconds, 5 to 60000' },
   CLOCK_PERIOD_MS: { type: duration(100, 3_600_000).optional(), allowed: 'milliseconds, 100 to 3600000' },
-  BERKELEY_PROBES: { type: whole(1, 50).optional(), allowed: 'a whole number, 1 to 50' },
+  BERKELEY_PROBES: { type: integer(1, 50).optional(), allowed: 'a whole number, 1 to 50' },
   BERKELEY_GATHER_MS: { type: duration(10, 60_000).optional(), allowed: 'milliseconds, 10 to 60000' },
   BERKELEY_GAMMA_MS: { type: duration(0, 3_600_000).optional(), allowed: 'milliseconds, 0 to 3600000' },
   SETTLE_MS: { type: duration(0, 60_000).optional(), allowed: 'milliseconds, 0 to 60000' },
   WAIT_FOR_PROMETHEUS: {
     type: z.union([choice(['off']).transform(() => null), z.url({ protocol: /^http$/ })]).prefault('off'),
-    allowed: 'off, or a host with Prometheus as an http URL, such as http://prometheus:9090',
+    allowed: 'off, or the http URL of Prometheus, such as http://prometheus:9090',
   },
   SERVERS: { type: choice(['leader', 'all']).optional(), allowed: 'leader or all' },
   AVERAGE: { type: choice(['mean', 'gamma', 'median', 'trimmed', 'historical']).optional(), allowed: 'mean, gamma, median, trimmed or historical' },
@@ -124,33 +124,32 @@ export const variables = {
     type: choice(choices.discipline).optional(),
     allowed: `${choices.discipline.slice(0, -1).join(', ')} or ${choices.discipline.at(-1)}`,
   },
-  CRISTIAN_SAMPLES: { type: whole(1, 64).optional(), allowed: 'a whole number, 1 to 64' },
+  CRISTIAN_SAMPLES: { type: integer(1, 64).optional(), allowed: 'a whole number, 1 to 64' },
   ESTIMATOR: { type: choice(['single', 'min-rtt', 'intersection']).optional(), allowed: 'single, min-rtt or intersection' },
   MUTEX: { type: choice(guards).default(usualGuard), allowed: `one of ${guards.join(', ')}` },
   MUTEX_THINK_MS: {
     type: z.union([choice(['saturated', 'off']), duration(0, 3_600_000)]).optional(),
     allowed: 'saturated, off, or a mean in milliseconds, 0 to 3600000',
   },
-  MUTEX_HOLD_MS: { type: span.optional(), allowed: 'the shortest and the longest in milliseconds, 0 to 3600000, such as 50:200' },
+  MUTEX_HOLD_MS: { type: durationRange.optional(), allowed: 'a minimum and a maximum in milliseconds, 0 to 3600000, such as 50:200' },
   MUTEX_LEASE_MS: { type: duration(50, 600_000).optional(), allowed: 'milliseconds, 50 to 600000' },
   MUTEX_ON_CRASH: { type: choice(['block', 'suspect']).optional(), allowed: 'block or suspect' },
-  MUTEX_QUORUMS: { type: quorums.optional(), allowed: 'grid, plane, or the quorum of each member in turn, such as 1,2/2,3/3,1' },
+  MUTEX_QUORUMS: { type: quorums.optional(), allowed: 'grid, plane, or one quorum for each member, such as 1,2/2,3/3,1' },
   MUTEX_YIELDS: { type: onOrOff.optional(), allowed: 'on or off' },
   MUTEX_TREE: { type: choice(['star', 'binary', 'line']).optional(), allowed: 'star, binary or line' },
   FENCING: { type: onOrOff.prefault('on'), allowed: 'on or off' },
-  PING_MS: { type: whole(10, 60_000).prefault('500'), allowed: 'milliseconds, 10 to 60000' },
+  PING_MS: { type: integer(10, 60_000).prefault('500'), allowed: 'milliseconds, 10 to 60000' },
   LINK_DELAY: {
     type: delay.prefault('uniform:2ms:8ms'),
-    allowed: `none, ${delayExamples}, with durations of your own`,
+    allowed: `none, ${delayExamples}, with any durations`,
   },
   LINK_LOSS: { type: decimal(0, 1).prefault('0'), allowed: 'a probability, 0 to 1' },
-  LINKS: { type: text.optional(), allowed: 'what is other about some links, such as delay master:all uniform:25ms:45ms; lose kmc/mit 0.1' },
+  LINKS: { type: text.optional(), allowed: 'faults of individual links, such as delay master:all uniform:25ms:45ms; lose kmc/mit 0.1' },
   TUNING: { type: tuning.optional(), allowed: 'JSON such as {"cristian":{"leastDelay":5000},"berkeley":{"probes":1}}, times in microseconds' },
-  SEED: { type: whole(0, 2 ** 32 - 1).optional(), allowed: 'a whole number, 0 to 4294967295' },
+  SEED: { type: integer(0, 2 ** 32 - 1).optional(), allowed: 'a whole number, 0 to 4294967295' },
   TRUE_TIME: {
     type: trueTime.prefault('counter'),
-    allowed:
-      'counter, hosts, or a host that is played: its name, by how many milliseconds its clock is off, and how many it vouches for, as in b:3:5',
+    allowed: 'counter, hosts, or a simulated host as name:offset:error (its clock offset and error bound in milliseconds), such as b:3:5',
   },
   NTP_PORT: { type: port.prefault('off'), allowed: 'off, or a port, 1 to 65535' },
   LOG_LEVEL: {
@@ -161,24 +160,24 @@ export const variables = {
 } as const;
 
 export type Name = keyof typeof variables;
-/** What was read; a variable whose value was refused is missing. */
+/** The parsed variables. A variable with an invalid value is missing. */
 export type Values = { readonly [N in Name]?: z.output<(typeof variables)[N]['type']> };
 
 /**
- * What a variable says. One that is empty is not set: Compose passes those on that are not. White space around a value is none of
- * it, and least of all the carriage return with which a file from Windows ends each line.
+ * Returns the trimmed value of a variable. An empty value counts as unset, because Compose passes unset variables as empty strings. Trimming also
+ * removes the carriage return that a file from Windows has on each line.
  */
 export const settingOf = (env: NodeJS.ProcessEnv, name: string): string | undefined => env[name]?.trim() || undefined;
 
-/** Reads every variable, and tells of each that was refused. */
-export function readVariables(env: NodeJS.ProcessEnv, refuse: (name: Name, allowed: string) => void): Values {
-  const read = (Object.keys(variables) as Name[]).map((name) => {
+/** Parses every variable, and calls `onInvalid` for each invalid one. */
+export function readVariables(env: NodeJS.ProcessEnv, onInvalid: (name: Name, allowed: string) => void): Values {
+  const entries = (Object.keys(variables) as Name[]).map((name) => {
     const { data, success } = variables[name].type.safeParse(settingOf(env, name));
-    if (!success) refuse(name, variables[name].allowed);
+    if (!success) onInvalid(name, variables[name].allowed);
     return [name, data] as const;
   });
-  const values: Values = Object.fromEntries(read);
-  if (!isRingOfCluster(values)) refuse('ELECTION_RING', variables.ELECTION_RING.allowed);
+  const values: Values = Object.fromEntries(entries);
+  if (!isRingOfCluster(values)) onInvalid('ELECTION_RING', variables.ELECTION_RING.allowed);
   return values;
 }
 

@@ -1,8 +1,7 @@
 /**
- * What an operator may do to a node from inside it: give its protocol a command, disturb its raw clock, let it lie.
+ * Parses the commands that an operator sends to a node: protocol commands, and faults that the node injects into itself.
  *
- * The latter are faults for a lesson. They reach the oscillator and the frames between driver and link; the algorithms are not
- * told, and have to find out.
+ * Faults act on the oscillator, the process, or the messages between the driver and the link. The algorithms are not notified of them.
  */
 import { randomInt } from 'node:crypto';
 import { isSpell, parseDeed } from '../../../shared/faults/deed-text.ts';
@@ -17,13 +16,13 @@ import { messageKinds } from '../../../shared/wire.ts';
 import type { OwnDeed } from './own-deeds.ts';
 
 type Arguments = readonly (string | number)[];
-/** Whom a lie can name. */
-type Named = readonly { readonly id: number; readonly name: string }[];
+/** The nodes that a command can refer to. */
+type NodeNames = readonly { readonly id: number; readonly name: string }[];
 
-/** What a node does to its own process, where nobody else can: as in a container. */
+/** A fault that a node injects into its own process, for runtimes in which no other program can, such as containers. */
 export interface ProcessDeed {
   readonly deed: 'kill' | 'pause' | 'restart';
-  /** Until it goes on, or is started again. */
+  /** The time until the node resumes or restarts. */
   readonly lasts?: Duration | undefined;
 }
 
@@ -31,64 +30,66 @@ export type NodeCommand =
   | { readonly kind: 'deed'; readonly deed: OwnDeed }
   | { readonly kind: 'command'; readonly command: Node['command'] }
   | { readonly kind: 'commit' }
-  /** The process ends itself at once, as a power cut would. */
+  /** The process exits at once, as in a power failure. */
   | { readonly kind: 'crash' }
   | ({ readonly kind: 'process' } & ProcessDeed)
   | { readonly kind: 'links'; readonly deed: LinkDeed<NodeId> };
 
 export type ParsedNodeCommand = { readonly ok: true; readonly order: NodeCommand } | { readonly ok: false; readonly error: string };
 
-/** Orders that take no arguments. */
-const plain: Readonly<Record<string, NodeCommand>> = {
+/** Commands without arguments. */
+const simpleCommands: Readonly<Record<string, NodeCommand>> = {
   commit: { kind: 'commit' },
   crash: { kind: 'crash' },
   elect: { kind: 'command', command: { kind: 'election.call' } },
   enter: { kind: 'command', command: { kind: 'mutex.enter' } },
 };
-const fromOutside: readonly string[] = ['kill', 'wipe', 'restart', 'pause', 'resume', 'stop'];
-/** What a node understands that is done to it alone. */
+const externalCommands: readonly string[] = ['kill', 'wipe', 'restart', 'pause', 'resume', 'stop'];
+/** The commands that affect only the node that receives them. */
 export const insideVerbs: readonly string[] = [
-  ...Object.keys(plain),
+  ...Object.keys(simpleCommands),
   'switch',
-  ...nodeVerbs.filter((verb) => !fromOutside.includes(verb) && !(verb in plain)),
+  ...nodeVerbs.filter((commandName) => !externalCommands.includes(commandName) && !(commandName in simpleCommands)),
 ];
 
-export function parseNodeCommand(verb: string, given: Arguments, cluster: Named): ParsedNodeCommand {
-  const args = given.map(String);
-  if (isLinkVerb(verb)) return shaping(verb, args, cluster);
-  if (verb === 'switch') {
+export function parseNodeCommand(commandName: string, rawArgs: Arguments, cluster: NodeNames): ParsedNodeCommand {
+  const args = rawArgs.map(String);
+  if (isLinkVerb(commandName)) return parseLinkCommand(commandName, args, cluster);
+  if (commandName === 'switch') {
     const parsed = parseSwitch(args);
     return parsed.ok ? { ok: true, order: { kind: 'command', command: parsed.command } } : parsed;
   }
-  const order = Object.hasOwn(plain, verb) ? plain[verb] : undefined;
-  if (order !== undefined) return args[0] === undefined ? { ok: true, order } : no(`${verb} does not know what to do with "${args[0]}"`);
-  if (verb === 'kill' || verb === 'pause' || verb === 'restart') return toProcess(verb, args);
-  if (!isNodeVerb(verb) || fromOutside.includes(verb)) return no(`a node knows no verb "${verb}": use ${[...insideVerbs, ...linkVerbs].join(', ')}`);
-  const parsed = parseNodeDeed(verb, args, { node: 0 as NodeId, known: (text) => idIn(cluster, text), seed: randomInt(2 ** 32) });
+  const simple = Object.hasOwn(simpleCommands, commandName) ? simpleCommands[commandName] : undefined;
+  if (simple !== undefined)
+    return args[0] === undefined ? { ok: true, order: simple } : reject(`${commandName} takes no arguments, but got "${args[0]}"`);
+  if (commandName === 'kill' || commandName === 'pause' || commandName === 'restart') return parseProcessFault(commandName, args);
+  if (!isNodeVerb(commandName) || externalCommands.includes(commandName))
+    return reject(`a node has no command "${commandName}": use ${[...insideVerbs, ...linkVerbs].join(', ')}`);
+  const parsed = parseNodeDeed(commandName, args, { node: 0 as NodeId, known: (text) => findNodeId(cluster, text), seed: randomInt(2 ** 32) });
   return parsed.ok ? { ok: true, order: { kind: 'deed', deed: parsed.deed as OwnDeed } } : parsed;
 }
 
-function toProcess(deed: ProcessDeed['deed'], [time, surplus]: readonly string[]): ParsedNodeCommand {
+function parseProcessFault(fault: ProcessDeed['deed'], [time, surplus]: readonly string[]): ParsedNodeCommand {
   const lasts = time === undefined ? undefined : parseDuration(time);
-  if (surplus !== undefined || (time !== undefined && (deed === 'restart' || !isSpell(lasts))))
-    return no(`${deed} takes ${deed === 'restart' ? 'no arguments' : 'how long it lasts, up to 10min, such as 30s'}`);
-  return { ok: true, order: { kind: 'process', deed, lasts } };
+  if (surplus !== undefined || (time !== undefined && (fault === 'restart' || !isSpell(lasts))))
+    return reject(`${fault} takes ${fault === 'restart' ? 'no arguments' : 'a duration of up to 10min, such as 30s'}`);
+  return { ok: true, order: { kind: 'process', deed: fault, lasts } };
 }
 
-const no = (error: string): ParsedNodeCommand => ({ ok: false, error });
-const idIn = (cluster: Named, text: string): NodeId | undefined => findNode(cluster, text)?.id as NodeId | undefined;
+const reject = (error: string): ParsedNodeCommand => ({ ok: false, error });
+const findNodeId = (cluster: NodeNames, text: string): NodeId | undefined => findNode(cluster, text)?.id as NodeId | undefined;
 
-type ParsedShaping = { readonly ok: true; readonly deed: LinkDeed<NodeId> } | { readonly ok: false; readonly error: string };
+type ParsedLinkCommand = { readonly ok: true; readonly deed: LinkDeed<NodeId> } | { readonly ok: false; readonly error: string };
 
-function parseShaping(verb: LinkVerb, args: readonly string[], cluster: Named): ParsedShaping {
-  const parsed = parseDeed(verb, args, namesIn({ nodes: cluster, messages: messageKinds }));
-  return parsed.ok ? { ok: true, deed: renamed(parsed.deed, (name) => idIn(cluster, name) as NodeId) } : parsed;
+function resolveLinkFault(commandName: LinkVerb, args: readonly string[], cluster: NodeNames): ParsedLinkCommand {
+  const parsed = parseDeed(commandName, args, namesIn({ nodes: cluster, messages: messageKinds }));
+  return parsed.ok ? { ok: true, deed: renamed(parsed.deed, (name) => findNodeId(cluster, name) as NodeId) } : parsed;
 }
 
-/** What is done to the links of a running node ends by itself, no matter who did it. */
-function shaping(verb: LinkVerb, args: readonly string[], cluster: Named): ParsedNodeCommand {
-  const parsed = parseShaping(verb, args, cluster);
+/** Parses a link fault. A fault without a duration gets the maximum one, so that every link fault on a live node expires. */
+function parseLinkCommand(commandName: LinkVerb, args: readonly string[], cluster: NodeNames): ParsedNodeCommand {
+  const parsed = resolveLinkFault(commandName, args, cluster);
   if (!parsed.ok) return parsed;
-  const { deed } = parsed;
-  return { ok: true, order: { kind: 'links', deed: deed.verb === 'heal' || deed.verb === 'break' ? deed : { lasts: longestSpell, ...deed } } };
+  const { deed: fault } = parsed;
+  return { ok: true, order: { kind: 'links', deed: fault.verb === 'heal' || fault.verb === 'break' ? fault : { lasts: longestSpell, ...fault } } };
 }

@@ -1,8 +1,8 @@
 /**
- * What is done to a node from inside its process: to its raw clock, to what it tells of it, and to the time that it gets.
+ * Injects faults into a node from inside its process: clock faults, false clock readings (lies), stalls and slowdowns.
  *
- * A process that stands still does so whole: `Atomics.wait` blocks its only thread, as a long computation would, but leaves the core to
- * others. One that is slow stands still for most of each tenth of a second, as under a limit of the kernel's scheduler (CFS bandwidth).
+ * A stall stops the whole process: `Atomics.wait` blocks its only thread, like a long computation, but uses no CPU. A slow process stalls for most of
+ * every 100 ms, as it would under a CPU limit of the kernel (CFS bandwidth control).
  */
 import type { ClockFault } from '../../../shared/clocks/oscillator.ts';
 import { longestSpell, type NodeDeed } from '../../../shared/faults/deeds.ts';
@@ -14,19 +14,19 @@ import { trueNow } from '../clock.ts';
 
 export type OwnDeed = Extract<NodeDeed<NodeId>, { verb: 'clock' | 'lie' | 'slow' | 'stall' }>;
 
-/** What the node lets be done to it. */
+/** The operations that a node provides for fault injection. */
 export interface Sufferer {
   disturb(fault: ClockFault): void;
   lie(by: Duration, to: readonly NodeId[] | undefined): void;
   at(due: TrueTime, run: () => void): void;
 }
 
-/** By then the answer to a command has left the process. */
+/** The time that the response to a command needs to leave the process. */
 export const answeredMs = 20;
 const periodMs = 100;
-const cell = new Int32Array(new SharedArrayBuffer(4));
+const waitCell = new Int32Array(new SharedArrayBuffer(4));
 
-const standStill = (ms: number): void => void Atomics.wait(cell, 0, 0, ms);
+const blockThread = (ms: number): void => void Atomics.wait(waitCell, 0, 0, ms);
 
 export class OwnDeeds {
   readonly #node: Sufferer;
@@ -37,16 +37,16 @@ export class OwnDeeds {
     this.#node = node;
   }
 
-  /** What has an end is undone then, also where nobody is there any more who did it. */
-  suffer(asked: OwnDeed): void {
-    const deed: OwnDeed = lingers(asked) ? { lasts: longestSpell, ...asked } : asked;
-    this.#do(deed);
+  /** Applies the fault and schedules its end, so that it is reverted even if the operator has disconnected. */
+  suffer(requested: OwnDeed): void {
+    const fault: OwnDeed = lingers(requested) ? { lasts: longestSpell, ...requested } : requested;
+    this.#inject(fault);
     const now = trueNow();
-    this.#faults.record(deed, now);
-    if (deed.lasts === undefined) return;
-    const end = later(now, deed.lasts);
+    this.#faults.record(fault, now);
+    if (fault.lasts === undefined) return;
+    const end = later(now, fault.lasts);
     this.#node.at(end, () => {
-      for (const next of this.#faults.expire(end)) this.#do(next as OwnDeed);
+      for (const next of this.#faults.expire(end)) this.#inject(next as OwnDeed);
     });
   }
 
@@ -54,19 +54,19 @@ export class OwnDeeds {
     clearTimeout(this.#throttle);
   }
 
-  #do(deed: OwnDeed): void {
-    switch (deed.verb) {
+  #inject(fault: OwnDeed): void {
+    switch (fault.verb) {
       case 'clock':
-        this.#node.disturb(deed.fault);
+        this.#node.disturb(fault.fault);
         break;
       case 'lie':
-        this.#node.lie(deed.by, deed.to);
+        this.#node.lie(fault.by, fault.to);
         break;
       case 'slow':
-        this.#slow(deed.factor);
+        this.#slow(fault.factor);
         break;
       case 'stall':
-        setTimeout(() => standStill(deed.lasts / 1_000), answeredMs);
+        setTimeout(() => blockThread(fault.lasts / 1_000), answeredMs);
         break;
     }
   }
@@ -75,15 +75,15 @@ export class OwnDeeds {
     clearTimeout(this.#throttle);
     if (factor === 1) return;
     const runsMs = periodMs / factor;
-    const period = (): void => {
+    const schedulePeriod = (): void => {
       this.#throttle = setTimeout(() => {
-        standStill(periodMs - runsMs);
-        period();
+        blockThread(periodMs - runsMs);
+        schedulePeriod();
       }, runsMs);
     };
-    period();
+    schedulePeriod();
   }
 }
 
-/** Whether the deed starts a fault that lasts until it is undone. */
-export const lingers = (deed: OwnDeed): boolean => groupOf(deed)?.undoes === false;
+/** Whether the fault stays active until it is reverted. */
+export const lingers = (fault: OwnDeed): boolean => groupOf(fault)?.undoes === false;

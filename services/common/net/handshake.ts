@@ -1,9 +1,9 @@
 /**
- * How two programs of a cluster recognise each other, before either listens to anything else the other says.
+ * The handshake by which two programs of a cluster authenticate each other before they accept any other frame.
  *
- * Three frames: the dialler's `hello`, the acceptor's `accept` with its proof and the wire version that both speak, the dialler's
- * `proof`. A node dials a node as `peer`; the console dials a node's history as `console`. Each side is a function from a frame to
- * what it answers, without a socket in it; `shake` runs one over a socket. Ids come from the membership list, never from an address.
+ * It has three frames: the dialler's `hello`, the acceptor's `accept` (with its proof and the common wire version), and the dialler's `proof`. A node
+ * dials another node as `peer`; the console dials a node's history as `console`. Each side is a function from a frame to a reply, and `runHandshake`
+ * runs it over a socket. Ids come from the membership list, never from a network address.
  */
 import { randomBytes } from 'node:crypto';
 import type { WebSocket } from 'ws';
@@ -13,24 +13,24 @@ import { type Proven, prove, proves } from './proof.ts';
 
 export type JoinedAs = 'peer' | 'console';
 
-/** What one program shows of itself. */
+/** The credentials of one program. */
 export interface Identity {
   readonly key: Uint8Array;
-  /** The fingerprint of CLUSTER: programs of different clusters do not talk. */
+  /** The fingerprint of CLUSTER. Programs of different clusters reject each other. */
   readonly cluster: string;
   readonly id: number;
   readonly incarnation: number;
-  /** What it speaks, where that is not what this build does. */
+  /** The supported wire versions; by default those of this build. */
   readonly versions?: Versions;
 }
 
-/** Who is at the other end. */
+/** The authenticated other end of a connection. */
 export interface Session {
   readonly peer: number;
   readonly incarnation: number;
-  /** The wire version that both speak. */
+  /** The wire version that both sides use. */
   readonly version: number;
-  /** Whether the other build speaks a newer one than ours, and may say what we do not know. */
+  /** Whether the peer supports a newer wire version, and so may send fields that this build does not know. */
   readonly isNewer: boolean;
 }
 
@@ -41,7 +41,7 @@ export type Outcome =
   | { readonly ok: true; readonly session: Session }
   | { readonly ok: false; readonly reason: Refusal | 'closed'; readonly detail: string };
 
-/** What a side says in answer to a frame, and how the handshake ended if it did. */
+/** The reply of one side to a frame, and the outcome if the handshake has ended. */
 export interface Move {
   readonly send?: string;
   readonly outcome?: Outcome;
@@ -53,14 +53,14 @@ export interface Side {
 }
 
 const timeoutMs = 3_000;
-const largest = 2_048;
+const maxFrameLength = 2_048;
 
 const notAuthenticated = 4401;
 const noCommonVersion = 4406;
 
 const count = z.int().min(0);
 const bytes32 = z.string().regex(/^[0-9a-f]{64}$/);
-/** Not strict, as all three are: a newer version may say more. */
+/** None of the three schemas is strict, because a newer version may add fields. */
 const hello = z.object({
   type: z.literal('hello'),
   role: z.enum(['peer', 'console']),
@@ -71,7 +71,7 @@ const hello = z.object({
   incarnation: count,
   nonce: bytes32,
 });
-/** `newest`: what the acceptor speaks, where that is newer than the version that it chose. */
+/** `newest` is the acceptor's highest version, sent only if it is higher than the chosen one. */
 const accept = z.object({
   type: z.literal('accept'),
   version: count,
@@ -80,11 +80,11 @@ const accept = z.object({
   nonce: bytes32,
   proof: bytes32,
 });
-const finish = z.object({ type: z.literal('proof'), proof: bytes32 });
+const proofFrame = z.object({ type: z.literal('proof'), proof: bytes32 });
 
-export function dialler(self: Identity, to: number, role: JoinedAs, nonce = fresh()): Side {
+export function dialler(self: Identity, to: number, role: JoinedAs, nonce = createNonce()): Side {
   const { versions = wireVersions } = self;
-  const said = {
+  const helloFrame = {
     type: 'hello',
     role,
     versions,
@@ -95,13 +95,13 @@ export function dialler(self: Identity, to: number, role: JoinedAs, nonce = fres
     nonce,
   };
   return {
-    opening: JSON.stringify(said),
+    opening: JSON.stringify(helloFrame),
     receive(text) {
       const answer = parse(accept, text);
-      if (answer === undefined) return refuse('malformed', 'expected an accept frame');
+      if (answer === undefined) return reject('malformed', 'expected an accept frame');
       const { version, newest = version } = answer;
-      if (common(versions, { least: version, most: version }) !== version) return refuse('version', `chose version ${version}`);
-      const proven: Proven = {
+      if (common(versions, { least: version, most: version }) !== version) return reject('version', `it chose the unsupported version ${version}`);
+      const proofInput: Proven = {
         role,
         version,
         cluster: self.cluster,
@@ -112,99 +112,101 @@ export function dialler(self: Identity, to: number, role: JoinedAs, nonce = fres
         diallerNonce: nonce,
         acceptorNonce: answer.nonce,
       };
-      if (!proves(answer.proof, self.key, 'acceptor', proven)) return refuse('bad_proof', 'does not hold the key of this cluster');
+      if (!proves(answer.proof, self.key, 'acceptor', proofInput)) return reject('bad_proof', 'it does not have the key of this cluster');
       return {
-        send: JSON.stringify({ type: 'proof', proof: prove(self.key, 'dialler', proven) }),
+        send: JSON.stringify({ type: 'proof', proof: prove(self.key, 'dialler', proofInput) }),
         outcome: { ok: true, session: { peer: to, incarnation: answer.incarnation, version, isNewer: newest > versions.most } },
       };
     },
   };
 }
 
-/** `admits` says whether this id may dial us as that; `seen` remembers the nonces of earlier diallers. */
-export function acceptor(self: Identity, admits: (from: number, role: JoinedAs) => boolean, seen: SeenNonces, nonce = fresh()): Side {
+/** `admits` decides whether an id may connect in a role. `seen` holds the nonces of earlier diallers. */
+export function acceptor(self: Identity, admits: (from: number, role: JoinedAs) => boolean, seen: SeenNonces, nonce = createNonce()): Side {
   const { versions = wireVersions } = self;
-  let proven: Proven | undefined;
+  let proofInput: Proven | undefined;
   let isNewer = false;
   return {
     receive(text) {
-      if (proven !== undefined) return conclude(text, proven);
-      const said = parse(hello, text);
-      if (said === undefined) return refuse('malformed', 'expected a hello frame');
-      const version = common(versions, said.versions);
-      if (version === undefined) return refuse('version', `speaks versions ${said.versions.least} to ${said.versions.most}`);
-      if (said.cluster !== self.cluster) return refuse('cluster', 'was given another CLUSTER');
-      if (said.to !== self.id || !admits(said.from, said.role)) return refuse('peer', `${said.from} may not dial ${said.to} as ${said.role}`);
-      if (!seen.add(said.nonce)) return refuse('replay', 'repeats an earlier hello');
-      isNewer = said.versions.most > versions.most;
-      proven = {
-        role: said.role,
+      if (proofInput !== undefined) return conclude(text, proofInput);
+      const helloFrame = parse(hello, text);
+      if (helloFrame === undefined) return reject('malformed', 'expected a hello frame');
+      const version = common(versions, helloFrame.versions);
+      if (version === undefined)
+        return reject('version', `it supports only wire versions ${helloFrame.versions.least} to ${helloFrame.versions.most}`);
+      if (helloFrame.cluster !== self.cluster) return reject('cluster', 'it has a different CLUSTER');
+      if (helloFrame.to !== self.id || !admits(helloFrame.from, helloFrame.role))
+        return reject('peer', `${helloFrame.from} may not dial ${helloFrame.to} as ${helloFrame.role}`);
+      if (!seen.add(helloFrame.nonce)) return reject('replay', 'it replayed an earlier hello');
+      isNewer = helloFrame.versions.most > versions.most;
+      proofInput = {
+        role: helloFrame.role,
         version,
         cluster: self.cluster,
-        dialler: said.from,
+        dialler: helloFrame.from,
         acceptor: self.id,
-        diallerIncarnation: said.incarnation,
+        diallerIncarnation: helloFrame.incarnation,
         acceptorIncarnation: self.incarnation,
-        diallerNonce: said.nonce,
+        diallerNonce: helloFrame.nonce,
         acceptorNonce: nonce,
       };
       const newest = versions.most > version ? { newest: versions.most } : {};
       const { incarnation } = self;
-      return { send: JSON.stringify({ type: 'accept', version, ...newest, incarnation, nonce, proof: prove(self.key, 'acceptor', proven) }) };
+      return { send: JSON.stringify({ type: 'accept', version, ...newest, incarnation, nonce, proof: prove(self.key, 'acceptor', proofInput) }) };
     },
   };
 
-  function conclude(text: string, by: Proven): Move {
-    const last = parse(finish, text);
-    if (last === undefined) return refuse('malformed', 'expected a proof frame');
-    if (!proves(last.proof, self.key, 'dialler', by)) return refuse('bad_proof', 'does not hold the key of this cluster');
-    return { outcome: { ok: true, session: { peer: by.dialler, incarnation: by.diallerIncarnation, version: by.version, isNewer } } };
+  function conclude(text: string, agreed: Proven): Move {
+    const last = parse(proofFrame, text);
+    if (last === undefined) return reject('malformed', 'expected a proof frame');
+    if (!proves(last.proof, self.key, 'dialler', agreed)) return reject('bad_proof', 'it does not have the key of this cluster');
+    return { outcome: { ok: true, session: { peer: agreed.dialler, incarnation: agreed.diallerIncarnation, version: agreed.version, isNewer } } };
   }
 }
 
 /**
- * Runs one side over a socket, which need not be open yet, and tells how it ended. On success `end` is called before
- * the next frame is read, so that it can listen to it; on refusal the socket is being closed.
+ * Runs one side of the handshake over a socket, which need not be open yet, and passes the outcome to `onEnd`. On success `onEnd` runs before the
+ * next frame is read, so it can add its own listener. On rejection the socket is already closing.
  */
-export function shake(socket: WebSocket, side: Side, end: (outcome: Outcome) => void, withinMs = timeoutMs): void {
+export function shake(socket: WebSocket, side: Side, onEnd: (outcome: Outcome) => void, withinMs = timeoutMs): void {
   let deadline: NodeJS.Timeout | undefined;
-  const hear = (data: WebSocket.RawData, binary: boolean): void => {
-    const { send, outcome } = binary ? refuse('malformed', 'expected text') : side.receive(String(data));
+  const onMessage = (data: WebSocket.RawData, binary: boolean): void => {
+    const { send, outcome } = binary ? reject('malformed', 'expected text') : side.receive(String(data));
     if (send !== undefined) socket.send(send);
-    if (outcome !== undefined) over(outcome);
+    if (outcome !== undefined) finishWith(outcome);
   };
-  const gone = (): void => over({ ok: false, reason: 'closed', detail: 'the connection was closed' });
-  const broken = (error: NodeJS.ErrnoException): void => {
-    if (error.code?.startsWith('WS_ERR_') === true) over({ ok: false, reason: 'malformed', detail: error.message });
-    else gone();
+  const onClose = (): void => finishWith({ ok: false, reason: 'closed', detail: 'the connection was closed' });
+  const onError = (error: NodeJS.ErrnoException): void => {
+    if (error.code?.startsWith('WS_ERR_') === true) finishWith({ ok: false, reason: 'malformed', detail: error.message });
+    else onClose();
   };
-  const open = (): void => {
-    deadline = setTimeout(() => over({ ok: false, reason: 'timeout', detail: `did not finish within ${withinMs} ms` }), withinMs);
+  const onOpen = (): void => {
+    deadline = setTimeout(() => finishWith({ ok: false, reason: 'timeout', detail: `it did not finish within ${withinMs} ms` }), withinMs);
     if (side.opening !== undefined) socket.send(side.opening);
   };
 
-  socket.on('error', broken);
-  socket.on('message', hear);
-  socket.on('close', gone);
-  if (socket.readyState === socket.OPEN) open();
-  else socket.once('open', open);
+  socket.on('error', onError);
+  socket.on('message', onMessage);
+  socket.on('close', onClose);
+  if (socket.readyState === socket.OPEN) onOpen();
+  else socket.once('open', onOpen);
 
-  function over(outcome: Outcome): void {
+  function finishWith(outcome: Outcome): void {
     clearTimeout(deadline);
-    socket.off('message', hear).off('close', gone).off('open', open);
-    // An error listener stays: without one, a late error would end the process.
+    socket.off('message', onMessage).off('close', onClose).off('open', onOpen);
+    // Keep an error listener: without one, a late error would crash the process.
     socket.on('error', () => undefined);
-    socket.off('error', broken);
+    socket.off('error', onError);
     if (!outcome.ok && outcome.reason !== 'closed') socket.close(outcome.reason === 'version' ? noCommonVersion : notAuthenticated, outcome.reason);
-    end(outcome);
+    onEnd(outcome);
   }
 }
 
-/** The nonces of the last diallers: enough of them that a recorded hello is recognised while it could still matter. */
+/** The most recent dialler nonces, enough to detect a replayed `hello` for as long as a replay could matter. */
 export class SeenNonces {
   readonly #seen = new Set<string>();
 
-  /** Whether the nonce is new. */
+  /** Returns true if the nonce is new. */
   add(nonce: string): boolean {
     if (this.#seen.has(nonce)) return false;
     this.#seen.add(nonce);
@@ -214,12 +216,12 @@ export class SeenNonces {
   }
 }
 
-const fresh = (): string => randomBytes(32).toString('hex');
+const createNonce = (): string => randomBytes(32).toString('hex');
 
-const refuse = (reason: Refusal, detail: string): Move => ({ outcome: { ok: false, reason, detail } });
+const reject = (reason: Refusal, detail: string): Move => ({ outcome: { ok: false, reason, detail } });
 
 function parse<T>(schema: z.ZodType<T>, text: string): T | undefined {
-  if (text.length > largest) return undefined;
+  if (text.length > maxFrameLength) return undefined;
   try {
     return schema.safeParse(JSON.parse(text)).data;
   } catch {

@@ -1,7 +1,7 @@
 /**
- * The node's one port: health, readiness, metrics and state for a client that asks, WebSockets for peers and the console.
+ * A node's single port. It serves health, readiness, metrics and state over HTTP, and WebSockets for peers and the console.
  *
- * None of it is meant for a browser, so that an upgrade which names an origin is refused, whichever it names.
+ * No browser should connect here, so every WebSocket upgrade with an `Origin` header is rejected.
  */
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -13,18 +13,18 @@ import { type Knows, namesOf } from './names.ts';
 import { openPort, type Port, prove } from './port.ts';
 import { socketLimits } from './socket-limits.ts';
 
-/** What the routes answer. */
+/** The data behind the HTTP routes. */
 export interface Answers {
-  /** What is missing until this program is ready; nothing once it is. */
+  /** The conditions for readiness that are not met yet; empty once the program is ready. */
   missing(): readonly string[];
   /** Extra fields for the body of `/readyz`. */
   readiness?(): object;
   /** Extra fields for the body of an error response. */
   readonly errorFields?: object;
-  /** Only a node has one here. */
+  /** The body of `/state`, which only a node serves. */
   state?(): unknown;
   readonly metrics?: Scrape;
-  /** Whom Prometheus is to scrape: its HTTP service discovery. */
+  /** The scrape targets, for Prometheus's HTTP service discovery. */
   readonly targets?: readonly Target[];
 }
 
@@ -33,7 +33,7 @@ export interface Target {
   readonly labels: Readonly<Record<'node' | 'role', string>>;
 }
 
-/** What Prometheus reads. */
+/** The response to a Prometheus scrape. */
 export interface Scrape {
   readonly contentType: string;
   text(): Promise<string>;
@@ -41,36 +41,36 @@ export interface Scrape {
 
 export type Path = '/peer' | '/history';
 
-/** Told of a socket that was opened; `admit` is to be called once its other end has proven who it is. */
+/** Called with each new WebSocket. The handler must call `admit` once the other end has authenticated. */
 export type Joined = (path: Path, socket: WebSocket, admit: () => void) => void;
 
-/** Peers, consoles and Prometheus are few, and say at once what they want. */
-const strangers = 64;
+/** Peers, consoles and Prometheus are few and send their requests at once, so a low limit is enough. */
+const maxUnauthenticated = 64;
 
-export function serve(cluster: Cluster, answers: Answers, paths: readonly Path[], joined: Joined): Port {
-  const knows = namesOf(cluster);
-  const port = openPort(routes(knows, answers), strangers);
+export function serve(cluster: Cluster, sources: Answers, paths: readonly Path[], onSocket: Joined): Port {
+  const isKnownHost = namesOf(cluster);
+  const port = openPort(routes(isKnownHost, sources), maxUnauthenticated);
   const sockets = new WebSocketServer({ noServer: true, clientTracking: false, ...socketLimits });
   sockets.on('wsClientError', (_, socket) => socket.destroy());
   port.server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     socket.on('error', () => socket.destroy());
     const path = paths.find((one) => one === request.url?.split('?')[0]);
-    if (path === undefined) return refuse(socket, '404 Not Found');
-    if (request.headers.origin !== undefined || !knows(request.headers.host)) return refuse(socket, '403 Forbidden');
+    if (path === undefined) return rejectUpgrade(socket, '404 Not Found');
+    if (request.headers.origin !== undefined || !isKnownHost(request.headers.host)) return rejectUpgrade(socket, '403 Forbidden');
     sockets.handleUpgrade(request, socket, head, (opened) => {
       opened.on('error', () => undefined);
-      joined(path, opened, () => prove(socket));
+      onSocket(path, opened, () => prove(socket));
     });
   });
   return port;
 }
 
-function refuse(socket: Duplex, status: string): void {
+function rejectUpgrade(socket: Duplex, status: string): void {
   socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`, () => socket.destroy());
 }
 
-/** What every program answers on the port that is never published. */
-export function routes(knows: Knows, { missing, readiness, errorFields, state, metrics, targets }: Answers): Express {
+/** The routes that every program serves on its internal, unpublished port. */
+export function routes(isKnownHost: Knows, { missing, readiness, errorFields, state, metrics, targets }: Answers): Express {
   const app = express();
   app.disable('x-powered-by');
   app.disable('etag');
@@ -81,15 +81,15 @@ export function routes(knows: Knows, { missing, readiness, errorFields, state, m
     }),
   );
   app.use((request, response, next) => {
-    if (knows(request.headers.host)) next();
-    else response.status(403).json({ ...errorFields, error: 'this name is none of the cluster' });
+    if (isKnownHost(request.headers.host)) next();
+    else response.status(403).json({ ...errorFields, error: 'the Host header is not a name of this cluster' });
   });
   app.get('/healthz', (_, response) => {
     response.json({ ok: true });
   });
   app.get('/readyz', (_, response) => {
-    const lacks = missing();
-    response.status(lacks.length === 0 ? 200 : 503).json({ ready: lacks.length === 0, missing: lacks, ...readiness?.() });
+    const unmet = missing();
+    response.status(unmet.length === 0 ? 200 : 503).json({ ready: unmet.length === 0, missing: unmet, ...readiness?.() });
   });
   if (state !== undefined)
     app.get('/state', (_, response) => {

@@ -1,8 +1,8 @@
 /**
- * By which names a program may be asked.
+ * Checks the `Host` header of a request, as a defence against DNS rebinding.
  *
- * A page of somebody else's can have any name of its own lead to a private address, and then read what answers there (DNS
- * rebinding). It cannot do that to an address itself, nor to a name of the cluster.
+ * A malicious web page can point its own domain at a private address and then read the responses. It cannot do that with an IP address or with a name
+ * of the cluster, so only those are accepted.
  */
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
@@ -11,13 +11,15 @@ import type { Cluster } from '../cluster.ts';
 /** The name in a request's `Host`, in lower case and without the port. */
 export const askedName = (host = ''): string | undefined => /^(\[[0-9a-f:.]+\]|[a-z0-9._-]+)(?::\d{1,5})?$/i.exec(host)?.[1]?.toLowerCase();
 
-/** Whether a `Host` names a program of the cluster. */
+/** Whether a `Host` header names a program of the cluster. */
 export type Knows = (host: string | undefined) => boolean;
 
 export function namesOf(cluster: Cluster): Knows {
-  const own = new Set(['localhost', 'console', hostname(), ...cluster.flatMap(({ name, host }) => [name, host])].map((name) => name.toLowerCase()));
+  const knownNames = new Set(
+    ['localhost', 'console', hostname(), ...cluster.flatMap(({ name, host }) => [name, host])].map((name) => name.toLowerCase()),
+  );
   return (host) => {
     const name = askedName(host);
-    return name !== undefined && (own.has(name) || isIP(name.replace(/^\[|\]$/g, '')) !== 0);
+    return name !== undefined && (knownNames.has(name) || isIP(name.replace(/^\[|\]$/g, '')) !== 0);
   };
 }

@@ -1,12 +1,12 @@
 /**
- * A port that speaks HTTP and cannot be closed to others by a client that opens connections and says nothing.
+ * An HTTP server that idle or slow clients cannot block.
  *
- * A limit on all connections would do just that: who holds them all has locked everybody out. So a client that comes is let in, and only of
- * those that have proven nothing yet so many may be open. Beyond that the one that came first is cut off, of the address that has
- * most of them: a client of another address loses nothing, and one of the same address has the time in which all of the others come.
+ * With a limit on all connections, one client could take them all and lock the others out. So every new connection is accepted, and only
+ * unauthenticated ones are limited. Above the limit, the server closes the oldest connection of the address that has the most. Clients at other
+ * addresses are unaffected, and a client at that address keeps its connection until it is the oldest.
  *
- * Nor by a client that asks and does not read: of a thousand requests that come in one packet each would be answered, and all answers but the
- * first wait in memory. So a connection may ask only so much before it has had an answer.
+ * A client could also pipeline a thousand requests and read no response, which would keep the responses in memory. So the number of unanswered
+ * requests on a connection is limited too.
  */
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { Socket } from 'node:net';
@@ -14,53 +14,52 @@ import type { Duplex } from 'node:stream';
 
 export interface Port {
   readonly server: Server;
-  /** Cuts off a client that is still connected. */
+  /** Closes all connections that are still open. */
   cutOff(): void;
 }
 
 const limits = {
   headersTimeout: 5_000,
   requestTimeout: 10_000,
-  /** By default the two above are looked at every half a minute. */
+  /** By default, Node checks the two timeouts above only every 30 seconds. */
   connectionsCheckingInterval: 1_000,
   maxHeaderSize: 8 * 1024,
-  // A server may ignore what it is asked to speak instead (RFC 9110, section 7.8), as when curl offers HTTP/2.
+  // A server may ignore a request to upgrade to another protocol (RFC 9110, section 7.8), as when curl offers HTTP/2.
   shouldUpgradeCallback: ({ headers }: { readonly headers: { readonly upgrade?: string | undefined } }) =>
     headers.upgrade?.toLowerCase() === 'websocket',
 };
-/** An answer that is on its way for longer reaches nobody; the longest that one is worked on is the restart of a node. */
-const silenceMs = 30_000;
+/** A connection that is idle for this long is closed. The slowest request, the restart of a node, takes less. */
+const idleTimeoutMs = 30_000;
 
-/** Browsers and scrapers wait for each answer; some programs ask a little ahead. */
-const mostAhead = 4;
+/** Browsers and scrapers wait for each response; some other clients pipeline a few requests. */
+const maxPipelined = 4;
 
-/** An event of the socket, so that the code that finds out need not know on which port it came. */
-const proven = 'proven';
+/** A socket event, so that the code that authenticates a client need not know which server accepted it. */
+const authenticatedEvent = 'proven';
 
-/** Its other end has shown that it holds a key or a token: the connection does not count among those that have not. */
-export const prove = (socket: Duplex): void => void socket.emit(proven);
+/** Marks a connection whose client has shown a key or a token. It no longer counts towards the limit of unauthenticated connections. */
+export const prove = (socket: Duplex): void => void socket.emit(authenticatedEvent);
 
-/** `strangers`: how many connections may be open that have proven nothing. */
-export function openPort(handle: RequestListener, strangers: number): Port {
-  const asked = new WeakMap<Socket, number>();
+export function openPort(handle: RequestListener, maxUnauthenticated: number): Port {
+  const pendingRequests = new WeakMap<Socket, number>();
   const server = createServer(limits, (request, response) => {
     const { socket } = request;
-    const unanswered = (asked.get(socket) ?? 0) + 1;
-    if (unanswered > mostAhead) return void socket.destroy();
-    asked.set(socket, unanswered);
-    response.once('close', () => asked.set(socket, (asked.get(socket) ?? 1) - 1));
+    const unanswered = (pendingRequests.get(socket) ?? 0) + 1;
+    if (unanswered > maxPipelined) return void socket.destroy();
+    pendingRequests.set(socket, unanswered);
+    response.once('close', () => pendingRequests.set(socket, (pendingRequests.get(socket) ?? 1) - 1));
     handle(request, response);
   });
-  server.setTimeout(silenceMs);
+  server.setTimeout(idleTimeoutMs);
   const connections = new Set<Socket>();
-  const unproven = new Crowd(strangers);
+  const unauthenticated = new Crowd(maxUnauthenticated);
   server.on('connection', (socket) => {
     connections.add(socket);
     socket.once('close', () => connections.delete(socket));
-    unproven.join(socket);
-    socket.once(proven, () => unproven.leave(socket));
+    unauthenticated.join(socket);
+    socket.once(authenticatedEvent, () => unauthenticated.leave(socket));
   });
-  // A client that sends no HTTP, or leaves in the middle of it, is no reason to end.
+  // A client that sends invalid HTTP, or disconnects during a request, must not crash the program.
   server.on('clientError', (_, socket) => socket.destroy());
   return {
     server,
@@ -70,19 +69,19 @@ export function openPort(handle: RequestListener, strangers: number): Port {
   };
 }
 
-/** So many sockets and no more: one that comes beyond that has another cut off. */
+/** A set of sockets with a maximum size. Adding a socket beyond the maximum closes another one. */
 export class Crowd {
   readonly #sockets = new Set<Socket>();
-  readonly #most: number;
+  readonly #max: number;
 
-  constructor(most: number) {
-    this.#most = most;
+  constructor(max: number) {
+    this.#max = max;
   }
 
   join(socket: Socket): void {
     this.#sockets.add(socket);
     socket.once('close', () => this.leave(socket));
-    if (this.#sockets.size > this.#most) mostOfOne(this.#sockets)?.destroy();
+    if (this.#sockets.size > this.#max) findSocketToEvict(this.#sockets)?.destroy();
   }
 
   leave(socket: Socket): void {
@@ -90,9 +89,9 @@ export class Crowd {
   }
 }
 
-/** The first that came, of the address from which most did. */
-function mostOfOne(sockets: ReadonlySet<Socket>): Socket | undefined {
+/** The oldest socket of the address that has the most sockets. */
+function findSocketToEvict(sockets: ReadonlySet<Socket>): Socket | undefined {
   const byAddress = Map.groupBy(sockets, ({ remoteAddress }) => remoteAddress);
-  const [most] = [...byAddress.values()].sort((a, b) => b.length - a.length);
-  return most?.[0];
+  const [busiest] = [...byAddress.values()].sort((a, b) => b.length - a.length);
+  return busiest?.[0];
 }

@@ -1,14 +1,14 @@
 /**
- * What proves that a program holds the cluster key: an HMAC over everything that the two sides have said.
+ * The proof that a program has the cluster key: an HMAC over the fields that both sides sent in the handshake.
  *
- * No clock is involved, because this lab breaks clocks. The side in it stops a proof from being reflected, the version a
- * downgrade, and the fresh nonces of both sides a replay. Fields carry their length, so that no two lists of fields run
- * together to the same bytes. The key is shared: a process that holds it can be anyone.
+ * The proof uses no timestamp, because Lockstep injects clock faults. It includes the side to prevent reflection, the version to prevent a downgrade,
+ * and both nonces to prevent a replay. Each field is prefixed with its length, so different lists of fields give different bytes. The key is shared,
+ * so any process that has it can impersonate any node.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 
 export interface Proven {
-  /** What the dialler joins as. */
+  /** The role in which the dialler connects. */
   readonly role: string;
   readonly version: number;
   readonly cluster: string;
@@ -23,20 +23,20 @@ export interface Proven {
 
 export type ProvenBy = 'dialler' | 'acceptor';
 
-export function prove(key: Uint8Array, by: ProvenBy, p: Proven): string {
+export function prove(key: Uint8Array, side: ProvenBy, input: Proven): string {
   const mac = createHmac('sha256', key);
   const fields = [
     'lockstep',
-    by,
-    p.role,
-    p.version,
-    p.cluster,
-    p.dialler,
-    p.acceptor,
-    p.diallerIncarnation,
-    p.acceptorIncarnation,
-    p.diallerNonce,
-    p.acceptorNonce,
+    side,
+    input.role,
+    input.version,
+    input.cluster,
+    input.dialler,
+    input.acceptor,
+    input.diallerIncarnation,
+    input.acceptorIncarnation,
+    input.diallerNonce,
+    input.acceptorNonce,
   ];
   for (const field of fields) {
     const bytes = Buffer.from(String(field), 'utf8');
@@ -47,9 +47,9 @@ export function prove(key: Uint8Array, by: ProvenBy, p: Proven): string {
   return mac.digest('hex');
 }
 
-/** Takes as long for a proof that is wrong from the first byte as for one that is nearly right. */
-export const proves = (proof: string, key: Uint8Array, by: ProvenBy, proven: Proven): boolean => {
+/** Compares in constant time, so that the timing does not reveal how much of a proof is correct. */
+export const proves = (proof: string, key: Uint8Array, side: ProvenBy, input: Proven): boolean => {
   const given = Buffer.from(proof, 'hex');
-  const expected = Buffer.from(prove(key, by, proven), 'hex');
+  const expected = Buffer.from(prove(key, side, input), 'hex');
   return given.length === expected.length && timingSafeEqual(given, expected);
 };

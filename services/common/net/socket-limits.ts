@@ -1,12 +1,12 @@
 /**
- * The limits of every WebSocket between programs, the same on both ends. The defaults of the library are made for the
- * open web: 100 MiB a message, compression, half a minute to close.
+ * The limits of every WebSocket between programs, equal on both ends. The library's defaults suit the public web instead: 100 MiB per message,
+ * compression, and 30 seconds to close.
  */
 import { largestFrame } from '../../../shared/wire.ts';
 
 /**
- * A frame may arrive in any number of pieces: a slow line or a proxy hands on what it has. Each costs some hundred bytes of memory
- * besides its own, so that pieces of 64 bytes on average are the smallest that are put up with.
+ * A frame can arrive in many chunks over a slow link or through a proxy. Each chunk costs a few hundred bytes of extra memory, so the number of
+ * chunks is limited to one per 64 bytes of the maximum payload.
  */
 export const payload = (bytes: number) => ({ maxPayload: bytes, maxBufferedChunks: bytes / 64 });
 
@@ -18,8 +18,8 @@ export const socketLimits = {
   closeTimeout: 2_000,
 };
 
-/** An answer to a dial is waited for as long as six pings take: two packets may be lost on the way. */
+/** The connect timeout is six ping intervals, which allows for two lost packets. */
 export const answerMs = (pingMs: number): number => 6 * pingMs;
 
-/** For the side that dials. */
+/** The limits for the side that dials. */
 export const dialLimits = (pingMs: number) => ({ ...socketLimits, handshakeTimeout: answerMs(pingMs), followRedirects: false });

@@ -1,8 +1,8 @@
-/** What a console says to a node over `/history`, checked where it comes in. */
+/** Validates the frames that a console sends to a node over `/history`. */
 import { z } from 'zod';
 
 const frame = z.discriminatedUnion('type', [
-  /** `most`: how many characters of what is past the console has room for; the newest are sent. */
+  /** `most` is the maximum number of characters of past events that the console accepts. The newest events are sent. */
   z.strictObject({ type: z.literal('resume'), since: z.int().min(0), most: z.int().min(0).optional() }),
   z.strictObject({
     type: z.literal('command'),
@@ -12,7 +12,7 @@ const frame = z.discriminatedUnion('type', [
   }),
 ]);
 
-/** `undefined` for what is no frame. */
+/** Returns `undefined` for an invalid frame. */
 export function decodeConsoleFrame(text: string): z.infer<typeof frame> | undefined {
   try {
     return frame.safeParse(JSON.parse(text)).data;

@@ -1,39 +1,39 @@
 /**
- * What happened here, kept for watchers: the last events of this start of the node, as the lines they travel in.
+ * Retains the most recent events of this incarnation for the consoles that watch the node.
  *
- * Each event is made into text once, however many watch.
+ * Each event is serialised once, regardless of the number of consoles.
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { KeptLines, type Page } from '../../../shared/kept-lines.ts';
 
-/** Ten minutes of an everyday cluster, and more than a control room asks for that comes late. */
-const budget = 4 * 1024 * 1024;
+/** About ten minutes of a typical cluster's events, which is more than a console requests when it connects late. */
+const maxRetainedCharacters = 4 * 1024 * 1024;
 
 export class History {
-  readonly #lines = new KeptLines(budget);
-  #heard: () => void = () => undefined;
+  readonly #lines = new KeptLines(maxRetainedCharacters);
+  #listener: () => void = () => undefined;
 
   /** The number of the newest event; 0 before the first. */
   get last(): number {
     return this.#lines.last;
   }
 
-  /** Tells that there is something new. */
-  onEvent(heard: () => void): void {
-    this.#heard = heard;
+  /** Sets the listener that is called after each new event. */
+  onEvent(listener: () => void): void {
+    this.#listener = listener;
   }
 
   record(event: HistoryEvent): void {
     this.#lines.push(JSON.stringify(event));
-    this.#heard();
+    this.#listener();
   }
 
-  /** Events after `since`, as many as fit into so many characters but at least one, and the number of the last of them. */
-  after(since: number, most: number): Page {
-    return this.#lines.after(since, most);
+  /** Returns the events after `since` that fit into `maxCharacters` (at least one event), and the number of the last one. */
+  after(since: number, maxCharacters: number): Page {
+    return this.#lines.after(since, maxCharacters);
   }
 
-  /** After which event those that are left fit into so many characters. */
+  /** Returns the event number after which all remaining events fit into `characters`. */
   before(characters: number): number {
     return this.#lines.before(characters);
   }

@@ -1,9 +1,9 @@
 /**
- * A node that was killed by order of its operator, where the program that runs it starts it again at once: as containers are.
+ * Keeps a killed node down in a runtime that restarts it at once, as a container engine does.
  *
- * The order is written beside the node's state before its process ends, and the next process reads it there. It then stays down: it
- * has no incarnation and no clock, speaks to no peer, and answers only health checks and the control room, which may end the order.
- * An order ends by itself after ten minutes at most, and with the host's boot, since it is measured on the host's monotonic clock.
+ * Before the process exits, it writes a marker file next to the node's state. The next process finds the marker and stays down: it has no incarnation
+ * and no clock, connects to no peer, and answers only health checks and the console, which can restart it. The marker expires after at most ten
+ * minutes. It also expires when the host reboots, because its deadline is on the host's monotonic clock.
  */
 import { closeSync, fsyncSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,25 +19,25 @@ import { serve } from '../../common/net/http.ts';
 import { keepAlive, patiently } from '../../common/net/liveness.ts';
 import { decodeConsoleFrame } from './console-frames.ts';
 
-const order = z.strictObject({ bootId: z.string(), untilUs: z.int().min(0) });
+const markerSchema = z.strictObject({ bootId: z.string(), untilUs: z.int().min(0) });
 
-const fileIn = (stateDir: string): string => join(stateDir, 'down.json');
+const markerPath = (stateDir: string): string => join(stateDir, 'down.json');
 
-/** Returns when the order is on the disk; throws what the system says where it cannot be. */
-export function orderDown(stateDir: string, lasts: Duration): void {
-  const file = openSync(fileIn(stateDir), 'w', 0o600);
+/** Writes the marker and flushes it to disk. Throws the system's error if the write fails. */
+export function orderDown(stateDir: string, duration: Duration): void {
+  const file = openSync(markerPath(stateDir), 'w', 0o600);
   try {
-    writeSync(file, JSON.stringify({ bootId: bootId(), untilUs: later(trueNow(), shortest(lasts, longestSpell)) }));
+    writeSync(file, JSON.stringify({ bootId: bootId(), untilUs: later(trueNow(), shortest(duration, longestSpell)) }));
     fsyncSync(file);
   } finally {
     closeSync(file);
   }
 }
 
-/** Until when the node is to stay down; `undefined` where it may start. */
-function orderedUntil(stateDir: string, now: TrueTime = trueNow()): TrueTime | undefined {
+/** Returns the time until which the node must stay down, or `undefined` if it may start. */
+function readKillDeadline(stateDir: string, now: TrueTime = trueNow()): TrueTime | undefined {
   try {
-    const { bootId: boot, untilUs } = order.parse(JSON.parse(readFileSync(fileIn(stateDir), 'utf8')));
+    const { bootId: boot, untilUs } = markerSchema.parse(JSON.parse(readFileSync(markerPath(stateDir), 'utf8')));
     const until = untilUs as TrueTime;
     return boot === bootId() && until > now && elapsed(now, until) <= longestSpell ? until : undefined;
   } catch {
@@ -45,24 +45,24 @@ function orderedUntil(stateDir: string, now: TrueTime = trueNow()): TrueTime | u
   }
 }
 
-const forget = (stateDir: string): void => rmSync(fileIn(stateDir), { force: true });
+const removeMarker = (stateDir: string): void => rmSync(markerPath(stateDir), { force: true });
 
-/** Resolves when the node may start: at once, unless it was ordered down. */
+/** Resolves when the node may start: at once, unless a valid marker exists. */
 export async function staysDown({ stateDir, cluster, self, key, listenHost, pingMs }: Config, log: Logger): Promise<void> {
-  const until = orderedUntil(stateDir);
+  const until = readKillDeadline(stateDir);
   if (until === undefined) return;
-  const over = Promise.withResolvers<string>();
-  const late = setTimeout(() => over.resolve('the kill has expired'), elapsed(trueNow(), until) / 1_000);
-  // A user who stops the container by hand means to start it again.
-  const stopped = (): void => {
-    forget(stateDir);
+  const released = Promise.withResolvers<string>();
+  const expiryTimer = setTimeout(() => released.resolve('the kill has expired'), elapsed(trueNow(), until) / 1_000);
+  // A user who stops the container by hand expects the node to run on the next start.
+  const onTerminate = (): void => {
+    removeMarker(stateDir);
     process.exit(0);
   };
-  process.once('SIGTERM', stopped);
+  process.once('SIGTERM', onTerminate);
 
   const identity = { key, cluster: fingerprint(cluster), id: self.id, incarnation: 0 };
   const seen = new SeenNonces();
-  const missing = () => [`its operator: it was killed by order, and is started in ${Math.ceil(elapsed(trueNow(), until) / 1e6)} s`];
+  const missing = () => [`a restart: the operator killed this node, and it starts again in ${Math.ceil(elapsed(trueNow(), until) / 1e6)} s`];
   const { server, cutOff } = serve(cluster, { missing }, ['/history'], (_, socket, admit) => {
     shake(
       socket,
@@ -73,28 +73,28 @@ export async function staysDown({ stateDir, cluster, self, key, listenHost, ping
         keepAlive(socket, patiently(pingMs));
         socket.send(JSON.stringify({ type: 'down', forUs: Math.max(0, elapsed(trueNow(), until)) }));
         socket.on('message', (data, binary) => {
-          const said = binary ? undefined : decodeConsoleFrame(String(data));
-          if (said?.type !== 'command') return;
-          const restarts = said.verb === 'restart';
-          const result = restarts ? { ok: true } : { ok: false, error: `${self.name} was killed by order: restart it first` };
-          socket.send(JSON.stringify({ type: 'result', id: said.id, ...result }), () => restarts && over.resolve('the operator restarted it'));
+          const frame = binary ? undefined : decodeConsoleFrame(String(data));
+          if (frame?.type !== 'command') return;
+          const isRestart = frame.verb === 'restart';
+          const result = isRestart ? { ok: true } : { ok: false, error: `${self.name} was killed by the operator: restart it first` };
+          socket.send(JSON.stringify({ type: 'result', id: frame.id, ...result }), () => isRestart && released.resolve('the operator restarted it'));
         });
       },
     );
   });
-  server.once('error', (error) => over.resolve(`it cannot listen: ${error.message}`));
+  server.once('error', (error) => released.resolve(`it cannot listen: ${error.message}`));
   server.listen(self.port, listenHost);
   log.warn(
     { untilUs: until },
     `was killed by the operator, and stays down for ${Math.ceil(elapsed(trueNow(), until) / 1e6)} s or until it is restarted`,
   );
 
-  const why = await over.promise;
-  clearTimeout(late);
-  process.off('SIGTERM', stopped);
-  forget(stateDir);
+  const reason = await released.promise;
+  clearTimeout(expiryTimer);
+  process.off('SIGTERM', onTerminate);
+  removeMarker(stateDir);
   const closed = new Promise((resolve) => server.close(resolve));
   cutOff();
   await closed;
-  log.info(`starts again: ${why}`);
+  log.info(`starts again: ${reason}`);
 }

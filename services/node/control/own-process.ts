@@ -1,9 +1,9 @@
 /**
- * What a node does to its own process when its operator orders it, where nobody else can: no container may reach the engine that
- * runs it.
+ * Lets a node pause, kill or restart its own process on the operator's command. No other program can, because no container has access to the
+ * container engine.
  *
- * A process that stands still cannot let itself go on, so a shell beside it does. The file `paused` names the program that the shell
- * waits for: who ends that, ends the pause, and no pause is ever cut short by the end of an earlier one.
+ * A stopped process cannot resume itself, so a separate shell does it. The file `paused` holds the id of the `sleep` process that the shell waits
+ * for. Killing that process ends the pause. Each pause has its own `sleep`, so the end of an earlier pause never shortens a later one.
  */
 import { spawn } from 'node:child_process';
 import { tmpdir } from 'node:os';
@@ -14,31 +14,31 @@ import type { ProcessDeed } from '../../common/control/commands.ts';
 import { why } from '../../common/files.ts';
 import { orderDown } from './ordered-down.ts';
 
-/** What is left to do once the operator has been answered, or why nothing can be done. */
+/** The action to run after the response has been sent to the operator, or the reason why the fault cannot be injected. */
 export type Prepared = { readonly ok: true; readonly afterwards: () => void } | { readonly ok: false; readonly error: string };
 
-const pause = `kill -STOP "$1"; sleep "$2" & echo $! >"$3"; wait; kill -CONT "$1"; rm -f "$3"`;
+const pauseScript = `kill -STOP "$1"; sleep "$2" & echo $! >"$3"; wait; kill -CONT "$1"; rm -f "$3"`;
 
-export function prepare({ deed, lasts }: ProcessDeed, stateDir: string): Prepared {
-  // The kernel delivers no such signal to the first process of a container from inside it.
+export function prepare({ deed: fault, lasts: duration }: ProcessDeed, stateDir: string): Prepared {
+  // The kernel ignores SIGSTOP and SIGKILL that are sent to a container's first process from inside the container.
   if (process.pid === 1) return { ok: false, error: 'this node is the first process of its container, which cannot stop itself: set init: true' };
-  if (process.platform === 'win32') return { ok: false, error: 'Windows knows no signals' };
-  if (deed === 'pause') {
-    if (lasts === undefined) return { ok: false, error: 'nobody in the container could resume it: say for how long, such as pause kmc 5s' };
-    return { ok: true, afterwards: () => standStill(lasts) };
+  if (process.platform === 'win32') return { ok: false, error: 'Windows does not support signals' };
+  if (fault === 'pause') {
+    if (duration === undefined) return { ok: false, error: 'a paused container cannot receive resume: give a duration, such as pause kmc 5s' };
+    return { ok: true, afterwards: () => pauseProcess(duration) };
   }
-  if (deed === 'kill') {
+  if (fault === 'kill') {
     try {
-      orderDown(stateDir, lasts ?? longestSpell);
+      orderDown(stateDir, duration ?? longestSpell);
     } catch (error) {
       return { ok: false, error: `STATE_DIR=${stateDir} ${why(error)}` };
     }
   }
-  // Nothing of it runs any more: no farewell, and no handler.
+  // SIGKILL runs no handler, so the node sends no goodbye, as in a real crash.
   return { ok: true, afterwards: () => process.kill(process.pid, 'SIGKILL') };
 }
 
-function standStill(lasts: Duration): void {
-  const args = ['-c', pause, 'pause', `${process.pid}`, `${lasts / 1e6}`, join(tmpdir(), 'paused')];
+function pauseProcess(duration: Duration): void {
+  const args = ['-c', pauseScript, 'pause', `${process.pid}`, `${duration / 1e6}`, join(tmpdir(), 'paused')];
   spawn('/bin/sh', args, { detached: true, stdio: 'ignore' }).once('error', () => undefined);
 }

@@ -1,9 +1,8 @@
 /**
- * Streams the history to the consoles that watch, each from where it left off.
+ * Streams the history to the connected consoles (watchers), each from its own position.
  *
- * Events go out in batches, one for each turn of the event loop, and ten times a second the instant up to which
- * everything was told. A console that does not read is disconnected rather than waited for: it knows what it has heard,
- * and resumes. Commands come in on the same line.
+ * Events are sent in one batch per event loop iteration. Ten times a second, an `upto` frame gives the instant up to which the history is complete. A
+ * console that does not read is disconnected; it can reconnect and resume from its last event. Commands arrive on the same connection.
  */
 import type { WebSocket } from 'ws';
 import type { MessageCount } from '../../../shared/history.ts';
@@ -19,115 +18,115 @@ import { decodeConsoleFrame } from './console-frames.ts';
 import type { History } from './history.ts';
 
 export interface Greeting {
-  /** Of this build, and of what it speaks. */
+  /** The version of this build. `wire` is its highest wire version. */
   readonly version: string;
   readonly wire: number;
   readonly bootId: string;
   readonly name: string;
   readonly role: string;
   readonly incarnation: number;
-  /** What a member runs by now, and since which change. */
+  /** The algorithms that a member currently runs, and the number of the switch that selected them. */
   readonly setup?: Choice & { readonly number: number };
-  /** Of the lock that a member runs. */
+  /** The generation of the lock that a member runs. */
   readonly generation?: number;
 }
 
 export interface CommandResult {
   readonly ok: boolean;
   readonly error?: string;
-  /** What is done once the console has its answer. */
+  /** Runs after the result has been sent to the console. */
   readonly afterwards?: () => void;
 }
 
-/** What the watchers need of the node. */
+/** The interface that the watchers need from the node. */
 export interface Watchable {
   greeting(): Greeting;
   readonly history: History;
-  /** Everything up to the instant that is answered has been recorded. */
+  /** Returns the instant up to which all events have been recorded. */
   recorded(): TrueTime;
   host(): HostClock;
   counts(): Readonly<Record<string, MessageCount>>;
-  /** For whom it waits, wanting the critical section. */
+  /** The nodes whose reply this node needs before it can enter the critical section. */
   awaits(): readonly NodeId[];
   readonly pingMs: number;
-  obey(verb: string, args: readonly (string | number)[]): CommandResult;
+  obey(command: string, args: readonly (string | number)[]): CommandResult;
 }
 
 interface Watcher {
   readonly socket: WebSocket;
-  /** The last event it was sent; `undefined` until it has said where to begin. */
+  /** The number of the last event sent; `undefined` until the console has sent `resume`. */
   sent: number | undefined;
-  /** For how many ticks in a row it has been full. */
-  full: number;
+  /** The number of consecutive ticks in which the console has been behind. */
+  ticksBehind: number;
 }
 
 const tickMs = 100;
-const largestBatch = 60 * 1024;
-const largestQueue = 1024 * 1024;
-const mostFullTicks = 30;
+const maxBatchCharacters = 60 * 1024;
+const maxQueueBytes = 1024 * 1024;
+const maxTicksBehind = 30;
 
 export class Watchers {
   readonly #node: Watchable;
   readonly #watchers = new Set<Watcher>();
   readonly #ticks: NodeJS.Timeout;
-  /** Of all consoles together: a new connection is no new allowance. */
-  readonly #allowance = new Allowance(trueNow());
-  #due: NodeJS.Immediate | undefined;
+  /** Shared by all consoles, so that reconnecting does not reset the rate limit. */
+  readonly #rateLimit = new Allowance(trueNow());
+  #pendingFlush: NodeJS.Immediate | undefined;
 
   constructor(node: Watchable) {
     this.#node = node;
     node.history.onEvent(() => {
-      if (this.#watchers.size > 0) this.#due ??= setImmediate(() => this.#flush());
+      if (this.#watchers.size > 0) this.#pendingFlush ??= setImmediate(() => this.#flush());
     });
     this.#ticks = setInterval(() => this.#tick(), tickMs);
   }
 
-  /** A console that has proven who it is. */
+  /** Adds an authenticated console. */
   add(socket: WebSocket): void {
-    const watcher: Watcher = { socket, sent: undefined, full: 0 };
+    const watcher: Watcher = { socket, sent: undefined, ticksBehind: 0 };
     this.#watchers.add(watcher);
     keepAlive(socket, patiently(this.#node.pingMs));
     socket.on('close', () => this.#watchers.delete(watcher));
     socket.on('message', (data, binary) => {
       if (!this.#watchers.has(watcher)) return;
-      const said = binary || !this.#allowance.take(trueNow()) ? undefined : decodeConsoleFrame(String(data));
-      if (said === undefined) this.#leave(watcher, closeCodes.policy, 'malformed, or too much');
-      else if (said.type === 'resume') this.#resume(watcher, said.since, said.most ?? Number.POSITIVE_INFINITY);
+      const frame = binary || !this.#rateLimit.take(trueNow()) ? undefined : decodeConsoleFrame(String(data));
+      if (frame === undefined) this.#disconnect(watcher, closeCodes.policy, 'malformed frame, or too many frames');
+      else if (frame.type === 'resume') this.#resume(watcher, frame.since, frame.most ?? Number.POSITIVE_INFINITY);
       else {
-        const { afterwards, ...result } = this.#node.obey(said.verb, said.args);
-        socket.send(JSON.stringify({ type: 'result', id: said.id, ...result }), () => afterwards?.());
+        const { afterwards, ...result } = this.#node.obey(frame.verb, frame.args);
+        socket.send(JSON.stringify({ type: 'result', id: frame.id, ...result }), () => afterwards?.());
       }
     });
   }
 
-  /** Tells everything that is left to tell, and says goodbye. */
+  /** Sends the remaining events and closes every connection. */
   close(): void {
     clearInterval(this.#ticks);
-    clearImmediate(this.#due);
+    clearImmediate(this.#pendingFlush);
     for (const watcher of this.#watchers) {
-      this.#pump(watcher);
-      this.#leave(watcher, closeCodes.leaving, 'this node is leaving');
+      this.#sendEvents(watcher);
+      this.#disconnect(watcher, closeCodes.leaving, 'this node is leaving');
     }
   }
 
-  #resume(watcher: Watcher, since: number, most: number): void {
+  #resume(watcher: Watcher, since: number, maxCharacters: number): void {
     const { history } = this.#node;
     watcher.socket.send(JSON.stringify({ type: 'hello', ...this.#node.greeting(), host: this.#node.host(), trueUs: this.#node.recorded() }));
-    // It has heard more than there is: of an earlier start of this node.
-    watcher.sent = Math.max(since > history.last ? 0 : since, history.before(most));
-    this.#pump(watcher);
+    // A position beyond the last event belongs to an earlier incarnation of this node.
+    watcher.sent = Math.max(since > history.last ? 0 : since, history.before(maxCharacters));
+    this.#sendEvents(watcher);
   }
 
   #flush(): void {
-    this.#due = undefined;
-    for (const watcher of this.#watchers) this.#pump(watcher);
+    this.#pendingFlush = undefined;
+    for (const watcher of this.#watchers) this.#sendEvents(watcher);
   }
 
-  /** Sends what it has not heard, as far as the socket takes it. */
-  #pump(watcher: Watcher): void {
+  /** Sends the events that the console has not received, until the socket's buffer is full. */
+  #sendEvents(watcher: Watcher): void {
     const { socket } = watcher;
-    while (watcher.sent !== undefined && watcher.sent < this.#node.history.last && socket.bufferedAmount < largestQueue) {
-      const { lines, last } = this.#node.history.after(watcher.sent, largestBatch);
+    while (watcher.sent !== undefined && watcher.sent < this.#node.history.last && socket.bufferedAmount < maxQueueBytes) {
+      const { lines, last } = this.#node.history.after(watcher.sent, maxBatchCharacters);
       socket.send(`{"type":"events","events":[${lines.join(',')}]}`);
       watcher.sent = last;
     }
@@ -138,17 +137,18 @@ export class Watchers {
     const upto = { type: 'upto', trueUs: this.#node.recorded(), host: this.#node.host(), messages: this.#node.counts(), awaits: this.#node.awaits() };
     const text = JSON.stringify(upto);
     for (const watcher of this.#watchers) {
-      this.#pump(watcher);
-      // Who has not heard everything up to an instant is not told so.
+      this.#sendEvents(watcher);
+      // Only a console that has been sent every event gets the `upto` frame.
       const caughtUp = watcher.sent === this.#node.history.last;
-      watcher.full = caughtUp ? 0 : watcher.full + 1;
+      watcher.ticksBehind = caughtUp ? 0 : watcher.ticksBehind + 1;
       if (caughtUp) watcher.socket.send(text);
-      else if (watcher.sent !== undefined && watcher.full > mostFullTicks) this.#leave(watcher, closeCodes.slow, 'it does not read what it is sent');
+      else if (watcher.sent !== undefined && watcher.ticksBehind > maxTicksBehind)
+        this.#disconnect(watcher, closeCodes.slow, 'the receiver reads too slowly');
     }
   }
 
-  #leave(watcher: Watcher, code: number, why: string): void {
+  #disconnect(watcher: Watcher, code: number, reason: string): void {
     this.#watchers.delete(watcher);
-    watcher.socket.close(code, why);
+    watcher.socket.close(code, reason);
   }
 }

@@ -100,7 +100,7 @@ const readingFailures = {
   timeout: 'no answer arrived in time',
   contradiction: 'the samples contradict each other',
   panic: 'the correction would be too large',
-  'server-not-synchronized': 'that clock is not synchronized yet',
+  'server-not-synchronized': 'that clock is not synchronised yet',
 } as const;
 
 function clockLine(event: HistoryEvent, { nameOf, average, wasCorrected }: LineContext): LogLine | undefined {

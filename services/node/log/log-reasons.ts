@@ -1,8 +1,7 @@
 /**
- * Words the reason that an event carries for the log.
+ * Translates the reason in an event into text for the log.
  *
- * Events name nodes by id and are stored in histories and transcripts, so the log translates them. A reason that is not listed is
- * printed as it is.
+ * Events name nodes by id, and stored histories fix their wording, so the log translates them. A reason that is not listed is printed unchanged.
  */
 
 export type NameOf = (id: number) => string;
@@ -40,7 +39,7 @@ const wordings: ReadonlyMap<string, string> = new Map([
   ['it asks for another term', 'it is a candidate for a new term'],
   ['it stood still', 'it was paused'],
   ['its lease ran out', 'its lease as leader expired'],
-  // Why a clock is not synchronized.
+  // Why a clock is not synchronised.
   ...leaderChanges,
   ['no sample was accepted for three intervals', 'it was not corrected for three periods'],
   ['no sample was accepted for too long', 'it was not corrected for a long time'],

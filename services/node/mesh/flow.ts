@@ -1,7 +1,7 @@
 /**
- * Keeps a flood from taking the node's time: so many frames a second from one socket, so many at once from all.
+ * Protects a node from a flood of frames: it limits the rate from each peer, and the number handled in one event loop iteration.
  *
- * Arrival is stamped before a frame waits here, so that waiting costs the flooder precision and nobody else.
+ * The arrival time is recorded before a frame waits here, so the wait does not reduce the clock precision of other peers.
  */
 import { elapsed, type TrueTime } from '../../../shared/time.ts';
 
@@ -10,41 +10,41 @@ export interface Pace {
   readonly burst: number;
 }
 
-const ofFrames: Pace = { perSecond: 500, burst: 1_000 };
-const perTick = 200;
+const frameLimit: Pace = { perSecond: 500, burst: 1_000 };
+const maxPerIteration = 200;
 
-/** A token bucket: one for each socket. */
+/** A token bucket that limits the rate of one sender. */
 export class Allowance {
-  readonly #pace: Pace;
-  #left: number;
-  #since: TrueTime;
+  readonly #limit: Pace;
+  #tokens: number;
+  #refilledAt: TrueTime;
 
-  constructor(now: TrueTime, pace: Pace = ofFrames) {
-    this.#pace = pace;
-    this.#left = pace.burst;
-    this.#since = now;
+  constructor(now: TrueTime, limit: Pace = frameLimit) {
+    this.#limit = limit;
+    this.#tokens = limit.burst;
+    this.#refilledAt = now;
   }
 
-  /** Whether one more frame may be taken. */
+  /** Takes one token. Returns false if the bucket is empty. */
   take(now: TrueTime): boolean {
-    const { perSecond, burst } = this.#pace;
-    this.#left = Math.min(burst, this.#left + (elapsed(this.#since, now) * perSecond) / 1e6);
-    this.#since = now;
-    if (this.#left < 1) return false;
-    this.#left -= 1;
+    const { perSecond, burst } = this.#limit;
+    this.#tokens = Math.min(burst, this.#tokens + (elapsed(this.#refilledAt, now) * perSecond) / 1e6);
+    this.#refilledAt = now;
+    if (this.#tokens < 1) return false;
+    this.#tokens -= 1;
     return true;
   }
 }
 
-/** Handles what comes in at once, up to a number per turn of the event loop; the rest waits its turn, in order. */
+/** Handles frames at once, up to a limit per event loop iteration. The remaining frames wait in order. */
 export class Inbox {
   readonly #waiting: (() => void)[] = [];
   #handled = 0;
-  #turn: NodeJS.Immediate | undefined;
+  #nextIteration: NodeJS.Immediate | undefined;
 
   take(handle: () => void): void {
-    this.#turn ??= setImmediate(this.#next);
-    if (this.#handled >= perTick) {
+    this.#nextIteration ??= setImmediate(this.#drain);
+    if (this.#handled >= maxPerIteration) {
       this.#waiting.push(handle);
       return;
     }
@@ -52,8 +52,8 @@ export class Inbox {
     handle();
   }
 
-  readonly #next = (): void => {
-    this.#turn = undefined;
+  readonly #drain = (): void => {
+    this.#nextIteration = undefined;
     this.#handled = 0;
     for (const handle of this.#waiting.splice(0)) this.take(handle);
   };

@@ -1,7 +1,7 @@
 /**
- * One open connection to one peer that has proven who it is.
+ * One open connection to one authenticated peer.
  *
- * Whatever comes in is stamped first and read afterwards, and is refused, counted and survived where it is not a frame.
+ * Incoming data is timestamped first and decoded afterwards. An invalid frame is rejected and counted, and never crashes the node.
  */
 import type { RawData, WebSocket } from 'ws';
 import type { TrueTime } from '../../../shared/time.ts';
@@ -13,26 +13,26 @@ import type { Allowance, Inbox } from './flow.ts';
 
 export type RejectedFrame = 'malformed' | 'implausible' | 'unknown_kind' | 'rate' | 'overflow';
 
-/** What a link tells the code that opened it. */
+/** The callbacks of a link. */
 export interface LinkEars {
   hear(frame: Frame, arrived: TrueTime): void;
-  /** So many fields of a frame were left out, which only a newer version knows. */
+  /** Reports how many fields of a frame were ignored because only a newer wire version defines them. */
   left(fields: number): void;
   rejected(reason: RejectedFrame, detail: string): void;
-  closed(why: string): void;
+  closed(reason: string): void;
 }
 
-/** The last is ours: who dialled is an earlier start of a node of which a later one is connected. */
+/** WebSocket close codes. `superseded` is Lockstep's own: a later incarnation of the dialling node is already connected. */
 export const closeCodes = { leaving: 1001, policy: 1008, slow: 1013, superseded: 4409 } as const;
 
-const malformedAllowed = 3;
-const largestQueue = 1024 * 1024;
+const maxMalformedFrames = 3;
+const maxQueueBytes = 1024 * 1024;
 
-/** What a link has in common with others. */
+/** The resources that a link shares with other links. */
 export interface Shared {
-  /** In which all links of a node take turns. */
+  /** One queue for all links of the node. */
   readonly inbox: Inbox;
-  /** How much this peer may say, over however many connections. */
+  /** The rate limit of this peer, across all its connections. */
   readonly allowance: Allowance;
   readonly pingMs: number;
 }
@@ -40,72 +40,72 @@ export interface Shared {
 export class Link {
   readonly session: Session;
   readonly #socket: WebSocket;
-  readonly #ears: LinkEars;
+  readonly #handlers: LinkEars;
   readonly #inbox: Inbox;
-  readonly #allowance: Allowance;
+  readonly #rateLimit: Allowance;
   #malformed = 0;
-  #why: string | undefined;
+  #closeReason: string | undefined;
 
-  constructor(socket: WebSocket, session: Session, { inbox, allowance, pingMs }: Shared, ears: LinkEars) {
+  constructor(socket: WebSocket, session: Session, { inbox, allowance, pingMs }: Shared, handlers: LinkEars) {
     this.session = session;
     this.#socket = socket;
     this.#inbox = inbox;
-    this.#allowance = allowance;
-    this.#ears = ears;
+    this.#rateLimit = allowance;
+    this.#handlers = handlers;
     socket.on('message', (data, binary) => this.#receive(trueNow(), data, binary));
-    socket.on('ping', () => this.#allows(trueNow()));
-    socket.on('error', (error) => this.#broken(error));
-    socket.on('close', (code) => ears.closed(this.#why ?? `the connection was closed with code ${code}`));
-    keepAlive(socket, promptly(pingMs), (why) => {
-      this.#why ??= why;
+    socket.on('ping', () => this.#checkRate(trueNow()));
+    socket.on('error', (error) => this.#handleError(error));
+    socket.on('close', (code) => handlers.closed(this.#closeReason ?? `the connection was closed with code ${code}`));
+    keepAlive(socket, promptly(pingMs), (reason) => {
+      this.#closeReason ??= reason;
     });
   }
 
   get open(): boolean {
-    return this.#why === undefined && this.#socket.readyState === this.#socket.OPEN;
+    return this.#closeReason === undefined && this.#socket.readyState === this.#socket.OPEN;
   }
 
-  /** Bytes that wait in the socket. */
+  /** The number of bytes in the socket's send buffer. */
   get queued(): number {
     return this.#socket.bufferedAmount;
   }
 
-  /** Whether the link took the frame. */
+  /** Returns true if the frame was written to the socket. */
   send(text: string): boolean {
     if (!this.open) return false;
-    if (this.queued + text.length > largestQueue) {
-      this.close(closeCodes.slow, 'it does not read what it is sent');
+    if (this.queued + text.length > maxQueueBytes) {
+      this.close(closeCodes.slow, 'the receiver reads too slowly');
       return false;
     }
     this.#socket.send(text);
     return true;
   }
 
-  /** Tells whether the peer is still there: at once where it is, and when the link ends where it is not. */
-  probe(tell: (alive: boolean) => void): void {
-    const [answered, ended] = [() => over(true), () => over(false)];
-    const over = (alive: boolean): void => {
-      this.#socket.off('pong', answered).off('close', ended);
-      tell(alive);
+  /** Pings the peer. Reports true when the pong arrives, or false when the link closes. */
+  probe(onResult: (alive: boolean) => void): void {
+    const [onPong, onClose] = [() => finish(true), () => finish(false)];
+    const finish = (alive: boolean): void => {
+      this.#socket.off('pong', onPong).off('close', onClose);
+      onResult(alive);
     };
-    this.#socket.on('pong', answered).on('close', ended);
+    this.#socket.on('pong', onPong).on('close', onClose);
     this.#socket.ping();
   }
 
-  /** Says goodbye; a peer that does not answer is cut off. */
-  close(code: number, why: string): void {
-    this.#why ??= why;
-    this.#socket.close(code, why);
+  /** Starts the closing handshake. The socket is terminated if the peer does not respond. */
+  close(code: number, reason: string): void {
+    this.#closeReason ??= reason;
+    this.#socket.close(code, reason);
   }
 
   #receive(arrived: TrueTime, data: RawData, binary: boolean): void {
-    if (this.open && this.#allows(arrived)) this.#inbox.take(() => this.#read(arrived, data, binary));
+    if (this.open && this.#checkRate(arrived)) this.#inbox.take(() => this.#read(arrived, data, binary));
   }
 
-  /** Whether the peer may say one thing more; where not, the link ends. */
-  #allows(now: TrueTime): boolean {
-    if (!this.open || this.#allowance.take(now)) return true;
-    this.#ears.rejected('rate', 'too many frames');
+  /** Charges one frame to the peer's rate limit. Closes the link and returns false if the limit is exceeded. */
+  #checkRate(now: TrueTime): boolean {
+    if (!this.open || this.#rateLimit.take(now)) return true;
+    this.#handlers.rejected('rate', 'too many frames');
     this.close(closeCodes.policy, 'it sent too many frames');
     return false;
   }
@@ -114,23 +114,27 @@ export class Link {
     if (!this.open) return;
     const decoded = binary ? ({ ok: false, reason: 'malformed', detail: 'not text' } as const) : decode(String(data), this.session.isNewer);
     if (decoded.ok) {
-      if (decoded.left !== undefined) this.#ears.left(decoded.left);
-      this.#ears.hear(decoded.frame, arrived);
+      if (decoded.left !== undefined) this.#handlers.left(decoded.left);
+      this.#handlers.hear(decoded.frame, arrived);
       return;
     }
-    this.#ears.rejected(decoded.reason, decoded.detail);
+    this.#handlers.rejected(decoded.reason, decoded.detail);
     if (decoded.reason !== 'malformed') return;
     this.#malformed += 1;
-    if (this.#malformed >= malformedAllowed) this.close(closeCodes.policy, 'it sent too many malformed frames');
+    if (this.#malformed >= maxMalformedFrames) this.close(closeCodes.policy, 'it sent too many malformed frames');
   }
 
-  /** The library closes the connection after an error of the peer; it only remains to say which one it was. */
-  #broken(error: Error): void {
+  /** Records the cause of a socket error. The library closes the connection itself. */
+  #handleError(error: Error): void {
     const { code = '' } = error as NodeJS.ErrnoException;
-    if (code.startsWith('WS_ERR_')) this.#ears.rejected(tooMuch.includes(code) ? 'overflow' : 'malformed', error.message);
-    this.#why ??= error.message;
+    if (code.startsWith('WS_ERR_')) this.#handlers.rejected(overflowCodes.includes(code) ? 'overflow' : 'malformed', error.message);
+    this.#closeReason ??= error.message;
   }
 }
 
-/** Of the library's own refusals, those of frames that are too much; all others are no WebSocket frames. */
-const tooMuch: readonly string[] = ['WS_ERR_UNSUPPORTED_MESSAGE_LENGTH', 'WS_ERR_UNSUPPORTED_DATA_PAYLOAD_LENGTH', 'WS_ERR_TOO_MANY_BUFFERED_PARTS'];
+/** The library's error codes for oversized frames. Its other `WS_ERR_` codes mean a malformed WebSocket frame. */
+const overflowCodes: readonly string[] = [
+  'WS_ERR_UNSUPPORTED_MESSAGE_LENGTH',
+  'WS_ERR_UNSUPPORTED_DATA_PAYLOAD_LENGTH',
+  'WS_ERR_TOO_MANY_BUFFERED_PARTS',
+];

@@ -1,9 +1,9 @@
 /**
- * The mesh: one connection for each pair of nodes, dialled by the lower id, and dialled again for as long as it takes.
+ * The mesh: one connection for each pair of nodes. The node with the lower id dials, and redials until it succeeds.
  *
- * `redial.ts` decides when and at which address. If a peer that we still believe connected dials again, it was restarted,
- * and the newer connection holds. Peers come and go all the time; nothing that one does may end this node, unless several
- * processes run under its id: then the earlier start ends.
+ * `services/node/mesh/redial.ts` decides when and at which address. If a peer that still seems connected dials again, it has restarted, and the new
+ * connection replaces the old one. No action of a peer may stop this node, with one exception: if two processes run with the same id, the earlier
+ * incarnation exits.
  */
 import { WebSocket } from 'ws';
 import type { NodeId } from '../../../shared/protocol.ts';
@@ -18,51 +18,51 @@ import { Allowance, Inbox } from './flow.ts';
 import { closeCodes, Link, type LinkEars, type RejectedFrame } from './link.ts';
 import { connectWithin, Redial } from './redial.ts';
 
-/** What the transport tells the node. */
+/** The callbacks of the transport. */
 export interface TransportEars {
   hear(from: NodeId, frame: Parameters<LinkEars['hear']>[0], arrived: TrueTime): void;
-  up(peer: Peer, again: boolean): void;
-  down(peer: Peer, why: string): void;
+  up(peer: Peer, isReconnect: boolean): void;
+  down(peer: Peer, reason: string): void;
   /** The connection to the peer closed, and its host refused a new one: no process listens on its port. */
   unreachable(peer: Peer): void;
   rejected(peer: Peer, reason: RejectedFrame, detail: string): void;
   left(fields: number): void;
   refused(peer: Peer | undefined, reason: Refusal, detail: string): void;
-  /** A later start of this very node is connected to the peer, and alive. */
+  /** A later incarnation of this node is alive and connected to the peer. */
   superseded(peer: Peer): void;
 }
 
 export class Transport {
-  /** Everyone this node keeps a connection to. */
+  /** The nodes that this node keeps a connection to. */
   readonly peers: readonly Peer[];
   readonly #self: Peer;
   readonly #identity: Identity;
   readonly #random: Random;
   readonly #pingMs: number;
-  readonly #ears: TransportEars;
+  readonly #handlers: TransportEars;
   readonly #links = new Map<NodeId, Link>();
-  readonly #known = new Set<NodeId>();
+  readonly #everConnected = new Set<NodeId>();
   readonly #cluster: Roles;
   readonly #seen = new SeenNonces();
   readonly #inbox = new Inbox();
-  /** Of peers, not of connections: who was cut off for saying too much may not begin anew by dialling again. */
-  readonly #allowances = new Map<NodeId, Allowance>();
-  /** Sockets that are open or opening, and dials that are waited for. */
+  /** One rate limit per peer, not per connection, so that a peer cannot reset its limit by reconnecting. */
+  readonly #rateLimits = new Map<NodeId, Allowance>();
+  /** The sockets that are open or connecting. */
   readonly #sockets = new Set<WebSocket>();
-  readonly #dials = new Set<NodeJS.Timeout>();
-  #ended = false;
+  readonly #redialTimers = new Set<NodeJS.Timeout>();
+  #isClosed = false;
 
-  constructor(self: Peer, cluster: Cluster, identity: Identity, random: Random, pingMs: number, ears: TransportEars) {
+  constructor(self: Peer, cluster: Cluster, identity: Identity, random: Random, pingMs: number, handlers: TransportEars) {
     this.#self = self;
     this.peers = cluster.filter((peer) => linked(self, peer));
     this.#identity = identity;
     this.#cluster = rolesOf(cluster);
     this.#random = random;
     this.#pingMs = pingMs;
-    this.#ears = ears;
+    this.#handlers = handlers;
   }
 
-  /** Dials everyone with a higher id. Those with a lower one dial us. */
+  /** Dials every peer with a higher id. Peers with a lower id dial this node. */
   start(): void {
     for (const peer of this.peers) if (peer.id > this.#self.id) this.#dial(peer, new Redial(this.#random));
   }
@@ -75,7 +75,7 @@ export class Transport {
     return this.#links.get(id)?.queued ?? 0;
   }
 
-  /** Whether an open link took the frame. */
+  /** Returns true if an open link accepted the frame. */
   send(to: NodeId, text: string): boolean {
     return this.#links.get(to)?.send(text) === true;
   }
@@ -85,25 +85,25 @@ export class Transport {
     for (const link of this.#links.values()) link.send(text);
   }
 
-  /** Somebody dialled us, and has yet to say who it is; `admit` is called once it has. */
+  /** Runs the handshake on an incoming connection, and calls `admit` if it succeeds. */
   accept(socket: WebSocket, admit: () => void): void {
-    this.#keep(socket);
-    const dialsUs = (from: number): boolean => from < this.#self.id && this.peers.some(({ id }) => id === from);
-    const side = acceptor(this.#identity, (from, role) => role === 'peer' && dialsUs(from), this.#seen);
+    this.#trackSocket(socket);
+    const mayDialUs = (from: number): boolean => from < this.#self.id && this.peers.some(({ id }) => id === from);
+    const side = acceptor(this.#identity, (from, role) => role === 'peer' && mayDialUs(from), this.#seen);
     shake(socket, side, (outcome) => {
       if (outcome.ok) admit();
-      this.#met(socket, undefined, outcome);
+      this.#handleHandshake(socket, undefined, outcome);
     });
   }
 
   close(): void {
-    this.#ended = true;
-    for (const timer of this.#dials) clearTimeout(timer);
+    this.#isClosed = true;
+    for (const timer of this.#redialTimers) clearTimeout(timer);
     for (const link of this.#links.values()) link.close(closeCodes.leaving, 'this node is leaving');
     for (const socket of this.#sockets) if (socket.readyState === socket.CONNECTING) socket.terminate();
   }
 
-  /** Cuts off a peer that has not said goodbye. */
+  /** Terminates the sockets that have not finished closing. */
   terminate(): void {
     for (const socket of this.#sockets) socket.terminate();
   }
@@ -111,11 +111,11 @@ export class Transport {
   /** Dials `address` if it is given, and otherwise the peer's name. */
   #dial(peer: Peer, redial: Redial, address?: string): void {
     const limits = dialLimits(this.#pingMs);
-    // ws applies its handshake time-out only to a socket that it opens itself. Without it, a host that accepts and then is silent would block for ever.
+    // ws applies its handshake timeout only to a socket that it opens itself. Without one, a host that accepts and stays silent would block forever.
     const direct =
       address === undefined ? {} : { createConnection: () => connectWithin(address, peer.port, this.#pingMs).setTimeout(limits.handshakeTimeout) };
     const socket = new WebSocket(`ws://${peer.host}:${peer.port}/peer`, { ...limits, ...direct });
-    this.#keep(socket);
+    this.#trackSocket(socket);
     let remoteAddress: string | undefined;
     let openedMs: number | undefined;
     let errorCode: string | undefined;
@@ -125,82 +125,82 @@ export class Transport {
     socket.once('error', ({ code }: NodeJS.ErrnoException) => {
       errorCode = code;
     });
-    const met = (outcome: Outcome): void => {
+    const onHandshake = (outcome: Outcome): void => {
       if (outcome.ok) openedMs = performance.now();
-      this.#met(socket, peer, outcome);
+      this.#handleHandshake(socket, peer, outcome);
     };
-    shake(socket, dialler(this.#identity, peer.id, 'peer'), met, answerMs(this.#pingMs));
+    shake(socket, dialler(this.#identity, peer.id, 'peer'), onHandshake, answerMs(this.#pingMs));
     socket.once('close', (code) => {
       const isSuperseded = code === closeCodes.superseded;
-      if (isSuperseded) this.#ears.superseded(peer);
-      if (this.#ended) return;
+      if (isSuperseded) this.#handlers.superseded(peer);
+      if (this.#isClosed) return;
       const next =
         openedMs === undefined || isSuperseded ? redial.afterFailure(errorCode) : redial.afterClose(remoteAddress, performance.now() - openedMs);
-      if (next.isPeerGone) this.#ears.unreachable(peer);
-      this.#later(() => this.#dial(peer, redial, next.address), next.delayMs);
+      if (next.isPeerGone) this.#handlers.unreachable(peer);
+      this.#scheduleRedial(() => this.#dial(peer, redial, next.address), next.delayMs);
     });
   }
 
-  #met(socket: WebSocket, dialled: Peer | undefined, outcome: Outcome): void {
+  #handleHandshake(socket: WebSocket, dialled: Peer | undefined, outcome: Outcome): void {
     if (outcome.ok) {
       const peer = this.peers.find(({ id }) => id === outcome.session.peer);
-      if (peer !== undefined) this.#join(socket, peer, outcome.session);
+      if (peer !== undefined) this.#addLink(socket, peer, outcome.session);
     } else if (outcome.reason !== 'closed') {
-      this.#ears.refused(dialled, outcome.reason, outcome.detail);
+      this.#handlers.refused(dialled, outcome.reason, outcome.detail);
     }
   }
 
-  #join(socket: WebSocket, peer: Peer, session: Session): void {
-    if (this.#ended) {
+  #addLink(socket: WebSocket, peer: Peer, session: Session): void {
+    if (this.#isClosed) {
       socket.close(closeCodes.leaving);
       return;
     }
-    const before = this.#links.get(peer.id);
-    if (before !== undefined && before.session.incarnation > session.incarnation) {
-      // Unless the later start is gone without a word, there are two.
-      before.probe((alive) => {
-        if (alive) socket.close(closeCodes.superseded, 'a later start of this node is connected');
-        else socket.close(closeCodes.leaving, 'a later start of this node was connected: dial again');
+    const existing = this.#links.get(peer.id);
+    if (existing !== undefined && existing.session.incarnation > session.incarnation) {
+      // Two processes have the same id, unless the later incarnation has died without closing its connection.
+      existing.probe((alive) => {
+        if (alive) socket.close(closeCodes.superseded, 'a later incarnation of this node is connected');
+        else socket.close(closeCodes.leaving, 'a later incarnation of this node was connected: dial again');
       });
       return;
     }
-    const allowance = this.#allowances.get(peer.id) ?? new Allowance(trueNow());
-    this.#allowances.set(peer.id, allowance);
+    const allowance = this.#rateLimits.get(peer.id) ?? new Allowance(trueNow());
+    this.#rateLimits.set(peer.id, allowance);
     const link: Link = new Link(
       socket,
       session,
       { inbox: this.#inbox, allowance, pingMs: this.#pingMs },
       {
         hear: (frame, arrived) => {
-          const why = implausible(frame, this.#cluster, { id: peer.id, incarnation: session.incarnation }, wallNow());
-          if (why === undefined) this.#ears.hear(peer.id, frame, arrived);
-          else this.#ears.rejected(peer, 'implausible', why);
+          const reason = implausible(frame, this.#cluster, { id: peer.id, incarnation: session.incarnation }, wallNow());
+          if (reason === undefined) this.#handlers.hear(peer.id, frame, arrived);
+          else this.#handlers.rejected(peer, 'implausible', reason);
         },
-        rejected: (reason, detail) => this.#ears.rejected(peer, reason, detail),
-        left: (fields) => this.#ears.left(fields),
-        closed: (why) => {
+        rejected: (reason, detail) => this.#handlers.rejected(peer, reason, detail),
+        left: (fields) => this.#handlers.left(fields),
+        closed: (reason) => {
           if (this.#links.get(peer.id) !== link) return;
           this.#links.delete(peer.id);
-          this.#ears.down(peer, why);
+          this.#handlers.down(peer, reason);
         },
       },
     );
     this.#links.set(peer.id, link);
-    before?.close(closeCodes.leaving, 'a newer connection took its place');
-    this.#ears.up(peer, this.#known.has(peer.id));
-    this.#known.add(peer.id);
+    existing?.close(closeCodes.leaving, 'a newer connection replaced this one');
+    this.#handlers.up(peer, this.#everConnected.has(peer.id));
+    this.#everConnected.add(peer.id);
   }
 
-  #keep(socket: WebSocket): void {
+  #trackSocket(socket: WebSocket): void {
     this.#sockets.add(socket);
     socket.once('close', () => this.#sockets.delete(socket));
   }
 
-  #later(run: () => void, ms: number): void {
+  #scheduleRedial(run: () => void, ms: number): void {
     const timer = setTimeout(() => {
-      this.#dials.delete(timer);
+      this.#redialTimers.delete(timer);
       run();
     }, ms);
-    this.#dials.add(timer);
+    this.#redialTimers.add(timer);
   }
 }

@@ -1,7 +1,4 @@
-/**
- * Elections as Prometheus sees them: which part this node plays, how many it took part in, how long it was without a leader,
- * and how often another one led than before.
- */
+/** Updates the election metrics: this node's role, the number and duration of its elections, and the changes of leader. */
 import type { Mode } from '../../../shared/elections/config.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { type ElectionPart, electionParts } from '../../../shared/metrics.ts';
@@ -11,12 +8,12 @@ import type { Meters } from '../../common/metrics.ts';
 
 export class ElectionMeter {
   readonly #meters: Pick<Meters, 'add' | 'set'>;
-  /** When the election began that this node takes part in; a call on top of a call is one election. */
-  #since: TrueTime | undefined;
-  /** Who led last, also while nobody does. */
-  #led: NodeId | undefined;
+  /** When this node joined the current election. A second start during an election does not reset it. */
+  #electionStart: TrueTime | undefined;
+  /** The last known leader. It is retained while there is no leader. */
+  #lastLeader: NodeId | undefined;
 
-  /** None where nobody elects. */
+  /** Empty if the node takes no part in elections. */
   #algorithm: string;
   #mode: Mode | undefined;
 
@@ -24,48 +21,48 @@ export class ElectionMeter {
     this.#algorithm = running.join();
     this.#mode = mode;
     this.#meters = meters;
-    this.#plays('follower');
+    this.#setRole('follower');
   }
 
-  /** How elections are held from now on. Who leads goes on leading, and an election that is held goes on, unless this is another way. */
+  /** Handles a switch. If the algorithm or mode changes, the current election is no longer timed. The node's role is unchanged. */
   run(running: readonly string[], mode: Mode | undefined): void {
     const algorithm = running.join();
     if (algorithm === this.#algorithm && mode === this.#mode) return;
     this.#algorithm = algorithm;
     this.#mode = mode;
-    this.#since = undefined;
+    this.#electionStart = undefined;
   }
 
   observe(event: HistoryEvent): void {
     const labels = { algorithm: this.#algorithm };
     switch (event.kind) {
       case 'election.started':
-        this.#since ??= event.trueUs;
+        this.#electionStart ??= event.trueUs;
         this.#meters.add({ metric: 'lockstep_election_started_total', labels, value: 1 });
-        this.#plays('candidate');
+        this.#setRole('candidate');
         break;
       case 'election.elected':
-        if (this.#since !== undefined) {
-          this.#meters.add({ metric: 'lockstep_election_duration_seconds', labels, value: (event.trueUs - this.#since) / 1e6 });
+        if (this.#electionStart !== undefined) {
+          this.#meters.add({ metric: 'lockstep_election_duration_seconds', labels, value: (event.trueUs - this.#electionStart) / 1e6 });
         }
-        this.#since = undefined;
-        this.#follows(event.leader);
-        this.#plays(event.leader === event.node ? 'leader' : 'follower');
+        this.#electionStart = undefined;
+        this.#recordLeader(event.leader);
+        this.#setRole(event.leader === event.node ? 'leader' : 'follower');
         break;
       case 'election.stepped-down':
-        this.#plays(this.#since === undefined ? 'follower' : 'candidate');
+        this.#setRole(this.#electionStart === undefined ? 'follower' : 'candidate');
         break;
     }
   }
 
-  /** Each election makes a new term, also where the same one wins it. The first leader that is heard of follows upon nobody known. */
-  #follows(leader: NodeId): void {
-    const changed = this.#led !== undefined && this.#led !== leader;
-    this.#led = leader;
+  /** Counts a change of leader. The re-election of the same node and the first leader that this node learns of are not changes. */
+  #recordLeader(leader: NodeId): void {
+    const changed = this.#lastLeader !== undefined && this.#lastLeader !== leader;
+    this.#lastLeader = leader;
     if (changed) this.#meters.add({ metric: 'lockstep_election_leader_changes_seen_total', labels: {}, value: 1 });
   }
 
-  #plays(part: ElectionPart): void {
-    for (const state of electionParts) this.#meters.set('lockstep_election_state', { state }, state === part ? 1 : 0);
+  #setRole(role: ElectionPart): void {
+    for (const state of electionParts) this.#meters.set('lockstep_election_state', { state }, state === role ? 1 : 0);
   }
 }

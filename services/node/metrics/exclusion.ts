@@ -1,4 +1,4 @@
-/** What a member shows of mutual exclusion: where it stands, for whom it waits, and how often it was inside. */
+/** A member's mutual exclusion status for `/state`: its phase, the nodes that it waits for, and its number of entries. */
 import type { MutexAlgorithm, MutexConfig } from '../../../shared/locks/config.ts';
 import type { State } from '../../../shared/node.ts';
 import { formatToken, type NodeId } from '../../../shared/protocol.ts';
@@ -8,10 +8,10 @@ import { awaitedBy } from '../../../shared/view.ts';
 export interface MutexShown {
   readonly algorithm: MutexAlgorithm;
   readonly state: 'idle' | 'wanted' | 'held';
-  /** Since this start of the node. */
+  /** Entries into the critical section in this incarnation. */
   readonly entries: number;
   readonly waitingFor: readonly string[];
-  /** The fencing token it is inside with; `null` where it is outside, or the algorithm issues none. */
+  /** The current fencing token; `null` outside the critical section, or if the algorithm issues none. */
   readonly token: string | null;
 }
 
@@ -27,12 +27,12 @@ export class Exclusion {
     if (kind === 'mutex.entered') this.#entries += 1;
   }
 
-  /** For whose answer this node is waiting. */
+  /** The nodes whose reply this node is waiting for. */
   awaits(state: State): readonly NodeId[] {
     return this.#awaitedBy(state);
   }
 
-  /** `null` for a node that takes no critical section. */
+  /** Returns `null` for a node that runs no mutual exclusion algorithm. */
   shown(state: State, nameOf: (id: number) => string): MutexShown | null {
     if (state.role !== 'member' || state.mutex === undefined || state.setup.mutex === null) return null;
     const { contender, section } = state.mutex;

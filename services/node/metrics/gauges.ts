@@ -1,6 +1,6 @@
 /**
- * What is read off a node when Prometheus asks: all of it for one instant, so that an offset, the true one and the bound
- * that is claimed of it belong together. Prometheus never sees two of them from different moments.
+ * Sets the gauges that are read from a node at each Prometheus scrape. All values belong to one instant, so the estimated offset, the true offset and
+ * the error bound can be compared.
  */
 
 import type { Oscillator } from '../../../shared/clocks/oscillator.ts';
@@ -20,9 +20,9 @@ const flag = (value: boolean): number => (value ? 1 : 0);
 
 export function setClock(meters: Meters, { line, clock, state }: Glance): void {
   const sync = syncStateOf(state);
-  // A claim is its sample's error, and what has grown since. Half a round trip is that error, in either algorithm.
+  // The error bound is the error of the last sample (half a round trip, in both algorithms) plus the growth since then.
   const error = sync.leading ? clock.boundUs : sync.errorBound?.error;
-  const grown = clock.boundUs === null || error === null || error === undefined ? null : clock.boundUs - error;
+  const growth = clock.boundUs === null || error === null || error === undefined ? null : clock.boundUs - error;
   const gauges = {
     lockstep_clock_error_seconds: inSeconds(clock.errorUs),
     lockstep_clock_offset_seconds: inSeconds(clock.offsetUs),
@@ -34,7 +34,7 @@ export function setClock(meters: Meters, { line, clock, state }: Glance): void {
     lockstep_clock_frequency_correction_ratio: ratio(line.frequencyPpm),
     lockstep_clock_correction_pending_seconds: inSeconds(line.pendingUs),
     lockstep_sync_root_delay_seconds: 2 * inSeconds(error),
-    lockstep_sync_root_dispersion_seconds: inSeconds(grown),
+    lockstep_sync_root_dispersion_seconds: inSeconds(growth),
     lockstep_election_is_leader: flag(sync.leading),
     lockstep_election_has_leader: flag(sync.leader !== undefined),
     lockstep_election_term: sync.term?.number ?? 0,
@@ -43,7 +43,7 @@ export function setClock(meters: Meters, { line, clock, state }: Glance): void {
   for (const [status, label] of Object.entries(clockStates)) meters.set('lockstep_clock_state', { state: label }, flag(line.status === status));
 }
 
-/** What is known of the link to a peer. */
+/** The state of the links to the peers. */
 export interface Links {
   isUp(id: Peer['id']): boolean;
   queued(id: Peer['id']): number;
@@ -58,14 +58,14 @@ export function setPeers(meters: Meters, peers: readonly Peer[], links: Links): 
 
 export interface Disturbed {
   readonly oscillator: Oscillator;
-  /** As it was set up to run. */
+  /** The oscillator's configured drift and wander. */
   readonly configured: Pick<OscillatorConfig, 'drift' | 'wander'>;
   readonly rules: readonly Rule[];
-  /** How many lies are told. */
+  /** The number of active `lie` faults. */
   readonly lies: number;
 }
 
-/** The network's own delays are no fault, and neither is an oscillator that is as bad as it was set up to be. */
+/** Counts the active faults. Link delays and the configured drift and wander are not faults. */
 export function setFaults(meters: Meters, { oscillator, configured, rules, lies }: Disturbed): void {
   const { wobble } = oscillator;
   const faults = {
@@ -80,14 +80,14 @@ export function setFaults(meters: Meters, { oscillator, configured, rules, lies 
   for (const [kind, count] of Object.entries(faults)) meters.set('lockstep_faults_active', { kind }, count);
 }
 
-/** Peers that were never read, or that another leader reads now, have no reading. */
+/** Sets the readings of these peers to NaN: before the first reading, after a disconnect, and after an election. */
 export function forgetReadings(meters: Meters, peers: readonly Pick<Peer, 'name'>[]): void {
   for (const { name } of peers)
     for (const metric of ['lockstep_peer_offset_seconds', 'lockstep_peer_round_trip_seconds', 'lockstep_peer_line_exchanges'] as const)
       meters.set(metric, { peer: name }, Number.NaN);
 }
 
-/** What an event says of the last of something. */
+/** Updates the gauges that hold the most recent value from an event. */
 export function noteReading(meters: Meters, event: HistoryEvent, wallUs: number, nameOf: (id: number) => string): void {
   switch (event.kind) {
     case 'berkeley.sampled':

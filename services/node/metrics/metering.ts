@@ -1,6 +1,6 @@
 /**
- * What this node is measured by: events raise counters, the newest of some is kept, and the rest is read when Prometheus
- * asks. It belongs to what runs, and follows where that is switched.
+ * Collects a node's metrics. Events increment counters and set some gauges; the other gauges are read at each scrape. The exported series follow the
+ * running algorithms, including after a switch.
  */
 import type { Oscillator } from '../../../shared/clocks/oscillator.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
@@ -18,31 +18,31 @@ import { MutexMeter } from './mutex-meter.ts';
 
 export interface Metering {
   readonly meters: Meters;
-  /** Those that are counted from the start. */
+  /** The message kinds that are counted from the start. */
   readonly kinds: readonly string[];
   observe(event: HistoryEvent, wallUs: number): void;
-  /** A link is gone, and with it what was read over it. */
+  /** Clears the readings of a peer whose link has closed. */
   lost(peer: Peer): void;
-  /** All of it for one instant. */
-  text(glance: Glance, links: Links): Promise<string>;
+  /** Renders all metrics for one instant. */
+  text(snapshot: Glance, links: Links): Promise<string>;
 }
 
-interface Measured {
+interface MetricsSetup {
   readonly config: Pick<Config, 'self' | 'node' | 'oscillator' | 'rules'>;
   readonly peers: readonly Peer[];
   readonly version: string;
-  /** The raw clock as it is. */
+  /** Returns the current state of the raw clock. */
   readonly oscillator: () => Oscillator;
   readonly nameOf: (id: number) => string;
 }
 
-export function metering({ config, peers, version, oscillator, nameOf }: Measured, wallUs: number): Metering {
+export function metering({ config, peers, version, oscillator, nameOf }: MetricsSetup, wallUs: number): Metering {
   const { self, node } = config;
   const clock = self.role === 'member' ? node.clock : node.servers === 'all' ? 'marzullo' : 'cristian';
   const labels = labelsOf(self.role, { clock, election: node.election, mutex: node.mutex?.algorithm });
   const members = peers.filter(({ role }) => role === 'member');
-  const named = (some: readonly Peer[]): readonly string[] => some.map(({ name }) => name);
-  const meters = registerMeters(self.role, { ...labels, peers: named(peers), members: named(members), rules: [] });
+  const namesOf = (nodes: readonly Peer[]): readonly string[] => nodes.map(({ name }) => name);
+  const meters = registerMeters(self.role, { ...labels, peers: namesOf(peers), members: namesOf(members), rules: [] });
   const elections = new ElectionMeter(labels.election, node.election?.mode, meters);
   const mutex = new MutexMeter(labels.mutex, meters);
   const suspected = new Set<NodeId>();
@@ -51,8 +51,8 @@ export function metering({ config, peers, version, oscillator, nameOf }: Measure
   meters.set('lockstep_sync_last_success_timestamp_seconds', {}, wallUs / 1e6);
   forgetReadings(meters, members);
 
-  /** A part that was not switched goes on, and so does what is known of it. */
-  function run(running: Running, generation: number): void {
+  /** Applies a switch. The metrics of an algorithm that was not switched continue unchanged. */
+  function applySwitch(running: Running, generation: number): void {
     const next: RunningLabels = labelsOf(self.role, running);
     meters.run(next);
     elections.run(next.election, running.election?.mode);
@@ -63,7 +63,7 @@ export function metering({ config, peers, version, oscillator, nameOf }: Measure
     meters,
     kinds: labels.kinds,
     observe(event, at) {
-      if (event.kind === 'node.switched') run(runningAfter(event), event.generation);
+      if (event.kind === 'node.switched') applySwitch(runningAfter(event), event.generation);
       for (const sample of samples(event, nameOf)) meters.add(sample);
       noteReading(meters, event, at, nameOf);
       elections.observe(event);
@@ -86,8 +86,8 @@ export function metering({ config, peers, version, oscillator, nameOf }: Measure
     lost(peer) {
       if (peer.role === 'member') forgetReadings(meters, [peer]);
     },
-    text(glance, links) {
-      setClock(meters, glance);
+    text(snapshot, links) {
+      setClock(meters, snapshot);
       setPeers(meters, peers, { queued: (id) => links.queued(id), isUp: (id) => links.isUp(id) && !suspected.has(id) });
       setFaults(meters, { oscillator: oscillator(), configured: config.oscillator, rules: config.rules, lies });
       return meters.text();
@@ -95,7 +95,7 @@ export function metering({ config, peers, version, oscillator, nameOf }: Measure
   };
 }
 
-/** What runs from then on. */
+/** The algorithms that run after the switch. */
 const runningAfter = ({ clock, election, mode, mutex }: Extract<HistoryEvent, { kind: 'node.switched' }>): Running => ({
   clock,
   election: { algorithm: election, mode },

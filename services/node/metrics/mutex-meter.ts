@@ -1,52 +1,52 @@
-/** Mutual exclusion as Prometheus sees it: where this node stands with the critical section, and how often it entered, under which algorithm. */
+/** Updates the mutual exclusion metrics: this node's lock state, and its number of entries under each algorithm. */
 import { mutexStates } from '../../../shared/metrics.ts';
 import type { Meters } from '../../common/metrics.ts';
 
 type MutexState = (typeof mutexStates)[number];
 
-/** What it needs to know of an event. */
-interface Told {
+/** The part of an event that this meter reads. */
+interface ObservedEvent {
   readonly kind: string;
 }
 
 export class MutexMeter {
   readonly #meters: Pick<Meters, 'add' | 'set'>;
-  /** None where nobody wants the critical section. */
+  /** Empty if the node runs no mutual exclusion algorithm. */
   #algorithm: string;
-  /** With which change it came; two leaders of a partition may have given one number to different locks. */
+  /** The number of the switch that selected the lock. During a partition, two leaders can give the same number to different locks. */
   #generation = 0;
 
   constructor(running: readonly string[], meters: Pick<Meters, 'add' | 'set'>) {
     this.#algorithm = running.join();
     this.#meters = meters;
-    this.#is('idle');
+    this.#setState('idle');
   }
 
-  /** What guards the section from now on. A node that waited under another lock asks anew; under the same one it goes on waiting. */
+  /** Handles a switch. Under a new lock, a waiting node must request again, so its state is reset. Under the same lock it keeps waiting. */
   run(running: readonly string[], generation: number): void {
     const algorithm = running.join();
     if (algorithm === this.#algorithm && generation === this.#generation) return;
     this.#algorithm = algorithm;
     this.#generation = generation;
-    this.#is('idle');
+    this.#setState('idle');
   }
 
-  observe({ kind }: Told): void {
+  observe({ kind }: ObservedEvent): void {
     switch (kind) {
       case 'mutex.requested':
-        this.#is('wanted');
+        this.#setState('wanted');
         break;
       case 'mutex.entered':
-        this.#is('held');
+        this.#setState('held');
         this.#meters.add({ metric: 'lockstep_mutex_entries_total', labels: { algorithm: this.#algorithm }, value: 1 });
         break;
       case 'mutex.exited':
-        this.#is('idle');
+        this.#setState('idle');
         break;
     }
   }
 
-  #is(now: MutexState): void {
-    for (const state of mutexStates) this.#meters.set('lockstep_mutex_state', { state }, state === now ? 1 : 0);
+  #setState(current: MutexState): void {
+    for (const state of mutexStates) this.#meters.set('lockstep_mutex_state', { state }, state === current ? 1 : 0);
   }
 }

@@ -1,9 +1,8 @@
 /**
- * NTP packets as bytes (RFC 5905, section 7.3): what a server reads of a request, and the 48 bytes that it answers.
+ * Encodes and decodes NTP packets (RFC 5905, section 7.3): a client's request and the server's 48-byte reply.
  *
- * Times are 64 bits, 32 of seconds since 1900 and 32 of their fraction; the seconds roll over in February 2036, and which
- * era is meant is left to the program that reads them. Nothing here throws, whatever the bytes are: what is no request of a client
- * is none.
+ * A timestamp has 32 bits of seconds since 1900 and 32 bits of fraction. The seconds wrap in February 2036, and the reader must determine the era.
+ * The parser never throws: it returns `undefined` for anything but a client request.
  */
 
 /** The header, without extensions or a signature. */
@@ -11,70 +10,67 @@ export const packetBytes = 48;
 
 export interface Request {
   readonly version: number;
-  /** How often the client asks, as it says: a byte that goes back as it came. */
+  /** The client's poll interval. The reply echoes this byte. */
   readonly poll: number;
-  /** When it says it asked: 8 bytes that go back as they came, by which it knows its answer. */
+  /** The client's transmit timestamp. The reply echoes these 8 bytes, so that the client can match it to the request. */
   readonly transmitted: Uint8Array;
 }
 
-/** What a server says of its clock. */
+/** The fields in which a server describes its clock. */
 export interface ServerState {
   /** 0: no leap second is due; 3: the clock is not synchronised. */
   readonly leap: 0 | 3;
-  /** 1 for a reference, 2 for a node that follows one; 0 on the wire is 16, not synchronised. */
+  /** 1 for the reference clock, 2 for a node that follows it. 0 on the wire means stratum 16: not synchronised. */
   readonly stratum: 0 | 1 | 2;
-  /** The round trip to the reference, and what else it may be wrong by, in microseconds. */
+  /** The round-trip time to the reference, in microseconds. `rootDispersion` is the remaining error bound. */
   readonly rootDelay: number;
   readonly rootDispersion: number;
   readonly reference: Uint8Array;
 }
 
 export interface Reply extends ServerState {
-  /** The shortest step of the clock, in seconds, as an exponent of two. */
+  /** The clock's resolution in seconds, as an exponent of two. */
   readonly precision: number;
-  /** In microseconds since 1970, as this clock shows them: when it was last set, when the request came, when this leaves. */
+  /** The times of the last correction, of the request's arrival and of the reply's departure, on this clock, in microseconds since 1970. */
   readonly setAt: number | undefined;
   readonly receivedAt: number;
   readonly transmittedAt: number;
 }
 
-const unspecified = 0;
-const client = 3;
-const server = 4;
-const never = 0n;
+const unspecifiedMode = 0;
+const clientMode = 3;
+const serverMode = 4;
+const unsetTimestamp = 0n;
 
-/**
- * What a client asks, if that is what these bytes are, in any version there has been; the first had no modes yet. Whatever follows the
- * header is not looked at.
- */
+/** Parses a client request of NTP version 1 to 4. Version 1 has no mode field. Bytes after the header are ignored. */
 export function parseRequest(bytes: Uint8Array): Request | undefined {
   const [first = 0, , poll = 0] = bytes;
   const version = (first >> 3) & 7;
   const mode = first & 7;
-  const asks = mode === client || (mode === unspecified && version === 1);
-  if (bytes.length < packetBytes || !asks || version < 1 || version > 4) return undefined;
+  const isRequest = mode === clientMode || (mode === unspecifiedMode && version === 1);
+  if (bytes.length < packetBytes || !isRequest || version < 1 || version > 4) return undefined;
   return { version, poll, transmitted: bytes.slice(40, 48) };
 }
 
-/** Never longer than what was asked, so that nobody gains by asking in another's name. */
+/** The reply is never longer than the request, so a forged source address cannot be used for amplification. */
 export function encodeReply({ version, poll, transmitted }: Request, reply: Reply): Uint8Array {
   const bytes = new Uint8Array(packetBytes);
   const view = new DataView(bytes.buffer);
-  view.setUint8(0, (reply.leap << 6) | (version << 3) | server);
+  view.setUint8(0, (reply.leap << 6) | (version << 3) | serverMode);
   view.setUint8(1, reply.stratum);
   view.setUint8(2, poll);
   view.setInt8(3, reply.precision);
   view.setUint32(4, shortFormat(reply.rootDelay));
   view.setUint32(8, shortFormat(reply.rootDispersion));
   bytes.set(reply.reference.subarray(0, 4), 12);
-  view.setBigUint64(16, reply.setAt === undefined ? never : timestamp(reply.setAt));
+  view.setBigUint64(16, reply.setAt === undefined ? unsetTimestamp : timestamp(reply.setAt));
   bytes.set(transmitted, 24);
   view.setBigUint64(32, timestamp(reply.receivedAt));
   view.setBigUint64(40, timestamp(reply.transmittedAt));
   return bytes;
 }
 
-/** What is said of the clock to a client that asks too often (section 7.4): nothing but that it should ask less. */
+/** The kiss-o'-death reply (section 7.4), which asks a client to reduce its request rate. */
 export const askLess: ServerState = {
   leap: 3,
   stratum: 0,
@@ -83,15 +79,15 @@ export const askLess: ServerState = {
   reference: Uint8Array.from('RATE', (c) => c.charCodeAt(0)),
 };
 
-/** From 1900 to 1970: 70 years, of which 17 had a day more. */
-const untilUnix = 2_208_988_800n;
+/** The seconds from 1900 to 1970: 70 years, including 17 leap days. */
+const unixEpochSeconds = 2_208_988_800n;
 const million = 1_000_000n;
 
-/** The instant that is so many whole microseconds after 1970, rounded to the nearest fraction. */
+/** Converts whole microseconds since 1970 to an NTP timestamp, rounded to the nearest fraction. */
 export function timestamp(us: number): bigint {
-  const since1900 = BigInt(us) + untilUnix * million;
+  const since1900 = BigInt(us) + unixEpochSeconds * million;
   return BigInt.asUintN(64, ((since1900 << 32n) + million / 2n) / million);
 }
 
-/** 16 bits of seconds and 16 of their fraction; rounded up, since an error that is said too small is a false claim. */
+/** Converts to 16 bits of seconds and 16 bits of fraction. Rounds up, because an error bound must not be understated. */
 export const shortFormat = (us: number): number => Math.min(Math.ceil((us * 2 ** 16) / 1e6), 2 ** 32 - 1);

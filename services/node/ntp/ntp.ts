@@ -1,13 +1,11 @@
 /**
- * Lets any NTP client read this node's disciplined clock, as a witness that is none of ours: an NTPv4 server (RFC 5905) in
- * its smallest form, without a state for any client.
+ * A minimal, stateless NTPv4 server (RFC 5905), so that an independent NTP client can check this node's disciplined clock.
  *
- * A disciplined clock counts like the host's monotonic counter, and is wrong by its error. Here it is told as time of day:
- * the host's wall clock minus that counter, plus what the disciplined clock shows. So a client on the same host finds that
- * this server is off from the host's own clock by the true error of the node.
+ * The disciplined clock counts like the host's monotonic counter, plus its error. The server reports it as time of day: the host's wall clock, minus
+ * the counter, plus the disciplined clock. A client on the same host therefore measures the node's true error as the server's offset.
  *
- * UDP is open to a client that can reach the port, under any name. An answer is never longer than its question, only questions
- * are answered, never answers, and each address gets so many of them a second; one that asks more is told so, once a second.
+ * Any client that reaches the UDP port can forge its address. So a reply is never longer than its request, only requests are answered, and each
+ * address has a rate limit. A client above the limit gets one kiss-o'-death reply a second.
  */
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { isIPv6 } from 'node:net';
@@ -24,23 +22,23 @@ type Result = 'answered' | 'ignored' | 'limited';
 export interface NtpSetup {
   readonly host: string;
   readonly port: number;
-  /** The node as it is at an instant. */
+  /** Returns the node's state at an instant. */
   readonly glance: (at: TrueTime) => Glance;
   readonly told: (result: Result) => void;
   readonly failed: (error: Error) => void;
 }
 
-/** A client that starts asks eight times within seconds, and several may share an address. */
-const ofAddress = { perSecond: 20, burst: 50 };
-const ofWarnings = { perSecond: 1, burst: 1 };
-/** Addresses can be made up, so there is a limit for all of them, and to how many are remembered. */
-const ofEverybody = { perSecond: 200, burst: 400 };
-const mostAddresses = 512;
+/** A starting client sends eight requests within seconds, and several clients may share an address. */
+const addressLimit = { perSecond: 20, burst: 50 };
+const warningLimit = { perSecond: 1, burst: 1 };
+/** Addresses can be forged, so the total rate and the number of tracked addresses are limited too. */
+const totalLimit = { perSecond: 200, burst: 400 };
+const maxAddresses = 512;
 
-/** Instants are whole microseconds, and 2^-19 s is the shortest power of two that is not less. */
+/** The clock counts whole microseconds, and 2^-19 s is the smallest power of two that is at least 1 µs. */
 const precision = -19;
 
-/** What an address may still have. */
+/** The rate limits of one address. */
 interface Client {
   readonly answers: Allowance;
   readonly warnings: Allowance;
@@ -51,15 +49,15 @@ export class NtpServer {
   readonly #socket: Socket;
   readonly #wall = new WallAnchor();
   readonly #clients = new Map<string, Client>();
-  readonly #everybody = new Allowance(trueNow(), ofEverybody);
+  readonly #total = new Allowance(trueNow(), totalLimit);
 
   constructor(setup: NtpSetup) {
     this.#setup = setup;
     this.#socket = createSocket(isIPv6(setup.host) ? 'udp6' : 'udp4');
-    this.#socket.on('message', (bytes, from) => setup.told(this.#hear(trueNow(), bytes, from)));
+    this.#socket.on('message', (bytes, from) => setup.told(this.#handleDatagram(trueNow(), bytes, from)));
   }
 
-  /** Rejects where the port cannot be had. */
+  /** Rejects if the port cannot be opened. */
   listen(): Promise<void> {
     const { host, port, failed } = this.#setup;
     return new Promise((resolve, reject) => {
@@ -75,44 +73,43 @@ export class NtpServer {
     this.#socket.close();
   }
 
-  #hear(arrived: TrueTime, bytes: Uint8Array, from: RemoteInfo): Result {
+  #handleDatagram(arrived: TrueTime, bytes: Uint8Array, from: RemoteInfo): Result {
     const { glance } = this.#setup;
     const request = parseRequest(bytes);
-    // Nobody can be answered at port 0, although a datagram may claim to come from there.
+    // A datagram can have source port 0, but no reply can be sent there.
     if (request === undefined || from.port === 0) return 'ignored';
-    const { answers, warnings } = this.#client(from.address, arrived);
+    const { answers, warnings } = this.#trackClient(from.address, arrived);
     const tooOften = !answers.take(arrived);
-    if ((tooOften && !warnings.take(arrived)) || !this.#everybody.take(arrived)) return 'limited';
+    if ((tooOften && !warnings.take(arrived)) || !this.#total.take(arrived)) return 'limited';
 
-    const seen = glance(arrived);
+    const atArrival = glance(arrived);
     const anchor = this.#wall.now();
-    const receivedAt = anchor + seen.reading.clock;
-    const age = setFor(seen);
+    const receivedAt = anchor + atArrival.reading.clock;
+    const age = correctionAge(atArrival);
     const transmittedAt = anchor + glance(trueNow()).reading.clock;
     const setAt = age === undefined ? undefined : receivedAt - age;
-    const reply = encodeReply(request, { ...(tooOften ? askLess : claimOf(seen)), precision, setAt, receivedAt, transmittedAt });
-    // Whether it arrives is the client's concern.
+    const reply = encodeReply(request, { ...(tooOften ? askLess : claimOf(atArrival)), precision, setAt, receivedAt, transmittedAt });
+    // Send errors are ignored: the client retries.
     this.#socket.send(reply, from.port, from.address, () => undefined);
     return tooOften ? 'limited' : 'answered';
   }
 
-  #client(address: string, now: TrueTime): Client {
-    const client = this.#clients.get(address) ?? { answers: new Allowance(now, ofAddress), warnings: new Allowance(now, ofWarnings) };
-    // In the order in which they were last heard of, so that the first is the one to forget.
+  #trackClient(address: string, now: TrueTime): Client {
+    const client = this.#clients.get(address) ?? { answers: new Allowance(now, addressLimit), warnings: new Allowance(now, warningLimit) };
+    // Reinsert the client, so that the map's first entry is the least recently used.
     this.#clients.delete(address);
     this.#clients.set(address, client);
-    for (const eldest of this.#clients.keys()) {
-      if (this.#clients.size <= mostAddresses) break;
-      this.#clients.delete(eldest);
+    for (const oldest of this.#clients.keys()) {
+      if (this.#clients.size <= maxAddresses) break;
+      this.#clients.delete(oldest);
     }
     return client;
   }
 }
 
 /**
- * What is claimed of the clock, against the leader's: half the root delay and the root dispersion add up to how far the
- * one may be from the other as one reads them, which is the bound of the offset and the offset itself, a slew that is not
- * finished. A node that claims nothing raises the alarm.
+ * Describes this clock relative to the leader's. Half the root delay plus the root dispersion is the maximum difference between the two clocks: the
+ * error bound plus the offset that has not been slewed away yet. A node without an error bound reports that it is not synchronised.
  */
 export function claimOf({ clock: { offsetUs, boundUs }, state }: Pick<Glance, 'clock' | 'state'>): ServerState {
   const { status, leading, leader, errorBound } = syncStateOf(state);
@@ -125,12 +122,12 @@ export function claimOf({ clock: { offsetUs, boundUs }, state }: Pick<Glance, 'c
     stratum: 2,
     rootDelay: sum(error, error),
     rootDispersion: sum(minus(boundUs, error), magnitude(offsetUs)),
-    reference: addressOf(leader),
+    reference: referenceIdOf(leader),
   };
 }
 
-/** How long ago the clock was last set; a leader's is right at any time by definition. */
-function setFor({ state, reading }: Glance): number | undefined {
+/** The time since the clock was last corrected. It is zero for a synchronised leader, whose clock is the reference. */
+function correctionAge({ state, reading }: Glance): number | undefined {
   const { leading, status, errorBound } = syncStateOf(state);
   if (leading) return status === 'synchronized' ? 0 : undefined;
   return errorBound && elapsed(errorBound.asOf, reading.raw);
@@ -138,5 +135,5 @@ function setFor({ state, reading }: Glance): number | undefined {
 
 const ascii = (code: 'LOCL' | 'INIT' | 'STEP'): Uint8Array => Buffer.from(code, 'ascii');
 
-/** 0.0.0.5 for node 5: an address that no host has, so that no client takes it for itself and fears a loop. */
-const addressOf = (id: number): Uint8Array => Uint8Array.of(0, 0, id >> 8, id);
+/** The reference id: 0.0.0.5 for node 5. No host has such an address, so no client mistakes it for its own and detects a timing loop. */
+const referenceIdOf = (id: number): Uint8Array => Uint8Array.of(0, 0, id >> 8, id);
