@@ -17,7 +17,7 @@ import type { Cluster } from './cluster.ts';
 const samplesNeeded = 5;
 const pollMs = 500;
 /** Longer than service discovery can take once the console is up: 2 s to refresh, 5 s to pass the targets on, 1 s to the next scrape. */
-const defaultPatienceMs = 15_000;
+const defaultProgressTimeoutMs = 15_000;
 /** The wait never lasts longer, so the invariant `clock.progress` can allow for it. */
 export const longestWait = seconds(60);
 const heldTimers: ReadonlySet<Node['timer']> = new Set(['berkeley.round', 'cristian.reading', 'marzullo.survey'] as const);
@@ -72,7 +72,7 @@ export class FirstSamples {
   }
 
   async #poll(url: string): Promise<void> {
-    const { cluster, log, patienceMs = defaultPatienceMs } = this.#options;
+    const { cluster, log, patienceMs = defaultProgressTimeoutMs } = this.#options;
     const clocks = cluster.filter(({ role }) => role !== 'ledger').map(({ name }) => name);
     const started = performance.now();
     let best = { total: -1, at: started };

@@ -25,7 +25,7 @@ const throttleMs = 10_000;
  * Returns a rate limiter for log messages, so that a peer cannot fill the disk. The first message with a given `key` is logged at once. Repeats
  * within ten seconds are only counted, and the next message reports the count. Keys must come from a bounded set.
  */
-export function seldom(nowMs: () => number = () => performance.now()): (key: string, write: (since: { readonly times?: number }) => void) => void {
+export function seldom(nowMs: () => number = () => performance.now()): (key: string, write: (repeats: { readonly times?: number }) => void) => void {
   const lastLogged = new Map<string, { readonly atMs: number; times: number }>();
   return (key, write) => {
     const last = lastLogged.get(key);

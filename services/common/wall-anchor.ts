@@ -12,8 +12,8 @@ import { trueNow, wallNow } from './clock.ts';
 const maxReadGapUs = 50;
 const tickUs = 1_000;
 
-/** Moves `anchor` into the interval that a reading allows: from `from` to just under one tick later. */
-export const allowed = (anchor: number, from: number): number => Math.min(Math.max(anchor, from), from + tickUs - 1);
+/** Moves `anchor` into the interval that a reading allows: it starts at `earliest` and is one tick long. */
+export const allowed = (anchor: number, earliest: number): number => Math.min(Math.max(anchor, earliest), earliest + tickUs - 1);
 
 export class WallAnchor {
   #anchor = Number.NEGATIVE_INFINITY;
@@ -32,7 +32,7 @@ export class WallAnchor {
 
   #read(): void {
     const before = trueNow();
-    const from = wallNow() - before;
-    if (elapsed(before, trueNow()) <= maxReadGapUs) this.#anchor = allowed(this.#anchor, from);
+    const earliest = wallNow() - before;
+    if (elapsed(before, trueNow()) <= maxReadGapUs) this.#anchor = allowed(this.#anchor, earliest);
   }
 }

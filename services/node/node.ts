@@ -83,7 +83,7 @@ export function startNode(
   version: string,
   log: Logger,
   host = reckonBy(config.trueTime),
-  exit: (why: string) => never = fail,
+  exit: (reason: string) => never = fail,
 ): RunningNode {
   const { cluster, self, seed } = config;
   const names = new Map([...cluster, { id: consoleId, name: 'console' }].map(({ id, name }) => [id as number, name]));
@@ -122,8 +122,8 @@ export function startNode(
       if (isReconnect) meters.add({ metric: 'lockstep_peer_reconnects_total', labels: {}, value: 1 });
       runtime.connected(peer.id);
     },
-    down(peer, why) {
-      log.debug({ peer: peer.name }, `lost the connection to ${peer.name}: ${plain(why)}`);
+    down(peer, reason) {
+      log.debug({ peer: peer.name }, `lost the connection to ${peer.name}: ${plain(reason)}`);
       nodeMetrics.lost(peer);
       runtime.disconnected(peer.id);
     },
@@ -131,8 +131,8 @@ export function startNode(
     rejected(peer, reason, detail) {
       // A newer version may send many message kinds that this one does not know.
       const level = reason === 'unknown_kind' ? 'debug' : 'warn';
-      throttle(`${peer.name} ${reason}`, (since) =>
-        log[level]({ peer: peer.name, reason, ...since }, `rejected a message from ${peer.name}: ${plain(detail)}`),
+      throttle(`${peer.name} ${reason}`, (repeats) =>
+        log[level]({ peer: peer.name, reason, ...repeats }, `rejected a message from ${peer.name}: ${plain(detail)}`),
       );
       meters.add({ metric: 'lockstep_frames_rejected_total', labels: { reason }, value: 1 });
     },
@@ -263,7 +263,7 @@ export function startNode(
   }
 
   function reportHandshakeFailure(peerName: string, reason: Refusal, detail: string): void {
-    throttle(`${peerName} ${reason}`, (since) => log.warn({ reason, ...since }, `the handshake with ${peerName} failed: ${plain(detail)}`));
+    throttle(`${peerName} ${reason}`, (repeats) => log.warn({ reason, ...repeats }, `the handshake with ${peerName} failed: ${plain(detail)}`));
     meters.add({ metric: 'lockstep_peer_auth_failures_total', labels: { reason }, value: 1 });
   }
 
@@ -294,7 +294,7 @@ export function startNode(
       restored.keepFrequency(runtime.glance().reading.frequency);
     } catch (error) {
       if (!(error instanceof StateError)) throw error;
-      throttle('drift file', (since) => log.warn(since, `could not save the clock's drift estimate: ${error.message}`));
+      throttle('drift file', (repeats) => log.warn(repeats, `could not save the clock's drift estimate: ${error.message}`));
     }
   };
   const frequencyTimer = setInterval(persistFrequency, persistFrequencyEveryMs);

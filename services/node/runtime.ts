@@ -77,8 +77,8 @@ export class NodeWorld implements Ports {
     this.#setup = setup;
     this.#links = new Links(seed, rules);
     const { name, role } = self;
-    const chance = stream(seed, 'chance', self.id);
-    this.#host = new Host({ ...setup, name, role, chance, links: this.#links, numbers: { next: 1 }, vectors: true }, this);
+    const random = stream(seed, 'chance', self.id);
+    this.#host = new Host({ ...setup, name, role, chance: random, links: this.#links, numbers: { next: 1 }, vectors: true }, this);
   }
 
   wakeAt(at: TrueTime, wake: () => void): void {

@@ -82,9 +82,9 @@ export function restore(directory: string, start: Start): Restored {
 }
 
 /** Selects the protocol's fields from the state, without those of the runtime. */
-const pickProtocolFields = ({ term, register: held }: ProtocolFields): ProtocolFields => ({
+const pickProtocolFields = ({ term, register }: ProtocolFields): ProtocolFields => ({
   term,
-  ...(held === undefined ? {} : { register: held }),
+  ...(register === undefined ? {} : { register }),
 });
 
 /** Whether the stored oscillator is still valid: same host, same boot and same settings. */

@@ -1,6 +1,6 @@
 /**
- * Runs one incarnation of one node in any runtime. The host reads the clock, sets timers, passes messages to the links, counts them, and records the
- * history. A runtime only implements the five methods of `Ports`.
+ * Runs one incarnation of one node in any runtime. A `Host` is an object, not a machine: it reads the clock, sets timers, passes
+ * messages to the links, counts them, and records the history. A runtime only implements the five methods of `Ports`.
  *
  * Inputs are handled one at a time, and all effects of an input happen at its instant. The clock's rate can also change without an input (a
  * breakpoint). The host then records a new clock segment for the oracle, with the exact instant of the breakpoint.

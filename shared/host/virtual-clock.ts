@@ -26,7 +26,7 @@ export class VirtualClock {
   }
 
   /** The node's clock readings at `at`. */
-  reading(at: TrueTime, mono: MonoTime, chance: number): ClockReadings {
+  reading(at: TrueTime, mono: MonoTime, random: number): ClockReadings {
     const raw = this.#raw(at);
     const discipline = this.#discipline;
     return {
@@ -36,7 +36,7 @@ export class VirtualClock {
       pending: disciplined.pending(discipline, raw),
       slewing: magnitudeOf(disciplined.slewRate(discipline, raw)),
       frequency: discipline.frequency,
-      chance,
+      chance: random,
     };
   }
 

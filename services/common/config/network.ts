@@ -20,7 +20,7 @@ function parseLinks(text: string, names: Names): readonly Parsed<LinkDeed<string
     const [command = '', ...args] = entry.trim().split(/\s+/);
     return isLinkVerb(command)
       ? parseDeed(command, args, names)
-      : { ok: false, error: `unknown link fault "${command}": use ${linkVerbs.join(', ')}` };
+      : { ok: false, error: `unknown link fault "${command}": use one of ${linkVerbs.join(', ')}` };
   });
 }
 

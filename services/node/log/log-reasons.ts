@@ -14,7 +14,7 @@ const leaderChanges: ReadonlyMap<string, string> = new Map([
 
 export const isLeaderChange = (reason: string): boolean => leaderChanges.has(reason);
 
-/** In both columns, `#` stands for a node: an id on the left and its name on the right. */
+/** Maps the text in an event to the text in the log. In both columns, `#` stands for a node: an id on the left and its name on the right. */
 const wordings: ReadonlyMap<string, string> = new Map([
   // Why an election starts.
   ['# is suspected', 'the leader, #, seems to be down'],

@@ -1,7 +1,7 @@
 /**
  * Protects a node from a flood of frames: it limits the rate from each peer, and the number handled in one event loop iteration.
  *
- * The arrival time is recorded before a frame waits here, so the wait does not reduce the clock precision of other peers.
+ * The arrival time is recorded before a frame waits here, so a flood reduces only the precision of its sender's clock readings.
  */
 import { elapsed, type TrueTime } from '../../../shared/time.ts';
 

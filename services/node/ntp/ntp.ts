@@ -135,5 +135,5 @@ function correctionAge({ state, reading }: Glance): number | undefined {
 
 const ascii = (code: 'LOCL' | 'INIT' | 'STEP'): Uint8Array => Buffer.from(code, 'ascii');
 
-/** The reference id: 0.0.0.5 for node 5. No host has such an address, so no client mistakes it for its own and detects a timing loop. */
+/** The reference id: 0.0.0.5 for node 5. No host has such an address, so no client mistakes it for its own, which would indicate a timing loop. */
 const referenceIdOf = (id: number): Uint8Array => Uint8Array.of(0, 0, id >> 8, id);
