@@ -1,9 +1,9 @@
 /**
- * Keeps one line open to every node's `/history`, and dials again, backing off, whenever it is lost.
+ * Keeps one connection open to each node's `/history`, and reconnects with backoff when it is lost.
  *
- * After the handshake the console says which event of which incarnation it heard last, so that nothing is missed while a
- * line is down and nothing is counted twice. The cap on the wait is low: there is one console, and it should see a node
- * that was restarted at once.
+ * After the handshake, the console sends the number of the last event that it received from the node's current incarnation. So no event is missed
+ * while a connection is down, and none is counted twice. The maximum backoff is short: there is only one console, and it should see a restarted node
+ * at once.
  */
 import { WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../shared/backoff.ts';
@@ -20,20 +20,20 @@ import type { Watched } from './monitor/watched.ts';
 import { decodeNodeFrame } from './protocol/node-frames.ts';
 
 export interface Surroundings {
-  /** The console's own monotonic clock, in microseconds, which it shares with all programs of the same boot id. */
+  /** The console's monotonic clock, in microseconds. All processes with the same boot id share this clock. */
   nowUs(): number;
   readonly bootId: string;
-  /** Whether true time is that of the hosts' clocks, as it must be where there are several. */
+  /** Whether true time is taken from the hosts' wall clocks. A cluster on several hosts needs this. */
   readonly isOfHosts: boolean;
   /** The host's wall clock, in microseconds since 1970. */
   wallUs(): number;
   /** Uniform in [0, 1). */
   chance(): number;
-  /** From one ping to the next, on each line. */
+  /** The interval between pings on each connection. */
   readonly pingMs: number;
   warn(fields: Readonly<Record<string, unknown>>, message: string): void;
   debug?(fields: Readonly<Record<string, unknown>>, message: string): void;
-  /** A node can be told things, for the first time or again. */
+  /** Called when a node has connected or reconnected and can receive commands. */
   joined?(node: Watched): void;
 }
 
@@ -42,156 +42,158 @@ export interface Collector {
   close(): void;
 }
 
-/** Events come in batches, and one event may be larger than any frame between peers. */
-const largestBatch = 1024 * 1024;
-const commandMs = 3_000;
-const mostNamed = 200;
-/** As a system says that a process, or its whole machine, is gone. One that stands still lets us in, and says nothing. */
-const nobodyThere: ReadonlySet<string> = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH', 'ETIMEDOUT']);
+/** In bytes. Events arrive in batches, and one event may be larger than any frame between peers. */
+const maxBatchBytes = 1024 * 1024;
+const commandTimeoutMs = 3_000;
+const maxLoggedKinds = 200;
+/** Error codes that mean that the process or its machine is gone. A paused process still accepts the connection, but sends nothing. */
+const unreachableCodes: ReadonlySet<string> = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH', 'ETIMEDOUT']);
 /**
- * Characters of what all nodes together tell of the time before the console came, or while it was away. Events wait as objects until
- * every node has told what it keeps, and take about four times as much then.
+ * The maximum backlog of all nodes together, in characters. The backlog is the events from before the console connected. They are buffered as
+ * objects, which take about four times as much memory, until every node has sent its backlog.
  */
-const largestPast = 8 * 1024 * 1024;
-/** More than any node tells between two watermarks, also where its line is slow, beside what is past. */
-const largestPresent = 1024 * 1024;
+const maxBacklogChars = 8 * 1024 * 1024;
+/** In characters, excluding the backlog. No node sends this much between two watermarks, even on a slow connection. */
+const maxCharsPerWatermark = 1024 * 1024;
 
-export function collect(cluster: Cluster, key: Buffer, room: ControlRoom, surroundings: Surroundings): Collector {
-  const { nowUs, bootId, isOfHosts, wallUs, chance, pingMs, warn, debug, joined } = surroundings;
+export function collect(cluster: Cluster, key: Buffer, monitor: ControlRoom, options: Surroundings): Collector {
+  const { nowUs, bootId, isOfHosts: usesHostClocks, wallUs, chance: random, pingMs, warn, debug, joined: onConnected } = options;
   const identity: Identity = { key, cluster: fingerprint(cluster), id: consoleId, incarnation: Math.round(nowUs()) };
   const roles = rolesOf(cluster);
-  const most = Math.floor(largestPast / cluster.length);
+  const backlogPerNode = Math.floor(maxBacklogChars / cluster.length);
   /**
-   * Characters of events since a node last said how far it has told everything. They wait for that, so that of one which never says it no
-   * more than these are taken, over however many lines.
+   * The characters of events that each node has sent since its last watermark. These events are buffered until the next watermark, so the amount must
+   * be limited in case it never comes. The count survives a reconnect.
    */
-  const unvouched = new Map<Watched, number>();
-  /** Kinds of events that were named as unreadable, by node: once each, or a node that tells of many fills the log. */
-  const named = new Set<string>();
+  const charsSinceWatermark = new Map<Watched, number>();
+  /** The unreadable event kinds that were already logged, per node. Each is logged once, so that one node cannot fill the log. */
+  const loggedKinds = new Set<string>();
   const sockets = new Set<WebSocket>();
-  /** Those that are open and admitted. */
-  const lines = new Map<Watched, WebSocket>();
-  const waiting = new Map<string, (result: Result) => void>();
-  const dials = new Set<NodeJS.Timeout>();
-  const sparing = seldom();
-  let asked = 0;
-  let ended = false;
+  /** The connections that are open and authenticated. */
+  const connections = new Map<Watched, WebSocket>();
+  const pendingCommands = new Map<string, (result: Result) => void>();
+  const reconnectTimers = new Set<NodeJS.Timeout>();
+  const logThrottled = seldom();
+  let commandCount = 0;
+  let isClosed = false;
 
   for (const peer of cluster) {
-    const node = room.nodes.find(({ id }) => id === peer.id);
+    const node = monitor.nodes.find(({ id }) => id === peer.id);
     if (node !== undefined) dial(peer, node, 0);
   }
 
   function dial(peer: Peer, node: Watched, attempt: number): void {
-    const socket = new WebSocket(`ws://${peer.host}:${peer.port}/history`, { ...dialLimits(pingMs), ...payload(largestBatch) });
+    const socket = new WebSocket(`ws://${peer.host}:${peer.port}/history`, { ...dialLimits(pingMs), ...payload(maxBatchBytes) });
     sockets.add(socket);
     let failures = attempt + 1;
-    let why: string | undefined;
-    shake(socket, dialler(identity, peer.id, 'console'), met, answerMs(pingMs));
+    let closeReason: string | undefined;
+    shake(socket, dialler(identity, peer.id, 'console'), handleHandshake, answerMs(pingMs));
     socket.on('error', ({ code }: NodeJS.ErrnoException) => {
-      if (!lines.has(node) && code !== undefined && nobodyThere.has(code)) room.lost(node);
+      if (!connections.has(node) && code !== undefined && unreachableCodes.has(code)) monitor.lost(node);
     });
-    function met(outcome: Outcome): void {
+    function handleHandshake(outcome: Outcome): void {
       if (!outcome.ok) {
         const { reason, detail } = outcome;
         if (reason !== 'closed')
-          sparing(`${node.name} ${reason}`, (since) =>
+          logThrottled(`${node.name} ${reason}`, (since) =>
             warn({ peer: node.name, reason, ...since }, `the handshake with ${node.name} failed: ${plain(detail)}`),
           );
         return;
       }
       failures = 0;
-      lines.set(node, socket);
+      connections.set(node, socket);
       listen(socket, node, outcome.session.isNewer);
       keepAlive(socket, patiently(pingMs), (silence) => {
-        why ??= silence;
+        closeReason ??= silence;
       });
       socket.on('error', ({ message }) => {
-        why ??= message;
+        closeReason ??= message;
       });
       const since = outcome.session.incarnation === node.incarnation ? node.seq : 0;
-      socket.send(JSON.stringify({ type: 'resume', since, most }));
-      joined?.(node);
+      socket.send(JSON.stringify({ type: 'resume', since, most: backlogPerNode }));
+      onConnected?.(node);
     }
     socket.on('close', (code, reason) => {
       sockets.delete(socket);
-      if (lines.get(node) === socket) {
-        lines.delete(node);
-        if (!ended) debug?.({ peer: node.name, code }, `lost the connection to ${node.name}: ${plain(why ?? String(reason)) || 'it was closed'}`);
-        room.lost(node, false);
+      if (connections.get(node) === socket) {
+        connections.delete(node);
+        if (!isClosed)
+          debug?.({ peer: node.name, code }, `lost the connection to ${node.name}: ${plain(closeReason ?? String(reason)) || 'it was closed'}`);
+        monitor.lost(node, false);
       }
-      if (!ended) later(() => dial(peer, node, failures), backoffMs(failures, chance, clusterBackoff));
+      if (!isClosed) scheduleReconnect(() => dial(peer, node, failures), backoffMs(failures, random, clusterBackoff));
     });
   }
 
-  function later(run: () => void, ms: number): void {
+  function scheduleReconnect(run: () => void, ms: number): void {
     const timer = setTimeout(() => {
-      dials.delete(timer);
+      reconnectTimers.delete(timer);
       run();
     }, ms);
-    dials.add(timer);
+    reconnectTimers.add(timer);
   }
 
   function listen(socket: WebSocket, node: Watched, isNewer: boolean): void {
-    /** How far the monotonic clock of the node's host is ahead of ours. */
+    /** How far the monotonic clock of the node's host is ahead of the console's. */
     let aheadUs = 0;
     let isElsewhere = false;
     socket.on('message', (data, binary) => {
-      const speaker = { node: node.id, cluster: roles, wallUs: wallUs(), isNewer, nowUs: nowUs(), aheadUs, isElsewhere };
+      const sender = { node: node.id, cluster: roles, wallUs: wallUs(), isNewer, nowUs: nowUs(), aheadUs, isElsewhere };
       const text = String(data);
-      const frame = binary ? undefined : decodeNodeFrame(text, speaker);
-      if (frame === undefined) sparing(node.name, (since) => warn({ peer: node.name, ...since }, `rejected a malformed message from ${node.name}`));
-      else if (frame.type === 'result') waiting.get(frame.id)?.(frame);
+      const frame = binary ? undefined : decodeNodeFrame(text, sender);
+      if (frame === undefined)
+        logThrottled(node.name, (since) => warn({ peer: node.name, ...since }, `rejected a malformed message from ${node.name}`));
+      else if (frame.type === 'result') pendingCommands.get(frame.id)?.(frame);
       else {
         if (frame.type === 'hello') {
           isElsewhere = frame.bootId !== bootId;
-          const isShared = isOfHosts && frame.host !== undefined && frame.host.source !== 'counter';
+          const isShared = usesHostClocks && frame.host !== undefined && frame.host.source !== 'counter';
           aheadUs = isElsewhere && !isShared ? frame.trueUs - nowUs() : 0;
         }
         if (frame.type === 'events') {
-          for (const unreadable of frame.unreadable ?? []) name(node, unreadable);
-          const untold = (unvouched.get(node) ?? 0) + text.length;
-          unvouched.set(node, untold);
-          if (untold > 2 * most + largestPresent) {
+          for (const unreadable of frame.unreadable ?? []) logUnreadable(node, unreadable);
+          const bufferedChars = (charsSinceWatermark.get(node) ?? 0) + text.length;
+          charsSinceWatermark.set(node, bufferedChars);
+          if (bufferedChars > 2 * backlogPerNode + maxCharsPerWatermark) {
             node.unreadable += frame.events.length;
-            name(node, { ok: false, kind: 'any kind', why: 'the node sent too many events without a watermark' });
+            logUnreadable(node, { ok: false, kind: 'any kind', why: 'the node sent too many events without a watermark' });
             return;
           }
-        } else if (frame.type === 'upto') unvouched.delete(node);
-        room.hear(node, frame.type === 'hello' ? { ...frame, trueUs: frame.trueUs - aheadUs } : frame, nowUs());
+        } else if (frame.type === 'upto') charsSinceWatermark.delete(node);
+        monitor.hear(node, frame.type === 'hello' ? { ...frame, trueUs: frame.trueUs - aheadUs } : frame, nowUs());
       }
     });
   }
 
-  function name(node: Watched, { kind, why }: Unreadable): void {
-    const once = `${node.id} ${kind}`;
-    if (named.has(once) || named.size >= mostNamed) return;
-    named.add(once);
+  function logUnreadable(node: Watched, { kind, why }: Unreadable): void {
+    const logKey = `${node.id} ${kind}`;
+    if (loggedKinds.has(logKey) || loggedKinds.size >= maxLoggedKinds) return;
+    loggedKinds.add(logKey);
     warn({ peer: node.name }, `ignored an unreadable event from ${node.name}: ${plain(`${kind}, ${why}`)}`);
   }
 
-  function tell(node: Watched, verb: string, args: Command['args']): Promise<Result> {
-    const socket = lines.get(node);
+  function sendCommand(node: Watched, verb: string, args: Command['args']): Promise<Result> {
+    const socket = connections.get(node);
     if (socket === undefined) return Promise.resolve({ ok: false, error: `${node.name} is down` });
-    asked += 1;
-    const id = `console-${asked}`;
+    commandCount += 1;
+    const id = `console-${commandCount}`;
     return new Promise((resolve) => {
-      const late = setTimeout(() => finish({ ok: false, error: `${node.name} does not answer` }), commandMs);
+      const timeout = setTimeout(() => finish({ ok: false, error: `${node.name} does not answer` }), commandTimeoutMs);
       const finish = ({ ok, error }: Result): void => {
-        clearTimeout(late);
-        waiting.delete(id);
+        clearTimeout(timeout);
+        pendingCommands.delete(id);
         resolve(error === undefined ? { ok } : { ok, error });
       };
-      waiting.set(id, finish);
+      pendingCommands.set(id, finish);
       socket.send(JSON.stringify({ type: 'command', id, verb, args }));
     });
   }
 
   return {
-    tell,
+    tell: sendCommand,
     close() {
-      ended = true;
-      for (const timer of dials) clearTimeout(timer);
+      isClosed = true;
+      for (const timer of reconnectTimers) clearTimeout(timer);
       for (const socket of sockets) socket.terminate();
     },
   };

@@ -1,7 +1,7 @@
 /**
- * The console's configuration, from its environment: everything that is wrong with it is said at once.
+ * Reads the console's configuration from the environment, and reports all errors together.
  *
- * A value is taken or refused here, before anything is opened, so that a console that starts is one that was meant.
+ * Every value is validated here, before any port is opened, so the console never starts with an invalid configuration.
  */
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
@@ -35,22 +35,21 @@ export interface Config {
   readonly consolePort: number;
   readonly metricsPort: number;
   readonly world: 'processes' | 'docker';
-  /** By what clocks are judged. */
+  /** The assumptions under which clocks are checked. */
   readonly clocks: Assumed;
-  /** How the nodes hold elections. */
   readonly election: ElectionConfig;
   /** The configured losses and delays that can keep heartbeats from arriving. */
   readonly heartbeatFaults: readonly Breach[];
-  /** How the nodes guard the critical section; `undefined` where nobody takes it. */
+  /** The mutual exclusion settings; `undefined` if the cluster runs no lock. */
   readonly mutex: (MutexConfig & { readonly fencing: boolean }) | undefined;
   /** The configuration that saved histories record. */
   readonly recorded: ClusterConfig;
   readonly access: Access;
-  /** Where the published port is reached from outside, and what else there is to look at. */
+  /** The URL at which users reach the published port. */
   readonly publicUrl: string;
   readonly grafanaUrl: string | null;
   readonly prometheusUrl: string | null;
-  /** From one ping to the next, on each connection. */
+  /** The interval between pings on each connection. */
   readonly pingMs: number;
   readonly trueTime: TrueTimeSource;
   readonly logLevel: string;
@@ -59,14 +58,14 @@ export interface Config {
 
 export type Read = { readonly ok: true; readonly config: Config } | { readonly ok: false; readonly errors: readonly string[] };
 
-const whole = (least: number, most: number, otherwise: number) =>
-  z.string().regex(/^\d+$/).transform(Number).pipe(z.int().min(least).max(most)).default(otherwise);
-const port = (otherwise: number) => whole(1, 65_535, otherwise);
+const wholeNumber = (min: number, max: number, fallback: number) =>
+  z.string().regex(/^\d+$/).transform(Number).pipe(z.int().min(min).max(max)).default(fallback);
+const port = (fallback: number) => wholeNumber(1, 65_535, fallback);
 const token = z.string().regex(/^[\w-]{16,128}$/);
 
-/** Each variable, and what may stand in it. */
+/** The schema of each variable, and a description of its allowed values. */
 const variables = {
-  LISTEN_HOST: { type: z.string().min(1).default('0.0.0.0'), allowed: 'a name or an address' },
+  LISTEN_HOST: { type: z.string().min(1).default('0.0.0.0'), allowed: 'a host name or an IP address' },
   CONSOLE_PORT: { type: port(8080), allowed: 'a port, 1 to 65535' },
   METRICS_PORT: { type: port(4100), allowed: 'a port, 1 to 65535' },
   RUNTIME: { type: choice(['processes', 'docker']).default('docker'), allowed: 'processes or docker' },
@@ -111,12 +110,15 @@ const variables = {
       .string()
       .regex(/^[\w.:[\]-]+(,[\w.:[\]-]+)*$/)
       .optional(),
-    allowed: 'names without ports, with commas between',
+    allowed: 'comma-separated host names without ports',
   },
-  PUBLIC_URL: { type: z.url({ protocol: /^https?$/ }).optional(), allowed: 'an http or https address' },
-  GRAFANA_URL: { type: z.url({ protocol: /^https?$/ }).optional(), allowed: 'an http or https address' },
-  PROMETHEUS_URL: { type: z.url({ protocol: /^https?$/ }).optional(), allowed: 'an http or https address' },
-  LOG_LEVEL: { type: choice(['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent']).default('info'), allowed: 'a level of pino' },
+  PUBLIC_URL: { type: z.url({ protocol: /^https?$/ }).optional(), allowed: 'an http or https URL' },
+  GRAFANA_URL: { type: z.url({ protocol: /^https?$/ }).optional(), allowed: 'an http or https URL' },
+  PROMETHEUS_URL: { type: z.url({ protocol: /^https?$/ }).optional(), allowed: 'an http or https URL' },
+  LOG_LEVEL: {
+    type: choice(['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent']).default('info'),
+    allowed: 'trace, debug, info, warn, error, fatal or silent',
+  },
   LOG_FORMAT: told.LOG_FORMAT,
 } as const;
 
@@ -131,7 +133,7 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
       const used = name === 'RUNTIME' && settingOf(env, name) === undefined ? 'WORLD' : name;
       const given = settingOf(env, used);
       const parsed = type.safeParse(given);
-      if (!parsed.success) errors.push(`${used}=${shown(name, given)} is refused: allowed is ${allowed}`);
+      if (!parsed.success) errors.push(`${used}=${formatValue(name, given)} is invalid: expected ${allowed}`);
       return [name, parsed.data];
     }),
   ) as Values;
@@ -145,11 +147,11 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
   const key = readKey(keyFile);
   if (typeof key === 'string') errors.push(`KEY_FILE=${keyFile} ${key}`);
   if (!parsed.ok || typeof key === 'string' || typeof links === 'string' || errors.length > 0) return { ok: false, errors };
-  return { ok: true, config: configured(values, parsed.cluster, key, links) };
+  return { ok: true, config: buildConfig(values, parsed.cluster, key, links) };
 }
 
-function configured(values: Values, cluster: Cluster, key: Buffer, links: readonly LinkFault[]): Config {
-  // The token is shown with it, and localhost may lead to somebody else, on [::1].
+function buildConfig(values: Values, cluster: Cluster, key: Buffer, links: readonly LinkFault[]): Config {
+  // Not `localhost`: the URL carries the token, and `localhost` may resolve to another program on [::1].
   const publicUrl = values.PUBLIC_URL ?? `http://127.0.0.1:${values.CONSOLE_PORT}`;
   const member = protocolConfig(values, 'member', cluster);
   const election = electionConfig(values);
@@ -176,7 +178,7 @@ function configured(values: Values, cluster: Cluster, key: Buffer, links: readon
     },
     access: {
       hosts: new Set([...loopbackHosts, hostname, ...names]),
-      // In front of a name of its own stands a proxy that speaks TLS, on the port of it.
+      // A configured host name is assumed to be served by a TLS proxy on the default port.
       origins: new Set([origin, ...names.map((name) => `https://${name}`)]),
       basePath: pathname.replace(/\/+$/, ''),
       operatorToken: values.OPERATOR_TOKEN ?? randomBytes(16).toString('hex'),
@@ -199,5 +201,5 @@ function withoutDuration(fault: LinkFault): LinkFault {
   return endless;
 }
 
-/** A token that is refused is a secret all the same. */
-const shown = (name: string, given: string | undefined): string => (name.endsWith('_TOKEN') ? '...' : plain(given ?? '').slice(0, 80));
+/** Formats a rejected value for an error message. A token is hidden, because it is secret even if it is invalid. */
+const formatValue = (name: string, given: string | undefined): string => (name.endsWith('_TOKEN') ? '...' : plain(given ?? '').slice(0, 80));

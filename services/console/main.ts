@@ -1,6 +1,6 @@
 /**
- * The control room: watches every node, judges what it sees, and serves the page. It is no member of the cluster, so it
- * survives whichever of them dies.
+ * The console's entry point. The console monitors every node, checks the invariants and serves the web UI. It is not a member of the cluster, so it
+ * survives the crash of any node.
  */
 import type { Server } from 'node:http';
 import closeWithGrace from 'close-with-grace';
@@ -34,24 +34,24 @@ import { writeTokenFile } from './server/token-file.ts';
 import { startReport } from './start-report.ts';
 
 const tickMs = 100;
-/** So long between two ticks, and what was not heard meanwhile is no news of the cluster. */
-const drowsyUs = 1_000_000;
-const cannotStart = 78;
+/** A longer gap between two ticks means that the console itself stalled. Silence during that gap says nothing about the nodes. */
+const stallThresholdUs = 1_000_000;
+const configErrorExitCode = 78;
 
-const read = readConfig(process.env);
-if (!read.ok) fail(read.errors);
-else await run(read.config);
+const configResult = readConfig(process.env);
+if (!configResult.ok) fail(configResult.errors);
+else await run(configResult.config);
 
 async function run(config: Config): Promise<void> {
   const { access, cluster, world } = config;
   reckonBy(config.trueTime);
   const printer = new Printer(1);
   const log = createLog('console', config.logLevel, config.logFormat);
-  const room = new ControlRoom(cluster, world, config.clocks, config.election, config.mutex, {
+  const monitor = new ControlRoom(cluster, world, config.clocks, config.election, config.mutex, {
     origin: { release: version, config: config.recorded },
     heartbeatFaults: config.heartbeatFaults,
   });
-  const collector = collect(cluster, config.key, room, {
+  const collector = collect(cluster, config.key, monitor, {
     nowUs,
     bootId: bootId(),
     isOfHosts: config.trueTime !== 'counter',
@@ -62,25 +62,25 @@ async function run(config: Config): Promise<void> {
     debug: (fields, message) => log.debug(fields, message),
     joined: (node) => void links.remind(node),
   });
-  const links = new LinkFaults(room, collector.tell, nowUs);
+  const links = new LinkFaults(monitor, collector.tell, nowUs);
   const launcher = launcherLine(
     () => process.exit(0),
     ({ type: _, verb, node: name, lasts, ...result }) => {
-      const node = room.nodes.find((one) => one.name === name);
+      const node = monitor.nodes.find((one) => one.name === name);
       if (node === undefined) return;
-      room.note(node, 'command.result', { verb, args: [name], ...result });
-      if (result.ok) remember(room, verb, name, lasts === undefined ? null : nowUs() + lasts);
+      monitor.note(node, 'command.result', { verb, args: [name], ...result });
+      if (result.ok) remember(monitor, verb, name, lasts === undefined ? null : nowUs() + lasts);
     },
   );
-  const hands = new Hands(access, config.pingMs);
+  const agent = new Hands(access, config.pingMs);
   const epoch = nowUs();
-  const acts = outside(room, nowUs, collector.tell, launcher?.act, () => hands.act);
-  const operates = operator(room, acts, collector.tell, (verb, args) => links.perform(verb, args), nowUs);
-  const port = createHttpPort(createApp(access, room, operates));
+  const processControl = outside(monitor, nowUs, collector.tell, launcher?.act, () => agent.act);
+  const commands = operator(monitor, processControl, collector.tell, (verb, args) => links.perform(verb, args), nowUs);
+  const port = createHttpPort(createApp(access, monitor, commands));
   const wall = new WallAnchor();
   const live = serveLive({
     access,
-    room,
+    room: monitor,
     pingMs: config.pingMs,
     wallUs: () => wall.now(),
     hello: {
@@ -91,43 +91,43 @@ async function run(config: Config): Promise<void> {
       choices: switchable,
       catalogue,
       scenarios: playable(cluster),
-      structure: structureOf(room.lock, membersOf(cluster)),
+      structure: structureOf(monitor.lock, membersOf(cluster)),
     },
-    can: operates.ways,
+    can: commands.ways,
   });
-  openDoors(port.server, access, { '/live': live, '/agent': hands, '/hands': hands });
-  const health = createHealthPort(cluster, room, consoleMetrics(room, live, { version, url: config.publicUrl }));
+  openDoors(port.server, access, { '/live': live, '/agent': agent, '/hands': agent });
+  const health = createHealthPort(cluster, monitor, consoleMetrics(monitor, live, { version, url: config.publicUrl }));
 
   await Promise.all([
     listen(port.server, config.listenHost, config.consolePort, 'CONSOLE_PORT'),
     listen(health.server, config.listenHost, config.metricsPort, 'METRICS_PORT'),
   ]);
   log.info({ port: config.consolePort, metrics: config.metricsPort, nodes: cluster.length }, `started, monitoring ${cluster.length} nodes`);
-  const unwritten = writeTokenFile(process.env, access.operatorToken);
-  if (unwritten !== undefined) log.warn(unwritten);
+  const tokenFileWarning = writeTokenFile(process.env, access.operatorToken);
+  if (tokenFileWarning !== undefined) log.warn(tokenFileWarning);
   launcher?.ready();
 
   const report = launcher === undefined ? startReport(config, (line) => printer.write(`${line}\n`)) : undefined;
   const url = launcher === undefined ? controlRoomUrl({ consoleUrl: config.publicUrl, token: access.operatorToken }) : undefined;
   const logProgress = progressLogger(log, url);
-  let last = nowUs();
-  const ticking = setInterval(() => {
+  let lastTickUs = nowUs();
+  const tickTimer = setInterval(() => {
     const now = nowUs();
-    if (now - last > drowsyUs) room.woke(now - last);
-    last = now;
-    room.tick(now);
+    if (now - lastTickUs > stallThresholdUs) monitor.woke(now - lastTickUs);
+    lastTickUs = now;
+    monitor.tick(now);
     live.tick();
-    logProgress(room.picture.state);
-    report?.(room.picture.state);
+    logProgress(monitor.picture.state);
+    report?.(monitor.picture.state);
   }, tickMs);
 
   closeWithGrace({ delay: 3_000, logger: false }, async ({ err, signal }) => {
     if (err !== undefined) log.fatal({ err }, 'exits because of an internal error');
     else log.info({ signal }, 'stopped');
-    clearInterval(ticking);
+    clearInterval(tickTimer);
     collector.close();
     live.close();
-    hands.close();
+    agent.close();
     for (const { server, cutOff } of [port, health]) {
       server.close();
       cutOff();
@@ -146,5 +146,5 @@ function listen(server: Server, host: string, port: number, variable: string): P
 
 function fail(errors: readonly string[]): never {
   new Printer(2).write(errors.map((error) => `console: ${error}\n`).join(''));
-  process.exit(cannotStart);
+  process.exit(configErrorExitCode);
 }

@@ -39,7 +39,7 @@ export function progressLogger(log: Logger, url: string | undefined, nowMs: () =
       electionBeganUs = election.beganUs;
     }
 
-    // The first status comes as soon as every member is seen, to show the spread before the first correction.
+    // The first status is logged as soon as every member has reported, to show the spread before the first correction.
     const isComplete = state.nodes.every(({ role, clock }) => role !== 'member' || clock.errorUs !== null);
     if (now >= statusDueMs || (!hasStatus && isComplete)) {
       logStatus(log, state);

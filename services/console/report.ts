@@ -1,8 +1,7 @@
 /**
- * What is printed once when the cluster is there: where to look, and what to try first.
+ * Formats the report that is printed once the cluster is ready: the URLs to open, and a first command to try.
  *
- * The token stands in the fragment of the address, which browsers keep to themselves: it is in no request and in no log
- * of a server.
+ * The token is in the URL's fragment. Browsers do not send the fragment, so the token appears in no request and in no server log.
  */
 import type { StateView } from './protocol/live-frames.ts';
 
@@ -13,18 +12,18 @@ export interface Places {
   readonly prometheusUrl?: string | null;
 }
 
-/** How long each node took, in milliseconds. */
+/** How long each node took to become ready, in milliseconds. */
 export type ReadyTimes = readonly (readonly [name: string, ms: number])[];
 
 export const controlRoomUrl = ({ consoleUrl, token }: Pick<Places, 'consoleUrl' | 'token'>): string =>
   `${consoleUrl.replace(/\/$/, '')}/#token=${token}`;
 
 export const readyLine = (times: ReadyTimes, totalMs: number): string =>
-  `  Ready in ${seconds(totalMs)}: ${times.map(([name, ms]) => `${name} ${seconds(ms)}`).join(', ')}`;
+  `  Ready in ${formatSeconds(totalMs)}: ${times.map(([name, ms]) => `${name} ${formatSeconds(ms)}`).join(', ')}`;
 
-export function placesLines(places: Places): readonly string[] {
-  const { grafanaUrl, prometheusUrl } = places;
-  const lines = [`  Control room  ${controlRoomUrl(places)}`];
+export function placesLines(urls: Places): readonly string[] {
+  const { grafanaUrl, prometheusUrl } = urls;
+  const lines = [`  Web UI        ${controlRoomUrl(urls)}`];
   const others = [
     ...(grafanaUrl ? [`  Grafana       ${grafanaUrl}`] : []),
     ...(prometheusUrl ? [`${grafanaUrl ? '   ' : ''}  Prometheus  ${prometheusUrl}`] : []),
@@ -32,15 +31,15 @@ export function placesLines(places: Places): readonly string[] {
   return others === '' ? lines : [...lines, others];
 }
 
-/** Wider than clocks that agree ever are. */
-const wideUs = 50_000;
+/** Synchronised clocks are never this far apart. */
+const largeSpreadUs = 50_000;
 
-export function leaderLine(state: Pick<StateView, 'leader' | 'term'>, spreadUs: number | null, attempt: string): string {
+export function leaderLine(state: Pick<StateView, 'leader' | 'term'>, spreadUs: number | null, suggestion: string): string {
   const term = state.term?.split('.')[0] ?? '-';
-  const leader = state.leader === null ? 'Nobody leads yet' : `Leader ${state.leader} (term ${term})`;
-  const spread = spreadUs === null ? 'not known yet' : `${millis(spreadUs)}${spreadUs > wideUs ? ' -> watch it fall' : ''}`;
-  return `  ${leader}   spread ${spread}     Try:  ${attempt}`;
+  const leader = state.leader === null ? 'No leader yet' : `Leader ${state.leader} (term ${term})`;
+  const spread = spreadUs === null ? 'not known yet' : `${formatMillis(spreadUs)}${spreadUs > largeSpreadUs ? ' -> watch it fall' : ''}`;
+  return `  ${leader}   spread ${spread}     Try:  ${suggestion}`;
 }
 
-const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
-const millis = (us: number): string => `${(us / 1_000).toFixed(us < 10_000 ? 1 : 0)} ms`;
+const formatSeconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`;
+const formatMillis = (us: number): string => `${(us / 1_000).toFixed(us < 10_000 ? 1 : 0)} ms`;

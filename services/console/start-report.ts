@@ -1,9 +1,9 @@
 /**
- * In containers nobody but the console sees the whole cluster come up, so it is the console that reports it, once: when
- * all nodes are up and every clock is synchronized; nobody sets the ledger's.
+ * Prints the start report of a cluster in containers, where only the console sees all nodes start. The report is printed once, when all nodes are up
+ * and every clock is synchronised. The ledger's clock is never synchronised and does not count.
  *
- * Where that takes long, it says before that where to look: a control room that starts anew while a node is down has another token, which
- * the command line reads here too.
+ * If that takes long, the URLs are printed earlier. A console that restarts while a node is down has a new token, and the CLI reads the token from
+ * this output.
  */
 import type { Config } from './config.ts';
 import type { StateView } from './protocol/live-frames.ts';
@@ -11,33 +11,33 @@ import { leaderLine, placesLines, readyLine } from './report.ts';
 
 const timeoutMs = 5_000;
 
-/** To be called with each picture; prints the report when its time has come. */
+/** Returns the function to call with each new state. */
 export function startReport(
   config: Config,
   print: (line: string) => void,
   nowMs: () => number = () => performance.now(),
 ): (state: StateView) => void {
-  const began = nowMs();
+  const startMs = nowMs();
   const ready = new Map<string, number>();
-  let printed = false;
-  let placed = false;
+  let printedReport = false;
+  let printedUrls = false;
 
   return (state) => {
-    if (printed) return;
-    for (const { name, up } of state.nodes) if (up && !ready.has(name)) ready.set(name, nowMs() - began);
+    if (printedReport) return;
+    for (const { name, up } of state.nodes) if (up && !ready.has(name)) ready.set(name, nowMs() - startMs);
     const { publicUrl: consoleUrl, grafanaUrl, prometheusUrl } = config;
-    const places = placesLines({ consoleUrl, token: config.access.operatorToken, grafanaUrl, prometheusUrl });
+    const urlLines = placesLines({ consoleUrl, token: config.access.operatorToken, grafanaUrl, prometheusUrl });
     const missing = state.nodes.filter(({ up, role, clock }) => !up || (role !== 'ledger' && clock.status !== 'synchronized'));
     if (missing.length > 0) {
-      if (placed || nowMs() - began < timeoutMs) return;
-      placed = true;
+      if (printedUrls || nowMs() - startMs < timeoutMs) return;
+      printedUrls = true;
       const down = missing.filter(({ up }) => !up).map(({ name }) => name);
-      const waiting = down.length > 0 ? `Not ready yet: ${down.join(', ')}` : 'All nodes are up. Waiting for their clocks to be synchronized.';
-      for (const line of ['', `  ${waiting}`, ...places, '']) print(line);
+      const waiting = down.length > 0 ? `Not ready yet: ${down.join(', ')}` : 'All nodes are up. Waiting for their clocks to synchronise.';
+      for (const line of ['', `  ${waiting}`, ...urlLines, '']) print(line);
       return;
     }
-    printed = true;
-    const attempt = `docker compose kill ${state.leader ?? state.nodes[0]?.name}`;
-    for (const line of ['', readyLine([...ready], nowMs() - began), ...places, leaderLine(state, state.spreadUs, attempt), '']) print(line);
+    printedReport = true;
+    const suggestion = `docker compose kill ${state.leader ?? state.nodes[0]?.name}`;
+    for (const line of ['', readyLine([...ready], nowMs() - startMs), ...urlLines, leaderLine(state, state.spreadUs, suggestion), '']) print(line);
   };
 }

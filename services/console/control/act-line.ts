@@ -1,16 +1,16 @@
 /**
- * Asks somebody outside to do something to a node, over any line that carries messages: the launcher that started this process, or a
- * helper on the host of the containers.
+ * Sends process commands (kill, restart, pause and so on) over any message channel, and matches the replies. The receiver is the launcher that
+ * started this process, or the agent on the Docker host.
  */
 import type { Act, OutsideVerb, Result } from './outside.ts';
 
-/** What the console asks, and what it hears in answer. */
+/** The console's request. `ActedMessage` is the reply. */
 export interface ActMessage {
   readonly type: 'act';
   readonly id: number;
   readonly verb: OutsideVerb;
   readonly node: string;
-  /** In microseconds: after that it is undone. */
+  /** The duration in microseconds, after which the command is undone. */
   readonly lasts?: number;
 }
 export interface ActedMessage extends Result {
@@ -20,39 +20,39 @@ export interface ActedMessage extends Result {
 
 export interface ActLine {
   readonly act: Act;
-  /** To be called with each message that comes in; all but answers are left alone. */
+  /** Call this with each incoming message. It ignores everything but replies. */
   hear(message: unknown): void;
-  /** Nobody answers any more. */
+  /** Fails all pending requests. Call this when the channel closes. */
   lost(): void;
 }
 
-const answerMs = 15_000;
+const replyTimeoutMs = 15_000;
 
-/** `who` is named where no answer comes. */
-export function actLine(who: string, say: (message: ActMessage) => void): ActLine {
-  const waiting = new Map<number, (result: Result) => void>();
-  let asked = 0;
+/** `receiver` names the other side in error messages. */
+export function actLine(receiver: string, send: (message: ActMessage) => void): ActLine {
+  const pending = new Map<number, (result: Result) => void>();
+  let requestCount = 0;
   return {
     act: (verb, node, lasts) =>
       new Promise((resolve) => {
-        asked += 1;
-        const id = asked;
-        const late = setTimeout(() => finish({ ok: false, error: `${who} does not answer` }), answerMs);
+        requestCount += 1;
+        const id = requestCount;
+        const timeout = setTimeout(() => finish({ ok: false, error: `${receiver} does not answer` }), replyTimeoutMs);
         const finish = (result: Result): void => {
-          clearTimeout(late);
-          waiting.delete(id);
+          clearTimeout(timeout);
+          pending.delete(id);
           resolve(result);
         };
-        waiting.set(id, finish);
-        say({ type: 'act', id, verb, node, ...(lasts === undefined ? {} : { lasts }) });
+        pending.set(id, finish);
+        send({ type: 'act', id, verb, node, ...(lasts === undefined ? {} : { lasts }) });
       }),
     hear(message) {
       const { type, id, ok, error } = (message ?? {}) as Partial<ActedMessage>;
       if (type !== 'acted' || id === undefined || ok === undefined) return;
-      waiting.get(id)?.(error === undefined ? { ok } : { ok, error });
+      pending.get(id)?.(error === undefined ? { ok } : { ok, error });
     },
     lost() {
-      for (const finish of waiting.values()) finish({ ok: false, error: `${who} is gone` });
+      for (const finish of pending.values()) finish({ ok: false, error: `${receiver} has disconnected` });
     },
   };
 }

@@ -1,8 +1,8 @@
 /**
- * What an operator may ask for, and who does it.
+ * Validates an operator's commands and routes each to the part that executes it.
  *
- * Some things are done to a node from outside (`outside.ts`), others by its protocol or to its clock, and others to the links of all.
- * A command that arrives twice under one id is carried out once, and one that was meant for another leader's term is not at all.
+ * A command acts on a node's process (`services/console/control/outside.ts`), on a node's algorithms or clock, or on the links of the whole cluster.
+ * A command that arrives twice with the same id is executed once. A command that was meant for another term is not executed.
  */
 import { randomInt } from 'node:crypto';
 import { z } from 'zod';
@@ -22,9 +22,9 @@ import { scramble } from './scramble.ts';
 import { isTimelineVerb, Timelines, timelineVerbs } from './timelines.ts';
 
 export interface Answer extends Result {
-  /** `false` where there is no such verb, or no such node: nothing was tried. */
+  /** `false` if the command is invalid, for example if its name or its node is unknown. Nothing was executed. */
   readonly understood: boolean;
-  /** Nothing was tried, since what it rests on has changed meanwhile. */
+  /** The term has changed since the operator saw it, so nothing was executed. */
   readonly outdated?: true;
 }
 
@@ -32,11 +32,11 @@ export interface Command {
   readonly id: string;
   readonly verb: string;
   readonly args: readonly (string | number)[];
-  /** The leader's term that the operator saw: under another one the command is not carried out. */
+  /** The leader's term as the operator saw it. The command is not executed in any other term. */
   readonly when?: { readonly term: string | null } | undefined;
 }
 
-/** Does something to the links of the whole cluster. */
+/** Applies a link command to the whole cluster. */
 export type Shape = (verb: LinkVerb | 'drop', args: Command['args']) => Promise<Answer>;
 
 const command = z.strictObject({
@@ -59,76 +59,77 @@ export function parseCommand(body: unknown): Parsed {
 
 type NodeAction = Exclude<Action, LinkDeed<string>>;
 
-const ownVerbs = [...insideVerbs, ...linkVerbs, ...timelineVerbs, 'drop', 'scramble'];
-const verbs = [...outsideVerbs, ...ownVerbs];
+const internalCommands = [...insideVerbs, ...linkVerbs, ...timelineVerbs, 'drop', 'scramble'];
+const commandNames = [...outsideVerbs, ...internalCommands];
 
-const remembered = 1_000;
+const maxRememberedCommands = 1_000;
 
 export interface Operator {
   perform(command: Command): Promise<Answer>;
-  /** By whom each verb would be carried out now. */
+  /** Returns how each command would be executed now. */
   ways(): Readonly<Record<string, Way>>;
 }
 
-export function operator(room: ControlRoom, outside: Outside, tell: Tell, shape: Shape, nowUs: () => number): Operator {
-  const timelines = new Timelines(room, nowUs, (verb, args) => perform({ id: '', verb, args }));
-  const done = new Map<string, { readonly what: string; readonly result: Promise<Answer> }>();
+export function operator(monitor: ControlRoom, processControl: Outside, sendCommand: Tell, applyLinkCommand: Shape, nowUs: () => number): Operator {
+  const timelines = new Timelines(monitor, nowUs, (verb, args) => execute({ id: '', verb, args }));
+  const executed = new Map<string, { readonly signature: string; readonly result: Promise<Answer> }>();
 
-  async function perform({ verb: typed, args, when }: Command): Promise<Answer> {
+  async function execute({ verb: typed, args, when }: Command): Promise<Answer> {
     const verb = typed.toLowerCase();
-    if (!verbs.includes(verb)) return misunderstood(`there is no verb ${verb}: use one of ${verbs.join(', ')}`);
-    const { leader, term } = room.picture.state;
+    if (!commandNames.includes(verb)) return invalidCommand(`unknown command ${verb}: use one of ${commandNames.join(', ')}`);
+    const { leader, term } = monitor.picture.state;
     if (when !== undefined && when.term !== term) {
-      const error = `${leader === null ? 'nobody leads any more' : `${leader} leads now, in another term`}: look again, and ask again`;
+      const error = `${leader === null ? 'there is no leader any more' : `${leader} is now the leader, in a new term`}: check the cluster, then repeat the command`;
       return { ok: false, error, understood: true, outdated: true };
     }
-    if (isLinkVerb(verb) || verb === 'drop') return shape(verb, args);
+    if (isLinkVerb(verb) || verb === 'drop') return applyLinkCommand(verb, args);
     if (isTimelineVerb(verb)) return { ...(await timelines.perform(verb, args)), understood: true };
-    const parsed = parseClusterCommand([verb, ...args.map(String)], { nodes: room.nodes, seed: randomInt(2 ** 32) });
-    if (!parsed.ok) return misunderstood(parsed.error);
+    const parsed = parseClusterCommand([verb, ...args.map(String)], { nodes: monitor.nodes, seed: randomInt(2 ** 32) });
+    if (!parsed.ok) return invalidCommand(parsed.error);
     // Link faults and fault plans are handled above.
     const action = parsed.command as NodeAction;
     if (action.verb === 'scramble')
-      return { ...(await scramble(room.picture.state, (...step) => perform({ id: '', verb: 'step', args: step }))), understood: true };
-    const name = action.node ?? (action.verb === 'switch' ? leader : lowestMemberUp(room));
-    if (name === null) return { ok: false, error: 'nobody leads, and only the leader switches', understood: true };
-    const node = room.nodes.find((each) => each.name === name);
-    if (node === undefined) return misunderstood(`${verb} needs a node: no member is up`);
-    const conflict = action.verb === 'switch' ? switchConflict(room, action.choice) : undefined;
-    if (conflict !== undefined) return misunderstood(conflict);
-    const result = await performOn(node, action);
-    room.note(node, 'command.result', { verb, args, ...result });
+      return { ...(await scramble(monitor.picture.state, (...step) => execute({ id: '', verb: 'step', args: step }))), understood: true };
+    const name = action.node ?? (action.verb === 'switch' ? leader : lowestMemberUp(monitor));
+    if (name === null) return { ok: false, error: 'there is no leader, and only the leader can switch algorithms', understood: true };
+    const node = monitor.nodes.find((each) => each.name === name);
+    if (node === undefined) return invalidCommand(`${verb} needs a node: no member is up`);
+    const conflict = action.verb === 'switch' ? switchConflict(monitor, action.choice) : undefined;
+    if (conflict !== undefined) return invalidCommand(conflict);
+    const result = await executeOn(node, action);
+    monitor.note(node, 'command.result', { verb, args, ...result });
     return { ...result, understood: true };
   }
 
-  async function performOn(node: Watched, action: NodeAction): Promise<Result> {
+  async function executeOn(node: Watched, action: NodeAction): Promise<Result> {
     const { verb, args } = commandOf(action);
-    if (isOutside(verb)) return outside.act(verb, node, 'lasts' in action ? action.lasts : undefined);
+    if (isProcessCommand(verb)) return processControl.act(verb, node, 'lasts' in action ? action.lasts : undefined);
     const values = args.slice(action.node === undefined ? 0 : 1).map(shorter);
-    const result = await tell(node, verb, values);
-    if (result.ok) rememberOwn(room, node.name, verb, values, nowUs());
+    const result = await sendCommand(node, verb, values);
+    if (result.ok) rememberOwn(monitor, node.name, verb, values, nowUs());
     return result;
   }
 
   return {
     ways: () => ({
-      ...Object.fromEntries(ownVerbs.map((verb) => [verb, 'inside'] as const)),
-      ...outside.ways(),
+      ...Object.fromEntries(internalCommands.map((verb) => [verb, 'inside'] as const)),
+      ...processControl.ways(),
     }),
     perform(command) {
-      const what = JSON.stringify([command.verb, command.args]);
-      const before = done.get(command.id);
-      if (before?.what === what) return before.result;
-      if (before !== undefined) return Promise.resolve(misunderstood(`the id ${command.id} was given to another command: each needs its own`));
-      const result = perform(command);
-      done.set(command.id, { what, result });
-      for (const oldest of done.keys()) if (done.size > remembered) done.delete(oldest);
+      const signature = JSON.stringify([command.verb, command.args]);
+      const previous = executed.get(command.id);
+      if (previous?.signature === signature) return previous.result;
+      if (previous !== undefined)
+        return Promise.resolve(invalidCommand(`the id ${command.id} was already used for another command: each command needs its own id`));
+      const result = execute(command);
+      executed.set(command.id, { signature, result });
+      for (const oldest of executed.keys()) if (executed.size > maxRememberedCommands) executed.delete(oldest);
       return result;
     },
   };
 }
 
-/** Why the choice does not go with what the cluster runs. */
+/** Returns the reason if the choice conflicts with what the cluster runs. */
 function switchConflict({ picture }: ControlRoom, choice: Partial<Choice>): string | undefined {
   const { election, mode } = { ...picture.state.setup, ...choice };
   if (election === undefined || mode === undefined || isVariant(election, mode)) return undefined;
@@ -138,6 +139,6 @@ function switchConflict({ picture }: ControlRoom, choice: Partial<Choice>): stri
 const lowestMemberUp = ({ picture }: ControlRoom): string | undefined =>
   picture.state.nodes.filter(({ role, up }) => role === 'member' && up).toSorted((a, b) => a.id - b.id)[0]?.name;
 
-const misunderstood = (error: string): Answer => ({ ok: false, error, understood: false });
+const invalidCommand = (error: string): Answer => ({ ok: false, error, understood: false });
 
-const isOutside = (verb: string): verb is OutsideVerb => (outsideVerbs as readonly string[]).includes(verb);
+const isProcessCommand = (verb: string): verb is OutsideVerb => (outsideVerbs as readonly string[]).includes(verb);

@@ -1,6 +1,6 @@
 /**
- * A helper on the host of the containers, `lockstep agent`, which may do to them what nobody inside may: it dials `/agent` with the
- * operator's token, and is asked as a launcher would be. No container ever reaches the engine.
+ * The console's side of the connection to the agent (`lockstep agent`). The agent runs on the Docker host and controls the containers, so no
+ * container needs access to the Docker engine. It connects to `/agent` with the operator token, and receives the same requests as a launcher.
  */
 
 import type { IncomingHttpHeaders } from 'node:http';
@@ -12,43 +12,43 @@ import type { Door } from '../server/sockets.ts';
 import { type ActLine, actLine } from './act-line.ts';
 import type { Act } from './outside.ts';
 
-const replaced = 1001;
+const goingAwayCode = 1001;
 
 export class Hands implements Door {
   readonly #access: Access;
   readonly #pingMs: number;
-  #held: { readonly socket: WebSocket; readonly line: ActLine } | undefined;
+  #current: { readonly socket: WebSocket; readonly channel: ActLine } | undefined;
 
   constructor(access: Access, pingMs: number) {
     this.#access = access;
     this.#pingMs = pingMs;
   }
 
-  /** What they do; `undefined` while nobody lends any. */
+  /** Sends a process command to the agent; `undefined` while no agent is connected. */
   get act(): Act | undefined {
-    return this.#held?.line.act;
+    return this.#current?.channel.act;
   }
 
-  /** No browser: it would say where it comes from, and has no way to send the token with it. */
+  /** Rejects browsers: they always send an Origin header, and cannot add the token header to a WebSocket. */
   admits(headers: IncomingHttpHeaders): boolean {
     return headers.origin === undefined && mayCommand(this.#access, bearer(headers));
   }
 
-  /** The helper that came last is asked. */
+  /** The newest agent replaces the previous one. */
   opened(socket: WebSocket): void {
-    const line = actLine('the helper on the host', (message) => socket.send(JSON.stringify(message)));
-    this.#held?.socket.close(replaced, 'another helper took its place');
-    this.#held = { socket, line };
+    const channel = actLine('the agent', (message) => socket.send(JSON.stringify(message)));
+    this.#current?.socket.close(goingAwayCode, 'another agent replaced this one');
+    this.#current = { socket, channel };
     keepAlive(socket, patiently(this.#pingMs));
     socket.on('error', () => socket.terminate());
-    socket.on('message', (data) => line.hear(parseJson(String(data))));
+    socket.on('message', (data) => channel.hear(parseJson(String(data))));
     socket.on('close', () => {
-      line.lost();
-      if (this.#held?.socket === socket) this.#held = undefined;
+      channel.lost();
+      if (this.#current?.socket === socket) this.#current = undefined;
     });
   }
 
   close(): void {
-    this.#held?.socket.close(replaced, 'the console ends');
+    this.#current?.socket.close(goingAwayCode, 'the console is shutting down');
   }
 }

@@ -1,19 +1,19 @@
 /**
- * The line to the launcher that started this process, if one did: who kills processes must be outside of them.
+ * The IPC channel to the launcher that started this process, if there is one. The launcher kills and restarts the nodes, which has to be done from
+ * outside their processes.
  *
- * When the launcher dies its line closes, and the process ends too: nobody should have to look for what is left of a
- * cluster.
+ * If the launcher dies, the channel closes and this process exits too, so that no orphan processes remain.
  */
 import type { Duration } from '../../../shared/time.ts';
 import { actLine } from './act-line.ts';
 import type { Act, OutsideVerb, Result } from './outside.ts';
 
-/** What the launcher did to a node because it was asked itself. */
+/** Reports a process command that the launcher received directly, not from the console. */
 export interface DoneMessage extends Result {
   readonly type: 'done';
   readonly verb: OutsideVerb;
   readonly node: string;
-  /** The launcher undoes it after this time. */
+  /** The launcher undoes the command after this time. */
   readonly lasts?: Duration | undefined;
 }
 
@@ -22,15 +22,15 @@ export interface LauncherLine {
   ready(): void;
 }
 
-/** `undefined` where nobody launched us. */
-export function launcherLine(ended: () => void, done: (what: DoneMessage) => void): LauncherLine | undefined {
-  const say = process.send?.bind(process);
-  if (say === undefined) return undefined;
-  const { act, hear } = actLine('the launcher', (message) => void say(message));
-  process.on('disconnect', ended);
+/** Returns `undefined` if no launcher started this process. */
+export function launcherLine(onDisconnect: () => void, onDone: (message: DoneMessage) => void): LauncherLine | undefined {
+  const send = process.send?.bind(process);
+  if (send === undefined) return undefined;
+  const { act, hear } = actLine('the launcher', (message) => void send(message));
+  process.on('disconnect', onDisconnect);
   process.on('message', (message) => {
-    if ((message as { readonly type?: unknown }).type === 'done') done(message as DoneMessage);
+    if ((message as { readonly type?: unknown }).type === 'done') onDone(message as DoneMessage);
     else hear(message);
   });
-  return { act, ready: () => void say({ type: 'ready' }) };
+  return { act, ready: () => void send({ type: 'ready' }) };
 }

@@ -1,8 +1,8 @@
 /**
- * What an operator does to the links of the whole cluster.
+ * Injects and heals link faults in the whole cluster.
  *
- * Each node shapes what it sends itself, so every node is told; a node that does not run at that moment, or starts anew, is told when
- * it is back. Each deed ends by itself on every node, after ten minutes at most, also where this console is gone by then.
+ * Each node applies link faults to the messages that it sends, so every node must receive every fault. A node that is down or restarts receives the
+ * active faults when it reconnects. Each node ends a fault by itself after at most ten minutes, even if the console is gone by then.
  */
 
 import { deedArguments } from '../../../shared/faults/deed-text.ts';
@@ -16,8 +16,8 @@ import type { FaultView } from '../protocol/live-frames.ts';
 import type { Answer } from './commands.ts';
 import type { Tell } from './outside.ts';
 
-type Lasting = Exclude<LinkDeed<string>, { verb: 'heal' | 'break' }>;
-const isLasting = (deed: LinkDeed<string>): deed is Lasting => deed.verb !== 'heal' && deed.verb !== 'break';
+type TimedLinkFault = Exclude<LinkDeed<string>, { verb: 'heal' | 'break' }>;
+const isTimed = (linkFault: LinkDeed<string>): linkFault is TimedLinkFault => linkFault.verb !== 'heal' && linkFault.verb !== 'break';
 /** An `--nth` fault is sent to a node only once: the node would start to count again, and hit a second message. */
 const isNth = ({ args }: FaultView): boolean => args.some((arg) => `${arg}`.startsWith('nth='));
 
@@ -25,77 +25,80 @@ const isNth = ({ args }: FaultView): boolean => args.some((arg) => `${arg}`.star
 const isRefusal = ({ ok, error = '' }: Awaited<ReturnType<Tell>>): boolean => !ok && !/ (?:is down|does not answer)$/.test(error);
 
 export class LinkFaults {
-  readonly #room: ControlRoom;
-  readonly #tell: Tell;
+  readonly #monitor: ControlRoom;
+  readonly #sendCommand: Tell;
   readonly #nowUs: () => number;
-  /** Who may not have heard the last that was said, and so may still do what was healed. */
-  readonly #behind = new Set<Watched>();
+  /** The nodes that may have missed a command, and so may still apply a fault that was healed. */
+  readonly #outOfDate = new Set<Watched>();
 
-  constructor(room: ControlRoom, tell: Tell, nowUs: () => number) {
-    this.#room = room;
-    this.#tell = tell;
+  constructor(monitor: ControlRoom, send: Tell, nowUs: () => number) {
+    this.#monitor = monitor;
+    this.#sendCommand = send;
     this.#nowUs = nowUs;
   }
 
-  /** `heal 3` undoes one thing that is in force, by its number, and `heal` all of them. */
+  /** `heal 3` reverts the active fault number 3, and `heal` reverts all link faults. */
   async perform(verb: LinkVerb | 'drop', args: readonly (string | number)[]): Promise<Answer> {
-    const { inForce, nodes } = this.#room;
+    const { inForce, nodes } = this.#monitor;
     const [number] = args;
     if (verb === 'heal' && args.length === 1) {
-      if (!this.#inForce().some(({ id }) => `${id}` === `${number}`))
-        return { ok: false, error: `nothing is in force under the number ${number}`, understood: false };
+      if (!this.#activeLinkFaults().some(({ id }) => `${id}` === `${number}`))
+        return { ok: false, error: `there is no active fault with the number ${number}`, understood: false };
       // The nodes heal everything and get the remaining faults again.
       inForce.end((fault) => `${fault.id}` === `${number}` || isNth(fault));
-      return this.#tellAll(verb, args, (node) => this.#anew(node));
+      return this.#broadcast(verb, args, (node) => this.#resetNode(node));
     }
     const parsed = parseClusterCommand([verb, ...args.map(String)], { nodes, seed: 0, messages: messageKinds });
     if (!parsed.ok) return { ...parsed, understood: false };
-    const deed = parsed.command as LinkDeed<string>;
-    const tell = (node: Watched): ReturnType<Tell> => this.#tell(node, deed.verb, deedArguments(deed));
-    if (deed.verb === 'heal') inForce.end(({ verb }) => isLinkVerb(verb));
-    if (!isLasting(deed)) return this.#tellAll(verb, args, tell);
-    const { lasts = longestSpell, ...what } = deed;
-    const fault = inForce.begin({ verb: deed.verb, args: deedArguments(what as Lasting), untilUs: this.#nowUs() + lasts }, overlapOf(deed));
-    return { ...(await this.#tellAll(verb, args, tell)), fault };
+    const linkFault = parsed.command as LinkDeed<string>;
+    const send = (node: Watched): ReturnType<Tell> => this.#sendCommand(node, linkFault.verb, deedArguments(linkFault));
+    if (linkFault.verb === 'heal') inForce.end(({ verb }) => isLinkVerb(verb));
+    if (!isTimed(linkFault)) return this.#broadcast(verb, args, send);
+    const { lasts = longestSpell, ...withoutDuration } = linkFault;
+    const fault = inForce.begin(
+      { verb: linkFault.verb, args: deedArguments(withoutDuration as TimedLinkFault), untilUs: this.#nowUs() + lasts },
+      overlapOf(linkFault),
+    );
+    return { ...(await this.#broadcast(verb, args, send)), fault };
   }
 
-  /** A node is connected, for the first time or again: it may have missed anything. */
+  /** Sends the active faults to a node that has connected or reconnected. */
   async remind(node: Watched): Promise<void> {
-    if (this.#behind.delete(node)) await this.#anew(node);
-    else await this.#repeat(node);
+    if (this.#outOfDate.delete(node)) await this.#resetNode(node);
+    else await this.#resendFaults(node);
   }
 
-  async #tellAll(verb: string, args: readonly (string | number)[], tell: (node: Watched) => ReturnType<Tell>): Promise<Answer> {
-    const { nodes, picture } = this.#room;
+  async #broadcast(verb: string, args: readonly (string | number)[], send: (node: Watched) => ReturnType<Tell>): Promise<Answer> {
+    const { nodes, picture } = this.#monitor;
     const up = new Set(picture.state.nodes.flatMap(({ name, up }) => (up ? [name] : [])));
-    const told = nodes.map(async (node) => {
-      const result = await tell(node);
-      if (!result.ok) this.#behind.add(node);
+    const replies = nodes.map(async (node) => {
+      const result = await send(node);
+      if (!result.ok) this.#outOfDate.add(node);
       return { node, ...result };
     });
-    // One that is paused reads this when it goes on: nobody waits for that.
-    const missed = (await Promise.all(told.filter((_, i) => up.has(nodes[i]?.name ?? '')))).filter(isRefusal);
-    const error = missed.map(({ node, error: why }) => `${node.name} did not take it: ${why}`).join('; ');
+    // Wait only for the nodes that are up. A paused node reads the command when it resumes.
+    const rejections = (await Promise.all(replies.filter((_, i) => up.has(nodes[i]?.name ?? '')))).filter(isRefusal);
+    const error = rejections.map(({ node, error: why }) => `${node.name} rejected the command: ${why}`).join('; ');
     const [first] = nodes;
-    const result = { ok: missed.length === 0, ...(error === '' ? {} : { error }) };
-    if (first !== undefined) this.#room.note(first, 'command.result', { verb, args, ...result });
+    const result = { ok: rejections.length === 0, ...(error === '' ? {} : { error }) };
+    if (first !== undefined) this.#monitor.note(first, 'command.result', { verb, args, ...result });
     return { ...result, understood: true };
   }
 
-  /** Heals its links, and does again what is still in force: both arrive in one go. */
-  async #anew(node: Watched): ReturnType<Tell> {
-    const told = [this.#tell(node, 'heal', []), this.#repeat(node)] as const;
-    const [healed, again] = await Promise.all(told);
-    return [healed, ...again].find(({ ok }) => !ok) ?? { ok: true };
+  /** Heals the node's links and resends the active faults. Both are sent without waiting, so that they arrive together. */
+  async #resetNode(node: Watched): ReturnType<Tell> {
+    const replies = [this.#sendCommand(node, 'heal', []), this.#resendFaults(node)] as const;
+    const [healed, resent] = await Promise.all(replies);
+    return [healed, ...resent].find(({ ok }) => !ok) ?? { ok: true };
   }
 
-  #repeat(node: Watched): Promise<Awaited<ReturnType<Tell>>[]> {
+  #resendFaults(node: Watched): Promise<Awaited<ReturnType<Tell>>[]> {
     const now = this.#nowUs();
-    const faults = this.#inForce().filter((fault) => !isNth(fault));
-    return Promise.all(faults.map(({ verb, args, untilUs }) => this.#tell(node, verb, [...args, `${Math.ceil((untilUs ?? now) - now)}us`])));
+    const faults = this.#activeLinkFaults().filter((fault) => !isNth(fault));
+    return Promise.all(faults.map(({ verb, args, untilUs }) => this.#sendCommand(node, verb, [...args, `${Math.ceil((untilUs ?? now) - now)}us`])));
   }
 
-  #inForce(): readonly FaultView[] {
-    return this.#room.inForce.at(this.#nowUs()).filter(({ verb }) => isLinkVerb(verb));
+  #activeLinkFaults(): readonly FaultView[] {
+    return this.#monitor.inForce.at(this.#nowUs()).filter(({ verb }) => isLinkVerb(verb));
   }
 }

@@ -1,7 +1,6 @@
 /**
- * Timelines that the control room carries out on the cluster as it is: misfortunes drawn from a seed, or what befalls the cluster of a
- * scenario. Each deed is a command as an operator would give it. One timeline runs at a time; when its time is over, or somebody says
- * `calm`, everything that is in force is undone.
+ * Runs a timeline of faults on the live cluster: random faults from a seed, a fault profile, or the faults of a built-in scenario. Each entry is
+ * executed as an operator's command. Only one timeline runs at a time. When it ends, or on the command `calm`, all active faults are undone.
  */
 
 import { misfortunes } from '../../../shared/faults/nemesis.ts';
@@ -20,69 +19,73 @@ export const isTimelineVerb = (verb: string): verb is TimelineVerb => (timelineV
 
 type Command = (verb: string, args: readonly (string | number)[]) => Promise<Result>;
 
-interface Course {
+interface NamedTimeline {
   readonly name: string;
   readonly span: Duration;
   readonly timeline: readonly Deed[];
 }
 
-/** Scenarios in which something befalls nodes, all of which this cluster has too. */
+/** Lists the built-in scenarios that inject faults and use only nodes that this cluster has. */
 export const playable = (nodes: readonly { readonly name: string }[]): readonly { readonly name: string; readonly title: string }[] =>
   scenarios
     .filter(
-      ({ timeline, nodes: cast }) => timeline.some((deed) => !isUse(deed)) && cast.every(({ name }) => nodes.some((node) => node.name === name)),
+      ({ timeline, nodes: scenarioNodes }) =>
+        timeline.some((entry) => !isUse(entry)) && scenarioNodes.every(({ name }) => nodes.some((node) => node.name === name)),
     )
     .map(({ name, title }) => ({ name, title }));
 
 export class Timelines {
-  readonly #room: ControlRoom;
+  readonly #monitor: ControlRoom;
   readonly #nowUs: () => number;
   readonly #command: Command;
   #timers: readonly NodeJS.Timeout[] = [];
 
-  constructor(room: ControlRoom, nowUs: () => number, command: Command) {
-    this.#room = room;
+  constructor(monitor: ControlRoom, nowUs: () => number, command: Command) {
+    this.#monitor = monitor;
     this.#nowUs = nowUs;
     this.#command = command;
   }
 
-  /** Answers as soon as the timeline has begun, or why there is none. */
+  /** Returns as soon as the timeline has started, or with an error if it cannot start. */
   async perform(verb: TimelineVerb, args: readonly (string | number)[]): Promise<Result> {
-    const course = verb === 'calm' ? undefined : this.#courseOf(verb, args.map(String));
-    if (typeof course === 'string') return { ok: false, error: course };
+    const chosen = verb === 'calm' ? undefined : this.#timelineOf(verb, args.map(String));
+    if (typeof chosen === 'string') return { ok: false, error: chosen };
     await this.#calm();
-    if (course === undefined) return { ok: true };
-    const { name, span, timeline } = course;
-    this.#room.inForce.begin({ verb, args: [name], untilUs: this.#nowUs() + span, undo: { verb: 'calm', args: [] } });
-    const due = timeline.map((deed) => {
-      const { verb: does, args: to } = commandOf(deed);
-      return setTimeout(() => void this.#command(does, to), deed.at / 1_000);
+    if (chosen === undefined) return { ok: true };
+    const { name, span, timeline } = chosen;
+    this.#monitor.inForce.begin({ verb, args: [name], untilUs: this.#nowUs() + span, undo: { verb: 'calm', args: [] } });
+    const timers = timeline.map((entry) => {
+      const { verb: entryCommand, args: entryArgs } = commandOf(entry);
+      return setTimeout(() => void this.#command(entryCommand, entryArgs), entry.at / 1_000);
     });
-    this.#timers = [...due, setTimeout(() => void this.#calm(), span / 1_000)];
+    this.#timers = [...timers, setTimeout(() => void this.#calm(), span / 1_000)];
     return { ok: true };
   }
 
-  #courseOf(verb: Exclude<TimelineVerb, 'calm'>, args: readonly string[]): Course | string {
-    const { nodes } = this.#room;
+  #timelineOf(verb: Exclude<TimelineVerb, 'calm'>, args: readonly string[]): NamedTimeline | string {
+    const { nodes } = this.#monitor;
     if (verb === 'scenario') {
       const known = playable(nodes).map(({ name }) => name);
-      return scenarios.find(({ name }) => name === args[0] && known.includes(name)) ?? `scenario needs one whose nodes are here: ${known.join(', ')}`;
+      return (
+        scenarios.find(({ name }) => name === args[0] && known.includes(name)) ??
+        `choose a scenario whose nodes are all in this cluster: ${known.join(', ')}`
+      );
     }
     const parsed = parseClusterCommand([verb, ...args], { nodes, seed: 1 });
     if (!parsed.ok) return parsed.error;
     const plan = parsed.command as FaultPlan;
     const span = plan.lasts ?? defaultPlanDuration;
     if (plan.verb === 'profile') return { name: `${plan.profile} ${plan.node}`, span, timeline: planFaults(plan, nodes) };
-    // No node can lose its disk from inside.
+    // A node cannot wipe its own disk.
     const kinds = plan.kinds ?? misfortunes.filter((kind) => kind !== 'amnesia');
     return { name: `${plan.seed}`, span, timeline: planFaults({ ...plan, kinds }, nodes) };
   }
 
-  /** Nothing more happens, and whatever is in force is undone. */
+  /** Cancels the timeline and undoes all active faults. */
   async #calm(): Promise<void> {
     for (const timer of this.#timers) clearTimeout(timer);
     this.#timers = [];
-    const { inForce } = this.#room;
+    const { inForce } = this.#monitor;
     inForce.end(({ verb }) => isTimelineVerb(verb));
     await Promise.all(inForce.at(this.#nowUs()).map(({ undo }) => this.#command(undo.verb, undo.args)));
   }

@@ -1,44 +1,43 @@
 /**
- * What went before, in short: of a past that is not judged, since it is not told completely, or was another lock's, only
- * where it has led to.
+ * Summarises a part of the history that cannot be checked, because it is incomplete or belongs to another lock.
  *
- * A checker that judges from the middle on has to know who lives and who is gone, who follows whom, who takes whom for dead, and
- * what is run; the rest of it is over.
+ * A checker that starts in the middle of a run needs only the resulting state: which nodes are up, which leader each follows, which peers each
+ * suspects, and which algorithms run.
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
 
-class Background {
-  /** The newest event of each matter, in the order of true time. */
+class HistorySummary {
+  /** The newest event of each topic, in order of true time. */
   readonly #newest = new Map<string, HistoryEvent>();
 
   observe(event: HistoryEvent): void {
-    const matter = matterOf(event);
-    if (matter === undefined) return;
-    if (event.kind === 'node.started' || event.kind === 'node.stopped') this.#over(event);
-    this.#newest.delete(matter);
-    this.#newest.set(matter, event);
+    const topic = topicOf(event);
+    if (topic === undefined) return;
+    if (event.kind === 'node.started' || event.kind === 'node.stopped') this.#forgetNode(event);
+    this.#newest.delete(topic);
+    this.#newest.set(topic, event);
   }
 
-  /** What all that has led to, put at the instant `at`: nobody told it there, and so it has no number. */
-  left(at: number): readonly HistoryEvent[] {
+  /** Returns the summary as events at the time `at`. They have `seq` 0, because no node emitted them at that time. */
+  eventsAt(at: number): readonly HistoryEvent[] {
     return [...this.#newest.values()].map((event) => ({ ...event, seq: 0, trueUs: at }) as HistoryEvent);
   }
 
-  /** Of one that has stopped, it is known that it belongs to the cluster. */
-  #over({ kind, node: gone }: HistoryEvent): void {
-    for (const [matter, { node, kind: was }] of this.#newest)
-      if (node === gone && !(kind === 'node.stopped' && was === 'node.started')) this.#newest.delete(matter);
+  /** Forgets the state of a node that started or stopped. A stopped node keeps its `node.started`, which shows that it belongs to the cluster. */
+  #forgetNode({ kind, node: nodeId }: HistoryEvent): void {
+    for (const [topic, { node, kind: earlierKind }] of this.#newest)
+      if (node === nodeId && !(kind === 'node.stopped' && earlierKind === 'node.started')) this.#newest.delete(topic);
   }
 }
 
-/** What `told`, in the order of true time, has led to. */
-export function leftBy(told: readonly HistoryEvent[], at: number): readonly HistoryEvent[] {
-  const background = new Background();
-  for (const event of told) background.observe(event);
-  return background.left(at);
+/** Summarises `events`, which must be in order of true time. */
+export function leftBy(events: readonly HistoryEvent[], at: number): readonly HistoryEvent[] {
+  const summary = new HistorySummary();
+  for (const event of events) summary.observe(event);
+  return summary.eventsAt(at);
 }
 
-function matterOf(event: HistoryEvent): string | undefined {
+function topicOf(event: HistoryEvent): string | undefined {
   switch (event.kind) {
     case 'node.started':
     case 'node.stopped':
@@ -50,7 +49,7 @@ function matterOf(event: HistoryEvent): string | undefined {
       return `${event.node} follows`;
     case 'heartbeat.suspected':
     case 'heartbeat.trusted':
-      return `${event.node} thinks of ${event.peer}`;
+      return `${event.node} opinion of ${event.peer}`;
     default:
       return undefined;
   }

@@ -1,11 +1,11 @@
-/** Which builds run: more than one are a cluster in the middle of an update. */
+/** Groups the running nodes by build. More than one build means that the cluster is being upgraded. */
 import type { BuildView } from '../protocol/live-frames.ts';
 import type { Watched } from './watched.ts';
 
 export function buildsOf(nodes: readonly Watched[], up: ReadonlySet<number>): readonly BuildView[] {
-  const told = nodes.flatMap(({ id, name, build }) => (build !== undefined && up.has(id) ? [{ name, ...build }] : []));
-  const builds = Map.groupBy(told, ({ version, wire }) => `${version} ${wire}`);
+  const reported = nodes.flatMap(({ id, name, build }) => (build !== undefined && up.has(id) ? [{ name, ...build }] : []));
+  const builds = Map.groupBy(reported, ({ version, wire }) => `${version} ${wire}`);
   return [...builds.values()]
-    .flatMap((same) => same.slice(0, 1).map(({ version, wire }) => ({ version, wire, nodes: same.map(({ name }) => name) })))
+    .flatMap((group) => group.slice(0, 1).map(({ version, wire }) => ({ version, wire, nodes: group.map(({ name }) => name) })))
     .toSorted((a, b) => a.wire - b.wire);
 }

@@ -1,8 +1,7 @@
 /**
- * All that the console knows: every node, the history of the cluster, the newest picture, and what is judged of it.
+ * The console's state: a record of each node, the cluster's history, the newest snapshot and the verdicts.
  *
- * It has no sockets and no clock of its own. The collector tells it what nodes say, and it is told the time, so that
- * everything here can be tested without a cluster.
+ * The monitor has no sockets and no clock. The collector passes it the nodes' frames and the current time, so it can be tested without a cluster.
  */
 import type { Breach } from '../../../shared/checkers/breaches.ts';
 import type { Assumed } from '../../../shared/checkers/clock.ts';
@@ -50,16 +49,16 @@ export class ControlRoom {
   readonly inForce = new InForce();
   readonly world: WorldName;
   readonly nodes: readonly Watched[];
-  /** What is configured of the lock, whichever runs. */
+  /** The configured lock settings. They apply to whichever lock algorithm runs. */
   readonly lock: MutexConfig;
-  readonly #judge: Judge;
-  /** Who was heard once, and is not any more. */
+  readonly #checker: Judge;
+  /** The nodes that were up and are now silent. */
   readonly #silent = new Set<Watched>();
   readonly #violations = new Map<string, number>();
   readonly #origin: Options['origin'];
   readonly #switches = new SwitchLog();
-  #picture: Picture;
-  /** What the members run, as far as one of them has ever said. */
+  #snapshot: Picture;
+  /** The algorithms that the members last reported to run. */
   #running: Running;
 
   constructor(
@@ -76,13 +75,13 @@ export class ControlRoom {
     this.nodes = cluster.map(({ id, name, role }) => watched(id, name, role));
     this.lock = mutex ?? mutexOf({});
     this.#running = { clock: 'berkeley', election, mutex: mutex?.algorithm };
-    this.#judge = new Judge(clocks, this.nodes, election, mutex, heartbeatFaults);
-    this.#picture = picture(this.nodes, 0 as TrueTime, 0, world, this.#judge.verdicts());
+    this.#checker = new Judge(clocks, this.nodes, election, mutex, heartbeatFaults);
+    this.#snapshot = picture(this.nodes, 0 as TrueTime, 0, world, this.#checker.verdicts());
   }
 
-  /** The newest picture. */
+  /** The newest snapshot. */
   get picture(): Picture {
-    return this.#picture;
+    return this.#snapshot;
   }
 
   get running(): Running {
@@ -90,20 +89,20 @@ export class ControlRoom {
   }
 
   get runInfo(): RunInfo | undefined {
-    return this.#origin && { ...this.#origin, runtime: this.world, switches: this.#switches.all, caveats: this.#judge.caveats };
+    return this.#origin && { ...this.#origin, runtime: this.world, switches: this.#switches.all, caveats: this.#checker.caveats };
   }
 
-  /** What a node said, at `nowUs` of the console's monotonic clock. */
+  /** Handles a frame from a node. `nowUs` is the console's monotonic clock. */
   hear(node: Watched, frame: Exclude<NodeFrame, { type: 'result' }>, nowUs: number): void {
     switch (frame.type) {
       case 'hello': {
-        const known = node.incarnation;
+        const previousIncarnation = node.incarnation;
         greeted(node, frame.bootId, frame.incarnation as Incarnation);
         node.setup = frame.setup ?? node.setup;
         if (frame.setup !== undefined && frame.generation !== undefined) this.#switches.announce({ ...frame.setup, generation: frame.generation });
         node.host = frame.host;
         node.build = { version: frame.version ?? 'unknown', wire: frame.wire ?? 0 };
-        if (known === node.incarnation) break;
+        if (previousIncarnation === node.incarnation) break;
         this.suspicions.anew(node.id, frame.trueUs);
         this.inForce.started(node.name);
         break;
@@ -112,8 +111,8 @@ export class ControlRoom {
         node.unreadable += frame.unreadable?.length ?? 0;
         for (const event of frame.events) {
           if (!happened(node, event)) continue;
-          this.#judge.happened(event);
-          this.#follow(node, event);
+          this.#checker.happened(event);
+          this.#trackEvent(node, event);
           this.history.append(event);
           this.messages.take(event, this.history.newest);
         }
@@ -129,14 +128,14 @@ export class ControlRoom {
     }
   }
 
-  /** The connection to a node is closed, and nobody answers there any more, unless that is not known yet. */
+  /** Records that the connection to a node closed. `isGone` is `false` if the process may still exist. */
   lost(node: Watched, isGone = true): void {
     node.connected = false;
     node.gone = isGone;
   }
 
-  /** Something that the console itself did to a node, or saw of it. */
-  note(node: Watched, kind: Note, fields: Readonly<Record<string, unknown>>, atUs: number = this.#picture.atUs): void {
+  /** Adds an event of the console's own to the history: a command for a node, or an observation of it. */
+  note(node: Watched, kind: Note, fields: Readonly<Record<string, unknown>>, atUs: number = this.#snapshot.atUs): void {
     this.history.append({
       ...fields,
       seq: 0,
@@ -151,56 +150,59 @@ export class ControlRoom {
     });
   }
 
-  /** The control room stood still for so long, in microseconds. */
+  /** Records that the console itself stalled for `gapUs` microseconds. */
   woke(gapUs: number): void {
-    this.#judge.woke(gapUs);
+    this.#checker.woke(gapUs);
   }
 
-  /** Draws and judges the next picture. */
+  /** Takes the next snapshot and checks the history up to its time. */
   tick(nowUs: number): Picture {
-    const drawn = picture(this.nodes, this.#picture.atUs, nowUs, this.world, []);
-    // It was alive up to where it told everything, and cannot say when it ended.
+    const snapshot = picture(this.nodes, this.#snapshot.atUs, nowUs, this.world, []);
+    // A crashed node cannot report its end, so it counts as silent from its last watermark on.
     for (const node of this.nodes) {
-      const isUp = drawn.up.has(node.id);
-      if (this.#picture.up.has(node.id) && !isUp) {
+      const isUp = snapshot.up.has(node.id);
+      if (this.#snapshot.up.has(node.id) && !isUp) {
         this.#silent.add(node);
-        this.note(node, 'node.silent', {}, node.upto ?? drawn.atUs);
-      } else if (isUp && this.#silent.delete(node)) this.note(node, 'node.heard', {}, drawn.atUs);
+        this.note(node, 'node.silent', {}, node.upto ?? snapshot.atUs);
+      } else if (isUp && this.#silent.delete(node)) this.note(node, 'node.heard', {}, snapshot.atUs);
     }
-    this.#judge.judge(this.nodes, drawn.atUs, drawn.up);
-    this.suspicions.judge(drawn.atUs);
-    this.#running = runningOf(drawn.state.setup) ?? this.#running;
-    const verdicts = this.#judge.verdicts();
+    this.#checker.judge(this.nodes, snapshot.atUs, snapshot.up);
+    this.suspicions.judge(snapshot.atUs);
+    this.#running = runningOf(snapshot.state.setup) ?? this.#running;
+    const verdicts = this.#checker.verdicts();
     for (const { rule, verdict } of verdicts) {
-      const before = this.#picture.state.verdicts.find((v) => v.rule === rule)?.verdict;
+      const before = this.#snapshot.state.verdicts.find((v) => v.rule === rule)?.verdict;
       if (verdict !== before) this.#violations.set(`${rule} ${verdict}`, this.violations(rule, verdict) + 1);
     }
-    const elections = { last: this.#judge.lastElection(this.nodes) };
-    this.#picture = { ...drawn, state: { ...drawn.state, verdicts, elections, faults: this.inForce.at(nowUs), ...this.#exclusion(drawn) } };
-    this.past.take(this.#picture);
-    this.messages.tick(this.#picture.atUs);
-    return this.#picture;
+    const elections = { last: this.#checker.lastElection(this.nodes) };
+    this.#snapshot = {
+      ...snapshot,
+      state: { ...snapshot.state, verdicts, elections, faults: this.inForce.at(nowUs), ...this.#mutexState(snapshot) },
+    };
+    this.past.take(this.#snapshot);
+    this.messages.tick(this.#snapshot.atUs);
+    return this.#snapshot;
   }
 
-  #follow(node: Watched, event: HistoryEvent): void {
+  #trackEvent(node: Watched, event: HistoryEvent): void {
     this.suspicions.sign(node.id, event.trueUs);
     if (event.kind === 'node.switched') this.#switches.observe(event);
     if (event.kind === 'heartbeat.suspected') this.suspicions.suspected(event.peer, event.trueUs);
   }
 
-  /** Who is inside the critical section, and what was written there. */
-  #exclusion({ atUs, state }: Picture): Pick<StateView, 'mutex' | 'ledger'> {
+  /** Returns the nodes in the critical section and the state of the ledger. */
+  #mutexState({ atUs, state }: Picture): Pick<StateView, 'mutex' | 'ledger'> {
     const { mutex: algorithm } = this.running;
     const holders = state.nodes.flatMap(({ name, mutex }) => (mutex?.state === 'held' ? [name] : []));
     const entries = this.nodes.reduce((sum, { sections }) => sum + standingAt(sections, atUs).entries, 0);
     const ledger = this.nodes.find(({ role }) => role === 'ledger')?.ledger;
     return {
       mutex: algorithm === undefined ? null : { algorithm, holders, entries },
-      ledger: ledger === undefined ? null : { ...ledger, overlaps: this.#judge.overlaps },
+      ledger: ledger === undefined ? null : { ...ledger, overlaps: this.#checker.overlaps },
     };
   }
 
-  /** How often a rule was newly found to be violated in this way. */
+  /** Returns how often the invariant's verdict has changed to `verdict`. */
   violations(rule: string, verdict: VerdictWord): number {
     return this.#violations.get(`${rule} ${verdict}`) ?? 0;
   }

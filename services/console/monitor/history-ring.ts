@@ -1,25 +1,24 @@
 /**
- * The newest part of what all nodes have done, in the order in which the console heard of it.
+ * The newest events of all nodes, in the order in which the console received them.
  *
- * A lab that is left running overnight must not fill the memory of its control room, so events are kept as text within a budget
- * of bytes, and become objects again for the page that a reader asks for. Each event gets a number of the console's own, so that a
- * reader who names the last one it has seen misses none and gets none twice.
+ * A cluster that runs overnight must not fill the console's memory. So events are stored as text within a byte budget, and are parsed only when a
+ * reader requests them. The console numbers the events itself. A reader that passes the last number it has seen gets every later event exactly once.
  */
 import { KeptLines, type Page } from '../../../shared/kept-lines.ts';
 import type { ConsoleEvent } from '../protocol/live-frames.ts';
 
 export interface HistoryPage {
   readonly events: readonly ConsoleEvent[];
-  /** What to ask for next: the number of the last event of this page, or the one asked for where there is none after it. */
+  /** The cursor for the next request: the number of this page's last event, or the requested number if there is no later event. */
   readonly next: number;
 }
 
 /** The container's heap is 128 MiB, of which the program itself takes about 30. */
 const defaultBudget = 16 * 1024 * 1024;
-/** A page ends before this many characters, so that no reader is sent more at once than its connection may hold. */
-const largestPage = 512 * 1024;
+/** The maximum size of a page in characters, so that one response fits into a connection's send buffer. */
+const maxPageChars = 512 * 1024;
 
-/** What a control room keeps its history in. */
+/** The storage for a monitor's history. */
 export interface Kept {
   readonly newest: number;
   append(event: ConsoleEvent): void;
@@ -30,7 +29,7 @@ export interface Kept {
 export class HistoryRing implements Kept {
   readonly #lines: KeptLines;
 
-  /** `budget` in bytes. */
+  /** `budget` is in bytes. */
   constructor(budget = defaultBudget) {
     this.#lines = new KeptLines(budget);
   }
@@ -43,25 +42,25 @@ export class HistoryRing implements Kept {
     this.#lines.push(JSON.stringify({ ...event, seq: this.newest + 1 }));
   }
 
-  /** The first events after number `seq` that are still kept: at most `limit`, fewer where they are large, but at least one. */
+  /** Returns the first retained events after number `seq`: at most `limit`, fewer if they are large, but at least one if there is any. */
   after(seq: number, limit: number): HistoryPage {
-    return pageOf(this.#lines.after(seq, largestPage, limit));
+    return pageOf(this.#lines.after(seq, maxPageChars, limit));
   }
 
   /**
-   * The same of those that happened from `from` until `to`, in microseconds of true time. Nodes tell at different times, so that
-   * all that is kept after `seq` is looked at.
+   * Like `after`, but only for events between `from` and `to`, in microseconds of true time. The events are not stored in time order, so all events
+   * after `seq` are scanned.
    */
   between(from: number, to: number, seq: number, limit: number): HistoryPage {
-    return pageOf(this.#lines.after(seq, largestPage, limit, (line) => happened(line) >= from && happened(line) <= to));
+    return pageOf(this.#lines.after(seq, maxPageChars, limit, (line) => trueTimeOf(line) >= from && trueTimeOf(line) <= to));
   }
 }
 
 const pageOf = ({ lines, last }: Page): HistoryPage => ({ events: lines.map((line) => JSON.parse(line) as ConsoleEvent), next: last });
 
-/** When an event happened, without reading all of it. */
-function happened(line: string): number {
-  const at = line.indexOf(instant) + instant.length;
+/** Reads an event's true time without parsing the whole line. */
+function trueTimeOf(line: string): number {
+  const at = line.indexOf(trueTimeKey) + trueTimeKey.length;
   return Number.parseInt(line.slice(at, at + 17), 10);
 }
-const instant = '"trueUs":';
+const trueTimeKey = '"trueUs":';

@@ -1,4 +1,4 @@
-/** On which hosts the nodes run, and how far each vouches for what it takes for true time. */
+/** Groups the nodes by host, with each host's error bound on true time. */
 import type { HostView } from '../protocol/live-frames.ts';
 import type { Watched } from './watched.ts';
 
@@ -7,12 +7,13 @@ export function hostsOf(nodes: readonly Watched[]): readonly HostView[] {
     nodes.filter(({ bootId }) => bootId !== undefined),
     ({ bootId }) => bootId,
   );
-  return [...hosts.values()].map((here) => ({
-    nodes: here.map(({ name }) => name),
-    source: here.find(({ host }) => host !== undefined)?.host?.source ?? 'unknown',
-    estimatedUs: worst(here.map(({ host }) => host?.estimatedUs ?? null)),
-    maximumUs: worst(here.map(({ host }) => host?.maximumUs ?? null)),
+  return [...hosts.values()].map((hostNodes) => ({
+    nodes: hostNodes.map(({ name }) => name),
+    source: hostNodes.find(({ host }) => host !== undefined)?.host?.source ?? 'unknown',
+    estimatedUs: maxError(hostNodes.map(({ host }) => host?.estimatedUs ?? null)),
+    maximumUs: maxError(hostNodes.map(({ host }) => host?.maximumUs ?? null)),
   }));
 }
 
-const worst = (errors: readonly (number | null)[]): number | null => (errors.includes(null) ? null : Math.max(...errors.map((error) => error ?? 0)));
+const maxError = (errors: readonly (number | null)[]): number | null =>
+  errors.includes(null) ? null : Math.max(...errors.map((error) => error ?? 0));

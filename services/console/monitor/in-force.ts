@@ -1,59 +1,63 @@
-/** What operators did to the cluster that is still in force, and the command that undoes each of it. */
+/** The faults that operators injected and that are still active, each with the command that undoes it. */
 import type { Overlap } from '../../../shared/faults/overlap.ts';
 import type { FaultView } from '../protocol/live-frames.ts';
 
-/** A node that is heard of an instant so long after it was paused, in microseconds, has gone on. */
-const pauseBegins = 1_000_000;
+/** In microseconds. A paused node has resumed if its watermark is this far past the start of the pause. */
+const pauseGraceUs = 1_000_000;
 
 export class InForce {
   #faults: readonly FaultView[] = [];
   readonly #keys = new WeakMap<FaultView, string | undefined>();
-  #last = 0;
+  #lastId = 0;
   #nowUs = 0;
 
-  /** What was not undone, and whose time is not over at `nowUs` of the console's monotonic clock; the oldest first. */
+  /** Returns the faults that are active at `nowUs` on the console's monotonic clock, oldest first. */
   at(nowUs: number): readonly FaultView[] {
     this.#nowUs = nowUs;
-    if (this.#faults.some(({ untilUs }) => isOver(untilUs, nowUs))) this.#faults = this.#faults.filter(({ untilUs }) => !isOver(untilUs, nowUs));
+    if (this.#faults.some(({ untilUs }) => isExpired(untilUs, nowUs)))
+      this.#faults = this.#faults.filter(({ untilUs }) => !isExpired(untilUs, nowUs));
     return this.#faults;
   }
 
-  /** Returns the fault's number. With `overlap`, it replaces only the faults of its key that cannot outlast it; otherwise any of its verb and target. */
+  /**
+   * Adds a fault and returns its number. With `overlap`, the fault replaces the faults with the same key that end no later. Without it, the fault
+   * replaces those with the same command and target.
+   */
   begin(fault: Omit<FaultView, 'id' | 'sinceUs' | 'undo'> & Partial<Pick<FaultView, 'undo'>>, overlap?: Overlap): number {
-    this.#last += 1;
+    this.#lastId += 1;
     const isCovered = (other: FaultView): boolean =>
       overlap?.key !== undefined && this.#keys.get(other) === overlap.key && (other.untilUs ?? Infinity) <= (fault.untilUs ?? Infinity);
     const others =
       overlap === undefined
         ? this.#faults.filter(({ verb, args }) => verb !== fault.verb || args[0] !== fault.args[0])
         : this.#faults.filter((other) => !isCovered(other));
-    const added = { undo: { verb: 'heal', args: [this.#last] }, ...fault, id: this.#last, sinceUs: this.#nowUs };
+    const added = { undo: { verb: 'heal', args: [this.#lastId] }, ...fault, id: this.#lastId, sinceUs: this.#nowUs };
     this.#keys.set(added, overlap?.key);
     this.#faults = [...others, added];
-    return this.#last;
+    return this.#lastId;
   }
 
-  end(is: (fault: FaultView) => boolean): void {
-    this.#faults = this.#faults.filter((fault) => !is(fault));
+  end(matches: (fault: FaultView) => boolean): void {
+    this.#faults = this.#faults.filter((fault) => !matches(fault));
   }
 
   paused = (node: string): boolean => this.#has('pause', node);
   killed = (node: string): boolean => this.#has('kill', node);
 
-  /** A node has told everything up to this instant: one that was paused goes on. */
+  /** Ends the pause of a node whose watermark shows that it runs again. */
   heard(node: string, uptoUs: number): void {
     if (this.#faults.length === 0) return;
-    this.#faults = this.#faults.filter(({ verb, args, sinceUs }) => verb !== 'pause' || args[0] !== node || uptoUs < sinceUs + pauseBegins);
+    this.#faults = this.#faults.filter(({ verb, args, sinceUs }) => verb !== 'pause' || args[0] !== node || uptoUs < sinceUs + pauseGraceUs);
   }
 
-  #has(done: string, node: string): boolean {
-    return this.at(this.#nowUs).some(({ verb, args }) => verb === done && args[0] === node);
+  #has(command: string, node: string): boolean {
+    return this.at(this.#nowUs).some(({ verb, args }) => verb === command && args[0] === node);
   }
 
-  /** A node has started anew: it is down no longer, and what was wrong with its process ended with that. */
+  /** A node has restarted, so it is no longer down and the faults of its old process have ended. */
   started(node: string): void {
     this.end(({ undo, args }) => undo.verb !== 'heal' && args[0] === node);
   }
 }
 
-const isOver = (untilUs: number | null, nowUs: number): boolean => untilUs !== null && untilUs <= nowUs;
+const isExpired = (untilUs: number | null, nowUs: number): boolean => untilUs !== null && untilUs <= nowUs;

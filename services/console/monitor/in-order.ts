@@ -1,13 +1,13 @@
 /**
- * Hands events on in the order of true time over all nodes, as checkers want them.
+ * Merges the events of all nodes into the order of true time, which the checkers require.
  *
- * They wait here until the picture's instant has passed them. Nothing is handed on before everybody has told what it keeps,
- * or is given up: a control room that comes to a cluster at work hears one node after the other. What lies before the
- * instant from which all of them tell is handed on in short (`background.ts`). While somebody is not heard, we stay a
- * little behind, so that one who is late, or who starts anew, can still be put in order.
+ * Events are buffered until the snapshot's time has passed them. Nothing is delivered until every node has sent its backlog or a timeout expires,
+ * because a console that joins a running cluster receives one backlog after another. The time before all backlogs overlap is delivered as a summary
+ * (`services/console/monitor/background.ts`). While a node is silent, delivery lags a little, so that the events of a late or restarted node can
+ * still be put in order.
  *
- * A real node that is killed says nothing: the control room sees that it is gone, and puts its end where it was last heard
- * of. Of a node that tells even later than that, or of whom events were lost, the history is not complete.
+ * A killed node cannot report its end. The console detects that it is gone, and inserts a crash event after its last event. If a node's events arrive
+ * too late or are lost, the history is incomplete.
  */
 
 import { type Happening, type HistoryEvent, isClockEvent, isElectionEvent, isMessageEvent, isNote } from '../../../shared/history.ts';
@@ -18,12 +18,12 @@ import { leftBy } from './background.ts';
 import { lineOf } from './told.ts';
 import { lineAt, type Watched } from './watched.ts';
 
-/** For so long we wait at first for nodes that do not answer. */
-const longestWaitUs = 5_000_000;
-/** Longer than a node that starts anew, on a machine that is busy, goes unheard. */
-const behindUs = 2_000_000;
+/** How long to wait at the start for nodes that do not respond. */
+const startupTimeoutUs = 5_000_000;
+/** How far delivery lags while a node is silent. A restart on a busy machine takes less than this. */
+const lagUs = 2_000_000;
 
-/** Of `node`, so many events were lost, `before` the next that was heard. */
+/** `missing` events of `node` were lost. `before` is the first event received after them. */
 interface Gap {
   readonly node: NodeId;
   readonly incarnation: number;
@@ -31,32 +31,32 @@ interface Gap {
   readonly missing: number;
 }
 
-/** What is not known of whom, and from when to when: events that were never heard, or not in time. */
-type Missed = (what: 'complete-history' | 'awake-observer', of: readonly NodeId[], why: string, from: TrueTime, until: TrueTime) => void;
+/** Reports that events of the nodes `of` were lost or arrived too late, between `from` and `until`. */
+type OnMissed = (assumption: 'complete-history' | 'awake-observer', of: readonly NodeId[], why: string, from: TrueTime, until: TrueTime) => void;
 
 export class InOrder {
   readonly #observe: (event: HistoryEvent) => void;
-  readonly #missed: Missed;
-  #waiting: HistoryEvent[] = [];
-  readonly #heard = new Map<NodeId, { readonly incarnation: number; readonly seq: number }>();
-  /** Starts that were told of, or noticed, and whose end was not. */
+  readonly #onMissed: OnMissed;
+  #buffer: HistoryEvent[] = [];
+  readonly #lastReceived = new Map<NodeId, { readonly incarnation: number; readonly seq: number }>();
+  /** The incarnation of each node whose start was reported or detected, and whose end was not. */
   readonly #starts = new Map<NodeId, number>();
-  /** Of whom events were lost, before which of those that wait. */
+  /** The gaps in the buffered events that are not yet handled. */
   #gaps: Gap[] = [];
   #up = new Map<NodeId, number>();
-  #first: TrueTime | undefined;
+  #firstSnapshotAt: TrueTime | undefined;
   #begun = false;
-  /** Up to here had happened what members told before anything was handed on. */
+  /** The snapshot's time when delivery began. */
   #beganAt = 0 as TrueTime;
   #at = 0 as TrueTime;
 
-  /** `missed` is told of whom something was missed, or heard too late, before anything is handed on that may rest on that. */
-  constructor(observe: (event: HistoryEvent) => void, missed: Missed) {
+  /** `onMissed` is called for lost or late events, before any event that may depend on them is delivered. */
+  constructor(observe: (event: HistoryEvent) => void, onMissed: OnMissed) {
     this.#observe = observe;
-    this.#missed = missed;
+    this.#onMissed = onMissed;
   }
 
-  /** Everything up to here has been handed on. */
+  /** All events up to this time have been delivered. */
   get at(): TrueTime {
     return this.#at;
   }
@@ -64,88 +64,90 @@ export class InOrder {
   happened(event: HistoryEvent): void {
     if (isNote(event.kind)) return;
     const { node, incarnation, seq } = event;
-    const before = this.#heard.get(node);
+    const before = this.#lastReceived.get(node);
     if (before?.incarnation === incarnation && seq > before.seq + 1)
       this.#gaps.push({ node, incarnation, before: event, missing: seq - before.seq - 1 });
-    this.#heard.set(node, { incarnation, seq });
+    this.#lastReceived.set(node, { incarnation, seq });
     if (event.kind === 'node.started') this.#starts.set(node, incarnation);
-    this.#waiting.push(event);
+    this.#buffer.push(event);
   }
 
-  /** Something that no node told. */
+  /** Adds an event that the console made up; no node emitted it. */
   insert(event: HistoryEvent): void {
-    this.#waiting.push(event);
+    this.#buffer.push(event);
   }
 
-  /** Hands on what is due at `at`, the instant of a picture on which the nodes `up` are up; those `living` may only be silent. */
+  /** Delivers the events that are due at the snapshot time `at`. `living` holds the nodes in `up` and those that may only be silent. */
   moveTo(nodes: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>, living: ReadonlySet<NodeId> = up): void {
     const members = nodes.filter(({ role }) => role !== 'device');
-    const all = members.every((node) => up.has(node.id) && this.#isKnown(node, at));
-    if (!this.#begun && !this.#begins(members, at, up, all)) return;
-    const lives = new Map(members.flatMap((node) => (living.has(node.id) && this.#isKnown(node, at) ? [[node.id, node.incarnation as number]] : [])));
+    const allUp = members.every((node) => up.has(node.id) && this.#isKnown(node, at));
+    if (!this.#begun && !this.#tryBegin(members, at, up, allUp)) return;
+    const incarnations = new Map(
+      members.flatMap((node) => (living.has(node.id) && this.#isKnown(node, at) ? [[node.id, node.incarnation as number]] : [])),
+    );
     for (const node of members) {
       const before = this.#up.get(node.id);
-      const now = lives.get(node.id);
+      const now = incarnations.get(node.id);
       if (before === now) continue;
-      if (before !== undefined) this.#ended(node, before);
-      if (now !== undefined) this.#began(node, now, at);
+      if (before !== undefined) this.#insertCrash(node, before);
+      if (now !== undefined) this.#insertStart(node, now, at);
     }
-    this.#up = lives;
-    for (const gap of this.#gaps.splice(0)) this.#bridge(nodes, gap);
-    this.#handOn(nodes, all ? at : (Math.max(this.#at, at - behindUs) as TrueTime));
+    this.#up = incarnations;
+    for (const gap of this.#gaps.splice(0)) this.#handleGap(nodes, gap);
+    this.#deliverUpTo(nodes, allUp ? at : (Math.max(this.#at, at - lagUs) as TrueTime));
   }
 
-  /** Of one that tells neither of its start nor of its clock, nobody can say yet whom it follows. */
+  /** A node's leader is unknown until the node has reported its start or a clock segment. */
   #isKnown({ id, incarnation, lines }: Watched, at: TrueTime): boolean {
     return incarnation !== undefined && (this.#starts.get(id) === incarnation || lines.some(({ trueUs }) => trueUs <= at));
   }
 
-  #begins(members: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>, all: boolean): boolean {
+  #tryBegin(members: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>, allUp: boolean): boolean {
     if (up.size === 0) return false;
-    this.#first ??= at;
-    if (!all && at - this.#first < longestWaitUs) return false;
+    this.#firstSnapshotAt ??= at;
+    if (!allUp && at - this.#firstSnapshotAt < startupTimeoutUs) return false;
     this.#begun = true;
     this.#beganAt = at;
-    const told = ordered(this.#waiting);
-    // Of a node that does not keep its whole history any more, this is the first that it tells.
-    const cut = new Map(told.toReversed().map((event) => [event.node, event]));
-    const since = Math.max(0, ...[...cut.values()].map(({ seq, trueUs }) => (seq > 1 ? trueUs : 0)));
-    const [before, rest] = [told.filter(({ trueUs }) => trueUs < since), told.filter(({ trueUs }) => trueUs >= since)];
-    // A node that is configured and down belongs to the cluster.
+    const events = sortByTime(this.#buffer);
+    // The first event of each node. If its number is above 1, the node no longer retains its whole history.
+    const firstEvents = new Map(events.toReversed().map((event) => [event.node, event]));
+    const since = Math.max(0, ...[...firstEvents.values()].map(({ seq, trueUs }) => (seq > 1 ? trueUs : 0)));
+    const [before, rest] = [events.filter(({ trueUs }) => trueUs < since), events.filter(({ trueUs }) => trueUs >= since)];
+    // A configured node that is down still belongs to the cluster.
     const absent = members.filter((node) => !(up.has(node.id) && this.#isKnown(node, at)) && !this.#starts.has(node.id));
-    this.#waiting = [
-      ...absent.map((node) => notice(node, 0, since, { kind: 'node.started', name: node.name, role: node.role })),
-      ...absent.map((node) => notice(node, 0, since, { kind: 'node.stopped', how: 'crashed' })),
+    this.#buffer = [
+      ...absent.map((node) => syntheticEvent(node, 0, since, { kind: 'node.started', name: node.name, role: node.role })),
+      ...absent.map((node) => syntheticEvent(node, 0, since, { kind: 'node.stopped', how: 'crashed' })),
       ...leftBy(before, since),
       ...rest,
     ];
     return true;
   }
 
-  #handOn(nodes: readonly Watched[], to: TrueTime): void {
-    const due = ordered(this.#waiting.filter(({ trueUs }) => trueUs <= to));
-    this.#waiting = this.#waiting.filter(({ trueUs }) => trueUs > to);
+  #deliverUpTo(nodes: readonly Watched[], to: TrueTime): void {
+    const due = sortByTime(this.#buffer.filter(({ trueUs }) => trueUs <= to));
+    this.#buffer = this.#buffer.filter(({ trueUs }) => trueUs > to);
     const late = due.filter((event) => this.#isLate(event));
-    if (late.length > 0) this.#setRight(nodes, late);
+    if (late.length > 0) this.#handleLateEvents(nodes, late);
     for (const event of due) if (!this.#isLate(event)) this.#observe(event.trueUs < this.#at ? { ...event, trueUs: this.#at } : event);
     this.#at = to;
   }
 
-  /** The line of a clock is known whenever it is told. */
+  /** Clock events are never late: a clock segment is valid whenever it arrives. */
   #isLate({ trueUs, kind }: HistoryEvent): boolean {
     return trueUs < this.#at && !isClockEvent(kind);
   }
 
-  /** A member that tells so late counts as started anew, with what all that has led to; what others tell goes before the rest. */
-  #setRight(nodes: readonly Watched[], late: readonly HistoryEvent[]): void {
+  /** Handles late events. A member counts as restarted, with a summary of its late events. The late events of other nodes are delivered first. */
+  #handleLateEvents(nodes: readonly Watched[], late: readonly HistoryEvent[]): void {
     const isDevice = (id: NodeId): boolean => nodes.some((node) => node.id === id && node.role === 'device');
-    // Nor does anybody wait for devices at the beginning: what they did before it is told late, and missed by nobody.
-    const amiss = late.filter(({ node, kind, trueUs }) => !(isDevice(node) && (isCourse(kind) || trueUs <= this.#beganAt)));
-    const [first, latest] = [amiss[0], amiss.at(-1)];
+    // Delivery does not wait for devices, so their events from before it began are late, but no checker needs them.
+    const relevant = late.filter(({ node, kind, trueUs }) => !(isDevice(node) && (isStartOrMessage(kind) || trueUs <= this.#beganAt)));
+    const [first, latest] = [relevant[0], relevant.at(-1)];
     if (first !== undefined && latest !== undefined) {
       const name = nodes.find(({ id }) => id === latest.node)?.name ?? `node ${latest.node}`;
-      const why = `${name} told ${((this.#at - latest.trueUs) / 1e3).toFixed(1)} ms too late what it did`;
-      this.#missed('awake-observer', [...new Set(amiss.map(({ node }) => node))], why, first.trueUs, this.#at);
+      const why = `events of ${name} arrived ${((this.#at - latest.trueUs) / 1e3).toFixed(1)} ms too late`;
+      this.#onMissed('awake-observer', [...new Set(relevant.map(({ node }) => node))], why, first.trueUs, this.#at);
     }
     for (const node of nodes) {
       const own = late.filter((event) => event.node === node.id);
@@ -153,91 +155,97 @@ export class InOrder {
       if (last === undefined) continue;
       if (node.role !== 'member') for (const event of own) this.#observe({ ...event, trueUs: this.#at });
       else {
-        const left = leftBy(own, this.#at);
-        if (last.kind !== 'node.stopped') this.#observe(notice(node, last.incarnation, this.#at, { kind: 'node.stopped', how: 'crashed' }));
-        if (!left.some(({ kind }) => kind === 'node.started' || kind === 'node.stopped'))
-          this.#observe(notice(node, last.incarnation, this.#at, { kind: 'node.started', name: node.name, role: node.role }));
-        const led = left.some(({ kind }) => isElectionEvent(kind))
+        const summary = leftBy(own, this.#at);
+        if (last.kind !== 'node.stopped') this.#observe(syntheticEvent(node, last.incarnation, this.#at, { kind: 'node.stopped', how: 'crashed' }));
+        if (!summary.some(({ kind }) => kind === 'node.started' || kind === 'node.stopped'))
+          this.#observe(syntheticEvent(node, last.incarnation, this.#at, { kind: 'node.started', name: node.name, role: node.role }));
+        const leaderEvents = summary.some(({ kind }) => isElectionEvent(kind))
           ? undefined
-          : this.#leads(node, last.incarnation, this.#at, firstLine(node, this.#at), []);
-        for (const event of [...left, ...(led ?? [])]) this.#observe(event);
+          : this.#leaderEvents(node, last.incarnation, this.#at, segmentAtOrFirst(node, this.#at), []);
+        for (const event of [...summary, ...(leaderEvents ?? [])]) this.#observe(event);
       }
     }
   }
 
-  /** Of whom events were lost, nobody knows any more what it is about: it begins anew, with what its clock tells. */
-  #bridge(nodes: readonly Watched[], { node: id, incarnation, before, missing }: Gap): void {
+  /** After lost events a node's state is unknown. The node counts as restarted, with the leader that its clock segment names. */
+  #handleGap(nodes: readonly Watched[], { node: id, incarnation, before, missing }: Gap): void {
     const node = nodes.find((one) => one.id === id);
     if (node === undefined) return;
     const at = Math.max(this.#at, before.trueUs) as TrueTime;
-    this.#missed(
+    this.#onMissed(
       'complete-history',
       [id],
-      `${missing === 1 ? 'one event' : `${missing} events`} of ${node.name} ${missing === 1 ? 'was' : 'were'} never heard`,
+      `${missing === 1 ? 'one event' : `${missing} events`} of ${node.name} ${missing === 1 ? 'was' : 'were'} never received`,
       at,
       at,
     );
-    const place = this.#waiting.indexOf(before);
-    if (node.role !== 'member' || place === -1) return;
-    this.#waiting = this.#waiting.toSpliced(
-      place,
+    const index = this.#buffer.indexOf(before);
+    if (node.role !== 'member' || index === -1) return;
+    this.#buffer = this.#buffer.toSpliced(
+      index,
       0,
-      notice(node, incarnation, at, { kind: 'node.stopped', how: 'crashed' }),
-      notice(node, incarnation, at, { kind: 'node.started', name: node.name, role: node.role }),
-      ...this.#leads(node, incarnation, at, firstLine(node, at), []),
+      syntheticEvent(node, incarnation, at, { kind: 'node.stopped', how: 'crashed' }),
+      syntheticEvent(node, incarnation, at, { kind: 'node.started', name: node.name, role: node.role }),
+      ...this.#leaderEvents(node, incarnation, at, segmentAtOrFirst(node, at), []),
     );
   }
 
-  #ended(node: Watched, incarnation: number): void {
-    const last = this.#waiting.findLast((e) => e.node === node.id && e.incarnation === incarnation);
+  #insertCrash(node: Watched, incarnation: number): void {
+    const last = this.#buffer.findLast((e) => e.node === node.id && e.incarnation === incarnation);
     if (this.#starts.get(node.id) === incarnation) this.#starts.delete(node.id);
-    // It stands behind what the node did tell of that instant, or before all that is new.
-    const end = notice(node, incarnation, last?.trueUs ?? this.#at, { kind: 'node.stopped', how: 'crashed' });
-    this.#waiting = last === undefined ? [end, ...this.#waiting] : [...this.#waiting, end];
+    // The crash goes after the node's last buffered event, or before all buffered events if it has none.
+    const end = syntheticEvent(node, incarnation, last?.trueUs ?? this.#at, { kind: 'node.stopped', how: 'crashed' });
+    this.#buffer = last === undefined ? [end, ...this.#buffer] : [...this.#buffer, end];
   }
 
-  /** A start tells of itself, but one that was only silent for a while, or began long ago, goes on where it was. */
-  #began(node: Watched, incarnation: number, at: TrueTime): void {
-    // One whose end still waits has not ended: a start before that end would leave it down for ever.
+  /** Inserts a start event if the node reported none, because it was only silent for a while or started long ago. */
+  #insertStart(node: Watched, incarnation: number, at: TrueTime): void {
+    // If the node's crash is still buffered, withdraw it. A start before that crash would leave the node down for ever.
     const isEnd = (e: HistoryEvent): boolean => e.kind === 'node.stopped' && e.seq === 0 && e.node === node.id && e.incarnation === incarnation;
-    if (this.#waiting.some(isEnd)) {
-      this.#waiting = this.#waiting.filter((e) => !isEnd(e));
+    if (this.#buffer.some(isEnd)) {
+      this.#buffer = this.#buffer.filter((e) => !isEnd(e));
       this.#starts.set(node.id, incarnation);
       return;
     }
-    const own = this.#waiting.filter((e) => e.node === node.id && e.incarnation === incarnation);
+    const own = this.#buffer.filter((e) => e.node === node.id && e.incarnation === incarnation);
     const [first] = own;
-    // What is late is set right when it is handed on.
+    // Late events are handled on delivery.
     if (this.#starts.get(node.id) === incarnation || own.some((event) => this.#isLate(event))) return;
     this.#starts.set(node.id, incarnation);
     const since = Math.max(this.#at, first?.trueUs ?? at);
-    const start = notice(node, incarnation, since, { kind: 'node.started', name: node.name, role: node.role });
-    const place = first === undefined ? this.#waiting.length : this.#waiting.indexOf(first);
-    this.#waiting = this.#waiting.toSpliced(place, 0, start, ...this.#leads(node, incarnation, since, firstLine(node, at), own));
+    const start = syntheticEvent(node, incarnation, since, { kind: 'node.started', name: node.name, role: node.role });
+    const index = first === undefined ? this.#buffer.length : this.#buffer.indexOf(first);
+    this.#buffer = this.#buffer.toSpliced(index, 0, start, ...this.#leaderEvents(node, incarnation, since, segmentAtOrFirst(node, at), own));
   }
 
-  /** Whom it followed at first, of which its clock tells where nothing else does. */
-  #leads(node: Watched, incarnation: number, since: number, newest: ClockLine | undefined, own: readonly HistoryEvent[]): readonly HistoryEvent[] {
+  /** Returns an election event for the node's first leader, taken from its clock segment, unless the node reported one itself. */
+  #leaderEvents(
+    node: Watched,
+    incarnation: number,
+    since: number,
+    newest: ClockLine | undefined,
+    own: readonly HistoryEvent[],
+  ): readonly HistoryEvent[] {
     const first = own.find(({ kind }) => kind === 'election.elected' || kind === 'clock.line');
     if (first?.kind === 'election.elected') return [];
-    const line = first === undefined ? newest : lineOf(first);
-    const term = line?.term == null ? undefined : parseTerm(line.term);
-    return line?.leader == null || term === undefined
+    const segment = first === undefined ? newest : lineOf(first);
+    const term = segment?.term == null ? undefined : parseTerm(segment.term);
+    return segment?.leader == null || term === undefined
       ? []
-      : [notice(node, incarnation, since, { kind: 'election.elected', leader: line.leader, term })];
+      : [syntheticEvent(node, incarnation, since, { kind: 'election.elected', leader: segment.leader, term })];
   }
 }
 
-/** The line in force at `at`, or the first that is kept: of one that was not heard for long, older ones are forgotten. */
-const firstLine = (node: Watched, at: TrueTime): ClockLine | undefined => lineAt(node, at) ?? node.lines[0];
+/** Returns the clock segment at `at`, or the oldest retained one. After a long silence, the older segments have been dropped. */
+const segmentAtOrFirst = (node: Watched, at: TrueTime): ClockLine | undefined => lineAt(node, at) ?? node.lines[0];
 
-/** Nobody waits for a device that starts. Only its clock is judged, of which its lines tell: when it began, or what it sent, proves nothing. */
-const isCourse = (kind: HistoryEvent['kind']): boolean => kind === 'node.started' || isMessageEvent(kind);
+/** Only a device's clock segments are checked. Its start and its messages prove nothing, so they may arrive late. */
+const isStartOrMessage = (kind: HistoryEvent['kind']): boolean => kind === 'node.started' || isMessageEvent(kind);
 
-const ordered = (events: readonly HistoryEvent[]): readonly HistoryEvent[] => events.toSorted((a, b) => a.trueUs - b.trueUs);
+const sortByTime = (events: readonly HistoryEvent[]): readonly HistoryEvent[] => events.toSorted((a, b) => a.trueUs - b.trueUs);
 
 /** Something that the node itself did not tell. */
-const notice = ({ id }: Watched, incarnation: number, trueUs: number, fields: Happening): HistoryEvent =>
+const syntheticEvent = ({ id }: Watched, incarnation: number, trueUs: number, fields: Happening): HistoryEvent =>
   ({
     seq: 0,
     node: id,

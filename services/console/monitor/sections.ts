@@ -1,60 +1,60 @@
 /**
- * Where each member stands with the critical section, and what the ledger took: what a picture shows of mutual exclusion.
+ * Tracks each member's critical section state and the ledger's writes, for the snapshot.
  *
- * A node tells when it wants to enter, is inside, and has left. What it told is kept for a while, since a picture is
- * drawn for an instant that lies a little back: who is inside at that instant, and not who was heard of last.
+ * A node reports when it requests, enters and leaves the critical section. These changes are retained for a while, because a snapshot is taken for a
+ * slightly earlier instant and must show the state at that instant.
  */
 import type { TrueTime } from '../../../shared/time.ts';
 import type { ConsoleEvent, LedgerView, MutexView } from '../protocol/live-frames.ts';
 
 export type SectionState = Pick<MutexView, 'state' | 'token' | 'entries'>;
 
-/** In the order of true time; mutable, since a cluster at work tells of hundreds in a second. */
+/** State changes in order of true time. The list is mutable, because a busy cluster reports hundreds a second. */
 export interface Sections {
-  readonly told: { readonly atUs: number; readonly standing: SectionState }[];
+  readonly told: { readonly atUs: number; readonly section: SectionState }[];
 }
 
-const outside: SectionState = { state: 'idle', token: null, entries: 0 };
+const idle: SectionState = { state: 'idle', token: null, entries: 0 };
 
 export const noSections = (): Sections => ({ told: [] });
 
-/** Another start of the node is inside nothing; how often earlier ones were inside still counts. */
-export const restarted = ({ told }: Sections): Sections => ({
-  told: [{ atUs: Number.NEGATIVE_INFINITY, standing: { ...outside, entries: told.at(-1)?.standing.entries ?? 0 } }],
+/** A restarted node is outside the critical section. The entries of its earlier incarnations still count. */
+export const restarted = ({ told: changes }: Sections): Sections => ({
+  told: [{ atUs: Number.NEGATIVE_INFINITY, section: { ...idle, entries: changes.at(-1)?.section.entries ?? 0 } }],
 });
 
-/** More than change in the moments that a picture may lie back. A watermark ends the older ones, but may not come. */
-const mostTold = 2_000;
+/** More changes than a snapshot can lag behind. Watermarks normally prune the list, but a node may fail to send them. */
+const maxChanges = 2_000;
 
-export function took({ told }: Sections, { kind, trueUs, token, number, generation }: ConsoleEvent): void {
-  const last = told.at(-1)?.standing ?? outside;
-  if (told.length >= mostTold) told.splice(0, mostTold / 2);
+export function took({ told: changes }: Sections, { kind, trueUs, token, number, generation }: ConsoleEvent): void {
+  const last = changes.at(-1)?.section ?? idle;
+  if (changes.length >= maxChanges) changes.splice(0, maxChanges / 2);
   switch (kind) {
     case 'mutex.requested':
-      told.push({ atUs: trueUs, standing: { ...last, state: 'wanted', token: null } });
+      changes.push({ atUs: trueUs, section: { ...last, state: 'wanted', token: null } });
       break;
     case 'mutex.entered':
-      told.push({ atUs: trueUs, standing: { state: 'held', token: tokenText(token), entries: last.entries + 1 } });
+      changes.push({ atUs: trueUs, section: { state: 'held', token: tokenText(token), entries: last.entries + 1 } });
       break;
     case 'mutex.exited':
-      told.push({ atUs: trueUs, standing: { ...last, state: 'idle', token: null } });
+      changes.push({ atUs: trueUs, section: { ...last, state: 'idle', token: null } });
       break;
     case 'node.switched':
-      // A node that waited under another lock asks anew.
-      if (generation === number) told.push({ atUs: trueUs, standing: { ...last, state: 'idle', token: null } });
+      // A node that waited under the previous lock makes a new request.
+      if (generation === number) changes.push({ atUs: trueUs, section: { ...last, state: 'idle', token: null } });
       break;
   }
 }
 
-export const standingAt = ({ told }: Sections, at: TrueTime): SectionState => told.findLast(({ atUs }) => atUs <= at)?.standing ?? outside;
+export const standingAt = ({ told: changes }: Sections, at: TrueTime): SectionState => changes.findLast(({ atUs }) => atUs <= at)?.section ?? idle;
 
-/** Keeps what was in force at `since`, and what came after it. */
-export function forget({ told }: Sections, since: number): void {
-  const inForce = told.findLastIndex(({ atUs }) => atUs <= since);
-  if (inForce > 0) told.splice(0, inForce);
+/** Drops old changes, and retains the state at `since` and all later changes. */
+export function forget({ told: changes }: Sections, since: number): void {
+  const current = changes.findLastIndex(({ atUs }) => atUs <= since);
+  if (current > 0) changes.splice(0, current);
 }
 
-/** What the ledger took and refused since the control room hears it. */
+/** The initial ledger totals. They count the writes since the console connected. */
 export const noWrites: Omit<LedgerView, 'overlaps'> = { value: null, accepted: 0, refused: 0, stale: 0, highest: null };
 
 export function written(ledger: typeof noWrites, event: ConsoleEvent): typeof noWrites {
@@ -65,7 +65,7 @@ export function written(ledger: typeof noWrites, event: ConsoleEvent): typeof no
   return { ...ledger, value, highest, accepted: ledger.accepted + 1, stale: ledger.stale + (stale === true ? 1 : 0) };
 }
 
-/** As `formatToken` writes it; `null` for none, or for something else. */
+/** Formats a fencing token as `formatToken` does. Returns `null` if the value is not a token. */
 function tokenText(token: unknown): string | null {
   const { term, count } = (token ?? {}) as {
     readonly term?: { readonly number?: unknown; readonly node?: unknown; readonly incarnation?: unknown };

@@ -1,17 +1,17 @@
 /**
- * Who was suspected rightly, and how soon after it stopped; and who was suspected although it ran.
+ * Measures the failure detector: the detection time of correct suspicions, and the number of false ones.
  *
- * No node can tell: a slow process looks like a crashed one. The control room can, since every node vouches for itself ten
- * times a second. Where these signs of life follow each other closely, a node ran; where they do not, it was paused, or
- * crashed. So a suspicion is judged a moment later, when the signs from around its instant have arrived.
+ * A node cannot do this, because a slow process looks like a crashed one. The console can, because every node sends it a watermark ten times a
+ * second. A node was running while these signs of life are close together, and was paused or crashed during a gap. So each suspicion is classified a
+ * moment later, when the signs of life from that time have arrived.
  */
 import type { NodeId } from '../../../shared/protocol.ts';
 
-/** The signs of life of one node without a gap, in true time. */
-interface Run {
+/** A period of true time in which a node's signs of life had no gap. */
+interface Uptime {
   readonly from: number;
   to: number;
-  /** Its end was suspected by somebody. */
+  /** Whether a node has detected the end of this period. */
   noticed: boolean;
 }
 
@@ -20,63 +20,63 @@ interface Suspicion {
   readonly at: number;
 }
 
-/** Five signs of life missed. Any failure detector waits longer. */
+/** Five missed signs of life. Every failure detector waits longer than this. */
 const gapUs = 500_000;
-/** By then whatever a node has said by an instant has arrived. */
-const longestWaitUs = 1_000_000;
-/** Of each node; what is older has been judged. */
-const keptRuns = 8;
+/** The maximum time that a node's reports take to arrive. */
+const maxReportDelayUs = 1_000_000;
+/** Per node. The suspicions from older periods are already classified. */
+const maxUptimes = 8;
 
 export class Suspicions {
-  readonly #runs = new Map<NodeId, Run[]>();
+  readonly #uptimes = new Map<NodeId, Uptime[]>();
   #pending: Suspicion[] = [];
   #detections: number[] = [];
-  #wrong = 0;
+  #falseCount = 0;
 
-  /** The node vouches for itself up to `at`. */
+  /** Records that the node was running at `at`. */
   sign(node: NodeId, at: number): void {
-    const runs = this.#runs.get(node) ?? [];
-    const last = runs.at(-1);
+    const uptimes = this.#uptimes.get(node) ?? [];
+    const last = uptimes.at(-1);
     if (last !== undefined && at - last.to <= gapUs) last.to = Math.max(last.to, at);
-    else this.#runs.set(node, [...runs, { from: at, to: at, noticed: false }].slice(-keptRuns));
+    else this.#uptimes.set(node, [...uptimes, { from: at, to: at, noticed: false }].slice(-maxUptimes));
   }
 
-  /** It is another start of the node: whatever it says now does not go on from before. */
+  /** A restart begins a new period, however short the gap was. */
   anew(node: NodeId, at: number): void {
-    this.#runs.set(node, [...(this.#runs.get(node) ?? []), { from: at, to: at, noticed: false }].slice(-keptRuns));
+    this.#uptimes.set(node, [...(this.#uptimes.get(node) ?? []), { from: at, to: at, noticed: false }].slice(-maxUptimes));
   }
 
   suspected(of: NodeId, at: number): void {
     this.#pending.push({ of, at });
   }
 
-  /** Judges what is old enough at `at`. */
+  /** Classifies the suspicions that are old enough at `at`. */
   judge(at: number): void {
-    const due = this.#pending.filter((suspicion) => suspicion.at + longestWaitUs <= at);
-    this.#pending = this.#pending.filter((suspicion) => suspicion.at + longestWaitUs > at);
-    for (const suspicion of due) this.#find(suspicion);
+    const due = this.#pending.filter((suspicion) => suspicion.at + maxReportDelayUs <= at);
+    this.#pending = this.#pending.filter((suspicion) => suspicion.at + maxReportDelayUs > at);
+    for (const suspicion of due) this.#classify(suspicion);
   }
 
-  /** How long after the last sign of life the first suspicion came, in microseconds: those found since the last time this was asked. */
+  /** Returns the detection times found since the last call: microseconds from a node's last sign of life to the first suspicion. */
   detections(): readonly number[] {
     const found = this.#detections;
     this.#detections = [];
     return found;
   }
 
-  /** How many suspicions were of nodes that ran. */
+  /** The number of suspicions of nodes that were running. */
   get wrong(): number {
-    return this.#wrong;
+    return this.#falseCount;
   }
 
-  #find({ of, at }: Suspicion): void {
-    const run = this.#runs.get(of)?.findLast(({ from }) => from <= at);
-    // A node that was never heard of before has not stopped.
-    if (run === undefined) return;
-    if (run.to >= at) this.#wrong += 1;
-    else if (!run.noticed) {
-      run.noticed = true;
-      this.#detections.push(at - run.to);
+  #classify({ of, at }: Suspicion): void {
+    const uptime = this.#uptimes.get(of)?.findLast(({ from }) => from <= at);
+    // A node that has never reported has not stopped, so there is nothing to detect.
+    if (uptime === undefined) return;
+    if (uptime.to >= at) this.#falseCount += 1;
+    else if (!uptime.noticed) {
+      uptime.noticed = true;
+      this.#detections.push(at - uptime.to);
     }
   }
 }

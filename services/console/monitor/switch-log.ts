@@ -13,7 +13,7 @@ export class SwitchLog {
     this.#observed = addSwitch(this.#observed, applied).slice(-maxSwitches);
   }
 
-  /** A node says in its handshake what it runs. That switch may be older than every event that the node still retains. */
+  /** A node reports its current algorithms in the handshake. That switch may be older than every event that the node still retains. */
   announce(running: Omit<Switch, 'trueUs'>): void {
     if (running.number > 0) this.#announced = addSwitch(this.#announced, { ...running, trueUs: 0 as TrueTime }).slice(-maxSwitches);
   }

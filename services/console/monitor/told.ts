@@ -1,4 +1,4 @@
-/** What nodes tell the control room, whichever way it reaches it, and what it reads off single events. */
+/** The frames that nodes send to the monitor, independent of the transport, and helpers that read single events. */
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { ClockLine } from '../../../shared/oracle.ts';
 import type { EventRead } from '../../../shared/wire/events.ts';
@@ -23,7 +23,7 @@ export type NodeFrame =
   | { readonly type: 'down'; readonly forUs: number }
   | { readonly type: 'result'; readonly id: string; readonly ok: boolean; readonly error?: string };
 
-/** What a node says of itself up to an instant. */
+/** The node has sent all its events up to `trueUs`. The other fields give its state at that time. */
 export interface Watermark {
   readonly trueUs: number;
   readonly messages: Readonly<Record<string, MessageCount>>;
@@ -31,17 +31,17 @@ export interface Watermark {
   readonly host?: HostClockView | undefined;
 }
 
-/** An event that was left out. */
+/** An event that was skipped because it could not be read. */
 export type Unreadable = Extract<EventRead, { readonly ok: false }>;
 
-/** What an event of kind `node.switched` says that the node runs from then on. */
+/** Returns the setup that a `node.switched` event announces. */
 export function setupOf(event: HistoryEvent): SetupView | undefined {
   if (event.kind !== 'node.switched') return undefined;
   const { number, election, mode, clock, discipline, mutex } = event;
   return { number, election, mode, clock, discipline, mutex };
 }
 
-/** The clock's line that an event of kind `clock.line` carries flat. */
+/** Returns the clock segment of a `clock.line` event. The segment's fields are fields of the event itself. */
 export function lineOf(event: HistoryEvent): ClockLine | undefined {
   return event.kind === 'clock.line' ? event : undefined;
 }

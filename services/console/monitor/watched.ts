@@ -1,9 +1,8 @@
 /**
- * One node as the console knows it: the newest lines of its clock, how far they reach, and what it has counted.
+ * The console's record of one node: its newest clock segments, its watermark and its counters.
  *
- * A node says from time to time up to which instant it has told everything, its watermark. Before that instant its lines
- * are the whole truth about its clock; after it, they may already have been bent without our knowing. So a picture of
- * the cluster is only ever drawn for an instant that no watermark of a node that is up has yet to reach.
+ * A node regularly sends a watermark: the time up to which it has sent all its events. Before the watermark, the segments describe the node's clock
+ * exactly. After it, the clock's rate may already have changed. So a snapshot is never taken later than the watermark of a node that is up.
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { type ClockLine, clockAt, pendingAt } from '../../../shared/oracle.ts';
@@ -18,36 +17,36 @@ export interface Watched {
   readonly name: string;
   readonly role: Role;
   connected: boolean;
-  /** Nobody answers where it was. One that is only not connected may be paused, or too busy, or we were. */
+  /** The node's address is unreachable. A node that is only disconnected may be paused or busy, or the console may have been. */
   gone: boolean;
   bootId: string | undefined;
-  /** How far its host vouches for true time. */
+  /** The error bound of the host's true time. */
   host: HostClockView | undefined;
-  /** What it is a build of, and the wire version that it speaks. */
+  /** The node's release and wire version. */
   build: { readonly version: string; readonly wire: number } | undefined;
   incarnation: Incarnation | undefined;
-  /** The newest event of this incarnation that was heard. */
+  /** The number of the newest event received from this incarnation. */
   seq: number;
-  /** Events that were heard and could not be read: the numbers of later ones show that they are missing. */
+  /** The number of events that were received but could not be read. They leave gaps in the event numbers. */
   unreadable: number;
   upto: TrueTime | undefined;
-  /** When the watermark was heard, on the console's own monotonic clock, in microseconds. */
+  /** When the watermark was received, in microseconds on the console's monotonic clock. */
   heardUs: number;
-  /** The least that a watermark was behind that clock when it was heard: the way here, and what the two counters differ by. */
+  /** The smallest lag of a watermark on arrival. It is the network delay plus the difference between the two monotonic clocks. */
   leastLagUs: number;
-  /** In the order of true time; those that end long before the watermark are forgotten. */
+  /** In order of true time. Segments that end long before the watermark are dropped. */
   lines: readonly ClockLine[];
-  /** The newest status that it told of, and why. */
+  /** The last clock status that the node reported, and the reason. */
   told: { readonly status: string; readonly why: string } | undefined;
-  /** What it runs; none for a node that is no member. */
+  /** The algorithms that the node runs; `undefined` if it is not a member. */
   setup: SetupView | undefined;
   sections: Sections;
-  /** For whom it waits, wanting the critical section, as of its watermark. */
+  /** The nodes whose permission it needs to enter the critical section, as of its watermark. */
   awaits: readonly number[];
-  /** What it took as the ledger, if it is one. */
+  /** The write totals, if the node is the ledger. */
   ledger: typeof noWrites;
   messages: MessageCounts;
-  /** What its earlier incarnations had counted when they ended. */
+  /** The final message counts of its earlier incarnations. */
   earlier: MessageCounts;
 }
 
@@ -78,16 +77,16 @@ export const watched = (id: NodeId, name: string, role: Role): Watched => ({
   earlier: {},
 });
 
-const keptUs = 5_000_000;
+const retentionUs = 5_000_000;
 /**
- * A node whose watermark is further behind than this is down, whatever its connection says: a paused process closes nothing. One that
- * goes on talking while its watermark stands still, or crawls, would hold up the picture of all others.
+ * A node whose watermark lags more than this counts as down, even if it is connected: a paused process closes no connection. Without this limit, one
+ * stuck or slow watermark would hold back the snapshot of all nodes.
  */
-const silentUs = 1_500_000;
-/** The counters of two machines drift apart by less than a thousandth. */
-const driftApart = 1e-3;
+const maxWatermarkLagUs = 1_500_000;
+/** The monotonic clocks of two machines drift apart by less than this fraction. */
+const maxRelativeDrift = 1e-3;
 
-/** The node greets us: where it is another incarnation than before, what was known of its clock is void. */
+/** Handles a node's hello. A new incarnation invalidates everything known about its clock. */
 export function greeted(node: Watched, bootId: string, incarnation: Incarnation): void {
   node.connected = true;
   node.gone = false;
@@ -105,19 +104,19 @@ export function greeted(node: Watched, bootId: string, incarnation: Incarnation)
   node.messages = {};
 }
 
-/** No node tells so much while nobody listens: one that counts on from there does not count its events. */
-const mostMissed = 1e8;
+/** No node emits this many events while it is disconnected. A larger jump means that the event number is wrong. */
+const maxSeqJump = 1e8;
 
-/** A watermark ends the older ones. Of a node that tells none, or a long past first, no more than these are looked at. */
-const mostLines = 1_000;
+/** Watermarks normally prune the segments. This limit applies if a node sends none, or sends a long backlog first. */
+const maxSegments = 1_000;
 
-/** Takes one event in, and says whether it is new. An event of another incarnation than the one that greeted us is none. */
+/** Records an event and returns whether it is new. An event of another incarnation than the connected one is ignored. */
 export function happened(node: Watched, event: HistoryEvent): boolean {
   if (event.incarnation !== node.incarnation || event.seq <= node.seq) return false;
-  if (node.seq > 0 && event.seq > node.seq + mostMissed) return false;
+  if (node.seq > 0 && event.seq > node.seq + maxSeqJump) return false;
   node.seq = event.seq;
-  const line = event.kind === 'clock.line' ? lineOf(event) : undefined;
-  if (line !== undefined) node.lines = [...node.lines.slice(-mostLines), line];
+  const segment = event.kind === 'clock.line' ? lineOf(event) : undefined;
+  if (segment !== undefined) node.lines = [...node.lines.slice(-maxSegments), segment];
   node.setup = setupOf(event) ?? node.setup;
   took(node.sections, event);
   node.ledger = written(node.ledger, event);
@@ -128,32 +127,32 @@ export function happened(node: Watched, event: HistoryEvent): boolean {
 export function reached(node: Watched, { trueUs, messages, awaits, host }: Watermark, nowUs: number): void {
   const upto = trueUs as TrueTime;
   node.upto = upto;
-  node.leastLagUs = Math.min(nowUs - upto, node.leastLagUs + (nowUs - node.heardUs) * driftApart);
+  node.leastLagUs = Math.min(nowUs - upto, node.leastLagUs + (nowUs - node.heardUs) * maxRelativeDrift);
   node.heardUs = nowUs;
   node.messages = messages;
   node.awaits = awaits;
   node.host = host ?? node.host;
-  forget(node.sections, upto - keptUs);
-  const inForce = node.lines.findLastIndex((line) => line.trueUs <= upto - keptUs);
-  if (inForce > 0) node.lines = node.lines.slice(inForce);
+  forget(node.sections, upto - retentionUs);
+  const current = node.lines.findLastIndex((segment) => segment.trueUs <= upto - retentionUs);
+  if (current > 0) node.lines = node.lines.slice(current);
 }
 
-/** Whether the node's clock is known at `at` and it goes on telling of it. A node that has to catch up first is not up yet. */
+/** Whether the node is connected, still reports, and has a known clock at `at`. A node that is still catching up is not up yet. */
 export const isUp = (node: Watched, at: number, nowUs: number): boolean =>
-  node.connected && node.upto !== undefined && node.upto >= at && nowUs - node.upto - node.leastLagUs <= silentUs;
+  node.connected && node.upto !== undefined && node.upto >= at && nowUs - node.upto - node.leastLagUs <= maxWatermarkLagUs;
 
-/** The line in force at `at`: where several begin at one instant, the last of them. */
-export const lineAt = (node: Watched, at: TrueTime): ClockLine | undefined => node.lines.findLast((line) => line.trueUs <= at);
+/** Returns the clock segment that applies at `at`. If several begin at the same instant, the last one applies. */
+export const lineAt = (node: Watched, at: TrueTime): ClockLine | undefined => node.lines.findLast((segment) => segment.trueUs <= at);
 
-/** The line in force at `at` as if it began there, in the words of the history; no number, since the node did not tell it so. */
+/** Returns the clock segment at `at` as an event that begins there. It has `seq` 0, because the node did not emit it. */
 export function lineEvent(node: Watched, at: TrueTime): HistoryEvent | undefined {
-  const line = lineAt(node, at);
-  if (line === undefined) return undefined;
-  const { trueOffsetUs: _, ...now } = clockAt(line, undefined, at);
+  const segment = lineAt(node, at);
+  if (segment === undefined) return undefined;
+  const { trueOffsetUs: _, ...now } = clockAt(segment, undefined, at);
   // The node recorded no logical time for this event, so true time stands in for its hybrid clock.
   const hybrid: { readonly l: number; readonly c: number } = { l: at, c: 0 };
   const header = { seq: 0, node: node.id, incarnation: node.incarnation, clockUs: at + now.errorUs, lamport: 0, vector: {}, hybrid };
-  return { ...line, ...header, kind: 'clock.line', trueUs: at, ...now, pendingUs: pendingAt(line, at) } as HistoryEvent;
+  return { ...segment, ...header, kind: 'clock.line', trueUs: at, ...now, pendingUs: pendingAt(segment, at) } as HistoryEvent;
 }
 
 export function total(counts: readonly MessageCounts[]): MessageCounts {

@@ -1,21 +1,21 @@
 /**
- * What charts draw of one node at one instant. The console keeps it for pages that come later, and a page draws it of
- * each tick: both must mean the same by it.
+ * The chart values of one node at one instant. The console computes them for its backlog and the web UI computes them for each tick, so both use this
+ * file.
  */
 import type { NodeView } from './live-frames.ts';
 
 export interface CurvePoints {
   readonly errorUs: number | null;
-  /** The offset that the node estimates minus the true one. */
+  /** The node's estimated offset minus its true offset. */
   readonly deviationUs: number | null;
   readonly boundUs: number | null;
 }
 
-const nothing: CurvePoints = { errorUs: null, deviationUs: null, boundUs: null };
+const noPoints: CurvePoints = { errorUs: null, deviationUs: null, boundUs: null };
 
-/** A node that is down has no curve, and where nothing is claimed there is no claim to draw. */
+/** A node that is down has no values. A node without an estimate has no deviation. */
 export function pointsOf(node: NodeView | undefined): CurvePoints {
-  if (node === undefined || !node.up) return nothing;
+  if (node === undefined || !node.up) return noPoints;
   const { errorUs, offsetUs, trueOffsetUs, boundUs } = node.clock;
   return { errorUs, deviationUs: offsetUs === null || trueOffsetUs === null ? null : offsetUs - trueOffsetUs, boundUs };
 }

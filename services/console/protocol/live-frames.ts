@@ -1,8 +1,8 @@
 /**
- * What the control room and its page say to each other over `/live`, and the state that `GET /api/state` answers.
+ * The frames that the console and the web UI exchange over `/live`, and the state that `GET /api/state` returns.
  *
- * Types only, so that the page, which may hold no schema compiler, shares them with the server that checks the frames.
- * Every number of one state belongs to one instant of true time. `null` means that nothing is claimed or known.
+ * This file has only types, so the web UI can share it with the server without bundling a schema library. All values in one state belong to the same
+ * instant of true time. `null` means that a value is unknown or that the node gives no estimate.
  */
 
 import type { Status } from '../../../shared/clocks/sync-state.ts';
@@ -13,31 +13,31 @@ import type { Catalogue } from '../../../shared/node/catalogue.ts';
 import type { Choice } from '../../../shared/node.ts';
 import type { LockStructure } from '../../../shared/view.ts';
 
-/** A clock that knows where it should be, and is far from there, is catching up. */
+/** `catching-up`: the node has a good estimate of its offset, but the offset is still large. */
 export type SyncStatus = Status | 'catching-up';
 export type Role = 'member' | 'device' | 'ledger';
 export type WorldName = 'simulator' | 'processes' | 'docker' | 'browser';
 export type VerdictWord = 'holds' | 'at-risk' | 'expected-violation' | 'bug' | 'inconclusive';
 
-/** One node's clock as the oracle knows it, and as the node itself claims it to be. */
+/** One node's clock: the true values from the oracle, and the node's own estimates. */
 export interface ClockView {
   /** The disciplined clock minus true time; positive: this clock is fast. */
   readonly errorUs: number | null;
   /** The leader's clock minus this one, as the node estimates it; positive: the leader is ahead. */
   readonly offsetUs: number | null;
-  /** The same difference as it truly is. */
+  /** The true value of the same difference. */
   readonly trueOffsetUs: number | null;
-  /** How far the node claims its offset may be from the true one. */
+  /** The node's error bound: the maximum difference between its estimated and its true offset. */
   readonly boundUs: number | null;
-  /** The same on the further condition that crystals are steady; left out where the node cannot tell. */
+  /** A narrower error bound, which also assumes that the oscillators keep their rates. Absent if the node cannot compute it. */
   readonly steadyUs?: number;
   readonly status: SyncStatus;
-  /** Why the status is what it is, as the node told it; `null` where it did not. */
+  /** The reason for the status, as the node reported it; `null` if it reported none. */
   readonly why: string | null;
   /** The true rate of the raw clock; positive: it runs fast. */
   readonly driftPpm: number | null;
   readonly slewing: boolean;
-  /** What the disciplined clock shows at the state's instant. */
+  /** The reading of the disciplined clock at the state's instant. */
   readonly clockUs: number | null;
 }
 
@@ -46,38 +46,38 @@ export interface NodeView {
   readonly name: string;
   readonly role: Role;
   readonly up: boolean;
-  /** The name of the node it follows. */
+  /** The name of the leader that this node follows. */
   readonly leader: string | null;
   readonly term: string | null;
   readonly incarnation: number | null;
   readonly clock: ClockView;
-  /** `null` for a node that is down, and for one that takes no critical section. */
+  /** `null` if the node is down or does not use the critical section. */
   readonly mutex: MutexView | null;
 }
 
-/** Where a member stands with the critical section. */
+/** A member's critical section state. */
 export interface MutexView {
   readonly state: 'idle' | 'wanted' | 'held';
-  /** How often it was inside, as far as the control room has heard. */
+  /** The number of its entries that the console has observed. */
   readonly entries: number;
-  /** Names of those for whose answer it waits. */
+  /** The names of the nodes whose reply it waits for. */
   readonly waitingFor: readonly string[];
-  /** The fencing token with which it is inside; `null` outside, and where the algorithm issues none. */
+  /** The fencing token of its current entry; `null` outside the critical section, or if the algorithm issues no tokens. */
   readonly token: string | null;
 }
 
-/** The register that critical sections write to, as far as the control room has heard. */
+/** The register that nodes write to in the critical section, as far as the console has observed it. */
 export interface LedgerView {
-  /** `null` until it took a write. */
+  /** `null` until the first accepted write. */
   readonly value: number | null;
-  /** Writes, of which a section makes two. */
+  /** The number of accepted writes. Each critical section makes two. */
   readonly accepted: number;
   readonly refused: number;
-  /** Of those accepted: with a token that was older than one seen before, since fencing is off. */
+  /** The accepted writes whose token was older than an earlier one. This happens only if fencing is off. */
   readonly stale: number;
-  /** The highest fencing token that it took. */
+  /** The highest fencing token accepted. */
   readonly highest: string | null;
-  /** Critical sections that overlapped another in true time. */
+  /** The number of critical sections that overlapped another in true time. */
   readonly overlaps: number;
 }
 
@@ -85,11 +85,11 @@ export interface VerdictView {
   readonly rule: string;
   readonly verdict: VerdictWord;
   readonly detail: string;
-  /** The events that prove it, the earliest first. */
+  /** The events that prove the verdict, earliest first. */
   readonly evidence?: readonly EvidenceView[] | undefined;
 }
 
-/** An event as its node numbered it: `seq` counts within one start of the node, and is nought for what nobody told. */
+/** Identifies an event. `seq` is the node's own number within one incarnation, or 0 for an event that the console made up. */
 export interface EvidenceView {
   readonly node: number;
   readonly incarnation: number;
@@ -98,7 +98,7 @@ export interface EvidenceView {
   readonly trueUs: number;
 }
 
-/** What became of the messages of one kind. */
+/** The outcomes of the messages of one kind. */
 export interface MessageCount {
   readonly attempted: number;
   readonly delivered: number;
@@ -106,70 +106,73 @@ export interface MessageCount {
   readonly unanswered: number;
 }
 
-/** What a closed form allows; `most` is `null` where it names no limit. */
+/** The minimum and maximum that a formula allows. `most` is `null` if there is no upper limit. */
 export interface LimitsView {
   readonly least: number;
   readonly most: number | null;
 }
 
-/** An election that is over: what it cost, beside what the closed forms say of one without faults. */
+/** A finished election, with its message counts and the counts expected without faults. */
 export interface ElectionView {
   readonly algorithm: Algorithm;
   readonly mode: Mode;
-  /** Names of those who called by themselves or were told to, and of the members that were down. */
+  /** The names of the nodes that started the election, by themselves or on command. `crashed` names the members that were down. */
   readonly initiators: readonly string[];
   readonly crashed: readonly string[];
   readonly leader: string | null;
   readonly term: string | null;
   /** In true time. */
   readonly beganUs: number;
-  /** Until the last process followed somebody anew. */
+  /** The time until the last node accepted the new leader. */
   readonly durationUs: number;
   readonly messages: Readonly<
     Record<string, MessageCount & { readonly expected: { readonly attempted: LimitsView; readonly delivered: LimitsView } }>
   >;
-  /** All kinds together. */
+  /** The total over all message kinds. */
   readonly delivered: number;
   readonly expected: LimitsView;
   readonly verdict: VerdictView;
 }
 
-/** What the cluster runs, and since which change; nought is what it was started with. */
+/** The algorithms that the cluster runs. `number` counts the switches; 0 is the initial setup. */
 export interface SetupView extends Choice {
   readonly number: number;
 }
 
-/** Something that an operator did, and that is still in force. */
+/** An active fault that an operator injected. */
 export interface FaultView {
   readonly id: number;
   readonly verb: string;
-  /** As in the command, without how long. */
+  /** The command's arguments, without the duration. */
   readonly args: readonly (string | number)[];
-  /** The instant of true time of the last picture before it: it began a tenth of a second later at most. */
+  /** The true time of the last snapshot before the fault. The fault began at most a tenth of a second later. */
   readonly sinceUs: number;
-  /** The instant of true time at which it ends by itself; `null` where it lasts until it is undone. */
+  /** The true time at which the fault expires; `null` if it lasts until it is undone. */
   readonly untilUs: number | null;
-  /** The command that ends it now. */
+  /** The command that undoes the fault. */
   readonly undo: { readonly verb: string; readonly args: readonly (string | number)[] };
 }
 
-/** Who carries a command out: a launcher, a helper on the host, the node itself, or nobody but the operator who types the line that is answered. */
+/**
+ * The executor of a command: the launcher, the agent (`hands`), the node or console itself (`inside`), or the user, who must run the shell command in
+ * the response (`line`).
+ */
 export type Way = 'launcher' | 'hands' | 'inside' | 'line';
 
-/** How far the true time of a host may be from that of others, in microseconds; `null` where nobody knows. */
+/** The error of a host's true time, in microseconds; `null` if it is unknown. */
 export interface HostClockView {
-  /** Who says so; `counter`: the host's own counter, which means nothing elsewhere. */
+  /** The source of these values. `counter` is the host's monotonic clock, which cannot be compared with another host's. */
   readonly source: 'counter' | 'chronyd' | 'kernel' | 'played' | 'unknown';
   readonly estimatedUs: number | null;
   readonly maximumUs: number | null;
 }
 
-/** A host, and who runs on it. */
+/** A host and the nodes that run on it. */
 export interface HostView extends HostClockView {
   readonly nodes: readonly string[];
 }
 
-/** Nodes of one version, and the wire version that they speak; nought where they did not say. */
+/** The nodes that run one release, and their wire version (0 if they did not report it). */
 export interface BuildView {
   readonly version: string;
   readonly wire: number;
@@ -179,35 +182,35 @@ export interface BuildView {
 /** The body of `GET /api/state`. */
 export interface StateView {
   readonly world: WorldName;
-  /** The name of the leader of the highest term among the nodes that are up; nobody where that leader is down. */
+  /** The leader of the highest term among the running nodes; `null` if that leader is down. */
   readonly leader: string | null;
   readonly term: string | null;
   readonly truth: string;
-  /** One, as long as all that was heard of runs on it: then true time is exact. */
+  /** If all known nodes run on one host, true time is exact. */
   readonly hosts: readonly HostView[];
-  /** Of the nodes that are up; more than one while the cluster is being updated. The oldest comes first. */
+  /** The builds of the running nodes, oldest first. There is more than one during an upgrade. */
   readonly builds: readonly BuildView[];
   readonly nodes: readonly NodeView[];
   /** The largest difference between the disciplined clocks of two members. */
   readonly spreadUs: number | null;
-  /** As the member says that has heard of the newest change; `null` until one has said anything. */
+  /** The newest setup that any member reports; `null` until one has reported. */
   readonly setup: SetupView | null;
   readonly verdicts: readonly VerdictView[];
   /** Totals since the nodes started. */
   readonly messages: Readonly<Record<string, MessageCount>>;
-  /** `last` is `null` until the control room has seen an election through. */
+  /** `last` is `null` until the console has observed a complete election. */
   readonly elections: { readonly last: ElectionView | null };
-  /** How the critical section is guarded, and who is inside; `null` where nobody takes it. */
+  /** The lock algorithm and the nodes in the critical section; `null` if the cluster runs no lock. */
   readonly mutex: { readonly algorithm: string; readonly holders: readonly string[]; readonly entries: number } | null;
-  /** `null` where the cluster has no ledger. */
+  /** `null` if the cluster has no ledger. */
   readonly ledger: LedgerView | null;
-  /** The oldest first. */
+  /** The active faults, oldest first. */
   readonly faults: readonly FaultView[];
 }
 
-/** The part of a state that is another at every instant: who leads, where each node stands, and what the ledger holds. */
+/** The part of a state that changes with every tick: the leader, the state of each node, and the ledger. */
 export type MomentView = Pick<StateView, 'leader' | 'term' | 'nodes' | 'spreadUs' | 'mutex' | 'ledger'>;
-/** The rest: what runs, what was counted and what is judged of it. */
+/** The part of a state that changes slowly: the setup, the counters and the verdicts. */
 export type TotalsView = Omit<StateView, keyof MomentView>;
 
 /** `T` with plain numbers in place of branded ones. */
@@ -233,7 +236,7 @@ export interface HistoryResponse<Event = ConsoleEvent> {
   readonly completeUntilUs?: number;
 }
 
-/** First, and again whenever the host's wall clock was set, or commands are carried out by somebody else. */
+/** The first frame. It is sent again when the host's wall clock is set, or when the executor of a command changes. */
 export interface HelloFrame {
   readonly v: 1;
   readonly seq: number;
@@ -243,38 +246,38 @@ export interface HelloFrame {
   /** The wall clock minus true time, so that clocks can be shown as time of day. */
   readonly wallUs: number;
   readonly grafana: string | null;
-  /** The instant of true time at which this console started: where it is another, the history is numbered anew. */
+  /** The true time at which this console started. A new epoch means that event numbers start again. */
   readonly epoch: number;
-  /** By whom each verb is carried out; `null` for viewers who may only watch. */
+  /** The executor of each command; `null` for a read-only viewer. */
   readonly can: Readonly<Record<string, Way>> | null;
-  /** What the cluster can be switched to, part by part. */
+  /** The algorithms that the cluster can switch to, for each part of the setup. */
   readonly choices: Readonly<Record<keyof Choice, readonly string[]>>;
   readonly catalogue: Catalogue;
-  /** Whose timeline can be played on this cluster. */
+  /** The built-in scenarios whose timeline can run on this cluster. */
   readonly scenarios: readonly { readonly name: string; readonly title: string }[];
-  /** Who asks whom by design, where a lock has a fixed structure. */
+  /** The quorums or the tree, if the lock has a fixed structure. */
   readonly structure: LockStructure;
 }
 
-/** The last minute, after `hello`: what the curves of each tick would have been. All numbers are whole microseconds. */
+/** The chart values of the last minute, sent after `hello`. All numbers are whole microseconds. */
 export interface PastFrame {
   readonly v: 1;
   readonly seq: number;
   readonly type: 'past';
   /** Oldest first; every list of `nodes` holds one value for each of these instants. */
   readonly atUs: readonly number[];
-  /** In the order of `cluster`; `null` where the node was down or claimed nothing. */
+  /** In the order of `cluster`. A value is `null` if the node was down or gave no estimate. */
   readonly nodes: readonly PastCurves[];
 }
 
 export interface PastCurves {
   readonly errorUs: readonly (number | null)[];
-  /** The offset that the node estimated minus the true one. */
+  /** The node's estimated offset minus its true offset. */
   readonly deviationUs: readonly (number | null)[];
   readonly boundUs: readonly (number | null)[];
 }
 
-/** On connecting, and whenever the membership changes. */
+/** Sent on connecting, and whenever a node goes down or comes up. */
 export interface StateFrame {
   readonly v: 1;
   readonly seq: number;
@@ -283,7 +286,7 @@ export interface StateFrame {
   readonly state: StateView;
 }
 
-/** Ten times a second, or as often as the page may have it; a newer one replaces an older one that could not be sent. */
+/** Sent ten times a second, or at the viewer's rate. A tick that cannot be sent is dropped, because the next one replaces it. */
 export interface TickFrame {
   readonly v: 1;
   readonly seq: number;
@@ -292,7 +295,7 @@ export interface TickFrame {
   readonly state: MomentView;
 }
 
-/** Once a second at most, where something of it has changed. */
+/** Sent at most once a second, and only if the totals have changed. */
 export interface TotalsFrame {
   readonly v: 1;
   readonly seq: number;
@@ -300,7 +303,7 @@ export interface TotalsFrame {
   readonly state: TotalsView;
 }
 
-/** A batch of the history, without `clock.line` and without single messages. */
+/** A batch of history events, without `clock.line` and without individual messages. */
 export interface EventsFrame {
   readonly v: 1;
   readonly seq: number;
@@ -308,17 +311,17 @@ export interface EventsFrame {
   readonly events: readonly ConsoleEvent[];
 }
 
-/** Single messages, for pages that have asked for them. */
+/** Individual messages, for viewers that have requested them. */
 export interface MessagesFrame {
   readonly v: 1;
   readonly seq: number;
   readonly type: 'messages';
-  /** Of what was sent before this instant of true time, nothing new will be told but what became of it. */
+  /** All messages sent before this true time have been reported. Only their outcomes can still change. */
   readonly uptoUs: number;
   readonly kinds: readonly string[];
-  /** Seven whole numbers for each message: see `columns` in `fates.ts`. */
+  /** Seven integers for each message: see `services/console/protocol/fates.ts`. */
   readonly rows: readonly number[];
-  /** Three numbers for each link of which messages were left out: from, to, and how many. */
+  /** Three numbers for each link with omitted messages: sender, receiver and count. */
   readonly more: readonly number[];
 }
 
@@ -327,11 +330,11 @@ export type ServerFrame = HelloFrame | PastFrame | StateFrame | TickFrame | Tota
 export type PageFrame =
   | { readonly type: 'auth'; readonly token?: string }
   /**
-   * The `seq` of the newest event the page has seen: send what came after it. It was seen of the console of this epoch;
-   * of any other it says nothing, and is ignored.
+   * Requests the events after `seq`, the newest one that the viewer has received. The request is ignored if `epoch` is not this console's, because
+   * the numbers of another console do not apply.
    */
   | { readonly type: 'resume'; readonly seq: number; readonly epoch?: number }
-  /** Single messages from now on, and those that were told of after this instant of true time. */
+  /** Requests individual messages: those reported after this true time, and all future ones. */
   | { readonly type: 'want'; readonly messagesSinceUs: number }
-  /** Ticks and events a second; a viewer without the operator's token gets four at most. */
+  /** Sets how many times a second ticks and events are sent. A viewer without the operator token gets at most four. */
   | { readonly type: 'rate'; readonly hz: number };

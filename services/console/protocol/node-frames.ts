@@ -1,9 +1,8 @@
 /**
- * What a node tells the console over `/history`, checked where it comes in.
+ * Validates the frames that a node sends to the console over `/history`.
  *
- * A node has proven that it holds the cluster key, but a program with a bug, or of another version, holds it too. An event that does
- * not fit the schema of its kind never reaches a checker: it is left out, counted and named, and so the history has a gap where it
- * was, which weakens what rests on it.
+ * The node has proved that it holds the cluster key, but it may still have a bug or be of another release. An event that does not match its schema
+ * never reaches a checker: it is skipped, counted and logged. That leaves a gap in the history, which weakens the verdicts that depend on it.
  */
 
 import { z } from 'zod';
@@ -16,23 +15,23 @@ import { beyond } from '../../../shared/wire/plausible.ts';
 import { furthest, messageKinds } from '../../../shared/wire.ts';
 import type { NodeFrame } from '../monitor/told.ts';
 
-/** Who speaks, and when. */
+/** The node that sent a frame, and the time of arrival. */
 export interface Speaker extends Telling {
-  /** The console's own monotonic clock, and how far that of the node's host is ahead of it: nought on one host. */
+  /** The console's monotonic clock. `aheadUs` is how far the clock of the node's host is ahead of it: zero on the same host. */
   readonly nowUs: number;
   readonly aheadUs: number;
-  /** Whether its host is another, whose true time is not quite ours. */
+  /** Whether the node runs on another host, whose true time differs slightly from the console's. */
   readonly isElsewhere?: boolean;
 }
 
-/** Nobody tells of what is yet to come, but two readings of one clock may be taken out of turn. */
+/** How far in the future a timestamp may be. Two readings of the same clock can be slightly out of order. */
 const toleranceUs = ({ isElsewhere = false }: Speaker): number => (isElsewhere ? 1_000_000 : 100_000);
 
 const text = z.string().max(64);
-/** Totals are kept for as long as the console runs, so that their kinds must be few. */
-const counted: ReadonlySet<string> = new Set(messageKinds);
-/** More than there are kinds of messages. */
-const mostKinds = 256;
+/** Only known message kinds are counted, because the totals stay in memory while the console runs. */
+const countedKinds: ReadonlySet<string> = new Set(messageKinds);
+/** More than the number of message kinds that exist. */
+const maxKinds = 256;
 
 const error = nullable(count);
 const host = z.object({
@@ -55,7 +54,7 @@ const frame = z.discriminatedUnion('type', [
     setup: z.object({ number: count, ...setup }).optional(),
     generation: count.optional(),
   }),
-  /** It was killed by order, and stays down for so many microseconds. */
+  /** The node was killed by a command, and stays down for `forUs` microseconds. */
   z.object({ type: z.literal('down'), forUs: count }),
   z.object({ type: z.literal('events'), events: z.array(z.unknown()) }),
   z.object({
@@ -63,36 +62,36 @@ const frame = z.discriminatedUnion('type', [
     trueUs: count,
     messages: z
       .record(text, z.object({ attempted: count, delivered: count, dropped: count, unanswered: count }))
-      .refine((kinds) => Object.keys(kinds).length <= mostKinds),
+      .refine((kinds) => Object.keys(kinds).length <= maxKinds),
     host: host.optional(),
     awaits: z.array(anyone).max(64).default([]),
   }),
   z.object({ type: z.literal('result'), id: text, ok: z.boolean(), error: z.string().max(256).optional() }),
 ]);
 
-/** `undefined` for what is no frame at all. */
-export function decodeNodeFrame(raw: string, speaker: Speaker): NodeFrame | undefined {
+/** Returns `undefined` if the text is not a valid frame. */
+export function decodeNodeFrame(raw: string, sender: Speaker): NodeFrame | undefined {
   const parsed = frame.safeParse(parseJson(raw)).data;
   if (parsed?.type === 'events') {
-    const read = parsed.events.map((event) => translated(readEvent(event, speaker), speaker));
+    const read = parsed.events.map((event) => toConsoleTime(readEvent(event, sender), sender));
     return {
       type: 'events',
       events: read.flatMap((r) => (r.ok ? [r.event] : [])),
       unreadable: read.filter((r) => !r.ok),
     };
   }
-  if (parsed === undefined || beyond(parsed, furthest(speaker.wallUs)) !== undefined) return undefined;
+  if (parsed === undefined || beyond(parsed, furthest(sender.wallUs)) !== undefined) return undefined;
   if (parsed.type !== 'upto') return parsed as NodeFrame;
-  const trueUs = parsed.trueUs - speaker.aheadUs;
-  if (trueUs > speaker.nowUs + toleranceUs(speaker)) return undefined;
-  return { ...parsed, trueUs, messages: Object.fromEntries(Object.entries(parsed.messages).filter(([kind]) => counted.has(kind))) };
+  const trueUs = parsed.trueUs - sender.aheadUs;
+  if (trueUs > sender.nowUs + toleranceUs(sender)) return undefined;
+  return { ...parsed, trueUs, messages: Object.fromEntries(Object.entries(parsed.messages).filter(([kind]) => countedKinds.has(kind))) };
 }
 
-/** An event at the instant that the console's own clock showed. */
-function translated(read: EventRead, speaker: Speaker): EventRead {
+/** Converts an event's true time to the console's clock, and rejects an event from the future. */
+function toConsoleTime(read: EventRead, sender: Speaker): EventRead {
   if (!read.ok) return read;
-  const { nowUs, aheadUs } = speaker;
+  const { nowUs, aheadUs } = sender;
   const trueUs = (read.event.trueUs - aheadUs) as TrueTime;
-  if (trueUs > nowUs + toleranceUs(speaker)) return { ok: false, kind: read.event.kind, why: 'is yet to come' };
+  if (trueUs > nowUs + toleranceUs(sender)) return { ok: false, kind: read.event.kind, why: 'its time is in the future' };
   return aheadUs === 0 ? read : { ok: true, event: { ...read.event, trueUs } };
 }

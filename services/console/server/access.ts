@@ -1,25 +1,24 @@
 /**
- * Who may do what in the control room: pure answers, so that each rule can be tested by itself.
+ * The console's access rules, as pure functions so that each can be tested alone.
  *
- * The adversary at home is a page of somebody else's in the visitor's own browser. It can reach loopback, so every name
- * it could come by is checked (against DNS rebinding), where it came from is checked (against forged requests and
- * sockets of other sites), and a command needs a token that only the start report has shown.
+ * On a local machine, the attacker is another website in the user's own browser, which can reach loopback. So the console checks the Host header
+ * (against DNS rebinding) and the Origin header (against cross-site requests and WebSockets). Commands also need the token from the start report.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { askedName } from '../../common/net/names.ts';
 
 export interface Access {
-  /** Names under which the control room may be asked for, without ports. */
+  /** The allowed values of the Host header, without ports. */
   readonly hosts: ReadonlySet<string>;
   /**
-   * Where its page may come from although it was asked for by another name: a proxy may ask us by our address, and not by the name
-   * that the browser knows.
+   * The origins that are allowed even if they differ from the Host header. A proxy may connect by IP address instead of by the name that the browser
+   * uses.
    */
   readonly origins: ReadonlySet<string>;
-  /** The path under which a proxy shows the control room, where it hands that path on: `/lab`, or nothing. */
+  /** The path prefix under which a proxy serves the console, such as `/lab`, or an empty string. */
   readonly basePath: string;
   readonly operatorToken: string;
-  /** Where set, watching needs it, or the operator's. */
+  /** If set, viewing needs this token or the operator token. */
   readonly viewerToken: string | undefined;
 }
 
@@ -28,42 +27,43 @@ export const loopbackHosts: readonly string[] = ['localhost', '127.0.0.1', '[::1
 type Headers = Readonly<Record<string, string | string[] | undefined>>;
 
 export function knownHost({ hosts }: Access, headers: Headers): boolean {
-  const name = askedName(one(headers.host));
+  const name = askedName(singleHeader(headers.host));
   return name !== undefined && hosts.has(name);
 }
 
-/** A request that a page of our own made, or that no page made at all. */
+/** Whether the request comes from the console's own web UI, or from a client that is not a browser. */
 export function ownOrigin(access: Access, headers: Headers): boolean {
   const site = headers['sec-fetch-site'];
   return (site === undefined || site === 'same-origin') && (headers.origin === undefined || ownPage(access, headers));
 }
 
-/** The browser says that a page of our own asked. A socket needs this: browsers let any page open one to anywhere. */
+/** Whether the Origin header names the console's own web UI. WebSockets need this check, because browsers let any site open one to any server. */
 export function ownPage({ origins }: Access, headers: Headers): boolean {
-  const origin = originOf(one(headers.origin));
-  const host = one(headers.host);
+  const origin = originOf(singleHeader(headers.origin));
+  const host = singleHeader(headers.host);
   return origin !== undefined && (origins.has(origin) || origin === originOf(`http://${host}`) || origin === originOf(`https://${host}`));
 }
 
-/** Without a port that is the default one: browsers leave it out, and some proxies name it. */
+/** Normalises an origin by removing a default port. Browsers omit that port, but some proxies include it. */
 const originOf = (url: string): string | undefined => (/^https?:\/\/[^/?#@]+$/.test(url) ? URL.parse(url)?.origin : undefined);
 
-/** The path that is asked for, whether or not a proxy has taken the base path away. */
+/** Returns the requested path without the base path, whether or not the proxy has already removed it. */
 export const pathOf = ({ basePath }: Access, url: string): string =>
   basePath !== '' && url.startsWith(`${basePath}/`) ? url.slice(basePath.length) : url;
 
-export const mayCommand = ({ operatorToken }: Access, token: string | undefined): boolean => token !== undefined && same(token, operatorToken);
+export const mayCommand = ({ operatorToken }: Access, token: string | undefined): boolean =>
+  token !== undefined && equalsInConstantTime(token, operatorToken);
 
 export const mayWatch = (access: Access, token: string | undefined): boolean =>
-  access.viewerToken === undefined || (token !== undefined && same(token, access.viewerToken)) || mayCommand(access, token);
+  access.viewerToken === undefined || (token !== undefined && equalsInConstantTime(token, access.viewerToken)) || mayCommand(access, token);
 
-/** The token of an `Authorization: Bearer` header. */
-export const bearer = (headers: Headers): string | undefined => /^Bearer ([\w-]{1,128})$/i.exec(one(headers.authorization))?.[1];
+/** Returns the token of an `Authorization: Bearer` header. */
+export const bearer = (headers: Headers): string | undefined => /^Bearer ([\w-]{1,128})$/i.exec(singleHeader(headers.authorization))?.[1];
 
-/** Takes equally long whether the first character differs or the last. */
-function same(a: string, b: string): boolean {
+/** Compares two strings in constant time. */
+function equalsInConstantTime(a: string, b: string): boolean {
   const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
   return timingSafeEqual(digest(a), digest(b));
 }
 
-const one = (header: string | string[] | undefined): string => (typeof header === 'string' ? header : '');
+const singleHeader = (header: string | string[] | undefined): string => (typeof header === 'string' ? header : '');

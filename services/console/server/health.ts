@@ -1,8 +1,8 @@
 /**
- * The console's second port, which is never published: its health, and its metrics, as every node has them, and for Prometheus the list of
- * all nodes, so that no other is kept by hand.
+ * The console's second port, which is never published. Like a node's port, it serves health checks and metrics. It also serves the list of nodes for
+ * Prometheus service discovery, so no such list is maintained by hand.
  *
- * It is alive while it answers, and ready once it hears a node: a console that watches nothing serves an empty room.
+ * The console is live while it responds, and ready once at least one node is up. Before that it has nothing to show.
  */
 import type { Cluster } from '../../common/cluster.ts';
 import { routes, type Scrape, type Target } from '../../common/net/http.ts';
@@ -10,16 +10,16 @@ import { namesOf } from '../../common/net/names.ts';
 import { openPort, type Port } from '../../common/net/port.ts';
 import type { ControlRoom } from '../monitor/control-room.ts';
 
-/** Only health checks and Prometheus come here. */
-const strangers = 64;
+/** The limit is low because only health checks and Prometheus use this port. */
+const maxAnonymousConnections = 64;
 
-export function createHealthPort(cluster: Cluster, room: ControlRoom, metrics: Scrape): Port {
-  const missing = (): readonly string[] => (room.picture.up.size > 0 ? [] : [`a node: none of ${room.nodes.length} is heard`]);
-  const readiness = (): object => ({ ok: missing().length === 0, up: room.picture.up.size, nodes: room.nodes.length });
+export function createHealthPort(cluster: Cluster, monitor: ControlRoom, metrics: Scrape): Port {
+  const missing = (): readonly string[] => (monitor.picture.up.size > 0 ? [] : [`a node: none of the ${monitor.nodes.length} nodes is reporting`]);
+  const readiness = (): object => ({ ok: missing().length === 0, up: monitor.picture.up.size, nodes: monitor.nodes.length });
   const answers = { missing, readiness, errorFields: { ok: false }, metrics, targets: targetsOf(cluster) };
-  return openPort(routes(namesOf(cluster), answers), strangers);
+  return openPort(routes(namesOf(cluster), answers), maxAnonymousConnections);
 }
 
-/** Who a node is, is a label of its target, and never of its metrics: no node can take another's name. */
+/** A node's name is a label of its target and never of its metrics, so no node can report under another node's name. */
 const targetsOf = (cluster: Cluster): readonly Target[] =>
   cluster.map(({ name, role, host, port }) => ({ targets: [`${host}:${port}`], labels: { node: name, role } }));

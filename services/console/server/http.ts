@@ -1,8 +1,7 @@
 /**
- * The published port: the page, the state and the history for viewers who may watch, and commands for the operator.
+ * The published port. It serves the web UI, the state and the history to viewers, and accepts commands from the operator.
  *
- * Everything that comes in is checked in the order of what it costs: the name that was asked for, where the request came
- * from, how often it comes, whose token it carries, and only then what it says. Nothing is changed by a GET.
+ * The cheapest checks of a request come first: host name, origin, rate limit, token, and only then the body. A GET never changes anything.
  */
 import { join } from 'node:path';
 import express, { type ErrorRequestHandler, type Express, type RequestHandler } from 'express';
@@ -14,25 +13,25 @@ import { type Operator, parseCommand } from '../control/commands.ts';
 import type { ControlRoom } from '../monitor/control-room.ts';
 import { type Access, bearer, knownHost, mayCommand, mayWatch, ownOrigin, pathOf } from './access.ts';
 
-const pageFolder = join(packageFolder, 'dist/page');
+const webUiFolder = join(packageFolder, 'dist/page');
 
-const itself = ["'self'"];
-const nobody = ["'none'"];
+const selfSource = ["'self'"];
+const noSource = ["'none'"];
 
-/** Helmet's own defaults would send a page on plain HTTP to HTTPS, and allow inline styles. */
+/** Helmet's defaults would redirect plain HTTP to HTTPS, and allow inline styles. */
 const headers = helmet({
   contentSecurityPolicy: {
     useDefaults: false,
     directives: {
-      defaultSrc: itself,
-      scriptSrc: itself,
-      styleSrc: itself,
-      imgSrc: [...itself, 'data:'],
-      connectSrc: itself,
-      objectSrc: nobody,
-      baseUri: nobody,
-      formAction: nobody,
-      frameAncestors: itself,
+      defaultSrc: selfSource,
+      scriptSrc: selfSource,
+      styleSrc: selfSource,
+      imgSrc: [...selfSource, 'data:'],
+      connectSrc: selfSource,
+      objectSrc: noSource,
+      baseUri: noSource,
+      formAction: noSource,
+      frameAncestors: selfSource,
     },
   },
   strictTransportSecurity: false,
@@ -40,21 +39,21 @@ const headers = helmet({
 
 const seconds = 1_000;
 /**
- * A client that guesses is counted by the address of the connection: what a proxy says of another one anybody could say. Then all who come
- * through one proxy are counted together, which costs those nothing who have the token.
+ * Wrong tokens are counted per connection address, because a client can forge the forwarding headers. All clients behind one proxy therefore share a
+ * limit, but it does not apply to those with a valid token.
  */
 const validate = { xForwardedForHeader: false, forwardedHeader: false };
-const pageLimit = { least: 1, usual: 500, most: 1_000 };
+const pageLimit = { min: 1, default: 500, max: 1_000 };
 
-export function createApp(access: Access, room: ControlRoom, operator: Operator, page: string = pageFolder): Express {
+export function createApp(access: Access, monitor: ControlRoom, commands: Operator, staticFolder: string = webUiFolder): Express {
   const app = express();
   app.disable('x-powered-by');
   app.use(headers);
   app.use((request, response, next) =>
-    knownHost(access, request.headers) ? next() : fail(response, 403, "this name is not one of the control room's"),
+    knownHost(access, request.headers) ? next() : fail(response, 403, 'the console does not accept this host name'),
   );
 
-  // The page names all that it needs relative to its own address, which has to end in a slash for that.
+  // The web UI loads its files by relative URL, so its own URL must end in a slash.
   app.use((request, response, next) => {
     if (access.basePath !== '' && request.path === access.basePath) return response.redirect(308, `${access.basePath}/`);
     request.url = pathOf(access, request.url);
@@ -66,37 +65,37 @@ export function createApp(access: Access, room: ControlRoom, operator: Operator,
     next();
   });
 
-  const watching: RequestHandler = (request, response, next) =>
-    mayWatch(access, bearer(request.headers)) ? next() : fail(response, 401, 'watching needs the viewer token');
-  app.get('/api/state', watching, (_, response) => {
-    response.json(room.picture.state);
+  const requireViewer: RequestHandler = (request, response, next) =>
+    mayWatch(access, bearer(request.headers)) ? next() : fail(response, 401, 'viewing needs the viewer token');
+  app.get('/api/state', requireViewer, (_, response) => {
+    response.json(monitor.picture.state);
   });
-  app.get('/api/history', watching, (request, response) => {
-    const since = whole(request.query.since, 0);
-    const limit = whole(request.query.limit, pageLimit.usual);
-    if (since === undefined || limit === undefined || limit < pageLimit.least || limit > pageLimit.most) {
-      return fail(response, 400, `since must be a whole number, and limit one of ${pageLimit.least} to ${pageLimit.most}`);
+  app.get('/api/history', requireViewer, (request, response) => {
+    const since = parseWholeNumber(request.query.since, 0);
+    const limit = parseWholeNumber(request.query.limit, pageLimit.default);
+    if (since === undefined || limit === undefined || limit < pageLimit.min || limit > pageLimit.max) {
+      return fail(response, 400, `since must be a whole number, and limit must be between ${pageLimit.min} and ${pageLimit.max}`);
     }
-    const from = whole(request.query.from, 0);
-    const to = whole(request.query.to, Number.MAX_SAFE_INTEGER);
-    if (from === undefined || to === undefined) return fail(response, 400, 'from and to are instants of true time, in whole microseconds');
+    const from = parseWholeNumber(request.query.from, 0);
+    const to = parseWholeNumber(request.query.to, Number.MAX_SAFE_INTEGER);
+    if (from === undefined || to === undefined) return fail(response, 400, 'from and to must be true times in whole microseconds');
     const isAll = request.query.from === undefined && request.query.to === undefined;
-    const found = isAll ? room.history.after(since, limit) : room.history.between(from, to, since, limit);
+    const found = isAll ? monitor.history.after(since, limit) : monitor.history.between(from, to, since, limit);
     // A client that saves a history starts at 0. One that polls for new events does not need the configuration again.
-    response.json(since === 0 ? { ...found, run: room.runInfo, completeUntilUs: room.picture.atUs } : found);
+    response.json(since === 0 ? { ...found, run: monitor.runInfo, completeUntilUs: monitor.picture.atUs } : found);
   });
 
   app.post(
     '/api/commands',
     (request, response, next) =>
-      ownOrigin(access, request.headers) ? next() : fail(response, 403, "commands are taken from the control room's own page only"),
-    // A client that guesses tokens, and nobody else.
+      ownOrigin(access, request.headers) ? next() : fail(response, 403, 'the console does not accept commands from other websites'),
+    // This limit applies only to clients without a valid token.
     rateLimit({
       windowMs: 60 * seconds,
       limit: 20,
       skip: (request) => mayCommand(access, bearer(request.headers)),
       legacyHeaders: false,
-      handler: tooOften,
+      handler: rejectRateLimited,
       validate,
     }),
     (request, response, next) => {
@@ -105,59 +104,64 @@ export function createApp(access: Access, room: ControlRoom, operator: Operator,
       prove(request.socket);
       next();
     },
-    rateLimit({ windowMs: 10 * seconds, limit: 100, standardHeaders: true, legacyHeaders: false, handler: tooOften, validate }),
-    (request, response, next) => (request.is('application/json') ? next() : fail(response, 415, 'commands are JSON: Content-Type: application/json')),
+    rateLimit({ windowMs: 10 * seconds, limit: 100, standardHeaders: true, legacyHeaders: false, handler: rejectRateLimited, validate }),
+    (request, response, next) =>
+      request.is('application/json') ? next() : fail(response, 415, 'commands must be JSON, with Content-Type: application/json'),
     express.json({ limit: 16 * 1024, strict: true }),
     async (request, response) => {
       const parsed = parseCommand(request.body);
       if (!parsed.ok) return fail(response, 400, parsed.error);
-      const { understood, outdated, ...result } = await operator.perform(parsed.command);
+      const { understood, outdated, ...result } = await commands.perform(parsed.command);
       response.status(outdated ? 409 : understood ? 200 : 400).json(result);
     },
   );
 
-  app.use(express.static(page, { index: 'index.html', redirect: false }));
+  app.use(express.static(staticFolder, { index: 'index.html', redirect: false }));
   app.get('/', (_, response) => {
-    response.type('html').send(unbuilt);
+    response.type('html').send(notBuiltHtml);
   });
-  app.use((_, response) => fail(response, 404, 'there is nothing here'));
-  app.use(failed);
+  app.use((_, response) => fail(response, 404, 'not found'));
+  app.use(handleError);
   return app;
 }
 
-/** Two hundred pages of a classroom may open at once, each over several connections, and all from the address of one gateway. */
-const strangers = 1_024;
+/** A class of 200 may open the web UI at once, each browser with several connections, and all from one gateway address. */
+const maxAnonymousConnections = 1_024;
 
-export const createHttpPort = (app: Express): Port => openPort(app, strangers);
+export const createHttpPort = (app: Express): Port => openPort(app, maxAnonymousConnections);
 
 type Response = Parameters<RequestHandler>[1];
 
-/** One shape for everything that is refused. */
+/** Sends an error response. All errors have this shape. */
 function fail(response: Response, status: number, error: string): void {
   response.status(status).json({ ok: false, error });
 }
 
-const tooOften: RequestHandler = (_, response) => fail(response, 429, 'too many requests: try again in a minute');
+const rejectRateLimited: RequestHandler = (_, response) => fail(response, 429, 'too many requests: try again in a minute');
 
-/** Four parameters, by which Express knows it. */
-const failed: ErrorRequestHandler = (error: { readonly status?: number }, _request, response, _next) => {
+/** Express recognises an error handler by its four parameters. */
+const handleError: ErrorRequestHandler = (error: { readonly status?: number }, _request, response, _next) => {
   const status = error.status !== undefined && error.status >= 400 && error.status < 500 ? error.status : 500;
-  fail(response, status, status === 500 ? 'the console failed' : status === 413 ? 'more than 16 KiB' : 'the request is malformed');
+  fail(
+    response,
+    status,
+    status === 500 ? 'internal error in the console' : status === 413 ? 'the request is larger than 16 KiB' : 'the request is malformed',
+  );
 };
 
-/** `undefined` where there is something, but no whole number. */
-function whole(text: unknown, otherwise: number): number | undefined {
-  if (text === undefined) return otherwise;
+/** Returns `fallback` if the parameter is absent, and `undefined` if it is not a whole number. */
+function parseWholeNumber(text: unknown, fallback: number): number | undefined {
+  if (text === undefined) return fallback;
   return typeof text === 'string' && /^\d{1,15}$/.test(text) ? Number(text) : undefined;
 }
 
-const unbuilt = `<!doctype html>
+const notBuiltHtml = `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta http-equiv="refresh" content="3">
 <title>Lockstep</title>
 <h1>Lockstep is running</h1>
-<p>The page of the control room is not built yet, and appears here once it is. Unless <code>npm start</code> is building it, run <code>npm run build:page</code>.</p>
-<p>Meanwhile, <a href="/api/state">the state of the cluster</a> is here.</p>
+<p>The web UI is not built yet. It will appear here when it is ready. Unless <code>npm start</code> is building it, run <code>npm run build:page</code>.</p>
+<p>Meanwhile, you can read <a href="/api/state">the state of the cluster</a>.</p>
 </html>
 `;

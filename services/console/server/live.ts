@@ -1,11 +1,12 @@
 /**
- * The live stream to the pages: `/live`.
+ * Serves `/live`, the WebSocket stream to the web UI.
  *
- * A page that cannot keep up must cost nobody else anything. Ticks are only worth their newest value, so one that could
- * not be sent is dropped; events are not, so a page that falls too far behind on them is sent away, and resumes from the
- * ring when it comes back. Each frame is written once for all pages, and what changes slowly is not in every tick: two hundred
- * students may watch over one network. What a page is told in one turn arrives together, as lines: to take a message costs it more than
- * to read what is in it.
+ * A slow viewer must not slow down the others. Only the newest tick matters, so a tick that cannot be sent is dropped. Events must not be dropped, so
+ * a viewer that falls too far behind is disconnected, and resumes from the history when it reconnects.
+ *
+ * A class of 200 may share one network. So each frame is serialised once for all viewers, and data that changes slowly is not sent with every tick. A
+ * viewer that accepts compression gets all frames of a turn (one call of `tick`) in one message, one frame per line: receiving a message costs a
+ * browser more than parsing it.
  */
 import type { IncomingMessage } from 'node:http';
 import { deflateRawSync } from 'node:zlib';
@@ -22,81 +23,81 @@ import type { Door } from './sockets.ts';
 export interface LiveOptions {
   readonly access: Access;
   readonly room: ControlRoom;
-  /** From one ping to the next, on each socket. */
+  /** The interval between pings on each socket. */
   readonly pingMs: number;
   readonly hello: Pick<HelloFrame, 'cluster' | 'world' | 'grafana' | 'epoch' | 'choices' | 'catalogue' | 'scenarios' | 'structure'>;
-  /** The host's wall clock minus true time, as it is now. */
+  /** Returns the host's wall clock minus true time. */
   readonly wallUs: () => number;
-  /** By whom each command would be carried out, as it is now. */
+  /** Returns the current executor of each command. */
   readonly can: () => NonNullable<HelloFrame['can']>;
-  /** How many may watch who have shown no token, since none is asked for. */
+  /** The maximum number of viewers without a token, if no viewer token is required. */
   readonly guests?: number;
 }
 
 export interface Live extends Door {
-  /** Sends the newest picture and the newest events; to be called ten times a second. */
+  /** Sends the newest snapshot and the new events. Call this ten times a second. */
   tick(): void;
   viewers(): number;
-  /** Ticks that were not sent to slow pages. */
+  /** The number of ticks that were not sent to slow viewers. */
   dropped(): number;
   close(): void;
 }
 
 interface Viewer {
   readonly socket: WebSocket;
-  /** Counts it no longer among those who have not said who they are, but among the guests, if it is one. */
+  /** Stops counting the connection as unauthenticated. A guest is counted against the guest limit instead. */
   readonly admit: (isGuest: boolean) => void;
-  /** Whether it reads what is compressed. */
-  readonly packs: boolean;
+  /** Whether the viewer accepts compressed messages. */
+  readonly acceptsCompressed: boolean;
   admitted: boolean;
-  /** What it is told in this turn. */
-  unsent: Written[];
-  /** The newest event sent. */
+  /** The frames to send in this turn. */
+  unsent: EncodedFrame[];
+  /** The number of the newest event sent. */
   cursor: number;
-  /** The instant up to which it was told of single messages; none where it has not asked for them. */
+  /** The time up to which individual messages were sent; `undefined` if the viewer has not requested them. */
   messagesUs: number | undefined;
-  /** The newest totals sent, by their number. */
+  /** The frame number of the newest totals sent. */
   totals: number;
-  /** In how many turns a second it is sent something. */
+  /** The number of turns per second in which the viewer gets an update. */
   hz: number;
-  /** Whether it may command. */
-  operates: boolean;
+  /** Whether the viewer may send commands. */
+  isOperator: boolean;
   malformed: number;
-  /** Frames that it may still send in this second. */
+  /** The number of frames that the viewer may still send in this second. */
   allowance: number;
 }
 
-/** A frame as a line of bytes, with which the sockets of slow pages wait together; each would make its own of a text. */
-interface Written {
+/** A serialised frame. The send queues of slow viewers share one buffer, whereas each would copy a string. */
+interface EncodedFrame {
   readonly seq: number;
   readonly line: Buffer;
 }
 
-const firstFrameMs = 3_000;
+const authTimeoutMs = 3_000;
 const turnsPerSecond = 10;
-/** Curves look the same at this rate, and numbers are renewed no more often. */
+/** The rate for read-only viewers. Curves look the same at this rate, and the web UI updates its numbers no more often. */
 const viewersHz = 4;
 const framesPerSecond = 20;
-const mostMalformed = 3;
+const maxMalformedFrames = 3;
 const slowBytes = 64 * 1024;
-const mostBytes = 1024 * 1024;
-const batch = 500;
-/** A wall clock that was set further than this is told anew; readings of it are good to a few microseconds. */
+const maxBufferedBytes = 1024 * 1024;
+const eventsPerFrame = 500;
+/** A larger change of the wall clock triggers a new `hello`. Readings of that clock are accurate to a few microseconds. */
 const clockSetUs = 2_000;
-/** A busy page may be late with its first frame, and dials again; one that is not admitted does not. */
-const closed = { policy: 1008, away: 1001, slow: 1013, notAdmitted: 4401, late: 4408 } as const;
+/** A busy browser may send its first frame late, and reconnects after `late`. It does not reconnect after `notAdmitted`. */
+const closeCodes = { policy: 1008, away: 1001, slow: 1013, notAdmitted: 4401, late: 4408 } as const;
 
-export function serveLive({ access, room, pingMs, hello, wallUs, can, guests: mostGuests = 1_000 }: LiveOptions): Live {
-  const guests = new Crowd(mostGuests);
+export function serveLive({ access, room: monitor, pingMs, hello, wallUs, can, guests: maxGuests = 1_000 }: LiveOptions): Live {
+  const guests = new Crowd(maxGuests);
   const viewers = new Set<Viewer>();
-  /** What was compressed in this turn, by the numbers of its frames. */
-  const packed = new Map<string, Buffer>();
+  /** The messages compressed in this turn, keyed by their frame numbers. */
+  const compressed = new Map<string, Buffer>();
   let seq = 0;
   let turn = 0;
   let dropped = 0;
   let up = '';
-  let totals: { readonly of: string; readonly frame: Written } = { of: '', frame: { seq, line: Buffer.alloc(0) } };
-  let told = { wallUs: wallUs(), can: JSON.stringify(can()) };
+  let totals: { readonly of: string; readonly frame: EncodedFrame } = { of: '', frame: { seq, line: Buffer.alloc(0) } };
+  let lastHello = { wallUs: wallUs(), can: JSON.stringify(can()) };
 
   function opened(socket: WebSocket, request: IncomingMessage): void {
     const viewer: Viewer = {
@@ -105,120 +106,121 @@ export function serveLive({ access, room, pingMs, hello, wallUs, can, guests: mo
         prove(request.socket);
         if (isGuest) guests.join(request.socket);
       },
-      packs: request.url?.split('?')[1]?.startsWith('packed') === true,
+      acceptsCompressed: request.url?.split('?')[1]?.startsWith('packed') === true,
       admitted: false,
       unsent: [],
-      cursor: room.history.newest,
+      cursor: monitor.history.newest,
       messagesUs: undefined,
       totals: 0,
       hz: viewersHz,
-      operates: false,
+      isOperator: false,
       malformed: 0,
       allowance: framesPerSecond,
     };
     viewers.add(viewer);
-    // A page whose machine went to sleep closes nothing.
+    // A browser on a sleeping machine does not close its socket.
     keepAlive(socket, patiently(pingMs));
-    const late = setTimeout(() => viewer.admitted || socket.close(closed.late, 'no auth frame'), firstFrameMs);
+    const authTimeout = setTimeout(() => viewer.admitted || socket.close(closeCodes.late, 'no auth frame'), authTimeoutMs);
     socket.on('error', () => socket.terminate());
-    socket.on('message', (data, binary) => hear(viewer, data, binary));
-    // No browser sends any, and each costs as much as a frame.
-    socket.on('ping', () => spend(viewer));
+    socket.on('message', (data, binary) => handleFrame(viewer, data, binary));
+    // Browsers send no pings, and a ping costs as much as a frame, so pings count against the limit.
+    socket.on('ping', () => consumeAllowance(viewer));
     socket.on('close', () => {
-      clearTimeout(late);
+      clearTimeout(authTimeout);
       viewers.delete(viewer);
     });
   }
 
-  function hear(viewer: Viewer, data: RawData, binary: boolean): void {
-    if (viewer.socket.readyState !== viewer.socket.OPEN || !spend(viewer)) return;
+  function handleFrame(viewer: Viewer, data: RawData, binary: boolean): void {
+    if (viewer.socket.readyState !== viewer.socket.OPEN || !consumeAllowance(viewer)) return;
     const frame = binary ? undefined : decodePageFrame(data.toString());
     if (!viewer.admitted) admit(viewer, frame);
     else if (frame?.type === 'resume') resume(viewer, frame);
     else if (frame?.type === 'want') viewer.messagesUs = frame.messagesSinceUs;
-    else if (frame?.type === 'rate') viewer.hz = Math.min(frame.hz, mostHz(viewer));
+    else if (frame?.type === 'rate') viewer.hz = Math.min(frame.hz, maxHz(viewer));
     else if (frame === undefined) refuseFrame(viewer);
   }
 
-  /** Whether it may say one thing more in this second; where not, it is sent away. */
-  function spend(viewer: Viewer): boolean {
+  /** Counts a frame against the viewer's rate limit. If the limit is exceeded, closes the socket and returns `false`. */
+  function consumeAllowance(viewer: Viewer): boolean {
     viewer.allowance -= 1;
-    if (viewer.allowance < 0) viewer.socket.close(closed.policy, 'too many frames');
+    if (viewer.allowance < 0) viewer.socket.close(closeCodes.policy, 'too many frames');
     return viewer.allowance >= 0;
   }
 
   function resume(viewer: Viewer, { seq: seen, epoch = hello.epoch }: Extract<PageFrame, { type: 'resume' }>): void {
-    if (epoch === hello.epoch) viewer.cursor = Math.min(seen, room.history.newest);
+    if (epoch === hello.epoch) viewer.cursor = Math.min(seen, monitor.history.newest);
   }
 
   function refuseFrame(viewer: Viewer): void {
     viewer.malformed += 1;
-    if (viewer.malformed === mostMalformed) viewer.socket.close(closed.policy, 'malformed frames');
+    if (viewer.malformed === maxMalformedFrames) viewer.socket.close(closeCodes.policy, 'malformed frames');
   }
 
   function admit(viewer: Viewer, frame: PageFrame | undefined): void {
     if (frame?.type !== 'auth' || !mayWatch(access, frame.token)) {
-      viewer.socket.close(closed.notAdmitted, 'not authenticated');
+      viewer.socket.close(closeCodes.notAdmitted, 'not authenticated');
       return;
     }
     viewer.admitted = true;
-    viewer.operates = mayCommand(access, frame.token);
-    viewer.admit(!viewer.operates && access.viewerToken === undefined);
-    viewer.hz = mostHz(viewer);
+    viewer.isOperator = mayCommand(access, frame.token);
+    viewer.admit(!viewer.isOperator && access.viewerToken === undefined);
+    viewer.hz = maxHz(viewer);
     viewer.unsent.push(
-      greeting(viewer.operates),
-      write({ type: 'past', ...room.past.frame() }),
-      write({ type: 'state', atUs: room.picture.atUs, state: room.picture.state }),
+      helloFrame(viewer.isOperator),
+      encode({ type: 'past', ...monitor.past.frame() }),
+      encode({ type: 'state', atUs: monitor.picture.atUs, state: monitor.picture.state }),
     );
     send(viewer);
   }
 
-  function write(frame: Unnumbered): Written {
+  function encode(frame: Unnumbered): EncodedFrame {
     seq += 1;
     return { seq, line: Buffer.from(`${JSON.stringify({ v: 1, seq, ...frame })}\n`) };
   }
 
-  /** Compressed once for all who are told the same: their sockets would do it for each. */
-  function pack(frames: readonly Written[]): Buffer {
+  /** Compresses once for all viewers that get the same frames. WebSocket compression would repeat the work for each socket. */
+  function compress(frames: readonly EncodedFrame[]): Buffer {
     const key = frames.map(({ seq }) => seq).join();
-    const bytes = packed.get(key) ?? deflateRawSync(Buffer.concat(frames.map(({ line }) => line)), { level: 4 });
-    packed.set(key, bytes);
+    const bytes = compressed.get(key) ?? deflateRawSync(Buffer.concat(frames.map(({ line }) => line)), { level: 4 });
+    compressed.set(key, bytes);
     return bytes;
   }
 
-  /** Sends all that the viewer is told in this turn. */
-  function send({ socket, packs, unsent }: Viewer): void {
+  /** Sends the viewer's frames of this turn. */
+  function send({ socket, acceptsCompressed, unsent }: Viewer): void {
     const frames = unsent.splice(0);
     if (frames.length === 0) return;
-    for (const bytes of packs ? [pack(frames)] : frames.map(({ line }) => line)) {
+    for (const bytes of acceptsCompressed ? [compress(frames)] : frames.map(({ line }) => line)) {
       if (socket.readyState !== socket.OPEN) return;
-      if (socket.bufferedAmount + bytes.length > mostBytes) socket.close(closed.slow, 'too slow');
-      else socket.send(bytes, { binary: packs });
+      if (socket.bufferedAmount + bytes.length > maxBufferedBytes) socket.close(closeCodes.slow, 'too slow');
+      else socket.send(bytes, { binary: acceptsCompressed });
     }
   }
 
-  /** A viewer who may only watch is not told of commands. */
-  const greeting = (operates: boolean): Written => write({ type: 'hello', ...hello, wallUs: told.wallUs, can: operates ? can() : null });
+  /** A read-only viewer does not get the list of commands. */
+  const helloFrame = (isOperator: boolean): EncodedFrame =>
+    encode({ type: 'hello', ...hello, wallUs: lastHello.wallUs, can: isOperator ? can() : null });
 
-  /** The host sleeps, or its clock is set, or a helper comes: pages that are open go by what they were told when they came. */
-  function greetAgain(): void {
+  /** Sends a new `hello` if the old one is out of date: the host slept, its clock was set, or an agent connected or left. */
+  function resendHelloIfChanged(): void {
     const now = { wallUs: wallUs(), can: JSON.stringify(can()) };
-    if (Math.abs(now.wallUs - told.wallUs) <= clockSetUs && now.can === told.can) return;
-    told = now;
-    const [watching, operating] = [greeting(false), greeting(true)];
-    for (const viewer of viewers) if (viewer.admitted) viewer.unsent.push(viewer.operates ? operating : watching);
+    if (Math.abs(now.wallUs - lastHello.wallUs) <= clockSetUs && now.can === lastHello.can) return;
+    lastHello = now;
+    const [viewerHello, operatorHello] = [helloFrame(false), helloFrame(true)];
+    for (const viewer of viewers) if (viewer.admitted) viewer.unsent.push(viewer.isOperator ? operatorHello : viewerHello);
   }
 
-  /** Spreads the turns of a viewer evenly over each second, and those of all who have the same rate are the same. */
+  /** Spreads a viewer's turns evenly over each second. Viewers with the same rate get the same turns. */
   const isDue = ({ admitted, hz }: Viewer): boolean =>
     admitted && Math.floor((turn * hz) / turnsPerSecond) > Math.floor(((turn - 1) * hz) / turnsPerSecond);
 
-  /** A page that is told something in every turn gets two turns in one message: its playhead is further behind than that. */
-  const waitsForNext = ({ packs, hz }: Viewer): boolean => packs && hz === turnsPerSecond && turn % 2 === 1;
+  /** A full-rate viewer gets two turns in one message. Its playhead lags by more than that, so the delay is invisible. */
+  const waitsForNext = ({ acceptsCompressed, hz }: Viewer): boolean => acceptsCompressed && hz === turnsPerSecond && turn % 2 === 1;
 
-  /** Of those who are due for a tick, the slow ones do without it. */
-  function sendPicture(): void {
-    const { atUs, state } = room.picture;
+  /** Slow viewers skip ticks, but never a `state` frame. */
+  function sendSnapshot(): void {
+    const { atUs, state } = monitor.picture;
     const now = state.nodes
       .filter((n) => n.up)
       .map((n) => n.id)
@@ -226,17 +228,17 @@ export function serveLive({ access, room, pingMs, hello, wallUs, can, guests: mo
     const type = now === up ? 'tick' : 'state';
     up = now;
     const due = [...viewers].filter((viewer) => (type === 'state' ? viewer.admitted : isDue(viewer)));
-    const keeping = due.filter(({ socket }) => type === 'state' || socket.bufferedAmount <= slowBytes);
-    dropped += due.length - keeping.length;
-    if (keeping.length === 0) return;
-    const frame = write(type === 'state' ? { type, atUs, state } : { type, atUs, state: parted(state).moment });
-    for (const { unsent } of keeping) unsent.push(frame);
+    const recipients = due.filter(({ socket }) => type === 'state' || socket.bufferedAmount <= slowBytes);
+    dropped += due.length - recipients.length;
+    if (recipients.length === 0) return;
+    const frame = encode(type === 'state' ? { type, atUs, state } : { type, atUs, state: parted(state).moment });
+    for (const { unsent } of recipients) unsent.push(frame);
   }
 
   function sendTotals(): void {
-    const state = parted(room.picture.state).totals;
+    const state = parted(monitor.picture.state).totals;
     const of = JSON.stringify(state);
-    if (of !== totals.of) totals = { of, frame: write({ type: 'totals', state }) };
+    if (of !== totals.of) totals = { of, frame: encode({ type: 'totals', state }) };
     for (const viewer of viewers) {
       if (!isDue(viewer) || viewer.totals === totals.frame.seq || viewer.socket.bufferedAmount > slowBytes) continue;
       viewer.unsent.push(totals.frame);
@@ -245,36 +247,36 @@ export function serveLive({ access, room, pingMs, hello, wallUs, can, guests: mo
   }
 
   function sendEvents(): void {
-    const written = new Map<number, ReturnType<typeof writePage>>();
+    const encoded = new Map<number, ReturnType<typeof encodeEventPage>>();
     for (const viewer of viewers) {
-      if (!isDue(viewer) || viewer.cursor >= room.history.newest) continue;
-      const page = written.get(viewer.cursor) ?? writePage(viewer.cursor);
-      written.set(viewer.cursor, page);
+      if (!isDue(viewer) || viewer.cursor >= monitor.history.newest) continue;
+      const page = encoded.get(viewer.cursor) ?? encodeEventPage(viewer.cursor);
+      encoded.set(viewer.cursor, page);
       viewer.unsent.push(...page.frames);
       viewer.cursor = page.next;
     }
   }
 
   function sendMessages(): void {
-    const written = new Map<number, { readonly frame: Written; readonly uptoUs: number } | undefined>();
+    const encoded = new Map<number, { readonly frame: EncodedFrame; readonly uptoUs: number } | undefined>();
     for (const viewer of viewers) {
       const { messagesUs } = viewer;
       if (messagesUs === undefined || !isDue(viewer) || viewer.socket.bufferedAmount > slowBytes) continue;
-      if (!written.has(messagesUs)) {
-        const told = room.messages.after(messagesUs);
-        written.set(messagesUs, told && { frame: write({ type: 'messages', ...told }), uptoUs: told.uptoUs });
+      if (!encoded.has(messagesUs)) {
+        const page = monitor.messages.after(messagesUs);
+        encoded.set(messagesUs, page && { frame: encode({ type: 'messages', ...page }), uptoUs: page.uptoUs });
       }
-      const news = written.get(messagesUs);
-      if (news === undefined) continue;
-      viewer.unsent.push(news.frame);
-      viewer.messagesUs = news.uptoUs;
+      const update = encoded.get(messagesUs);
+      if (update === undefined) continue;
+      viewer.unsent.push(update.frame);
+      viewer.messagesUs = update.uptoUs;
     }
   }
 
-  function writePage(cursor: number): { readonly frames: readonly Written[]; readonly next: number } {
-    const { events, next } = room.history.after(cursor, batch);
+  function encodeEventPage(cursor: number): { readonly frames: readonly EncodedFrame[]; readonly next: number } {
+    const { events, next } = monitor.history.after(cursor, eventsPerFrame);
     const shown = shownOf(events);
-    return { frames: shown.length === 0 ? [] : [write({ type: 'events', events: shown })], next };
+    return { frames: shown.length === 0 ? [] : [encode({ type: 'events', events: shown })], next };
   }
 
   return {
@@ -282,13 +284,13 @@ export function serveLive({ access, room, pingMs, hello, wallUs, can, guests: mo
     opened,
     tick() {
       turn += 1;
-      packed.clear();
+      compressed.clear();
       if (turn % turnsPerSecond === 0) {
         for (const viewer of viewers) viewer.allowance = framesPerSecond;
-        greetAgain();
+        resendHelloIfChanged();
         sendTotals();
       }
-      sendPicture();
+      sendSnapshot();
       sendEvents();
       sendMessages();
       for (const viewer of viewers) if (!waitsForNext(viewer)) send(viewer);
@@ -296,11 +298,11 @@ export function serveLive({ access, room, pingMs, hello, wallUs, can, guests: mo
     viewers: () => viewers.size,
     dropped: () => dropped,
     close() {
-      for (const { socket } of viewers) socket.close(closed.away, 'the console ends');
+      for (const { socket } of viewers) socket.close(closeCodes.away, 'the console is shutting down');
     },
   };
 }
 
-const mostHz = ({ operates }: Viewer): number => (operates ? turnsPerSecond : viewersHz);
+const maxHz = ({ isOperator }: Viewer): number => (isOperator ? turnsPerSecond : viewersHz);
 
 type Unnumbered = ServerFrame extends infer F ? (F extends ServerFrame ? Omit<F, 'v' | 'seq'> : never) : never;

@@ -1,6 +1,6 @@
 /**
- * Who may open a WebSocket to the published port, and at which path. Browsers let any page open one to anywhere, so that each path
- * has a rule of its own about who may come, and everything else is refused before a socket is opened.
+ * Routes WebSocket upgrades on the published port. Browsers let any site open a WebSocket to any server, so each path has its own admission rule.
+ * Other requests are rejected before the upgrade.
  */
 import type { IncomingHttpHeaders, IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -15,15 +15,15 @@ export interface Door {
 
 const limits = { noServer: true, ...socketLimits, ...payload(16 * 1024) };
 
-export function openDoors(server: Server, access: Access, doors: Readonly<Record<string, Door>>): void {
+export function openDoors(server: Server, access: Access, endpoints: Readonly<Record<string, Door>>): void {
   const sockets = new WebSocketServer(limits);
   server.on('upgrade', (request, socket, head) => {
     socket.on('error', () => socket.destroy());
     const path = pathOf(access, request.url ?? '').split('?')[0] ?? '';
-    const door = Object.hasOwn(doors, path) ? doors[path] : undefined;
-    if (door === undefined) return refuse(socket, '404 Not Found');
-    if (!knownHost(access, request.headers) || !door.admits(request.headers)) return refuse(socket, '403 Forbidden');
-    sockets.handleUpgrade(request, socket, head, (opened) => door.opened(opened, request));
+    const endpoint = Object.hasOwn(endpoints, path) ? endpoints[path] : undefined;
+    if (endpoint === undefined) return refuse(socket, '404 Not Found');
+    if (!knownHost(access, request.headers) || !endpoint.admits(request.headers)) return refuse(socket, '403 Forbidden');
+    sockets.handleUpgrade(request, socket, head, (opened) => endpoint.opened(opened, request));
   });
 }
 
