@@ -1,6 +1,6 @@
 /**
- * What could have caused a message, and what it could have caused (Lamport 1978). The events around it are
- * fetched, since the page does not keep how single messages follow each other.
+ * The causal cone of a message: the events that could have caused it, and those that it could have caused (Lamport 1978). The surrounding events must
+ * be fetched, because the web UI does not store the causal order of individual messages.
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { isNote } from '../../../shared/history.ts';
@@ -10,29 +10,29 @@ import type { Message } from '../history/messages.ts';
 
 export interface Cone {
   readonly of: Message;
-  /** By the number of the event that tells of a message. */
+  /** Messages, identified by the number of their history event. */
   readonly past: ReadonlySet<number>;
   readonly future: ReadonlySet<number>;
   /**
-   * Where the cone reaches a lane by a frame that is not drawn: the first event after such a frame, or the last before it. `undefined` where
-   * only drawn messages were followed.
+   * The points where the cone reaches a lane through a frame that is not drawn: the first event after such a frame, or the last event before it.
+   * `undefined` if only drawn messages were followed.
    */
   readonly ghosts: readonly Pick<HistoryEvent, 'node' | 'trueUs'>[] | undefined;
-  /** The instants of the first and the last event that were compared with it. */
+  /** The times of the first and the last event that were compared with the message. */
   readonly span: readonly [fromUs: number, toUs: number];
-  /** How many events of the span stand in which relation to it. */
+  /** The number of events in the span that are before, after and concurrent with the message. */
   readonly counts: { readonly past: number; readonly future: number; readonly concurrent: number };
 }
 
-/** `undefined` where the message's own events are not among those told. */
-export function coneAround(of: Message, told: readonly ConsoleEvent[], drawnOnly = false): Cone | undefined {
-  const events = told.filter(({ kind }) => kind !== 'clock.line' && !isNote(kind)) as HistoryEvent[];
+/** Returns `undefined` if `history` does not contain the message's own events. */
+export function coneAround(of: Message, history: readonly ConsoleEvent[], drawnOnly = false): Cone | undefined {
+  const events = history.filter(({ kind }) => kind !== 'clock.line' && !isNote(kind)) as HistoryEvent[];
   const sendingOf = sendings(events);
   const last = events.find(({ seq }) => seq === of.id);
   const first = last === undefined ? undefined : (sendingOf(last) ?? last);
   if (first === undefined || last === undefined) return undefined;
-  const whole = drawnOnly ? undefined : coneByVectors(events, first, last);
-  const { past, future } = whole ?? coneOf(events, first, last, sendingOf);
+  const byVectors = drawnOnly ? undefined : coneByVectors(events, first, last);
+  const { past, future } = byVectors ?? coneOf(events, first, last, sendingOf);
   const receipts = events.filter(({ kind }) => kind === 'message.received');
   const causes = receipts.filter((receipt) => past.has(receipt));
   const effects = receipts.filter((receipt) => future.has(sendingOf(receipt) ?? receipt));
@@ -41,7 +41,7 @@ export function coneAround(of: Message, told: readonly ConsoleEvent[], drawnOnly
     of,
     past: new Set(causes.map(({ seq }) => seq)),
     future: new Set(effects.map(({ seq }) => seq)),
-    ghosts: whole && [[...past], [...future].reverse()].flatMap(lastOfEachNode).filter((event) => !drawn.has(event)),
+    ghosts: byVectors && [[...past], [...future].reverse()].flatMap(lastOfEachNode).filter((event) => !drawn.has(event)),
     span: [events[0]?.trueUs ?? 0, events.at(-1)?.trueUs ?? 0],
     counts: { past: past.size - 1, future: future.size - 1, concurrent: events.length - new Set([...past, ...future, first, last]).size },
   };

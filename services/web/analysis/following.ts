@@ -1,6 +1,6 @@
 /**
- * How a clock follows another, as the pictures of it need it: the exchanges around the line that was laid through them, how the clock's
- * errors are spread inside its claim, and how steadily it runs.
+ * Computes the data for the charts that show how one clock follows another: the exchanges around the fitted line, the distribution of the clock's
+ * error, and the stability of its rate.
  */
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 
@@ -10,7 +10,7 @@ interface Exchange {
   readonly low: number;
 }
 
-interface Fitted extends ConsoleEvent {
+interface FitEvent extends ConsoleEvent {
   readonly of: number;
   readonly at: number;
   readonly ahead: number;
@@ -20,40 +20,40 @@ interface Fitted extends ConsoleEvent {
   readonly heard: readonly Exchange[];
 }
 
-/** Seconds ago, and microseconds above or below the line. */
+/** A point of a chart: seconds ago, and microseconds above or below the fitted line. */
 export type Dot = readonly [agoS: number, us: number];
 
 export interface Strip {
-  /** What requests allow for at most, and replies at least. */
+  /** The upper bounds on the offset, from requests. `below` holds the lower bounds, from replies. */
   readonly above: readonly Dot[];
   readonly below: readonly Dot[];
-  /** How much room there is to both sides of the line, in microseconds. */
+  /** The free margin on each side of the fitted line, in microseconds. */
   readonly marginUs: number;
-  /** How many of the newest exchanges the line was laid through, and how many seconds those took. */
+  /** The number of exchanges that the fit used, and the seconds that they span. */
   readonly used: number;
   readonly usedS: number;
-  /** How fast the other raw clock gains on this one, in parts per million. */
+  /** How much faster the leader's raw clock runs than this one, in parts per million. */
   readonly ratePpm: number;
 }
 
-const isFitted = (event: ConsoleEvent): event is Fitted => event.kind === 'clock.fitted';
-const most = 256;
+const isFitEvent = (event: ConsoleEvent): event is FitEvent => event.kind === 'clock.fitted';
+const maxExchanges = 256;
 
-const linesBetween = (events: readonly ConsoleEvent[], node: number, leader: number): readonly Fitted[] =>
-  events.filter(isFitted).filter((e) => (e.node === node && e.of === leader) || (e.node === leader && e.of === node));
+const fitsBetween = (events: readonly ConsoleEvent[], node: number, leader: number): readonly FitEvent[] =>
+  events.filter(isFitEvent).filter((e) => (e.node === node && e.of === leader) || (e.node === leader && e.of === node));
 
-/** The newest line between `node` and its leader, whichever of the two has laid it: nobody else's, and nothing where there is none. */
+/** Uses the newest fit between `node` and its leader, whichever of the two computed it. Returns `undefined` if there is none. */
 export function stripOf(events: readonly ConsoleEvent[], node: number, leader: number): Strip | undefined {
-  const lines = linesBetween(events, node, leader);
-  const newest = lines.at(-1);
+  const fits = fitsBetween(events, node, leader);
+  const newest = fits.at(-1);
   if (newest === undefined) return undefined;
-  const heard = lines
+  const exchanges = fits
     .filter((e) => e.node === newest.node && e.incarnation === newest.incarnation)
     .flatMap((e) => e.heard)
-    .slice(-most);
+    .slice(-maxExchanges);
   const dots = (of: 'high' | 'low'): readonly Dot[] =>
-    heard.map((e) => [(newest.at - e.at) / 1e6, e[of] - newest.ahead - (newest.rate * (e.at - newest.at)) / 1e6]);
-  const first = heard.at(-Math.min(newest.exchanges, heard.length)) ?? newest;
+    exchanges.map((e) => [(newest.at - e.at) / 1e6, e[of] - newest.ahead - (newest.rate * (e.at - newest.at)) / 1e6]);
+  const first = exchanges.at(-Math.min(newest.exchanges, exchanges.length)) ?? newest;
   return {
     above: dots('high'),
     below: dots('low'),
@@ -64,23 +64,23 @@ export function stripOf(events: readonly ConsoleEvent[], node: number, leader: n
   };
 }
 
-/** How fast the leader's raw clock gains on this one, in parts per million. */
+/** How much faster the leader's raw clock runs than this one, in parts per million. */
 export interface Rates {
-  /** As lines were laid, and as the oracle knows it: seconds ago, and the rate. */
+  /** Pairs of seconds ago and rate, from the fits. `true` holds the oracle's values. */
   readonly estimated: readonly Dot[];
   readonly true: readonly Dot[];
-  /** How long ago a line was laid through fewer exchanges than the one before: what came earlier belonged to another. */
+  /** Seconds since each breakpoint: a fit that used fewer exchanges than the previous one, because the rate had changed. */
   readonly bendsS: readonly number[];
 }
 
-/** `drifts` are the true rates of both crystals, in the order of time. */
+/** `drifts` holds the true rates of both oscillators, in time order. */
 export function ratesOf(events: readonly ConsoleEvent[], node: number, leader: number, drifts: readonly Drifts[], nowUs: number): Rates {
-  const lines = linesBetween(events, node, leader);
+  const fits = fitsBetween(events, node, leader);
   const ago = (atUs: number): number => (nowUs - atUs) / 1e6;
   return {
-    estimated: lines.map((e) => [ago(e.trueUs), e.node === node ? e.rate : -e.rate]),
+    estimated: fits.map((e) => [ago(e.trueUs), e.node === node ? e.rate : -e.rate]),
     true: drifts.map(({ atUs, own, leaders }) => [ago(atUs), leaders - own]),
-    bendsS: lines.flatMap((e, i) => (e.exchanges < (lines[i - 1]?.exchanges ?? 0) ? [ago(e.trueUs)] : [])),
+    bendsS: fits.flatMap((e, i) => (e.exchanges < (fits[i - 1]?.exchanges ?? 0) ? [ago(e.trueUs)] : [])),
   };
 }
 
@@ -90,7 +90,7 @@ export interface Drifts {
   readonly leaders: number;
 }
 
-/** What a clock is off that nobody corrects, from its rates at regular instants. */
+/** Returns the error that a clock accumulates without correction, from its rates at regular intervals. */
 export function uncorrected(ratesPpm: readonly number[], everyS: number): readonly number[] {
   let errorUs = 0;
   return ratesPpm.map((ppm) => {
@@ -100,34 +100,34 @@ export function uncorrected(ratesPpm: readonly number[], everyS: number): readon
 }
 
 export interface Histogram {
-  /** From the lowest to the highest, all of one width: the share of the time that the error was in each. */
+  /** The fraction of samples in each bin, lowest bin first. All bins have the same width. */
   readonly shares: readonly number[];
   readonly fromUs: number;
   readonly widthUs: number;
 }
 
-/** How often a clock was wrong by how much, and to which side. Nought lies in the middle. */
+/** Builds a histogram of a clock's signed errors, centred on zero. */
 export function histogramOf(errorsUs: readonly number[], bins: number): Histogram | undefined {
   if (errorsUs.length === 0) return undefined;
-  const farthest = Math.max(1, ...errorsUs.map(Math.abs));
-  const widthUs = (2 * farthest) / bins;
+  const maxErrorUs = Math.max(1, ...errorsUs.map(Math.abs));
+  const widthUs = (2 * maxErrorUs) / bins;
   const counts = new Array<number>(bins).fill(0);
   for (const error of errorsUs) {
-    const bin = Math.min(bins - 1, Math.floor((error + farthest) / widthUs));
+    const bin = Math.min(bins - 1, Math.floor((error + maxErrorUs) / widthUs));
     counts[bin] = (counts[bin] ?? 0) + 1;
   }
-  return { shares: counts.map((count) => count / errorsUs.length), fromUs: -farthest, widthUs };
+  return { shares: counts.map((count) => count / errorsUs.length), fromUs: -maxErrorUs, widthUs };
 }
 
-/** Of a clock that runs for `tauS`, how far its rate usually differs from that of the time before, in parts per million. */
+/** The typical change of a clock's mean rate from one interval of `tauS` seconds to the next, in parts per million. */
 export interface Deviation {
   readonly tauS: number;
   readonly ppm: number;
 }
 
 /**
- * The overlapping Allan deviation (D. Allan 1966, Proc. IEEE 54(2):221-230) of errors that were taken every `everyS`, for spans that double. A span needs
- * a few others beside it to say anything.
+ * Computes the overlapping Allan deviation (D. Allan 1966, Proc. IEEE 54(2):221-230) of errors sampled every `everyS` seconds, for intervals that
+ * double. An interval is used only if it fits into the data at least four times.
  */
 export function allanOf(errorsUs: readonly number[], everyS: number): readonly Deviation[] {
   const found: Deviation[] = [];

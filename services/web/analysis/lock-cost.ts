@@ -1,8 +1,8 @@
-/** What an entry into the critical section did cost, beside the closed form of the lock that runs. */
+/** The measured message cost of a critical section entry, and the cost that the lock's formula predicts. */
 import type { StateView } from '../../console/protocol/live-frames.ts';
 
-/** As the checker says it, without what it did not judge; nothing before the first entry. */
+/** Takes the summary from the `mutex.counts` verdict. Returns `undefined` before the first entry. */
 export function costOf({ verdicts }: Pick<StateView, 'verdicts'>): string | undefined {
-  const [told] = verdicts.find(({ rule }) => rule === 'mutex.counts')?.detail.split(';') ?? [];
-  return told === undefined ? undefined : `Messages: ${told}.`;
+  const [summary] = verdicts.find(({ rule }) => rule === 'mutex.counts')?.detail.split(';') ?? [];
+  return summary === undefined ? undefined : `Messages: ${summary}.`;
 }

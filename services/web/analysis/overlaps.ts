@@ -1,4 +1,4 @@
-/** When two nodes were at once what only one may be: for the leaders of a split network, and for critical sections that overlap. */
+/** Finds the times at which two nodes held an exclusive role together: two leaders in a partitioned network, or overlapping critical sections. */
 import type { Bar } from '../history/lanes.ts';
 
 export interface Overlap {
@@ -6,7 +6,7 @@ export interface Overlap {
   readonly toUs: number;
 }
 
-/** Of `bar` with those of other nodes, each as long as it lasted. */
+/** Returns the overlaps of `bar` with other nodes' bars of the same kind. */
 export const overlapsOf = (bar: Bar, bars: readonly Bar[]): readonly Overlap[] =>
   bars.flatMap((other) => {
     const [fromUs, toUs] = [Math.max(bar.fromUs, other.fromUs), Math.min(bar.toUs, other.toUs)];

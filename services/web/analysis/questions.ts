@@ -1,6 +1,6 @@
 /**
- * Questions to a class before something happens, and their answers, which the cluster itself gives: who says beforehand what he expects
- * looks more closely. No answer is written down anywhere.
+ * Questions that a class answers before an experiment: a student who has made a prediction watches more closely. The correct answers are not stored;
+ * they are read from the running cluster.
  */
 
 import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
@@ -9,12 +9,15 @@ import { allowed, span } from '../text/format.ts';
 
 export interface Question {
   readonly title: string;
-  /** What is asked of a cluster as it is, and what may be answered; `undefined` where it cannot be asked now. */
+  /** Returns the question and its options for the current state, or `undefined` if it cannot be asked now. */
   ask(state: StateView): { readonly text: string; readonly options: readonly string[] } | undefined;
-  /** What has to be done for the answer, if anything. */
+  /** The action that the user must take to get the answer. */
   readonly todo: string;
-  /** What came out, once it has: `is` is one of the options. `since` was the state when it was asked, `told` are the events from then on. */
-  answer(since: StateView, now: StateView, told: readonly ConsoleEvent[], nameOf: (id: unknown) => string): Outcome | undefined;
+  /**
+   * Returns the outcome once it is known; its `is` field is one of the options. `since` is the state when the question was asked, and `events` are
+   * the events since then.
+   */
+  answer(since: StateView, now: StateView, events: readonly ConsoleEvent[], nameOf: (id: unknown) => string): Outcome | undefined;
 }
 
 export interface Outcome {
@@ -24,19 +27,19 @@ export interface Outcome {
 
 const membersUp = ({ nodes }: StateView): readonly string[] => nodes.filter(({ role, up }) => role === 'member' && up).map(({ name }) => name);
 
-/** The first of some ranges that a number is not above. */
-const within = (limits: readonly number[], value: number, unit: string): string => {
-  const limit = limits.find((most) => value <= most);
+/** Returns the label of the first range that contains the value. */
+const rangeLabelOf = (limits: readonly number[], value: number, unit: string): string => {
+  const limit = limits.find((max) => value <= max);
   return limit === undefined ? `more than ${limits.at(-1)}${unit}` : `up to ${limit}${unit}`;
 };
-const ranges = (limits: readonly number[], unit: string): readonly string[] => [
-  ...limits.map((most) => `up to ${most}${unit}`),
+const rangeLabels = (limits: readonly number[], unit: string): readonly string[] => [
+  ...limits.map((max) => `up to ${max}${unit}`),
   `more than ${limits.at(-1)}${unit}`,
 ];
 const messageLimits = [3, 6, 12, 24];
 const spreadLimits = [1, 5, 20, 100];
 
-/** Whether the node that was elected leads on, also where a higher one is there; in all other elections the highest takes over. */
+/** Whether an elected node stays leader even if a node with a higher id is up. In all other algorithms the highest node takes over. */
 export const leadsOn = (setup: { readonly election: string } | null): boolean => algorithm(setup?.election)?.anyLeads === true;
 
 export const questions: readonly Question[] = [
@@ -46,17 +49,17 @@ export const questions: readonly Question[] = [
       const others = membersUp(state).filter((name) => name !== state.leader);
       return state.leader === null || others.length < 2
         ? undefined
-        : { text: `Suppose that ${state.leader} is not heard any more. Who leads next?`, options: others };
+        : { text: `Suppose that ${state.leader} stops responding. Which node becomes the leader?`, options: others };
     },
     todo: 'Kill the leader.',
-    // The one who wins is known at that instant, and followed by everybody a little later.
-    answer(since, now, told, nameOf) {
-      const won = told.find(({ kind, leader, node }) => kind === 'election.elected' && leader === node && nameOf(node) !== since.leader);
+    // The winner is known at this instant; the other nodes follow it a little later.
+    answer(since, now, events, nameOf) {
+      const won = events.find(({ kind, leader, node }) => kind === 'election.elected' && leader === node && nameOf(node) !== since.leader);
       if (won === undefined) return undefined;
-      const [winner, runs] = [nameOf(won.node), `${now.setup?.election ?? 'the election'} was run among ${membersUp(now).length}`];
+      const [winner, summary] = [nameOf(won.node), `${now.setup?.election ?? 'the election'} ran among ${membersUp(now).length} nodes`];
       return {
         is: winner,
-        because: `${winner} leads: ${runs}, and ${leadsOn(now.setup) ? 'the node that stands first' : 'the highest who lives'} wins.`,
+        because: `${winner} is the leader: ${summary}, and ${leadsOn(now.setup) ? 'the first candidate' : 'the running node with the highest id'} wins.`,
       };
     },
   },
@@ -65,12 +68,12 @@ export const questions: readonly Question[] = [
     ask: (state) =>
       state.leader === null || membersUp(state).length < 3
         ? undefined
-        : { text: 'The network is cut in two. How many members will believe that they lead?', options: ['0', '1', '2', '3'] },
-    todo: 'Cut the network, with the leader on one side.',
+        : { text: 'The network is partitioned in two. How many members will believe that they are the leader?', options: ['0', '1', '2', '3'] },
+    todo: 'Partition the network, with the leader on one side.',
     answer(since, now) {
       const leading = now.nodes.filter(({ role, up, leader, name }) => role === 'member' && up && leader === name).map(({ name }) => name);
       if (leading.every((name) => name === since.leader)) return undefined;
-      return { is: `${leading.length}`, because: `${leading.join(' and ')} ${leading.length === 1 ? 'does' : 'do'}.` };
+      return { is: `${leading.length}`, because: `${leading.join(' and ')} ${leading.length === 1 ? 'acts as the leader' : 'act as leaders'}.` };
     },
   },
   {
@@ -78,20 +81,23 @@ export const questions: readonly Question[] = [
     ask: (state) =>
       state.leader === null
         ? undefined
-        : { text: 'How many messages does the next election take, all that arrive?', options: ranges(messageLimits, '') },
-    todo: 'Kill the leader, or have a node call an election.',
+        : { text: 'How many messages will be delivered in the next election?', options: rangeLabels(messageLimits, '') },
+    todo: 'Kill the leader, or make a node start an election.',
     answer: (since, { elections: { last } }) => {
       if (last === null || last.beganUs === since.elections.last?.beganUs) return undefined;
-      return { is: within(messageLimits, last.delivered, ''), because: `${last.delivered} arrived. In theory ${allowed(last.expected)}.` };
+      return {
+        is: rangeLabelOf(messageLimits, last.delivered, ''),
+        because: `Delivered: ${last.delivered}. Expected in theory: ${allowed(last.expected)}.`,
+      };
     },
   },
   {
     title: 'Who is inside next?',
-    ask: (state) => (state.mutex === null ? undefined : { text: 'Who enters the critical section next?', options: membersUp(state) }),
+    ask: (state) => (state.mutex === null ? undefined : { text: 'Which node enters the critical section next?', options: membersUp(state) }),
     todo: 'Wait.',
-    answer: (_, __, told, nameOf) => {
-      const entered = told.find(({ kind }) => kind === 'mutex.entered');
-      return entered && { is: nameOf(entered.node), because: `${nameOf(entered.node)} entered, after ${span(Number(entered.waited))}.` };
+    answer: (_, __, events, nameOf) => {
+      const entered = events.find(({ kind }) => kind === 'mutex.entered');
+      return entered && { is: nameOf(entered.node), because: `${nameOf(entered.node)} entered after waiting ${span(Number(entered.waited))}.` };
     },
   },
   {
@@ -99,18 +105,18 @@ export const questions: readonly Question[] = [
     ask: (state) =>
       state.spreadUs === null
         ? undefined
-        : { text: 'A clock jumps by half a second. How far are the clocks apart five seconds later?', options: ranges(spreadLimits, ' ms') },
-    todo: 'Have a clock jump: npx lockstep step kmc 500ms.',
-    answer: (_, now, told) => {
-      const jump = told.find(({ kind, fault }) => kind === 'clock.fault' && fault === 'step');
-      const last = told.at(-1);
+        : { text: 'A clock jumps by half a second. How far apart are the clocks five seconds later?', options: rangeLabels(spreadLimits, ' ms') },
+    todo: 'Make a clock jump: npx lockstep step kmc 500ms.',
+    answer: (_, now, events) => {
+      const jump = events.find(({ kind, fault }) => kind === 'clock.fault' && fault === 'step');
+      const last = events.at(-1);
       if (jump === undefined || last === undefined || last.trueUs < jump.trueUs + 5e6 || now.spreadUs === null) return undefined;
-      return { is: within(spreadLimits, now.spreadUs / 1_000, ' ms'), because: `They are ${span(now.spreadUs)} apart.` };
+      return { is: rangeLabelOf(spreadLimits, now.spreadUs / 1_000, ' ms'), because: `They are ${span(now.spreadUs)} apart.` };
     },
   },
 ];
 
-/** The question of this title. */
+/** Throws if no question has this title. */
 export function named(title: string): Question {
   const found = questions.find((question) => question.title === title);
   if (found === undefined) throw new Error(`there is no question ${title}`);

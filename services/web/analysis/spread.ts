@@ -1,8 +1,8 @@
 /**
- * Whether the spread of the members' clocks is as small as they themselves claim it to be.
+ * Decides whether the spread of the members' clocks is within their own error bounds.
  *
- * Two clocks that each are within a bound of the leader's are within the sum of the two bounds of each other. The leader's own bound
- * is 0. While a member claims nothing, or still slews, the clocks are on their way.
+ * If two clocks are each within their bound of the leader's clock, they are within the sum of the two bounds of each other. The leader's own bound is
+ * 0. The clocks are still converging while a member has no bound, or is slewing towards the leader.
  */
 import type { StateView } from '../../console/protocol/live-frames.ts';
 
@@ -11,7 +11,7 @@ export type SpreadMood = 'unknown' | 'converging' | 'calm';
 export function moodOf({ nodes, spreadUs }: Pick<StateView, 'nodes' | 'spreadUs'>): SpreadMood {
   if (spreadUs === null) return 'unknown';
   const bounds = nodes.filter((n) => n.role === 'member' && n.up).map((n) => n.clock.boundUs);
-  const claimed = bounds.filter((b) => b !== null).sort((a, b) => b - a);
-  if (claimed.length < bounds.length) return 'converging';
-  return spreadUs <= (claimed[0] ?? 0) + (claimed[1] ?? 0) ? 'calm' : 'converging';
+  const knownBounds = bounds.filter((b) => b !== null).sort((a, b) => b - a);
+  if (knownBounds.length < bounds.length) return 'converging';
+  return spreadUs <= (knownBounds[0] ?? 0) + (knownBounds[1] ?? 0) ? 'calm' : 'converging';
 }

@@ -1,4 +1,4 @@
-/** What a node is at, the weightiest first, and whether it leads: the bars of its lane at one instant. */
+/** A node's most important activity at one instant, and whether it is a leader. Both are read from the bars of its lane. */
 import type { NodeView } from '../../console/protocol/live-frames.ts';
 import type { BarKind, Lanes } from '../history/lanes.ts';
 
@@ -7,17 +7,20 @@ export interface Standing {
   readonly leads: boolean;
 }
 
-/** A node that believes that it leads, leads: in a split network more than one does. */
+/** Whether the node believes that it is the leader. In a partitioned network, several nodes may. */
 export const isLeading = (node: NodeView | undefined): boolean => node?.up === true && node.leader === node.name;
 
-/** A node that calls for an election and is told by nobody how it ended, since the leader stays, does not go on calling. */
-const longestElectionUs = 3_000_000;
+/** Limits how long a node is shown as electing. If the leader stays the same, the node that started the election gets no result. */
+const maxElectionUs = 3_000_000;
 
-/** `sectionsUs` is the instant at which it is asked whether the node wants to enter or is inside. */
+/** `sectionsUs` is the instant used for the node's critical section state. */
 export function standingOf(lanes: Lanes, node: number, atUs: number, sectionsUs = atUs): Standing {
-  const at = (kind: BarKind, us = atUs): boolean => lanes.at(node, kind, us) !== undefined;
-  if (!at('up')) return { is: 'down', leads: false };
-  const leads = at('leads');
-  const calls = atUs - (lanes.at(node, 'election', atUs)?.fromUs ?? Number.NEGATIVE_INFINITY) < longestElectionUs;
-  return { is: calls ? 'electing' : at('held', sectionsUs) ? 'inside' : at('wanted', sectionsUs) ? 'wanting' : leads ? 'leading' : 'idle', leads };
+  const hasBar = (kind: BarKind, us = atUs): boolean => lanes.at(node, kind, us) !== undefined;
+  if (!hasBar('up')) return { is: 'down', leads: false };
+  const leads = hasBar('leads');
+  const isElecting = atUs - (lanes.at(node, 'election', atUs)?.fromUs ?? Number.NEGATIVE_INFINITY) < maxElectionUs;
+  return {
+    is: isElecting ? 'electing' : hasBar('held', sectionsUs) ? 'inside' : hasBar('wanted', sectionsUs) ? 'wanting' : leads ? 'leading' : 'idle',
+    leads,
+  };
 }

@@ -1,31 +1,34 @@
-/** Who waits for whom, and whether they wait in a circle, in which nobody will ever go on (Coffman, Elphick and Shoshani 1971). */
+/** The wait-for graph of the lock, and deadlock detection as a cycle in it (Coffman, Elphick and Shoshani 1971). */
 import type { NodeView } from '../../console/protocol/live-frames.ts';
 
 export type Wait = readonly [from: string, to: string];
 
-/** Each member that wants to enter and may not yet, whether it is known for whom it waits or not. */
+/** Returns the members that wait to enter, even if it is unknown which nodes they wait for. */
 export const waitingOf = (nodes: readonly NodeView[]): readonly NodeView[] => nodes.filter(({ mutex }) => mutex?.state === 'wanted');
 
-/** Where a process is an arbiter as well, it may wait for its own word: which process has that is not known here. */
+/**
+ * Returns the graph's edges. A node that is also an arbiter may wait for its own vote. That edge is omitted, because the vote's holder is unknown
+ * here.
+ */
 export const waitsOf = (nodes: readonly NodeView[]): readonly Wait[] =>
   waitingOf(nodes).flatMap(({ name, mutex }) =>
     (mutex?.waitingFor ?? []).flatMap((other): readonly Wait[] => (other === name ? [] : [[name, other]])),
   );
 
-/** So long a circle may take to be undone, in microseconds: requests cross each other on their way. */
-const passingUs = 1_000_000;
+/** A cycle may exist this long without being a deadlock, in microseconds, because requests cross in transit. */
+const transientCycleUs = 1_000_000;
 
 /**
- * Who waits in a circle for good: only processes that have waited for a while, and only while nobody is inside, who would let them go on by
- * leaving. `sinceUs` says since when a node waits.
+ * Returns the deadlocked nodes. Only nodes that have waited for a while count. There is no deadlock while a node is in the critical section, because
+ * its exit may unblock the others. `sinceUs` returns the time at which a node began to wait.
  */
 export function stuckOf(nodes: readonly NodeView[], sinceUs: (id: number) => number | undefined, atUs: number): ReadonlySet<string> {
   if (nodes.some(({ mutex }) => mutex?.state === 'held')) return new Set();
-  return circleOf(waitsOf(nodes.filter(({ id }) => (sinceUs(id) ?? atUs) < atUs - passingUs)));
+  return nodesOnCycles(waitsOf(nodes.filter(({ id }) => (sinceUs(id) ?? atUs) < atUs - transientCycleUs)));
 }
 
-/** Names of all who wait for themselves in the end. */
-function circleOf(waits: readonly Wait[]): ReadonlySet<string> {
+/** Returns the names of the nodes that lie on a cycle. */
+function nodesOnCycles(waits: readonly Wait[]): ReadonlySet<string> {
   const reaches = (from: string, to: string, seen: Set<string>): boolean =>
     waits.some(([a, b]) => {
       if (a !== from || seen.has(b)) return a === from && b === to;

@@ -1,8 +1,8 @@
 /**
- * Why a process did what it did: the rule that it followed, the message that moved it to that, and the paper whose rule it is.
+ * Explains an event: the rule of the algorithm that the node followed, the message that triggered it, and the paper that describes the rule.
  *
- * A message moved it where one arrived at the very instant of the event, since a step takes no time. Without one it was a timer of its
- * own, a command, or its failure detector. Every kind of event has a reason here, or `null`, where there is none to give.
+ * A step takes no time, so a message triggered the event if it arrived at the same instant. Otherwise the trigger was a timer, a command or the
+ * failure detector. Every event kind has an entry here; `null` means that it needs no explanation.
  */
 
 import type { ConsoleEvent, SetupView } from '../../console/protocol/live-frames.ts';
@@ -13,128 +13,140 @@ import { withNames } from '../text/words.ts';
 
 export interface Circumstances {
   readonly nameOf: (id: unknown) => string;
-  /** What arrived at the instant of the event. */
+  /** The message that arrived at the instant of the event. */
   readonly cause: Message | undefined;
   readonly setup: SetupView | null;
 }
 
 type Reason = (event: ConsoleEvent, nameOf: Circumstances['nameOf']) => string;
 
-const said = (value: unknown): string => (typeof value === 'string' ? value.replaceAll(/(?<=[a-z])-(?=[a-z])/g, ' ') : '');
-/** A reason that the process told itself. */
-const sentence = (value: unknown): string => `${said(value).charAt(0).toUpperCase()}${said(value).slice(1)}.`;
-const us = (value: unknown): number | null => (typeof value === 'number' ? value : null);
-const listed = (ids: unknown, nameOf: Circumstances['nameOf']): string => (Array.isArray(ids) ? ids.map(nameOf).join(', ') : '');
-const rule =
+const withoutHyphens = (value: unknown): string => (typeof value === 'string' ? value.replaceAll(/(?<=[a-z])-(?=[a-z])/g, ' ') : '');
+/** Formats a reason that the node itself recorded as a sentence. */
+const toSentence = (value: unknown): string => `${withoutHyphens(value).charAt(0).toUpperCase()}${withoutHyphens(value).slice(1)}.`;
+const toNumber = (value: unknown): number | null => (typeof value === 'number' ? value : null);
+const formatNames = (ids: unknown, nameOf: Circumstances['nameOf']): string => (Array.isArray(ids) ? ids.map(nameOf).join(', ') : '');
+const fixed =
   (text: string): Reason =>
   () =>
     text;
 
 export const reasons: Readonly<Record<string, Reason | null>> = {
-  'node.started': rule('A process that starts is a new one: it knows only what an earlier start has written to its disk.'),
+  'node.started': fixed('A node starts as a new incarnation. It knows only what an earlier incarnation wrote to disk.'),
   'node.stopped': (e) =>
-    e.how === 'left' ? 'It was told to leave, and said so to everyone.' : 'A process that crashes says nothing: this is where it was last heard of.',
-  'node.silent': rule('Its connection closed, or it told nothing for a second and a half. A process that is killed cannot say so.'),
-  'node.heard': rule('It was paused, cut off from the control room, or started anew.'),
+    e.how === 'left'
+      ? 'The node was asked to stop, and notified its peers.'
+      : 'A crashed node sends nothing. This is the time of its last known event.',
+  'node.silent': fixed('The node’s connection closed, or it sent nothing for 1.5 seconds. A killed node cannot report its own end.'),
+  'node.heard': fixed('The node reports again after a pause, a lost connection to the console, or a restart.'),
   'node.ignored': (e) =>
-    `${e.message} belongs to a part that does not run here: every frame carries the number of the change since which its part runs.`,
-  'node.switched': rule('The leader told everyone to run something else. Of two such changes the later holds, and it holds as a whole.'),
-  'node.opened': rule('Everybody has left the old lock: under two locks at once, two could be inside.'),
-  'node.unswitched': (e) => `It did not change what it runs: ${said(e.why)}.`,
-  'node.lies': rule('An operator told it to. A process that lies about its clock is what agreement among many guards against.'),
-  'link.shaped': rule('An operator did that to its links. Each node judges what it sends itself.'),
-  'command.result': rule('An operator asked for it.'),
+    `${e.message} belongs to an algorithm that this node does not run now. Every message carries the number of the switch that started its algorithm.`,
+  'node.switched': fixed(
+    'The leader asked all nodes to switch algorithms. If there are two switches, the later one replaces the earlier one completely.',
+  ),
+  'node.opened': fixed('All nodes have left the old lock. With two locks at once, two nodes could be in the critical section.'),
+  'node.unswitched': (e) => `The node did not switch algorithms: ${withoutHyphens(e.why)}.`,
+  'node.lies': fixed('An operator injected this fault. Agreement among several clocks protects against a node that reports a false time.'),
+  'link.shaped': fixed('An operator changed the node’s links. Each node applies link faults to the messages that it sends.'),
+  'command.result': fixed('An operator sent this command.'),
   'clock.line': null,
-  'clock.fault': rule('An operator did that to its oscillator. The process itself does not know.'),
-  'clock.fitted': rule('It drew a line through what it has heard of the leader’s clock, and follows its rate as well as its time.'),
-  'clock.status': (e) => sentence(e.why),
-  'transaction.stamped': rule('It takes the latest time that it might be as its timestamp.'),
-  'transaction.committed': rule('It waited until its timestamp was surely past on every clock.'),
+  'clock.fault': fixed('An operator changed the node’s oscillator. The node itself does not know this.'),
+  'clock.fitted': fixed('The node fitted a line to its readings of the leader’s clock, so it follows that clock’s rate as well as its time.'),
+  'clock.status': (e) => toSentence(e.why),
+  'transaction.stamped': fixed('The timestamp is the latest possible current time, given the clock’s error bound.'),
+  'transaction.committed': fixed('Commit wait: the node waited until its timestamp was certainly in the past on every clock.'),
   'message.sent': null,
   'message.received': null,
-  'message.dropped': (e) => (e.why === 'cut' ? 'The link is cut.' : 'The link loses some of what is said over it.'),
-  'message.unanswered': (e, nameOf) => `${nameOf(e.to)} has no open connection: it is down, or starts.`,
-  'cristian.sampled': rule('The true time of the answer lies between asking and hearing: half the round trip is the best guess.'),
-  'cristian.read': (e) => `Of ${e.samples} answers it kept what all allow, which is right to within ${span(us(e.error))}.`,
-  'cristian.compared': rule('It computes what one answer, the quickest, and all together would have told it, to compare them.'),
-  'cristian.failed': (e) => `It wanted a reading and got none: ${said(e.reason)}.`,
-  'cristian.ignored': (e) => `It uses no answer that is ${said(e.reason)}: a late or unasked time is a wrong time.`,
-  'cristian.disproved': rule('An answer came sooner than the least delay allows, so that there is no such least delay.'),
-  'berkeley.round-started': rule('The leader asks every member for its clock, again and again.'),
-  'berkeley.sampled': (e) => `The answer took ${span(us(e.roundTrip))} there and back, and the quickest of its answers tells best.`,
-  'berkeley.round-finished': (e) => `It averaged the ${e.agreeing} clocks that lie close together, a majority, and tells each by how much to move.`,
-  'berkeley.round-refused': (e) => `No average without a majority that agrees: ${said(e.reason)}.`,
+  'message.dropped': (e) => (e.why === 'cut' ? 'The link is cut.' : 'The link loses a fraction of its messages.'),
+  'message.unanswered': (e, nameOf) => `${nameOf(e.to)} has no open connection: it is down or still starting.`,
+  'cristian.sampled': fixed(
+    'The server read its clock between the request and the reply. Half the round-trip time is the best estimate of the delay.',
+  ),
+  'cristian.read': (e) =>
+    `The node combined ${e.samples} replies into one reading that fits them all. Its error is at most ${span(toNumber(e.error))}.`,
+  'cristian.compared': fixed('For comparison, the node estimates the offset from one reply, from the fastest reply, and from all replies.'),
+  'cristian.failed': (e) => `The node could not read the remote clock: ${withoutHyphens(e.reason)}.`,
+  'cristian.ignored': (e) => `The node ignored a reply (${withoutHyphens(e.reason)}). A late or unrequested reply would give a wrong time.`,
+  'cristian.disproved': fixed('A reply arrived faster than the assumed minimum delay allows, so that assumption is false.'),
+  'berkeley.round-started': fixed('In each round, the leader polls the clock of every member.'),
+  'berkeley.sampled': (e) => `The round trip took ${span(toNumber(e.roundTrip))}. A member’s fastest reply gives the most accurate reading.`,
+  'berkeley.round-finished': (e) =>
+    `The leader averaged the ${e.agreeing} clocks that agree, which are a majority, and sends each member its adjustment.`,
+  'berkeley.round-refused': (e) => `An average needs a majority of clocks that agree: ${withoutHyphens(e.reason)}.`,
   'berkeley.adjusted': (e) =>
     e.how === 'step'
-      ? `${signed(us(e.by))} is too far to be slewed in.`
-      : `It runs a little fast or slow until ${signed(us(e.by))} is made good: a clock never goes back.`,
-  'berkeley.ignored': (e) => `It obeys no adjustment that is ${said(e.reason)}.`,
+      ? `A correction of ${signed(toNumber(e.by))} is too large to slew, so the node stepped its clock.`
+      : `The clock slews: it runs slightly fast or slow until it has moved by ${signed(toNumber(e.by))}, so it never goes backwards.`,
+  'berkeley.ignored': (e) => `The node ignored an adjustment (${withoutHyphens(e.reason)}).`,
   'berkeley.excluded': (e) =>
-    e.why === 'frozen' ? 'Its clock showed the same time again.' : 'Its clock lay too far from the others three times in a row.',
-  'berkeley.readmitted': rule('Its clock lies close to the others again.'),
-  'marzullo.sampled': rule('Each answer is an interval that holds the true time, if its server is right.'),
+    e.why === 'frozen'
+      ? 'The member’s clock showed the same time again.'
+      : 'The member’s clock was too far from the others in three rounds in a row.',
+  'berkeley.readmitted': fixed('The member’s clock is close to the others again.'),
+  'marzullo.sampled': fixed('Each reply gives an interval that contains the true time, if the server is correct.'),
   'marzullo.selected': (e, nameOf) => {
-    const liars = listed(e.falsetickers, nameOf);
-    return `It took the interval that most servers agree on${liars === '' ? '' : `, which leaves out ${liars}`}.`;
+    const falsetickers = formatNames(e.falsetickers, nameOf);
+    return `The node chose the interval on which most servers agree${falsetickers === '' ? '' : `, which excludes ${falsetickers}`}.`;
   },
-  'marzullo.refused': (e) => `No majority of servers agrees: ${said(e.reason)}.`,
-  'marzullo.ignored': (e) => `It uses no answer that is ${said(e.reason)}.`,
-  'heartbeat.trusted': (e, nameOf) => `A heartbeat of ${nameOf(e.peer)} arrived.`,
+  'marzullo.refused': (e) => `No majority of servers agrees: ${withoutHyphens(e.reason)}.`,
+  'marzullo.ignored': (e) => `The node ignored a reply (${withoutHyphens(e.reason)}).`,
+  'heartbeat.trusted': (e, nameOf) => `A heartbeat from ${nameOf(e.peer)} arrived.`,
   'heartbeat.suspected': (e, nameOf) =>
     e.why === 'unreachable'
       ? `The connection to ${nameOf(e.peer)} closed, and could not be opened again.`
-      : `${nameOf(e.peer)} was silent for ${span(us(e.silent))}, longer than its heartbeats usually take.`,
-  'heartbeat.stalled': rule('Its timers came late by that much: the process was paused, or its machine was busy.'),
-  'election.started': rule('A process calls when it knows of no living leader, is told to, or is drawn in by the call of another.'),
+      : `${nameOf(e.peer)} was silent for ${span(toNumber(e.silent))}, longer than its heartbeats usually take.`,
+  'heartbeat.stalled': fixed('The node’s timers fired this much too late: the process was paused, or its machine was busy.'),
+  'election.started': fixed('A node starts an election if it knows no live leader, gets a command to, or receives another node’s election message.'),
   'election.elected': (e, nameOf) =>
     e.leader === e.node
-      ? 'Nobody who took part stood in its way, so it won, and tells the others.'
-      : `${nameOf(e.leader)} said that it leads, in the newest term heard of.`,
-  'election.forgotten': rule('No member knows that term any more: all of them have started anew.'),
-  'election.stepped-down': (e) => sentence(e.why),
-  'election.stale': rule('No process obeys a term lower than the newest that it has accepted.'),
-  'election.skipped': (e, nameOf) => `${nameOf(e.past)} cannot be reached, and the ring closes without it.`,
-  'election.orphan': rule('The node that sent it round is gone, and it would go round for ever.'),
-  'election.granted': rule('It had voted for nobody else whose lease still runs.'),
-  'election.refused': (e) => sentence(e.why),
-  'election.lease': rule('A majority lets it lead until then.'),
-  'mutex.requested': rule('It wants to write to the ledger, and asks for the critical section.'),
-  'mutex.entered': (e) => `After ${span(us(e.waited))} nobody’s word was missing any more.`,
-  'mutex.exited': (e) => `It was inside for ${span(us(e.held))}, and lets the next one in.`,
+      ? 'No other participant beat this node, so it won and announces that it is the leader.'
+      : `${nameOf(e.leader)} announced that it is the leader, in the newest term that this node knows.`,
+  'election.forgotten': fixed('No member knows that term any more: all of them have restarted.'),
+  'election.stepped-down': (e) => toSentence(e.why),
+  'election.stale': fixed('A node ignores messages from a term older than the newest one that it has accepted.'),
+  'election.skipped': (e, nameOf) => `${nameOf(e.past)} is unreachable, so the ring skips it.`,
+  'election.orphan': fixed('The node that started this message is gone, so the message would go round the ring for ever.'),
+  'election.granted': fixed('The node has not voted for another candidate whose lease is still valid.'),
+  'election.refused': (e) => toSentence(e.why),
+  'election.lease': fixed('A majority granted the node a lease: it may be the leader until the lease expires.'),
+  'mutex.requested': fixed('The node wants to write to the ledger, so it requests the critical section.'),
+  'mutex.entered': (e) => `After ${span(toNumber(e.waited))} the node had every permission that it needed.`,
+  'mutex.exited': (e) => `The node was in the critical section for ${span(toNumber(e.held))}. Now the next node can enter.`,
   'mutex.blocked': (e, nameOf) =>
-    listed(e.on, nameOf) === ''
-      ? 'Everybody whose word it needs is alive again.'
-      : `The word of ${listed(e.on, nameOf)} is missing, and nobody else can give it.`,
-  'mutex.skipped': (e, nameOf) => `${nameOf(e.past)} is taken for dead, and is not asked.`,
-  'mutex.lapsed': rule('Its lease ended while it was inside. Only the ledger can keep it from writing now.'),
+    formatNames(e.on, nameOf) === ''
+      ? 'All nodes whose permission it needs are up again.'
+      : `The node needs permission from ${formatNames(e.on, nameOf)}, and no other node can give it.`,
+  'mutex.skipped': (e, nameOf) => `${nameOf(e.past)} is suspected to have crashed, so its permission is not needed.`,
+  'mutex.lapsed': fixed('The node’s lease expired in the critical section. Now only fencing at the ledger can stop its write.'),
   'mutex.reclaimed': (e, nameOf) =>
-    e.why === 'crashed' ? `${nameOf(e.from)} is taken for dead, and held it.` : `The lease of ${nameOf(e.from)} has ended.`,
-  'mutex.regenerated': rule('Nobody who answered had the token, so it was lost with a process.'),
-  'mutex.refused': (e) => `It does not act on what is ${said(e.why)}.`,
-  'mutex.recovered': rule('The other one had started anew, or missed something, and was told again.'),
-  'mutex.written': rule('The ledger took its write.'),
-  'mutex.fenced': rule('The ledger has seen a newer token: somebody else was let in since.'),
-  'mutex.unwritten': rule('The ledger did not answer in time.'),
-  'ledger.recovered': rule('It read what it had written to its disk.'),
+    e.why === 'crashed' ? `${nameOf(e.from)} held the lock and is suspected to have crashed.` : `The lease of ${nameOf(e.from)} has expired.`,
+  'mutex.regenerated': fixed('No node that replied had the token, so the token was lost in a crash.'),
+  'mutex.refused': (e) => `The node ignored a lock message (${withoutHyphens(e.why)}).`,
+  'mutex.recovered': fixed('A node restarted or missed a message, so the message was resent.'),
+  'mutex.written': fixed('The ledger accepted the write.'),
+  'mutex.fenced': fixed('The ledger has seen a newer fencing token: another node has entered in the meantime.'),
+  'mutex.unwritten': fixed('The ledger did not answer in time.'),
+  'ledger.recovered': fixed('The ledger restored its state from disk.'),
   'ledger.accepted': (e) =>
-    e.stale === true ? 'Fencing is off: it takes older tokens as well.' : 'Its token is no older than the newest that was seen.',
-  'ledger.refused': rule('Its token is older than one that was seen.'),
+    e.stale === true
+      ? 'Fencing is off, so the ledger also accepts older tokens.'
+      : 'The fencing token is not older than the newest one that the ledger has seen.',
+  'ledger.refused': fixed('The fencing token is older than one that the ledger has already seen.'),
 };
 
-/** Whose rule it is, of the parts that are no algorithm of the catalogue. */
+/** The sources for the components that are not in the algorithm catalogue. */
 const papers: Readonly<Record<string, string>> = {
   heartbeat: 'Chandra and Toueg 1996',
-  transaction: 'Corbett and others 2012',
+  transaction: 'Corbett et al. 2012',
   ledger: 'Kleppmann 2016',
 };
 
-/** The reason in a sentence or two; `undefined` where there is none to give. */
+/** Returns the explanation in a few sentences, or `undefined` if the event has none. */
 export function why(event: ConsoleEvent, { nameOf, cause, setup }: Circumstances): string | undefined {
   const reason = Object.hasOwn(reasons, event.kind) ? reasons[event.kind]?.(event, nameOf) : undefined;
   if (reason === undefined) return undefined;
-  const moved = cause === undefined ? '' : ` ${nameOf(cause.from)}’s ${cause.kind} had just arrived, after ${span(cause.delayUs)}.`;
+  const trigger = cause === undefined ? '' : ` ${nameOf(cause.from)}’s ${cause.kind} had just arrived, with a delay of ${span(cause.delayUs)}.`;
   const [part = ''] = event.kind.split('.');
   const name = part === 'election' || part === 'mutex' ? setup?.[part] : part;
   const paper = algorithm(name)?.paper ?? papers[part];
-  return `${withNames(reason, nameOf)}${moved}${paper === undefined ? '' : ` ${paper}.`}`;
+  return `${withNames(reason, nameOf)}${trigger}${paper === undefined ? '' : ` ${paper}.`}`;
 }

@@ -1,9 +1,8 @@
 /**
- * Curves over the last seconds: fixed labels below, a range that glides, marks for events, and the values under the pointer.
+ * A canvas chart of the last seconds, with event markers and the values under the pointer.
  *
- * The time axis is the view's, not the data's: "10 s ago" stays where it is and the curves move past it, which is
- * calmer than labels on the run. The vertical range glides to its goal in a third of a second, or jumps where the
- * viewer prefers stillness.
+ * The time axis is fixed: "10 s ago" stays in place and the curves move past it, which is easier to read than moving labels. The vertical range eases
+ * to its target in a third of a second, or jumps if the viewer prefers reduced motion.
  */
 
 import { lastUpTo } from '../history/series.ts';
@@ -15,7 +14,7 @@ import { extent, follow, niceStep, type Range } from './scale.ts';
 export type Curve = readonly (number | null)[];
 
 export interface Series {
-  /** The name of its colour. */
+  /** The name of the colour. */
   readonly colour: string;
   readonly width: number;
   readonly isDashed?: boolean;
@@ -23,55 +22,55 @@ export interface Series {
 
 export interface ChartOptions {
   readonly series: readonly Series[];
-  /** The room between the first two curves is filled with this colour. */
+  /** The colour that fills the area between the first two curves. */
   readonly band?: string;
-  /** The range before there is anything to show, in milliseconds. */
+  /** The vertical range before there is any data, in milliseconds. */
   readonly initial: Range;
-  /** No range is narrower: noise must not look like a storm. */
+  /** The minimum vertical range, so that noise does not look like a large error. */
   readonly narrowest: number;
-  /** Told the value of each curve under the pointer, and nothing once it has gone. */
+  /** Called with the value of each curve under the pointer, and with `undefined` when the pointer leaves. */
   readonly onPoint?: (values: Curve | undefined) => void;
 }
 
 export interface Scene {
-  /** Seconds of true time, and one curve for each series. */
+  /** In seconds of true time. `curves` has one curve per series. */
   readonly times: readonly number[];
   readonly curves: readonly Curve[];
   readonly now: number;
-  /** How many seconds are shown. */
+  /** The number of seconds shown. */
   readonly span: number;
-  /** How many of the newest seconds the vertical range is made for. */
+  /** The vertical range is fitted to this many of the newest seconds. */
   readonly fit: number;
   readonly markers: readonly Marker[];
-  /** Which curve is drawn stronger. */
+  /** The index of the highlighted curve. */
   readonly chosen?: number;
 }
 
 export interface Chart {
   show(scene: Scene): void;
-  /** Whether the vertical range is where it is to be: if so, nothing changes until the next sample. */
+  /** Whether the vertical range has reached its target. If so, nothing changes until the next sample. */
   settled(): boolean;
   destroy(): void;
 }
 
-const glide = 0.22;
-/** One frame's way from a range to its goal; the last bit is a jump that nobody sees. */
-function towards(range: Range, goal: Range): Range {
-  const near = (goal[1] - goal[0]) / 500;
-  if (Math.abs(range[0] - goal[0]) < near && Math.abs(range[1] - goal[1]) < near) return goal;
-  return [range[0] + (goal[0] - range[0]) * glide, range[1] + (goal[1] - range[1]) * glide];
+const easing = 0.22;
+/** Moves a range one animation frame towards its target. It jumps the last, invisible distance. */
+function easeTowards(range: Range, target: Range): Range {
+  const near = (target[1] - target[0]) / 500;
+  if (Math.abs(range[0] - target[0]) < near && Math.abs(range[1] - target[1]) < near) return target;
+  return [range[0] + (target[0] - range[0]) * easing, range[1] + (target[1] - range[1]) * easing];
 }
 
-/** Around the curves, in pixels. */
+/** The margin around the curves, in pixels. */
 const margin = { left: 66, right: 12, top: 10, bottom: 26 } as const;
 
-export function createChart(host: HTMLElement, { series, band, initial, narrowest, onPoint }: ChartOptions): Chart {
+export function createChart(host: HTMLElement, { series, band, initial, narrowest: minRange, onPoint }: ChartOptions): Chart {
   const canvas = host.appendChild(document.createElement('canvas'));
   const ctx = canvas.getContext('2d') as CanvasRenderingContext2D;
-  let goal = initial;
+  let target = initial;
   let range = initial;
   let scene: Scene | undefined;
-  let pointedX: number | undefined;
+  let pointerX: number | undefined;
 
   function paint(): void {
     if (scene === undefined) return;
@@ -103,12 +102,12 @@ export function createChart(host: HTMLElement, { series, band, initial, narrowes
       ctx.stroke();
     }
     ctx.setLineDash([]);
-    if (pointedX !== undefined) point(pointedX, x, y, height);
+    if (pointerX !== undefined) paintPointer(pointerX, x, y, height);
     ctx.restore();
   }
 
-  /** Marks the sample next to the pointer, and tells its values. */
-  function point(at: number, x: (s: number) => number, y: (ms: number) => number, height: number): void {
+  /** Marks the sample nearest to the pointer, and reports its values. */
+  function paintPointer(at: number, x: (s: number) => number, y: (ms: number) => number, height: number): void {
     const { times, curves } = scene as Scene;
     const before = lastUpTo(times, at, x);
     const nearest = at - x(times[before] ?? Number.NEGATIVE_INFINITY) <= x(times[before + 1] ?? Number.POSITIVE_INFINITY) - at ? before : before + 1;
@@ -132,11 +131,11 @@ export function createChart(host: HTMLElement, { series, band, initial, narrowes
   });
   resized.observe(host);
   canvas.addEventListener('pointermove', ({ offsetX }) => {
-    pointedX = offsetX - margin.left;
+    pointerX = offsetX - margin.left;
     paint();
   });
   canvas.addEventListener('pointerleave', () => {
-    pointedX = undefined;
+    pointerX = undefined;
     onPoint?.(undefined);
     paint();
   });
@@ -146,11 +145,11 @@ export function createChart(host: HTMLElement, { series, band, initial, narrowes
       scene = next;
       const from = next.times.findIndex((t) => t >= next.now - next.fit);
       const values = from === -1 ? undefined : extent(next.curves, from);
-      goal = values === undefined ? goal : follow(goal, values, narrowest);
-      range = prefersStillness() ? goal : towards(range, goal);
+      target = values === undefined ? target : follow(target, values, minRange);
+      range = prefersStillness() ? target : easeTowards(range, target);
       paint();
     },
-    settled: () => range === goal,
+    settled: () => range === target,
     destroy() {
       resized.disconnect();
       canvas.remove();
@@ -158,8 +157,8 @@ export function createChart(host: HTMLElement, { series, band, initial, narrowes
   };
 }
 
-/** Labels of values need this much room, in pixels. */
-const apart = 34;
+/** The minimum distance between value labels, in pixels. */
+const labelSpacingPx = 34;
 
 function paintAxes(ctx: CanvasRenderingContext2D, width: number, height: number, [low, high]: Range, span: number): void {
   const line = (x: number, y: number, wide: number, high: number): void => {
@@ -167,13 +166,13 @@ function paintAxes(ctx: CanvasRenderingContext2D, width: number, height: number,
     ctx.fillRect(Math.round(x), Math.round(y), wide, high);
     ctx.fillStyle = colour('soft');
   };
-  const step = niceStep((apart * (high - low)) / height);
+  const step = niceStep((labelSpacingPx * (high - low)) / height);
   ctx.textAlign = 'right';
   ctx.textBaseline = 'middle';
   for (let value = Math.ceil(low / step) * step; value <= high; value += step) {
     const y = (height * (high - value)) / (high - low);
     line(0, y, width, 1);
-    ctx.fillText(valueText(value, step), -6, y);
+    ctx.fillText(formatValue(value, step), -6, y);
   }
   const parts = width > 340 ? 6 : 3;
   ctx.textAlign = 'center';
@@ -186,14 +185,14 @@ function paintAxes(ctx: CanvasRenderingContext2D, width: number, height: number,
   }
 }
 
-/** A clock that stands still is minutes off before long, and there is no room for so many digits. */
-function valueText(ms: number, step: number): string {
+/** Uses seconds for large steps. A frozen clock is soon minutes off, and so many digits would not fit. */
+function formatValue(ms: number, step: number): string {
   const [unit, inMs] = step >= 1_000 ? ['s', 1_000] : ['ms', 1];
   const decimals = Math.max(0, -Math.floor(Math.log10(step / inMs) + 1e-9));
   return Math.abs(ms) < step / 2 ? `0 ${unit}` : `${ms < 0 ? '−' : '+'}${Math.abs(ms / inMs).toFixed(decimals)} ${unit}`;
 }
 
-/** Between each two samples of which all four corners are known. */
+/** Fills the band between neighbouring samples if all four corners are known. */
 function paintBand(ctx: CanvasRenderingContext2D, xs: readonly number[], low: Curve, high: Curve, y: (ms: number) => number, fill: string): void {
   ctx.fillStyle = fill;
   ctx.beginPath();
@@ -207,7 +206,7 @@ function paintBand(ctx: CanvasRenderingContext2D, xs: readonly number[], low: Cu
 
 const markColours = { leader: 'soft', down: 'bad', up: 'good', fault: 'warn' } as const;
 
-/** A line at each event. Labels stand in the first row where they cover no other. */
+/** Draws a line at each event. Each label goes into the first row in which it overlaps no other. */
 function paintMarkers(ctx: CanvasRenderingContext2D, markers: readonly Marker[], xOf: (s: number) => number, width: number, height: number): void {
   const rows: number[] = [];
   ctx.font = '11px system-ui, sans-serif';

@@ -1,19 +1,17 @@
-/**
- * Keeps charts from being drawn when nothing changed: samples come ten times a second, frames sixty times.
- */
+/** Skips the drawing of a chart if nothing has changed. Samples arrive ten times a second, but there can be sixty animation frames. */
 
 import { newestUpTo } from '../history/ring.ts';
 import { store } from '../state/model.ts';
 import type { Chart } from './chart.ts';
 
-/** Draws where the playhead has passed another sample, or there is another view of them (`settings`), or a range on its way. */
+/** Returns a frame callback. It draws if the playhead has passed another sample, `settings` has changed, or the vertical range is still moving. */
 export function onNews(chart: Chart, settings: () => string, draw: (nowUs: number) => void): (nowMs: number) => void {
-  let drawn = '';
+  let drawnKey = '';
   return (nowMs) => {
     const nowUs = newestUpTo(store.history().ring, store.playback.at(nowMs));
-    const news = `${nowUs} ${settings()}`;
-    if (!Number.isFinite(nowUs) || (news === drawn && chart.settled())) return;
-    drawn = news;
+    const key = `${nowUs} ${settings()}`;
+    if (!Number.isFinite(nowUs) || (key === drawnKey && chart.settled())) return;
+    drawnKey = key;
     draw(nowUs);
   };
 }

@@ -1,25 +1,26 @@
 /**
- * Scales: where a number of microseconds goes on a gauge or a chart.
+ * Scales that map microseconds to a position on a gauge or a chart.
  *
- * Errors span four orders of magnitude in the first seconds, half a second at the start and a millisecond soon after.
- * The gauge therefore is logarithmic on both sides of zero; the chart is linear, and its range follows the data.
+ * Errors span four orders of magnitude in the first seconds: half a second at the start, and a millisecond soon after. So the gauge is logarithmic on
+ * both sides of zero. The chart is linear, and its range follows the data.
  */
 
-/** Either side of the gauge, in degrees from the top. */
-const reach = 150;
-const full = 1_000_000;
-const knee = 1_000;
+/** The extent of the gauge on each side, in degrees from the top. */
+const maxDegrees = 150;
+const fullScaleUs = 1_000_000;
+const kneeUs = 1_000;
 
-/** The angle at which an error is shown, in degrees clockwise from the top: 0 is true time, to the right is fast. */
-export const angle = (us: number): number => Math.sign(us) * reach * Math.min(1, Math.log1p(Math.abs(us) / knee) / Math.log1p(full / knee));
+/** Returns the gauge angle of an error, in degrees clockwise from the top. Zero is true time, and a fast clock points right. */
+export const angle = (us: number): number =>
+  Math.sign(us) * maxDegrees * Math.min(1, Math.log1p(Math.abs(us) / kneeUs) / Math.log1p(fullScaleUs / kneeUs));
 
-/** The point at `degrees` clockwise from the top of a circle around the origin. */
+/** Returns the point on a circle around the origin, at `degrees` clockwise from the top. */
 export const onCircle = (degrees: number, radius: number): readonly [x: number, y: number] => [
   radius * Math.sin((degrees * Math.PI) / 180),
   -radius * Math.cos((degrees * Math.PI) / 180),
 ];
 
-/** The path of an arc around the origin, clockwise. */
+/** Returns the SVG path of a clockwise arc around the origin. */
 export function arc(from: number, to: number, radius: number): string {
   const [x1, y1] = onCircle(from, radius);
   const [x2, y2] = onCircle(to, radius);
@@ -29,28 +30,28 @@ export function arc(from: number, to: number, radius: number): string {
 
 export type Range = readonly [low: number, high: number];
 
-/** A step of 1, 2 or 5 times a power of ten, at least `least`. */
-export function niceStep(least: number): number {
-  const power = 10 ** Math.floor(Math.log10(least));
-  return power * ([1, 2, 5, 10].find((m) => m * power >= least * 0.999) ?? 10);
+/** Returns the smallest step of 1, 2 or 5 times a power of ten that is at least `min`. */
+export function niceStep(min: number): number {
+  const power = 10 ** Math.floor(Math.log10(min));
+  return power * ([1, 2, 5, 10].find((m) => m * power >= min * 0.999) ?? 10);
 }
 
-/** The smallest range of round numbers around the values, at least `narrowest` wide. */
-export function niceRange([low, high]: Range, narrowest: number): Range {
-  const wide = Math.max(high - low, narrowest);
+/** Returns a range with round limits that contains the values and is at least `minRange` wide. */
+export function niceRange([low, high]: Range, minRange: number): Range {
+  const width = Math.max(high - low, minRange);
   const middle = (low + high) / 2;
-  const step = niceStep(wide / 5);
-  return [Math.floor((middle - wide * 0.55) / step) * step, Math.ceil((middle + wide * 0.55) / step) * step];
+  const step = niceStep(width / 5);
+  return [Math.floor((middle - width * 0.55) / step) * step, Math.ceil((middle + width * 0.55) / step) * step];
 }
 
-/** Keeps the range while the values fit and fill a fair part of it, so that the axis moves rarely. */
-export function follow(current: Range, values: Range, narrowest: number): Range {
+/** Returns the current range while the values fit and fill enough of it, so that the axis rarely moves. */
+export function follow(current: Range, values: Range, minRange: number): Range {
   const fits = values[0] >= current[0] && values[1] <= current[1];
-  const fills = Math.max(values[1] - values[0], narrowest) > (current[1] - current[0]) * 0.3;
-  return fits && fills ? current : niceRange(values, narrowest);
+  const fills = Math.max(values[1] - values[0], minRange) > (current[1] - current[0]) * 0.3;
+  return fits && fills ? current : niceRange(values, minRange);
 }
 
-/** The smallest and the largest of the curves from index `from` on; `undefined` where they hold no number. */
+/** Returns the minimum and maximum of the curves from index `from` on, or `undefined` if they have no values. */
 export function extent(curves: readonly (readonly (number | null)[])[], from: number): Range | undefined {
   let low = Number.POSITIVE_INFINITY;
   let high = Number.NEGATIVE_INFINITY;

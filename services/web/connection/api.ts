@@ -1,56 +1,63 @@
-/** What the page asks of the control room beside its live stream. */
+/** The web UI's HTTP requests to the console. */
 import { type HistoryHeader, headerOf } from '../../../shared/formats/history.ts';
 import type { RunInfo } from '../../../shared/formats/run-record.ts';
 import type { ConsoleEvent, HistoryResponse } from '../../console/protocol/live-frames.ts';
 import { takeToken } from './token.ts';
 
-const most = 1_000;
+const pageSize = 1_000;
 
 export interface Span {
   readonly events: readonly ConsoleEvent[];
-  /** What a history file of these events records beside them. */
+  /** The header for a history file of these events. */
   readonly header: HistoryHeader<RunInfo>;
-  /** After this instant the console has the events of some nodes only. */
+  /** After this time, the console has the events of only some nodes. */
   readonly completeUntilUs?: number | undefined;
 }
 
 export interface Answer {
   readonly ok: boolean;
   readonly error?: string;
-  /** Under which number `heal` undoes it. */
+  /** The fault's number, which `heal` takes to revert it. */
   readonly fault?: number;
 }
 
-/** Who answers in the place of the control room, where the cluster runs in the page itself. The site leaves out what would ask another. */
+/** Handlers that replace the console if the cluster is simulated in the browser. The static site's build omits the code that calls a console. */
 export const inPage: {
   history?: (fromUs: number, toUs: number) => Promise<Span>;
   command?: (command: { readonly verb: string; readonly args: readonly (string | number)[]; readonly atUs?: number }) => Answer;
 } = {};
 
-/** All that is still kept of a span of true time, with single messages and lines of clocks, in the order of true time. */
+/** Fetches all retained events in a span of true time, in time order. They include individual messages and clock segments. */
 export async function historyOf(fromUs: number, toUs: number): Promise<Span> {
-  const { events, ...rest } = await (import.meta.env.MODE === 'site' || inPage.history !== undefined ? askWorker : askConsole)(fromUs, toUs);
+  const { events, ...rest } = await (import.meta.env.MODE === 'site' || inPage.history !== undefined ? fetchFromWorker : fetchFromConsole)(
+    fromUs,
+    toUs,
+  );
   return { events: events.toSorted((a, b) => a.trueUs - b.trueUs), ...rest };
 }
 
-const askWorker = async (fromUs: number, toUs: number): Promise<Span> =>
+const fetchFromWorker = async (fromUs: number, toUs: number): Promise<Span> =>
   inPage.history?.(fromUs, toUs) ?? { events: [], header: headerOf(undefined) };
 
-async function askConsole(fromUs: number, toUs: number): Promise<Span> {
+async function fetchFromConsole(fromUs: number, toUs: number): Promise<Span> {
   const token = takeToken();
   const headers: Record<string, string> = token === undefined ? {} : { authorization: `Bearer ${token}` };
-  const found: ConsoleEvent[] = [];
+  const events: ConsoleEvent[] = [];
   let first: HistoryResponse | undefined;
   for (let since = 0; ; ) {
-    const asked = new URLSearchParams({ from: `${Math.max(0, Math.floor(fromUs))}`, to: `${Math.ceil(toUs)}`, since: `${since}`, limit: `${most}` });
-    const answer = await fetch(`api/history?${asked}`, { headers });
-    if (!answer.ok) throw new Error(`the control room answered ${answer.status}`);
-    const page = (await answer.json()) as HistoryResponse;
-    found.push(...page.events);
+    const query = new URLSearchParams({
+      from: `${Math.max(0, Math.floor(fromUs))}`,
+      to: `${Math.ceil(toUs)}`,
+      since: `${since}`,
+      limit: `${pageSize}`,
+    });
+    const response = await fetch(`api/history?${query}`, { headers });
+    if (!response.ok) throw new Error(`the console responded with status ${response.status}`);
+    const page = (await response.json()) as HistoryResponse;
+    events.push(...page.events);
     first ??= page;
-    // A page of large events ends before it has as many as were asked for.
-    if (page.events.length === 0 || page.next === since)
-      return { events: found, header: headerOf(first.run), completeUntilUs: first.completeUntilUs };
+    // A short page is not the end: a page of large events has fewer events than requested.
+    if (page.events.length === 0 || page.next === since) return { events, header: headerOf(first.run), completeUntilUs: first.completeUntilUs };
     since = page.next;
   }
 }

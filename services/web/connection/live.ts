@@ -1,15 +1,15 @@
 /**
- * The socket to the control room: says who it is, resumes where it left off, and dials again when the line is lost.
+ * The WebSocket client for the console's `/live` stream. It authenticates, resumes after the last event, and reconnects if the connection is lost.
  *
- * The socket, the timer and chance come from outside, so that a test can lose the line as often as it likes. A line
- * that is open but silent counts as lost too: ticks come ten times a second, or something is wrong.
+ * The socket, the timer and the random numbers are injected, so that a test can drop the connection at will. An open but silent connection also
+ * counts as lost, because ticks should arrive ten times a second.
  */
 import { effect } from '@preact/signals';
 import { backoffMs, browserBackoff } from '../../../shared/backoff.ts';
 import type { EventsFrame, PageFrame, ServerFrame } from '../../console/protocol/live-frames.ts';
 import type { Store } from '../state/store.ts';
 
-/** As much of a WebSocket as is needed. */
+/** The part of a WebSocket that this file uses. */
 export interface Socket {
   onopen: (() => void) | null;
   onmessage: ((event: { readonly data: unknown }) => void) | null;
@@ -27,103 +27,105 @@ export interface Surroundings {
 
 const notAdmitted = 4401;
 const silenceMs = 4_000;
-/** A busy machine may take so long to open it. */
+/** A busy machine may take this long to open the socket. */
 const openingMs = 15_000;
 /**
- * How many events before the first that it hears of a new page asks for: about the minute that the charts show. The
- * history may be hours long, and two hundred pages may open at once.
+ * The number of earlier events that a new viewer requests: about the minute that the charts show. The history may be hours long, and 200 viewers may
+ * connect at once.
  */
-const past = 6_000;
-/** How many pictures a second it asks for: all that there are, or one for each second that somebody may look back at later. */
-const hz = { seen: 10, unseen: 1 } as const;
-/** No message is told of after it. */
+const backlogEvents = 6_000;
+/** The requested ticks per second. A hidden tab needs only one, so that the viewer can rewind later. */
+const hz = { visible: 10, hidden: 1 } as const;
+/** A time after every message. Requesting messages from then on stops them. */
 const never = Number.MAX_SAFE_INTEGER;
 
-export function keepLive(store: Store, token: string | undefined, { dial, nowMs, chance, after }: Surroundings): void {
+export function keepLive(store: Store, token: string | undefined, { dial, nowMs, chance: random, after }: Surroundings): void {
   let attempt = 0;
-  let heardMs = 0;
+  let lastReceivedMs = 0;
 
   function connect(): void {
     const socket = dial();
-    const say = (frame: PageFrame): void => socket.send(JSON.stringify(frame));
+    const send = (frame: PageFrame): void => socket.send(JSON.stringify(frame));
     const resume = (seq: number): void => {
       const epoch = store.hello.peek()?.epoch;
-      say({ type: 'resume', seq, ...(epoch === undefined ? {} : { epoch }) });
+      send({ type: 'resume', seq, ...(epoch === undefined ? {} : { epoch }) });
     };
     let open = true;
     let timeoutMs = openingMs;
-    let firstHeard: number | undefined;
-    let stopAsking: (() => void) | undefined;
-    heardMs = nowMs();
+    let firstReceivedSeq: number | undefined;
+    let unsubscribe: (() => void) | undefined;
+    lastReceivedMs = nowMs();
 
     socket.onopen = () => {
       timeoutMs = silenceMs;
-      heardMs = nowMs();
-      say(token === undefined ? { type: 'auth' } : { type: 'auth', token });
+      lastReceivedMs = nowMs();
+      send(token === undefined ? { type: 'auth' } : { type: 'auth', token });
       if (store.seen() > 0) resume(store.seen());
     };
     socket.onmessage = ({ data }) => {
       const frame = parse(data);
       if (frame === undefined) return;
-      heardMs = nowMs();
-      if (frame.type === 'events' && isBeforePast(frame)) return;
-      store.apply(frame, heardMs);
+      lastReceivedMs = nowMs();
+      if (frame.type === 'events' && isBeforeBacklog(frame)) return;
+      store.apply(frame, lastReceivedMs);
       if (frame.type === 'hello' || frame.type === 'past') return;
       attempt = 0;
-      stopAsking ??= effect(ask);
+      unsubscribe ??= effect(subscribe);
       if (store.connection.peek().is !== 'live') store.connection.value = { is: 'live' };
     };
-    socket.onclose = ({ code }) => lost(code);
-    watch();
+    socket.onclose = ({ code }) => handleClose(code);
+    checkSilence();
 
-    /** Asks for the past of the first events heard, and leaves aside what comes until that past arrives: it comes again. */
-    function isBeforePast({ events }: EventsFrame): boolean {
+    /**
+     * On the first batch of events, requests the backlog before it. Batches are skipped until the backlog arrives, because they will be sent again.
+     */
+    function isBeforeBacklog({ events }: EventsFrame): boolean {
       const first = events[0]?.seq ?? 0;
-      if (store.seen() > 0 || (firstHeard !== undefined && first <= firstHeard)) return false;
-      if (firstHeard === undefined) {
-        firstHeard = first;
+      if (store.seen() > 0 || (firstReceivedSeq !== undefined && first <= firstReceivedSeq)) return false;
+      if (firstReceivedSeq === undefined) {
+        firstReceivedSeq = first;
         store.lanes.catchUp(first);
-        resume(Math.max(0, first - 1 - past));
+        resume(Math.max(0, first - 1 - backlogEvents));
       }
       return true;
     }
 
-    /** Single messages that were sent while nobody looked are told of afterwards. */
-    function ask(): void {
-      const isSeen = store.isSeen.value;
-      say({ type: 'rate', hz: isSeen ? hz.seen : hz.unseen });
-      if (store.wantsMessages.value) say({ type: 'want', messagesSinceUs: isSeen ? store.messages.uptoUs : never });
+    /** Sets the tick rate and the message subscription. Messages sent while the tab was hidden arrive when it is visible again. */
+    function subscribe(): void {
+      const isVisible = store.isSeen.value;
+      send({ type: 'rate', hz: isVisible ? hz.visible : hz.hidden });
+      if (store.wantsMessages.value) send({ type: 'want', messagesSinceUs: isVisible ? store.messages.uptoUs : never });
     }
 
-    function watch(): void {
+    function checkSilence(): void {
       if (!open) return;
-      if (nowMs() - heardMs < timeoutMs) {
-        after(silenceMs / 4, watch);
+      if (nowMs() - lastReceivedMs < timeoutMs) {
+        after(silenceMs / 4, checkSilence);
         return;
       }
       socket.close();
-      lost(0);
+      handleClose(0);
     }
 
-    function lost(code: number): void {
+    function handleClose(code: number): void {
       if (!open) return;
       open = false;
       socket.onmessage = null;
-      stopAsking?.();
+      unsubscribe?.();
       if (code === notAdmitted) {
         store.connection.value = { is: 'refused' };
         return;
       }
       attempt += 1;
       store.connection.value = { is: 'reconnecting', attempt };
-      after(backoffMs(attempt, chance, browserBackoff), connect);
+      after(backoffMs(attempt, random, browserBackoff), connect);
     }
   }
 
   connect();
 }
 
-/** The server is ours and was admitted by the browser's origin; a frame of another version is left alone all the same. */
+/** Parses a frame. The server is trusted because it has the same origin, but a frame of another protocol version is ignored. */
 function parse(data: unknown): ServerFrame | undefined {
   if (typeof data !== 'string') return undefined;
   try {

@@ -1,15 +1,15 @@
 /**
- * The line to the control room, on which everything comes compressed: two hundred pages may share one network. It hands on the lines of each
- * message, in the order in which they were sent, although a short one is unpacked sooner than a long one before it. What is said while it closes
- * is lost, and what is unpacked only then is for nobody.
+ * A socket to the console that receives compressed messages, because 200 viewers may share one network. It delivers each line of a message as one
+ * frame. Order is preserved, although a short message may be decompressed before an earlier long one. Frames that are sent or decompressed while the
+ * socket closes are dropped.
  */
 import type { Socket } from './live.ts';
 
-export function packedLine(address: URL): Socket {
-  address.searchParams.set('packed', '');
-  const socket = new WebSocket(address);
+export function packedLine(url: URL): Socket {
+  url.searchParams.set('packed', '');
+  const socket = new WebSocket(url);
   socket.binaryType = 'arraybuffer';
-  const line: Socket = {
+  const wrapper: Socket = {
     onopen: null,
     onmessage: null,
     onclose: null,
@@ -18,20 +18,20 @@ export function packedLine(address: URL): Socket {
     },
     close: () => socket.close(),
   };
-  let before = Promise.resolve();
-  socket.onopen = () => line.onopen?.();
+  let delivery = Promise.resolve();
+  socket.onopen = () => wrapper.onopen?.();
   socket.onmessage = ({ data }: { readonly data: ArrayBuffer }) => {
-    const unpacking = unpacked(data);
-    before = before.then(async () => {
-      for (const data of (await unpacking).match(/[^\n]+/g) ?? []) line.onmessage?.({ data });
+    const decompressed = decompress(data);
+    delivery = delivery.then(async () => {
+      for (const data of (await decompressed).match(/[^\n]+/g) ?? []) wrapper.onmessage?.({ data });
     });
   };
-  socket.onclose = ({ code }) => line.onclose?.({ code });
-  return line;
+  socket.onclose = ({ code }) => wrapper.onclose?.({ code });
+  return wrapper;
 }
 
-/** Written to the stream and read from it by hand: a `Blob` would go by way of the browser's own process, and a `Response` through its loader. */
-async function unpacked(data: ArrayBuffer): Promise<string> {
+/** Writes and reads the stream directly. A `Blob` would go through the browser's main process, and a `Response` through its loader. */
+async function decompress(data: ArrayBuffer): Promise<string> {
   const { readable, writable } = new DecompressionStream('deflate-raw');
   const [writer, reader, decoder] = [writable.getWriter(), readable.getReader(), new TextDecoder()];
   void writer.write(data);

@@ -1,16 +1,16 @@
 /**
- * The operator's token comes in the fragment of the address, which no server and no log ever sees. It is kept for this
- * tab only, and taken out of the address, so that it does not end up on a projector.
+ * Reads the operator token from the URL's fragment, which reaches no server and no log. The token is stored for this tab only, and is removed from
+ * the URL so that it does not appear on a projector.
  */
 const key = 'lockstep.token';
 
 export function takeToken(): string | undefined {
-  const said = new URLSearchParams(location.hash.slice(1));
-  const given = said.get('token');
+  const params = new URLSearchParams(location.hash.slice(1));
+  const given = params.get('token');
   if (given !== null) {
     sessionStorage.setItem(key, given);
-    said.delete('token');
-    const rest = said.size === 0 ? '' : `#${said}`;
+    params.delete('token');
+    const rest = params.size === 0 ? '' : `#${params}`;
     history.replaceState(null, '', location.pathname + location.search + rest);
   }
   return keptToken();

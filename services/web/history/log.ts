@@ -1,8 +1,8 @@
 /**
- * The log of what happened, newest first, short enough to be read.
+ * The event log, newest entry first, and short enough to read.
  *
- * What comes round every two seconds would push out what happens once. Such an entry is therefore updated in place and
- * counted, until something else worth noting comes after it.
+ * An event that repeats every two seconds would push the rare ones out. So a routine entry is updated in place and counted, until a non-routine entry
+ * follows it.
  */
 
 import type { Sentence } from '../text/words.ts';
@@ -10,9 +10,9 @@ import { rememberedUs, Series } from './series.ts';
 
 export interface Entry extends Sentence {
   readonly id: number;
-  /** When it happened, in microseconds of true time. */
+  /** The time of the event, in microseconds of true time. */
   readonly atUs: number;
-  /** Entries of one node and one kind belong together. */
+  /** Entries of the same node and kind have the same topic. */
   readonly topic: string;
   readonly times: number;
 }
@@ -29,37 +29,37 @@ export function note(log: readonly Entry[], entry: Omit<Entry, 'times'>): readon
   return [{ ...entry, times: 1 }, ...log].slice(0, longest);
 }
 
-type Noted = Omit<Entry, 'times'>;
+type StoredEntry = Omit<Entry, 'times'>;
 
 /** Enough for ten minutes of a busy cluster. */
-const kept = 12_000;
-const block = 100;
+const maxEntries = 12_000;
+const blockSize = 100;
 
-/** All that was noted, in the order of time, and the log as it stood at any instant of it. */
+/** Stores all entries in time order, and rebuilds the log as it was at any instant. */
 export class Chronicle {
-  readonly #noted = new Series<Noted>(({ atUs }) => atUs, block);
+  readonly #entries = new Series<StoredEntry>(({ atUs }) => atUs, blockSize);
   #ids = 0;
   #log: readonly Entry[] = [];
-  /** How many of those noted the log holds. */
-  #told = 0;
+  /** The number of stored entries that `#log` already includes. */
+  #applied = 0;
 
-  enter(entry: Omit<Noted, 'id'>): void {
+  enter(entry: Omit<StoredEntry, 'id'>): void {
     this.#ids += 1;
-    if (this.#noted.insert({ ...entry, id: this.#ids }) < this.#told) this.#begin();
-    const surplus = block * this.#noted.forget(entry.atUs - rememberedUs, kept).length;
-    if (surplus > this.#told) this.#begin();
-    else this.#told -= surplus;
+    if (this.#entries.insert({ ...entry, id: this.#ids }) < this.#applied) this.#reset();
+    const surplus = blockSize * this.#entries.forget(entry.atUs - rememberedUs, maxEntries).length;
+    if (surplus > this.#applied) this.#reset();
+    else this.#applied -= surplus;
   }
 
   at(atUs: number): readonly Entry[] {
-    const due = this.#noted.countUpTo(atUs);
-    if (due < this.#told) this.#begin();
-    for (; this.#told < due; this.#told += 1) this.#log = note(this.#log, this.#noted.get(this.#told) as Noted);
+    const due = this.#entries.countUpTo(atUs);
+    if (due < this.#applied) this.#reset();
+    for (; this.#applied < due; this.#applied += 1) this.#log = note(this.#log, this.#entries.get(this.#applied) as StoredEntry);
     return this.#log;
   }
 
-  #begin(): void {
+  #reset(): void {
     this.#log = [];
-    this.#told = 0;
+    this.#applied = 0;
   }
 }

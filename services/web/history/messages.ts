@@ -1,42 +1,42 @@
-/** Single messages of the last minutes, in the order in which they were sent, and what became of each. */
+/** The individual messages of the last minutes with their outcomes, in order of sending. */
 
 import { columns, type Fate, fates } from '../../console/protocol/fates.ts';
 import type { MessagesFrame } from '../../console/protocol/live-frames.ts';
 import { rememberedUs, Series } from './series.ts';
 
 export interface Message {
-  /** The event of the control room's history that tells of it. */
+  /** The number of the message's event in the console's history. */
   readonly id: number;
   readonly kind: string;
   readonly from: number;
   readonly to: number;
   readonly sentUs: number;
-  /** How long it took; nought where it never arrived. */
+  /** Zero if the message has not arrived. */
   readonly delayUs: number;
   readonly fate: Fate;
 }
 
-/** Less than the page remembers of everything else only where a cluster says more than a hundred a second. */
-const most = 60_000;
-/** A message that takes longer than this is looked for only as long as it flies. */
-const longestUs = 2_000_000;
+/** This limit shortens the usual retention time only if the cluster sends more than 100 messages a second. */
+const maxMessages = 60_000;
+/** How far `between` looks back for messages that are still in transit. It can miss a slower message. */
+const maxDelayUs = 2_000_000;
 
 export class Messages {
   readonly all = new Series<Message>(({ sentUs }) => sentUs, 500);
   #uptoUs = 0;
-  /** Rises with every frame, for those who keep pictures of them. */
+  /** Increases with every frame, so that cached drawings can be invalidated. */
   version = 0;
-  /** Rises when all is forgotten, since what comes is another run. */
+  /** Increases when the messages are cleared for another run. */
   runs = 0;
-  /** How many were left out, each with the instant up to which the frame told. */
+  /** The number of messages that each frame omitted, with the frame's end time. */
   #omitted: readonly (readonly [uptoUs: number, n: number])[] = [];
 
-  /** When the oldest was sent; the beginning of time where there is none. */
+  /** The send time of the oldest message, or 0 if there is none. */
   get firstUs(): number {
     return this.all.firstUs ?? 0;
   }
 
-  /** Up to which instant they were told of. */
+  /** All messages up to this time have been reported. */
   get uptoUs(): number {
     return this.#uptoUs;
   }
@@ -44,16 +44,16 @@ export class Messages {
   take({ uptoUs, kinds, rows, more }: Pick<MessagesFrame, 'uptoUs' | 'kinds' | 'rows' | 'more'>): void {
     for (let i = 0; i < rows.length; i += columns.length) {
       const [id = 0, kind = 0, from = 0, to = 0, sent = 0, delayUs = 0, fate = 0] = rows.slice(i, i + columns.length);
-      this.#enter({ id, kind: kinds[kind] ?? '', from, to, sentUs: sent, delayUs, fate: fates[fate] ?? 'flying' });
+      this.#add({ id, kind: kinds[kind] ?? '', from, to, sentUs: sent, delayUs, fate: fates[fate] ?? 'flying' });
     }
     this.#uptoUs = uptoUs;
     this.version += 1;
     const omitted = more.reduce((sum, n, i) => (i % 3 === 2 ? sum + n : sum), 0);
     if (omitted > 0) this.#omitted = [...this.#omitted.filter(([atUs]) => atUs > uptoUs - rememberedUs), [uptoUs, omitted]];
-    this.all.forget(uptoUs - rememberedUs, most);
+    this.all.forget(uptoUs - rememberedUs, maxMessages);
   }
 
-  /** How many of the second before `atUs` nobody was told of. */
+  /** Returns the number of omitted messages in the second before `atUs`. */
   omittedBefore(atUs: number): number {
     return this.#omitted.reduce((sum, [uptoUs, n]) => (uptoUs > atUs - 1e6 && uptoUs <= atUs ? sum + n : sum), 0);
   }
@@ -65,8 +65,8 @@ export class Messages {
     this.#uptoUs = 0;
   }
 
-  /** One that was told of as flying has arrived, or was found to be lost. */
-  #enter(message: Message): void {
+  /** Adds a message. It replaces an earlier report of the same message as in flight. */
+  #add(message: Message): void {
     for (let i = this.all.countUpTo(message.sentUs) - 1; this.all.get(i)?.sentUs === message.sentUs; i -= 1) {
       const same = this.all.get(i) as Message;
       if (same.fate !== 'flying' || same.from !== message.from || same.to !== message.to || same.kind !== message.kind) continue;
@@ -76,13 +76,13 @@ export class Messages {
     this.all.insert(message);
   }
 
-  /** How many were sent between two instants. */
+  /** Returns the number of messages sent between two instants. */
   countBetween(fromUs: number, toUs: number): number {
     return this.all.countUpTo(toUs) - this.all.countUpTo(fromUs);
   }
 
-  /** Those of which some part may lie between two instants, in the order in which they were sent. */
+  /** Returns the messages that may be in transit between two instants, in order of sending. */
   between(fromUs: number, toUs: number): readonly Message[] {
-    return this.all.between(fromUs - longestUs, toUs);
+    return this.all.between(fromUs - maxDelayUs, toUs);
   }
 }

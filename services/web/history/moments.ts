@@ -1,6 +1,6 @@
 /**
- * The pictures of the last ten minutes, to look back at: each shows the cluster at one instant of true time. Of those that are older than two
- * minutes one a second is kept.
+ * The snapshots of the last ten minutes, for rewinding. Each shows the cluster at one instant of true time. Snapshots older than two minutes are
+ * thinned to one a second.
  */
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import { rememberedUs, Series } from './series.ts';
@@ -12,31 +12,31 @@ export interface Moment {
 
 const denseUs = 120_000_000;
 const secondUs = 1_000_000;
-/** The first picture of a run comes no later than this. */
-const beginningUs = 250_000;
+/** The first snapshot of a run is no later than this. */
+const firstSnapshotUs = 250_000;
 
-const instant = ({ atUs }: Moment): number => atUs;
+const timeOf = ({ atUs }: Moment): number => atUs;
 
 export class Moments {
-  readonly #older = new Series(instant, 20);
-  readonly #recent = new Series(instant, 30);
+  readonly #older = new Series(timeOf, 20);
+  readonly #recent = new Series(timeOf, 30);
 
-  /** As far back as they tell of: where the first of a run is kept, nothing was before it. */
+  /** The earliest time covered. It is 0 if the run's first snapshot is still retained. */
   get sinceUs(): number {
     const firstUs = this.#older.firstUs ?? this.#recent.firstUs ?? 0;
-    return firstUs > beginningUs ? firstUs : 0;
+    return firstUs > firstSnapshotUs ? firstUs : 0;
   }
 
   get last(): Moment | undefined {
     return this.#recent.get(this.#recent.length - 1);
   }
 
-  push(moment: Moment): void {
-    if (moment.atUs <= (this.last?.atUs ?? Number.NEGATIVE_INFINITY)) return;
-    this.#recent.insert(moment);
-    for (const old of this.#recent.forget(moment.atUs - denseUs).flatMap(({ items }) => items()))
+  push(snapshot: Moment): void {
+    if (snapshot.atUs <= (this.last?.atUs ?? Number.NEGATIVE_INFINITY)) return;
+    this.#recent.insert(snapshot);
+    for (const old of this.#recent.forget(snapshot.atUs - denseUs).flatMap(({ items }) => items()))
       if (this.#older.countUpTo(old.atUs - secondUs) === this.#older.length) this.#older.insert(old);
-    this.#older.forget(moment.atUs - rememberedUs);
+    this.#older.forget(snapshot.atUs - rememberedUs);
   }
 
   clear(): void {
@@ -44,12 +44,12 @@ export class Moments {
     this.#recent.clear();
   }
 
-  /** The newest picture that is no later than `atUs`; the first there is for an instant before all of them. */
+  /** Returns the newest snapshot at or before `atUs`, or the oldest one if all are later. */
   at(atUs: number): Moment | undefined {
     return this.between(atUs, atUs)[0];
   }
 
-  /** All of a span of true time, and the last before it and the first after it. */
+  /** Returns the snapshots in a span of true time, plus the last one before it and the first one after it. */
   between(fromUs: number, toUs: number): readonly Moment[] {
     const [from, to] = [this.#countUpTo(fromUs) - 1, this.#countUpTo(toUs) + 1];
     const { length } = this.#older;

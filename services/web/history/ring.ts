@@ -1,14 +1,14 @@
 /**
- * The last minute of every curve: one ring of samples, all curves over the same instants.
+ * A ring buffer with the recent samples of all curves, which share the same sample times.
  *
- * Typed arrays of a fixed length, so that a page left open for a whole lecture neither grows nor collects garbage. A
- * value that is not known is kept as NaN and handed out as `null`, which a chart draws as a gap.
+ * It uses typed arrays of a fixed length, so a tab that stays open for a whole lecture neither grows nor creates garbage. An unknown value is stored
+ * as NaN and returned as `null`, which a chart draws as a gap.
  */
 export interface Ring {
   readonly size: number;
   readonly columns: readonly Float64Array[];
   readonly times: Float64Array;
-  /** Samples taken so far, including those that have been overwritten. */
+  /** The number of samples added so far, including those that were overwritten. */
   taken: number;
 }
 
@@ -19,7 +19,7 @@ export const ring = (size: number, columns: number): Ring => ({
   taken: 0,
 });
 
-/** Adds one sample. An instant no later than the newest one is refused: a chart's curves run forward. */
+/** Adds one sample. Returns `false` and adds nothing if the sample is not later than the newest one. */
 export function push(r: Ring, at: number, values: readonly (number | null)[]): boolean {
   if (at <= newest(r)) return false;
   const slot = r.taken % r.size;
@@ -31,7 +31,7 @@ export function push(r: Ring, at: number, values: readonly (number | null)[]): b
   return true;
 }
 
-/** The ring with a past that is known from elsewhere: its own samples before it, that past, and its own after it. */
+/** Returns a new ring with a backlog merged in: the ring's samples before the backlog, the backlog, and the ring's samples after it. */
 export function joined(r: Ring, times: readonly number[], columns: readonly (readonly (number | null)[])[]): Ring {
   const own = window(r, Number.NEGATIVE_INFINITY, [...r.columns.keys()]);
   const next = ring(r.size, r.columns.length);
@@ -44,15 +44,15 @@ export function joined(r: Ring, times: readonly number[], columns: readonly (rea
   const earlier = own.times.filter((at) => at < (times[0] ?? Number.POSITIVE_INFINITY));
   add(earlier, own.curves);
   add(times, columns);
-  // Of these, the ring refuses what it has.
+  // `pushSample` rejects the samples that are already covered.
   add(own.times, own.curves);
   return next;
 }
 
-/** The instant of the newest sample; before the first there is none, and everything is later. */
+/** Returns the time of the newest sample, or negative infinity if there is none. */
 export const newest = (r: Ring): number => (r.taken === 0 ? Number.NEGATIVE_INFINITY : (r.times[(r.taken - 1) % r.size] as number));
 
-/** The instant of the newest sample that is no later than `atUs`; of the oldest where all are later. */
+/** Returns the time of the newest sample at or before `atUs`, or of the oldest sample if all are later. */
 export function newestUpTo(r: Ring, atUs: number): number {
   const oldest = Math.max(0, r.taken - r.size);
   let i = r.taken - 1;
@@ -60,7 +60,7 @@ export function newestUpTo(r: Ring, atUs: number): number {
   return i < 0 ? Number.NEGATIVE_INFINITY : (r.times[i % r.size] as number);
 }
 
-/** The samples from `since` on, oldest first: their instants, and the columns asked for. */
+/** Returns the times and the requested columns of the samples from `since` on, oldest first. */
 export function window(r: Ring, since: number, columns: readonly number[]): { times: number[]; curves: (number | null)[][] } {
   const times: number[] = [];
   const curves = columns.map((): (number | null)[] => []);

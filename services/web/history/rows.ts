@@ -1,4 +1,4 @@
-/** The history as rows of a table, the newest first: what nodes told, and single messages beside it. */
+/** The history as table rows, newest first: events and individual messages together. */
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 import type { Message } from './messages.ts';
 import type { Series } from './series.ts';
@@ -12,30 +12,30 @@ export interface Row {
   readonly message?: Message;
 }
 
-/** More rows than this nobody reads; a viewer who looks for something filters. */
-const most = 2_000;
+/** A viewer who looks for an older row uses the filter. */
+const maxRows = 2_000;
 
-/** What was sent after `toUs`, or is not wanted, is left out. */
+/** Omits rows after `toUs` and rows that `isWanted` rejects. */
 export function rowsOf(
   events: Series<ConsoleEvent>,
   messages: Series<Message> | undefined,
   toUs: number,
-  wordsOf: { event(event: ConsoleEvent): string; message(message: Message): string },
+  describe: { event(event: ConsoleEvent): string; message(message: Message): string },
   isWanted: (row: Row) => boolean,
 ): readonly Row[] {
   const rows: Row[] = [];
   let e = events.countUpTo(toUs) - 1;
   let m = (messages?.countUpTo(toUs) ?? 0) - 1;
-  while (rows.length < most && (e >= 0 || m >= 0)) {
+  while (rows.length < maxRows && (e >= 0 || m >= 0)) {
     const [event, message] = [events.get(e), messages?.get(m)];
     let row: Row;
     if (message === undefined || (event !== undefined && event.trueUs >= message.sentUs)) {
       if (event === undefined) break;
       e -= 1;
-      row = { atUs: event.trueUs, node: event.node, kind: event.kind, text: wordsOf.event(event), event };
+      row = { atUs: event.trueUs, node: event.node, kind: event.kind, text: describe.event(event), event };
     } else {
       m -= 1;
-      row = { atUs: message.sentUs, node: message.from, kind: message.kind, text: wordsOf.message(message), message };
+      row = { atUs: message.sentUs, node: message.from, kind: message.kind, text: describe.message(message), message };
     }
     if (isWanted(row)) rows.push(row);
   }

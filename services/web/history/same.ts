@@ -1,6 +1,6 @@
 /**
- * `now`, in which everything that is equal to its counterpart in `before` is that counterpart: of pictures that follow each other most is the
- * same, and is kept once.
+ * Structural sharing: returns `now`, with every part that equals its counterpart in `before` replaced by that counterpart. Consecutive snapshots are
+ * mostly equal, so this saves memory. It changes `now` in place.
  */
 export function sharing<T>(before: unknown, now: T): T {
   if (Object.is(now, before)) return before as T;

@@ -1,7 +1,7 @@
-/** A list in the order of true time that grows at its end. All but the newest items are packed in blocks, and forgotten in blocks. */
+/** A list in order of true time that grows at its end. All but the newest items are packed into blocks, and are dropped a block at a time. */
 import { packed } from './packed.ts';
 
-/** For so long the page remembers what it was told. */
+/** How long the web UI retains what it has received. */
 export const rememberedUs = 600_000_000;
 
 interface Block<T> {
@@ -10,68 +10,70 @@ interface Block<T> {
 }
 
 export class Series<T> {
-  readonly #instant: (item: T) => number;
+  readonly #timeOf: (item: T) => number;
   readonly #size: number;
   #blocks: Block<T>[] = [];
   #newest: T[] = [];
 
-  /** `instant` is in microseconds; a block holds `size` items, which are plain data. */
-  constructor(instant: (item: T) => number, size: number) {
-    this.#instant = instant;
+  /** `timeOf` returns microseconds. A block holds `size` items, which must be plain data. */
+  constructor(timeOf: (item: T) => number, size: number) {
+    this.#timeOf = timeOf;
     this.#size = size;
   }
 
   get length(): number {
-    return this.#inBlocks + this.#newest.length;
+    return this.#packedCount + this.#newest.length;
   }
 
   get firstUs(): number | undefined {
-    return this.#blocks[0]?.fromUs ?? this.#newest.slice(0, 1).map(this.#instant)[0];
+    return this.#blocks[0]?.fromUs ?? this.#newest.slice(0, 1).map(this.#timeOf)[0];
   }
 
-  get(place: number): T | undefined {
-    return place < this.#inBlocks ? this.#blocks[Math.floor(place / this.#size)]?.items()[place % this.#size] : this.#newest[place - this.#inBlocks];
+  get(index: number): T | undefined {
+    return index < this.#packedCount
+      ? this.#blocks[Math.floor(index / this.#size)]?.items()[index % this.#size]
+      : this.#newest[index - this.#packedCount];
   }
 
-  /** From one place until before another, as far as there are items. */
+  /** Returns the items from index `from` up to but excluding `to`. Indexes out of range are ignored. */
   slice(from: number, to: number): readonly T[] {
     const items: T[] = [];
-    for (let place = Math.max(0, from); place < Math.min(to, this.length); place += 1) items.push(this.get(place) as T);
+    for (let index = Math.max(0, from); index < Math.min(to, this.length); index += 1) items.push(this.get(index) as T);
     return items;
   }
 
-  /** How many items are no later than `atUs`. */
+  /** Returns the number of items at or before `atUs`. */
   countUpTo(atUs: number): number {
-    const newest = lastUpTo(this.#newest, atUs, this.#instant) + 1;
-    if (newest > 0) return this.#inBlocks + newest;
+    const newest = lastUpTo(this.#newest, atUs, this.#timeOf) + 1;
+    if (newest > 0) return this.#packedCount + newest;
     const block = this.#blockAt(atUs);
-    return block < 0 ? 0 : block * this.#size + lastUpTo((this.#blocks[block] as Block<T>).items(), atUs, this.#instant) + 1;
+    return block < 0 ? 0 : block * this.#size + lastUpTo((this.#blocks[block] as Block<T>).items(), atUs, this.#timeOf) + 1;
   }
 
-  /** Those after one instant, up to and including another. */
+  /** Returns the items after `afterUs`, up to and including `toUs`. */
   between(afterUs: number, toUs: number): readonly T[] {
     return this.slice(this.countUpTo(afterUs), this.countUpTo(toUs));
   }
 
-  /** After all that are no later. Answers its place. */
+  /** Inserts the item after all items that are not later, and returns its index. */
   insert(item: T): number {
-    const place = this.countUpTo(this.#instant(item));
-    this.#newest.splice(this.#unpackFrom(place), 0, item);
-    // What is told late comes in order as well, so nothing is packed that is near the last insertion.
-    while (place - this.#inBlocks >= 2 * this.#size) {
+    const index = this.countUpTo(this.#timeOf(item));
+    this.#newest.splice(this.#unpackFrom(index), 0, item);
+    // Late items also arrive in order, so the items near the last insertion stay unpacked.
+    while (index - this.#packedCount >= 2 * this.#size) {
       const items = this.#newest.splice(0, this.#size);
-      this.#blocks.push({ fromUs: this.#instant(items[0] as T), items: packed(items) });
+      this.#blocks.push({ fromUs: this.#timeOf(items[0] as T), items: packed(items) });
     }
-    return place;
+    return index;
   }
 
-  remove(place: number): void {
-    this.#newest.splice(this.#unpackFrom(place), 1);
+  remove(index: number): void {
+    this.#newest.splice(this.#unpackFrom(index), 1);
   }
 
-  /** Takes out the blocks that are wholly before `sinceUs`, or wholly beyond the newest `most` items, and answers them. */
-  forget(sinceUs: number, most = Number.POSITIVE_INFINITY): readonly Block<T>[] {
-    return this.#blocks.splice(0, Math.max(this.#blockAt(sinceUs - 1), (this.length - most) / this.#size));
+  /** Removes and returns the blocks that are entirely before `sinceUs`, or entirely outside the newest `maxItems` items. */
+  forget(sinceUs: number, maxItems = Number.POSITIVE_INFINITY): readonly Block<T>[] {
+    return this.#blocks.splice(0, Math.max(this.#blockAt(sinceUs - 1), (this.length - maxItems) / this.#size));
   }
 
   clear(): void {
@@ -79,7 +81,7 @@ export class Series<T> {
     this.#newest = [];
   }
 
-  get #inBlocks(): number {
+  get #packedCount(): number {
     return this.#blocks.length * this.#size;
   }
 
@@ -87,20 +89,20 @@ export class Series<T> {
     return lastUpTo(this.#blocks, atUs, ({ fromUs }) => fromUs);
   }
 
-  /** Answers which of the newest it is then. */
-  #unpackFrom(place: number): number {
-    while (place < this.#inBlocks) this.#newest.unshift(...(this.#blocks.pop() as Block<T>).items());
-    return place - this.#inBlocks;
+  /** Unpacks the blocks from `index` on, and returns the item's index in `#newest`. */
+  #unpackFrom(index: number): number {
+    while (index < this.#packedCount) this.#newest.unshift(...(this.#blocks.pop() as Block<T>).items());
+    return index - this.#packedCount;
   }
 }
 
-/** The place of the last element whose instant is no later than `atUs`, in a list in the order of time; -1 for none. */
-export function lastUpTo<T>(list: readonly T[], atUs: number, instant: (element: T) => number): number {
+/** Binary search in a list in time order. Returns the index of the last element at or before `atUs`, or -1. */
+export function lastUpTo<T>(list: readonly T[], atUs: number, timeOf: (element: T) => number): number {
   let low = 0;
   let high = list.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (instant(list[middle] as T) <= atUs) low = middle + 1;
+    if (timeOf(list[middle] as T) <= atUs) low = middle + 1;
     else high = middle;
   }
   return low - 1;

@@ -1,4 +1,4 @@
-/** Takes the place of `time/packed.ts` in the site, whose runs are short and are told anew with every edit. */
+/** Replaces `services/web/history/packed.ts` in the static site. Its runs are short and are recomputed after every edit, so packing does not pay. */
 export const packed =
   <T>(value: T) =>
   (): T =>

@@ -1,19 +1,19 @@
 /**
- * The playhead of a run that the page computes itself. Time goes on as fast as the viewer likes, and waits for nobody: what has not been seen
- * yet is ahead of it, and what has been seen can be looked at again. The farthest instant that was seen stands where live is otherwise.
+ * The playhead of a run that is simulated in the browser. The run is computed ahead, so the viewer can play it at any speed and rewind it. The latest
+ * instant that the viewer has seen takes the role of "live".
  */
 import { signal } from '@preact/signals';
 import type { Motion, Playback } from './playback.ts';
 
-/** How far the run is computed, and whether that is all of it. */
+/** How far the run has been computed, and whether it is complete. */
 export interface Reach {
   uptoUs: number;
   isOver: boolean;
-  /** How far it was seen. */
+  /** How far the viewer has watched. */
   seenUs: number;
 }
 
-export function playheadOf(reach: Reach): Playback {
+export function playheadOf(progress: Reach): Playback {
   const motion = signal<Motion>('live');
   const speed = signal(1);
   const moved = signal(0);
@@ -22,19 +22,19 @@ export function playheadOf(reach: Reach): Playback {
   let endUs = Number.POSITIVE_INFINITY;
 
   function at(nowMs: number): number {
-    const atUs = motion.peek() === 'still' ? fromUs : Math.min(fromUs + (nowMs - sinceMs) * 1_000 * speed.peek(), Math.max(fromUs, reach.uptoUs));
-    if (motion.peek() !== 'playing') reach.seenUs = Math.max(reach.seenUs, Math.min(atUs, reach.uptoUs));
+    const atUs = motion.peek() === 'still' ? fromUs : Math.min(fromUs + (nowMs - sinceMs) * 1_000 * speed.peek(), Math.max(fromUs, progress.uptoUs));
+    if (motion.peek() !== 'playing') progress.seenUs = Math.max(progress.seenUs, Math.min(atUs, progress.uptoUs));
     return atUs;
   }
 
-  function go(next: Motion, from: number, nowMs: number): void {
+  function setMode(next: Motion, from: number, nowMs: number): void {
     fromUs = Math.round(from);
     sinceMs = nowMs;
     endUs = Number.POSITIVE_INFINITY;
     motion.value = next;
     moved.value += 1;
   }
-  const goOn = (from: number, nowMs: number): void => go(from >= reach.seenUs ? 'live' : 'playing', from, nowMs);
+  const resume = (from: number, nowMs: number): void => setMode(from >= progress.seenUs ? 'live' : 'playing', from, nowMs);
 
   return {
     motion,
@@ -43,26 +43,26 @@ export function playheadOf(reach: Reach): Playback {
     at,
     live(nowMs) {
       at(nowMs);
-      return reach.seenUs;
+      return progress.seenUs;
     },
-    toLive: () => go('live', reach.seenUs, performance.now()),
+    toLive: () => setMode('live', progress.seenUs, performance.now()),
     toggle(nowMs) {
-      // Where all is over, it begins again.
-      if (motion.peek() === 'still') goOn(reach.isOver && fromUs >= reach.uptoUs ? 0 : fromUs, nowMs);
-      else go('still', at(nowMs), nowMs);
+      // At the end of a complete run, start again from the beginning.
+      if (motion.peek() === 'still') resume(progress.isOver && fromUs >= progress.uptoUs ? 0 : fromUs, nowMs);
+      else setMode('still', at(nowMs), nowMs);
     },
     setSpeed(value, nowMs) {
       const from = at(nowMs);
       speed.value = value;
-      if (motion.peek() === 'still') go('still', from, nowMs);
-      else goOn(from, nowMs);
+      if (motion.peek() === 'still') setMode('still', from, nowMs);
+      else resume(from, nowMs);
     },
     seek(atUs) {
-      go('still', atUs, 0);
+      setMode('still', atUs, 0);
     },
     play(from, value, nowMs, untilUs = Number.POSITIVE_INFINITY) {
       speed.value = value;
-      go('playing', from, nowMs);
+      setMode('playing', from, nowMs);
       endUs = untilUs;
     },
     settle(nowMs) {
@@ -70,16 +70,16 @@ export function playheadOf(reach: Reach): Playback {
       const atUs = at(nowMs);
       if (atUs >= endUs) {
         speed.value = 1;
-        go('playing', atUs, nowMs);
+        setMode('playing', atUs, nowMs);
       }
-      // It waits for what is not computed yet, and stands still where all is over.
-      if (atUs >= reach.uptoUs) {
-        if (reach.isOver) go('still', reach.uptoUs, nowMs);
+      // Wait for the part that is not computed yet, or pause at the end of the run.
+      if (atUs >= progress.uptoUs) {
+        if (progress.isOver) setMode('still', progress.uptoUs, nowMs);
         else {
           fromUs = atUs;
           sinceMs = nowMs;
         }
-      } else if (motion.peek() === 'playing' && atUs >= reach.seenUs) go('live', atUs, nowMs);
+      } else if (motion.peek() === 'playing' && atUs >= progress.seenUs) setMode('live', atUs, nowMs);
     },
   };
 }

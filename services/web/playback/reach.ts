@@ -1,7 +1,7 @@
-/** How far the run of the page's own cluster is computed, and where it came from. */
+/** The progress and the source of the run that is simulated in the browser. */
 import { signal } from '@preact/signals';
 import type { Reach } from './playhead.ts';
 
-/** The name of the file, where what is shown was recorded. */
+/** The file name, if a recorded history is shown. */
 export const recording = signal<string | undefined>(undefined);
 export const reach: Reach = { uptoUs: 0, isOver: false, seenUs: 0 };

@@ -1,4 +1,7 @@
-/** Which part of true time to show again, to see how something came about: at the slow speed of the transport bar by which it lasts nearest to eight seconds. */
+/**
+ * Chooses the span of true time to replay to show what led to an event. It also chooses the slow speed at which the replay lasts closest to eight
+ * seconds.
+ */
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 import { speeds } from './playback.ts';
 
@@ -8,25 +11,27 @@ export interface Replay {
   readonly speed: number;
 }
 
-const lastsUs = 8_000_000;
-/** What is seen before the first and after the last of it. */
-const aroundUs = 25_000;
-/** An election begins no longer than this before somebody has won it. */
-const electionUs = 2_500_000;
-const beginnings: ReadonlySet<string> = new Set(['election.started', 'mutex.requested']);
-/** Who has crashed is shown as down no longer than this afterwards. */
-const goneUs = 500_000;
-const ends: ReadonlySet<string> = new Set(['node.silent', 'node.stopped']);
+const targetDurationUs = 8_000_000;
+/** The extra time shown before and after the span. */
+const paddingUs = 25_000;
+/** The maximum time from the start of an election until a node has won it. */
+const maxElectionUs = 2_500_000;
+const startKinds: ReadonlySet<string> = new Set(['election.started', 'mutex.requested']);
+/** The maximum time from a crash until the node is shown as down. */
+const crashDetectionUs = 500_000;
+const crashKinds: ReadonlySet<string> = new Set(['node.silent', 'node.stopped']);
 
-/** `told` are the events before and around `atUs`, in the order of true time. */
-export function replayOf(atUs: number, told: readonly ConsoleEvent[]): Replay {
-  const before = told.filter(({ trueUs }) => trueUs <= atUs && trueUs >= atUs - electionUs);
-  const elected = before.some(({ kind, trueUs }) => kind === 'election.elected' && trueUs >= atUs - aroundUs);
+/** `events` are the events before and around `atUs`, in order of true time. */
+export function replayOf(atUs: number, events: readonly ConsoleEvent[]): Replay {
+  const before = events.filter(({ trueUs }) => trueUs <= atUs && trueUs >= atUs - maxElectionUs);
+  const elected = before.some(({ kind, trueUs }) => kind === 'election.elected' && trueUs >= atUs - paddingUs);
   const newest = (kinds: ReadonlySet<string>, withinUs: number) =>
     before.findLast(({ kind, trueUs }) => kinds.has(kind) && trueUs >= atUs - withinUs);
-  const begun = elected ? before.find(({ kind }) => kind === 'election.started') : (newest(ends, goneUs) ?? newest(beginnings, 4 * aroundUs));
-  const fromUs = (begun?.trueUs ?? atUs) - aroundUs;
-  const untilUs = atUs + 2 * aroundUs;
-  const off = (speed: number): number => Math.abs((untilUs - fromUs) / speed - lastsUs);
-  return { fromUs, untilUs, speed: speeds.filter((speed) => speed < 1).reduce((a, b) => (off(b) < off(a) ? b : a)) };
+  const firstEvent = elected
+    ? before.find(({ kind }) => kind === 'election.started')
+    : (newest(crashKinds, crashDetectionUs) ?? newest(startKinds, 4 * paddingUs));
+  const fromUs = (firstEvent?.trueUs ?? atUs) - paddingUs;
+  const untilUs = atUs + 2 * paddingUs;
+  const distanceFromTarget = (speed: number): number => Math.abs((untilUs - fromUs) / speed - targetDurationUs);
+  return { fromUs, untilUs, speed: speeds.filter((speed) => speed < 1).reduce((a, b) => (distanceFromTarget(b) < distanceFromTarget(a) ? b : a)) };
 }

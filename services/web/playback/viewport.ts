@@ -1,4 +1,4 @@
-/** Which part of true time the strip shows, and how it follows the playhead. Instants are in microseconds, places in pixels. */
+/** The span of true time that the timeline strip shows, and how it follows the playhead. Times are in microseconds, and positions are in pixels. */
 export interface View {
   readonly fromUs: number;
   readonly usPerPx: number;
@@ -8,33 +8,33 @@ export interface View {
 export const xOf = ({ fromUs, usPerPx }: View, atUs: number): number => (atUs - fromUs) / usPerPx;
 export const instantAt = ({ fromUs, usPerPx }: View, x: number): number => fromUs + x * usPerPx;
 
-/** The same, from a whole pixel on: pictures are copied to whole pixels many times faster than between them, and stay sharp. */
+/** Aligns the viewport to a whole device pixel. Images are copied much faster to whole pixels, and stay sharp. */
 export const onPixel = (view: View, ratio: number): View => ({
   ...view,
   fromUs: (Math.round((view.fromUs / view.usPerPx) * ratio) / ratio) * view.usPerPx,
 });
 
-/** At the usual speed ten seconds fill the strip. Slower, as much less: what is drawn always passes at the same pace. */
-const usualUs = 10_000_000;
-/** A narrower strip shows less, and not everything closer together. */
-const roomyPx = 1_000;
-export const usualPace = (width: number): number => usualUs / Math.max(roomyPx, width);
-const closest = 1;
-const widest = 120_000_000;
+/** At normal speed the strip shows ten seconds. At a slower speed it shows proportionally less, so it always scrolls at the same pace. */
+const defaultSpanUs = 10_000_000;
+/** A narrower strip shows a shorter span instead of compressing it. */
+const fullWidthPx = 1_000;
+export const usualPace = (width: number): number => defaultSpanUs / Math.max(fullWidthPx, width);
+const minUsPerPx = 1;
+const maxSpanUs = 120_000_000;
 
-/** Where the playhead may be, as parts of the strip: live, what has just happened stands at the right. */
-const margin = { least: 0.04, most: 0.9, live: 0.98 } as const;
+/** The allowed positions of the playhead, as fractions of the strip's width. In live mode it is at the right edge. */
+const margin = { min: 0.04, max: 0.9, live: 0.98 } as const;
 
-/** Live it moves with the playhead; otherwise it stays until the playhead would leave it. */
+/** In live mode the viewport moves with the playhead. Otherwise it moves only if the playhead would leave it. */
 export function followed(view: View, atUs: number, isLive: boolean): View {
   const shown = view.width * view.usPerPx;
-  const part = (atUs - view.fromUs) / shown;
-  if (!isLive && part >= margin.least && part <= margin.most) return view;
-  return { ...view, fromUs: atUs - shown * (isLive ? margin.live : part > margin.most ? margin.most : margin.least) };
+  const position = (atUs - view.fromUs) / shown;
+  if (!isLive && position >= margin.min && position <= margin.max) return view;
+  return { ...view, fromUs: atUs - shown * (isLive ? margin.live : position > margin.max ? margin.max : margin.min) };
 }
 
-/** Shows `factor` times as much, while what is at `x` stays there. */
+/** Multiplies the visible span by `factor`. The instant at `x` stays in place. */
 export function zoomed(view: View, factor: number, x: number): View {
-  const usPerPx = Math.min(widest / view.width, Math.max(closest, view.usPerPx * factor));
+  const usPerPx = Math.min(maxSpanUs / view.width, Math.max(minUsPerPx, view.usPerPx * factor));
   return { ...view, usPerPx, fromUs: instantAt(view, x) - x * usPerPx };
 }

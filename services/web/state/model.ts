@@ -1,4 +1,4 @@
-/** The page's one store, and what the page needs to know of its own surroundings. */
+/** The web UI's store, and the state that it takes from the browser and the URL. */
 import { computed, effect, signal } from '@preact/signals';
 import { playheadOf } from '../playback/playhead.ts';
 import { reach } from '../playback/reach.ts';
@@ -9,34 +9,34 @@ import { isSimulated } from './simulated.ts';
 import { createStore } from './store.ts';
 
 export const store = createStore(isSimulated ? () => playheadOf(reach) : undefined);
-/** The run that the page plays itself, as its address says it. */
+/** The run that is simulated in the browser, as encoded in the URL. */
 export const runText = signal(parsePlace(location.hash).run);
 
-/** Who has a clock to show, members first, and the number of the colour each is known by. */
+/** The nodes that have a clock to show, members first, each with its colour number. */
 export const clocks = computed(() => assignHues(store.hello.value?.cluster ?? []));
 
-/** Everybody who says something, in the order in which they stand beneath each other. */
+/** All nodes including the ledger, in the order of their lanes. */
 export const everybody = computed(() => [
   ...clocks.value,
   ...(store.hello.value?.cluster ?? []).filter(({ role }) => role === 'ledger').map((node) => ({ ...node, hue: ledgerHue })),
 ]);
 
-/** How many minutes the viewer's local time is ahead of UTC. */
+/** Returns how many minutes the viewer's local time is ahead of UTC. */
 export const east = (): number => -new Date().getTimezoneOffset();
 
-const reduced = matchMedia('(prefers-reduced-motion: reduce)');
-export const prefersStillness = (): boolean => reduced.matches;
+const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+export const prefersStillness = (): boolean => reducedMotion.matches;
 
 export const view = signal<View>('room');
-/** Larger and with less on it, for those who sit far away. */
+/** Lecture mode shows less content at a larger size, for a projector. */
 export const isLecture = signal(false);
-/** The story that is told, by its name: a viewer who opens a copied address is told the same. */
+/** The name of the current story. It is part of the URL, so a copied URL opens the same story. */
 export const story = signal<string | undefined>(undefined);
 
-/** Which part of true time the strip shows. */
+/** The span of true time that the timeline strip shows. */
 export const strip: { view: StripView } = { view: { fromUs: 0, usPerPx: 0, width: 0 } };
 
-/** What the address says of where the viewer is: the instant only where the playhead stands still. */
+/** Returns the state to store in the URL. It includes the instant only while playback is paused. */
 export function placeNow(run = runText.value): Place {
   const { motion, speed, moved } = store.playback;
   moved.value;
@@ -44,33 +44,33 @@ export function placeNow(run = runText.value): Place {
   return { view: view.value, node: store.chosen.value, speed: speed.value, run, story: story.value, atUs };
 }
 
-/** The address is written a moment after the last change: a playhead that is dragged would fill it a hundred times. */
-const addressMs = 300;
+/** The URL is updated this long after the last change. Otherwise dragging the playhead would rewrite it hundreds of times. */
+const urlDebounceMs = 300;
 
-/** Goes where the address says, now and whenever it is changed by hand, and keeps it true from then on. */
+/** Applies the URL now and whenever the user edits it, and keeps the URL up to date. */
 export function followAddress(): void {
-  const go = (fragment: string): void => {
-    const place = parsePlace(fragment);
-    view.value = place.view;
-    story.value = place.story;
-    if (place.node !== undefined) store.chosen.value = place.node;
-    if (place.atUs !== undefined) store.playback.seek(place.atUs);
-    // An address that says when, and not how fast, was copied where time passed as it does.
-    if (place.speed !== undefined || place.atUs !== undefined) store.playback.setSpeed(place.speed ?? 1, performance.now());
+  const applyFragment = (fragment: string): void => {
+    const urlState = parsePlace(fragment);
+    view.value = urlState.view;
+    story.value = urlState.story;
+    if (urlState.node !== undefined) store.chosen.value = urlState.node;
+    if (urlState.atUs !== undefined) store.playback.seek(urlState.atUs);
+    // A URL with an instant but no speed was copied at normal speed.
+    if (urlState.speed !== undefined || urlState.atUs !== undefined) store.playback.setSpeed(urlState.speed ?? 1, performance.now());
   };
-  go(location.hash);
-  // On a busy machine the page may have written its own address since then.
-  addEventListener('hashchange', ({ newURL }) => go(new URL(newURL).hash));
+  applyFragment(location.hash);
+  // Use the event's URL: on a busy machine, the web UI may already have overwritten `location`.
+  addEventListener('hashchange', ({ newURL }) => applyFragment(new URL(newURL).hash));
 
-  let writing = 0;
+  let writeTimer = 0;
   effect(() => {
-    const place = placeNow();
-    clearTimeout(writing);
-    writing = window.setTimeout(() => history.replaceState(null, '', location.pathname + location.search + formatPlace(place)), addressMs);
+    const urlState = placeNow();
+    clearTimeout(writeTimer);
+    writeTimer = window.setTimeout(() => history.replaceState(null, '', location.pathname + location.search + formatPlace(urlState)), urlDebounceMs);
   });
 }
 
-/** Whether reasons are given. */
+/** Whether events are shown with their explanations. */
 export const givesReasons = signal(true);
 
 export const nameOf = (id: unknown): string => store.hello.peek()?.cluster.find((node) => node.id === id)?.name ?? `node ${String(id)}`;

@@ -1,94 +1,93 @@
-/**
- * One loop of animation frames for everything that moves. It stops while the tab is hidden, and slows down soon after the playhead stands still.
- */
+/** The one animation loop for everything that moves. It stops while the tab is hidden, and slows down soon after playback is paused. */
 import { effect } from '@preact/signals';
 import { store } from './model.ts';
 
 type Painter = (nowMs: number) => void;
 
 const painters = new Set<Painter>();
-/** Live, nothing moves by more than five pixels in so many milliseconds. */
+/** The frame interval in live mode. Nothing moves by more than five pixels in this time. */
 const liveMs = 40;
 /**
- * Where a frame is dear, since the processor draws it without a graphics device, there are fewer: it may be the processor on which the cluster
- * runs whose clocks are shown. Frames take at most this part of the page's time, but there are so many a second at least.
+ * The maximum fraction of time spent on frames; `minFps` is the lower limit of the frame rate. Without a GPU, frames are expensive, and the same CPU
+ * may be running the cluster whose clocks are shown.
  */
-const share = 1 / 20;
-const fewest = 8;
-/** Text costs more than all that moves, and is renewed in one of so many frames at most. */
+const maxTimeShare = 1 / 20;
+const minFps = 8;
+/** Text costs more than the animations, so it is updated at most once in this many frames. */
 const framesPerText = 4;
-/** To measure a frame costs a task, so one of so many is measured; it has no factor in common with the number before. */
+/** Measuring a frame costs a task, so only one in this many is measured. The number is coprime to `framesPerText`. */
 const framesPerMeasure = 3;
 let frames = 0;
-/** What a frame has taken of late, with all that the browser does for it. */
+/** The moving average of a frame's cost, including the browser's own work. */
 let costMs = 0;
-let beganMs = 0;
-const after = new MessageChannel();
-after.port1.onmessage = () => {
-  costMs += (performance.now() - beganMs - costMs) / 8;
+let frameStartMs = 0;
+const afterPaint = new MessageChannel();
+afterPaint.port1.onmessage = () => {
+  costMs += (performance.now() - frameStartMs - costMs) / 8;
 };
-/** A frame that is asked for comes with the next picture of the display, on average half of its time later. */
+/** A requested frame comes with the next display refresh, on average half a refresh interval later. */
 const displayMs = 8;
-/** After the last change, needles still glide to where they are to be. */
+/** Gauge needles keep moving for this long after the last change. */
 const glideMs = 700;
-/** A playhead that stands still falls further behind, and more becomes known of what came after it. */
-const stillMs = 250;
+/** The frame interval while paused. Frames are still needed, because the lag grows and later events keep arriving. */
+const pausedMs = 250;
 let running = false;
-/** The timer that puts off the next frame; nought where none does. */
-let resting = 0;
-let restlessMs = 0;
+/** The timer that delays the next frame, or 0 if there is none. */
+let delayTimer = 0;
+let fullRateUntilMs = 0;
 
 const mayRun = (): boolean => painters.size > 0 && store.isSeen.peek();
 
-function frame(nowMs: number): void {
+function runFrame(nowMs: number): void {
   running = mayRun();
   if (!running) return;
   frames += 1;
   if (frames % framesPerMeasure === 0) {
-    beganMs = performance.now();
-    after.port2.postMessage(undefined);
+    frameStartMs = performance.now();
+    afterPaint.port2.postMessage(undefined);
   }
-  store.look(nowMs, framesPerText * liveRestMs());
+  store.look(nowMs, framesPerText * liveDelayMs());
   for (const paint of painters) paint(nowMs);
   const { motion, speed } = store.playback;
-  if (motion.peek() === 'live' && speed.peek() === 1) resting = window.setTimeout(next, liveRestMs());
-  else if (motion.peek() === 'still' && nowMs > restlessMs) resting = window.setTimeout(next, stillMs);
-  else next();
+  if (motion.peek() === 'live' && speed.peek() === 1) delayTimer = window.setTimeout(requestFrame, liveDelayMs());
+  else if (motion.peek() === 'still' && nowMs > fullRateUntilMs) delayTimer = window.setTimeout(requestFrame, pausedMs);
+  else requestFrame();
 }
 
-const liveRestMs = (): number => Math.min(Math.max(liveMs, costMs / share), 1_000 / fewest) - displayMs;
+const liveDelayMs = (): number => Math.min(Math.max(liveMs, costMs / maxTimeShare), 1_000 / minFps) - displayMs;
 
-/** Whether frames are so dear that there are fewer than half as many as usual. */
-export const isSparing = (): boolean => store.playback.motion.peek() === 'live' && store.playback.speed.peek() === 1 && costMs / share > 2 * liveMs;
+/** Whether frames are so expensive that the frame rate is below half of normal. */
+export const isSparing = (): boolean =>
+  store.playback.motion.peek() === 'live' && store.playback.speed.peek() === 1 && costMs / maxTimeShare > 2 * liveMs;
 
-function next(): void {
-  clearTimeout(resting);
-  resting = 0;
-  requestAnimationFrame(frame);
+function requestFrame(): void {
+  clearTimeout(delayTimer);
+  delayTimer = 0;
+  requestAnimationFrame(runFrame);
 }
 
-/** Has everything painted again at once and for a moment, also where time stands still. */
+/** Repaints at once and at full rate for a moment, even while playback is paused. */
 export function wake(): void {
-  restlessMs = performance.now() + glideMs;
-  if ((running && resting === 0) || !mayRun()) return;
+  fullRateUntilMs = performance.now() + glideMs;
+  if ((running && delayTimer === 0) || !mayRun()) return;
   running = true;
-  next();
+  requestFrame();
 }
 
-const see = (): void => {
+const updateVisibility = (): void => {
   store.isSeen.value = !document.hidden;
   wake();
 };
-document.addEventListener('visibilitychange', see);
-see();
-// Canvases are drawn in the colours of the scheme.
+document.addEventListener('visibilitychange', updateVisibility);
+updateVisibility();
+// Canvases must be repainted in the colours of the new scheme.
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', wake);
 effect(() => {
   store.playback.moved.value;
   wake();
 });
 
-/** Calls `paint` on every frame, until the function it returns is called. */
+/** Calls `paint` on every frame. Returns a function that stops it. */
 export function everyFrame(paint: Painter): () => void {
   painters.add(paint);
   wake();
@@ -97,7 +96,7 @@ export function everyFrame(paint: Painter): () => void {
   };
 }
 
-/** Calls `run` every so many milliseconds while the page is in sight, until the function it returns is called. */
+/** Calls `run` every `ms` milliseconds while the tab is visible. Returns a function that stops it. */
 export function every(ms: number, run: () => void): () => void {
   const timer = setInterval(() => store.isSeen.peek() && run(), ms);
   return () => clearInterval(timer);

@@ -1,4 +1,7 @@
-/** Whether the page has a cluster of its own: without a control room there is no other, and an address may ask for it. */
+/**
+ * Whether the cluster is simulated in the browser. That is always so on the static site, which has no console, and otherwise if the URL contains a
+ * run.
+ */
 import { parsePlace } from './place.ts';
 
 export const isSimulated = import.meta.env.MODE === 'site' || parsePlace(location.hash).run !== undefined;

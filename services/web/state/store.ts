@@ -1,8 +1,8 @@
 /**
- * All that the page knows, and how each frame changes it. No view code, and no clock of its own.
+ * The web UI's state, and how each frame from the console changes it. This file has no view code and no clock.
  *
- * Frames arrive ten times a second, faster than anyone reads. Curves take every one of them; the numbers on the page are those of the
- * playhead's instant, and are renewed up to four times a second while it is live.
+ * Frames arrive ten times a second, which is too fast to read. The curves use every frame. The displayed numbers belong to the playhead's instant,
+ * and are updated up to four times a second in live mode.
  */
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { type CurvePoints, pointsOf } from '../../console/protocol/curves.ts';
@@ -22,61 +22,61 @@ import { describe } from '../text/words.ts';
 
 export type Connection = { readonly is: 'connecting' | 'live' | 'refused' } | { readonly is: 'reconnecting'; readonly attempt: number };
 
-/** Something that happened at one instant, for a chart to mark. */
+/** An event that charts mark with a vertical line. */
 export interface Marker {
   readonly atUs: number;
   readonly label: string;
   readonly tone: 'leader' | 'down' | 'up' | 'fault';
 }
 
-/** The three curves that the ring keeps of each node, in milliseconds, as charts show them. */
+/** The three curves that the ring stores for each node, in milliseconds. */
 export const curves = { error: 0, deviation: 1, bound: 2 } as const;
 const perNode = 3;
-/** Two minutes at ten a second, and a little more. */
+/** A little more than two minutes at ten samples a second. */
 const samples = 1_260;
-/** From one renewal of the numbers to the next: live, and where the playhead moves otherwise. */
-const renewMs = { live: 240, playing: 100, still: 0 } as const;
-/** Two consoles whose true time and wall clock are no further apart than this read the same true time. */
+/** The minimum interval between updates of the displayed numbers, for each playback mode. */
+const updateIntervalMs = { live: 240, playing: 100, still: 0 } as const;
+/** Two consoles share the same true time if their wall clock offsets differ by less than this. */
 const sameClockUs = 1_000_000;
 
 export interface Store {
   readonly hello: ReadonlySignal<HelloFrame | undefined>;
-  /** The numbers shown, those of the playhead's instant; `undefined` before the first frame. */
+  /** The displayed state, at the playhead's instant; `undefined` before the first frame. */
   readonly shown: ReadonlySignal<StateView | undefined>;
-  /** The instant to which they belong. */
+  /** The instant of the displayed state. */
   readonly shownUs: () => number;
   readonly log: ReadonlySignal<readonly Entry[]>;
-  /** The newest rare event, for those who listen rather than look. */
+  /** The newest rare event, for screen readers. */
   readonly announcement: ReadonlySignal<string>;
   readonly connection: Signal<Connection>;
   readonly playback: Playback;
-  /** Single messages, once somebody wants to see them. */
+  /** Individual messages. They are requested only once `wantsMessages` is set. */
   readonly messages: Messages;
   readonly wantsMessages: Signal<boolean>;
-  /** Whether the page is in sight. */
+  /** Whether the browser tab is visible. */
   readonly isSeen: Signal<boolean>;
-  /** What each node is at, and since when. */
+  /** Each node's activities over time. */
   readonly lanes: Lanes;
   readonly events: Events;
-  /** The node that the viewer has chosen, and the one that is selected: one that does not lead, until there is a choice. */
+  /** The node that the viewer chose. `selected` is that node, or a follower until the viewer chooses. */
   readonly chosen: Signal<string | undefined>;
   readonly selected: ReadonlySignal<string | undefined>;
   readonly time: TrueTime;
   readonly history: () => { readonly ring: Ring; readonly markers: readonly Marker[] };
   readonly moments: Moments;
-  /** One node at an instant that is still kept. */
+  /** Returns a node's state at a retained instant. */
   readonly nodeAt: (name: string, atUs: number) => NodeView | undefined;
-  /** Where a node's curve stands in the ring; -1 for a node that is none of the cluster's. */
+  /** Returns the ring column of a node's curve, or -1 if the node is not in the cluster. */
   readonly column: (name: string, curve: keyof typeof curves) => number;
-  /** The newest event seen, from which to resume. */
+  /** The number of the newest event received, from which the stream resumes. */
   readonly seen: () => number;
   apply(frame: ServerFrame, nowMs: number): void;
-  /** Shows what belongs to the playhead's instant; to be called as time passes. Live, numbers that run stay for `leastMs` at least. */
-  look(nowMs: number, leastMs?: number): void;
+  /** Updates the display to the playhead's instant. Call this as time passes. In live mode, changing numbers stay for at least `minIntervalMs`. */
+  look(nowMs: number, minIntervalMs?: number): void;
 }
 
-/** The playhead is another one where the page has a cluster of its own. */
-export function createStore(playbackOver: (time: TrueTime) => Playback = createPlayback): Store {
+/** A run that is simulated in the browser passes its own playback factory. */
+export function createStore(playbackFactory: (time: TrueTime) => Playback = createPlayback): Store {
   const hello = signal<HelloFrame | undefined>(undefined);
   const shown = signal<StateView | undefined>(undefined);
   const log = signal<readonly Entry[]>([]);
@@ -86,37 +86,38 @@ export function createStore(playbackOver: (time: TrueTime) => Playback = createP
   const follower = signal<string | undefined>(undefined);
   const selected = computed(() => chosen.value ?? follower.value);
   const time = trueTime();
-  const playback = playbackOver(time);
-  const moments = new Moments();
+  const playback = playbackFactory(time);
+  const snapshots = new Moments();
   const messages = new Messages();
   const lanes = new Lanes();
   const events = new Events();
   const wantsMessages = signal(false);
-  const isSeen = signal(true);
-  let chronicle = new Chronicle();
+  const isVisible = signal(true);
+  let logHistory = new Chronicle();
 
   let latest: StateView | undefined;
-  let renewedMs = Number.NEGATIVE_INFINITY;
-  let visible: Moment | undefined;
+  let updatedMs = Number.NEGATIVE_INFINITY;
+  let displayed: Moment | undefined;
   let moved = 0;
-  /** The newest event of this console, and of each node the instant of the newest one. */
-  let seen = 0;
-  const toldUs = new Map<number, number>();
-  /** What the console before this one had told of each node. */
-  let toldBefore: ReadonlyMap<number, number> = new Map();
+  /** The number of the newest event from this console. `lastEventUs` holds the time of each node's newest event. */
+  let lastSeq = 0;
+  const lastEventUs = new Map<number, number>();
+  /** The time of each node's newest event from the previous console. */
+  let previousConsoleUs: ReadonlyMap<number, number> = new Map();
   let names: readonly string[] = [];
   let rings = ring(samples, 0);
   let markers: readonly Marker[] = [];
 
   const nameOf = (id: unknown): string => hello.peek()?.cluster.find((n) => n.id === id)?.name ?? `node ${String(id)}`;
 
-  const isOwnRun = (): boolean => hello.peek()?.world === 'browser';
+  const isSimulatedRun = (): boolean => hello.peek()?.world === 'browser';
 
-  function greet(frame: HelloFrame): void {
+  function handleHello(frame: HelloFrame): void {
     const before = hello.peek();
     hello.value = frame;
     learn(frame.catalogue);
-    if (before !== undefined && frame.epoch !== before.epoch) meet(frame.world !== 'browser' && Math.abs(frame.wallUs - before.wallUs) < sameClockUs);
+    if (before !== undefined && frame.epoch !== before.epoch)
+      handleNewConsole(frame.world !== 'browser' && Math.abs(frame.wallUs - before.wallUs) < sameClockUs);
     const now = frame.cluster.map((n) => n.name);
     if (now.join() === names.join()) return;
     names = now;
@@ -124,27 +125,27 @@ export function createStore(playbackOver: (time: TrueTime) => Playback = createP
   }
 
   /**
-   * Another console, started anew: it numbers its history from one again and collects from all nodes what they still
-   * keep, most of which is known here. On another machine, or after a restart of it, true time begins anew as well.
+   * Handles a restarted console. It numbers its history from one again, and collects the events that the nodes still retain, most of which are
+   * already known here. On another machine, or after a reboot, true time restarts too.
    */
-  function meet(sameClock: boolean): void {
-    seen = 0;
+  function handleNewConsole(sameClock: boolean): void {
+    lastSeq = 0;
     latest = undefined;
-    // The numbers of their events are those of the console before.
+    // The messages' ids are event numbers of the previous console.
     messages.clear();
     if (!sameClock) {
-      toldUs.clear();
-      moments.clear();
+      lastEventUs.clear();
+      snapshots.clear();
       lanes.clear();
       events.all.clear();
-      chronicle = new Chronicle();
+      logHistory = new Chronicle();
       markers = [];
       rings = ring(samples, names.length * perNode);
     }
-    toldBefore = new Map(toldUs);
+    previousConsoleUs = new Map(lastEventUs);
   }
 
-  function remember({ atUs, nodes }: PastFrame): void {
+  function addBacklog({ atUs, nodes }: PastFrame): void {
     const columns = nodes.flatMap(({ errorUs, deviationUs, boundUs }) => [errorUs, deviationUs, boundUs]);
     rings = joined(
       rings,
@@ -153,11 +154,11 @@ export function createStore(playbackOver: (time: TrueTime) => Playback = createP
     );
   }
 
-  function renew(told: StateView, atUs: number, nowMs: number): void {
-    // A run in the page is short, and is told anew with all that is done to it.
-    const state = isOwnRun() ? told : sharing(latest, told);
+  function addState(received: StateView, atUs: number, nowMs: number): void {
+    // Structural sharing does not pay for a simulated run, which is short and is recomputed after every edit.
+    const state = isSimulatedRun() ? received : sharing(latest, received);
     time.see(atUs, nowMs);
-    for (const change of latest === undefined ? [] : changes(latest, state)) report(change, atUs);
+    for (const change of latest === undefined ? [] : changes(latest, state)) reportChange(change, atUs);
     latest = state;
     follower.value ??= (state.nodes.find((n) => n.role === 'member' && n.name !== state.leader) ?? state.nodes[0])?.name;
     push(
@@ -165,56 +166,55 @@ export function createStore(playbackOver: (time: TrueTime) => Playback = createP
       atUs,
       names.flatMap((name) => curvesOf(pointsOf(state.nodes.find((n) => n.name === name)))),
     );
-    moments.push({ atUs, state });
+    snapshots.push({ atUs, state });
     lanes.see(state, atUs, hello.peek()?.wallUs ?? 0);
-    // Live, the next frame shows it, with all else that is new: to draw the page twice costs twice as much. A run in the page comes hundreds of
-    // pictures at a time.
-    if (isSeen.peek() && !isOwnRun() && (visible === undefined || playback.motion.peek() !== 'live')) look(nowMs);
+    // In live mode the next animation frame shows this state, so do not render twice. A simulated run delivers hundreds of snapshots at a time.
+    if (isVisible.peek() && !isSimulatedRun() && (displayed === undefined || playback.motion.peek() !== 'live')) updateDisplay(nowMs);
   }
 
-  function report({ text, tone, label, marks }: Change, atUs: number): void {
-    mark({ atUs, label, tone: marks });
-    chronicle.enter({ atUs, topic: `change.${label}`, text, tone });
-    // A run that the page computes is known before it is shown.
-    if (!isOwnRun()) announcement.value = text;
+  function reportChange({ text, tone, label, marks }: Change, atUs: number): void {
+    addMarker({ atUs, label, tone: marks });
+    logHistory.enter({ atUs, topic: `change.${label}`, text, tone });
+    // A simulated run is computed ahead, so its changes are announced only when they are shown.
+    if (!isSimulatedRun()) announcement.value = text;
   }
 
-  function record(event: ConsoleEvent): void {
+  function addEvent(event: ConsoleEvent): void {
     const { seq, node, trueUs, kind } = event;
-    if (seq <= seen) return;
-    seen = seq;
-    if (trueUs <= (toldBefore.get(node) ?? Number.NEGATIVE_INFINITY)) return;
-    toldUs.set(node, Math.max(trueUs, toldUs.get(node) ?? trueUs));
+    if (seq <= lastSeq) return;
+    lastSeq = seq;
+    if (trueUs <= (previousConsoleUs.get(node) ?? Number.NEGATIVE_INFINITY)) return;
+    lastEventUs.set(node, Math.max(trueUs, lastEventUs.get(node) ?? trueUs));
     lanes.take(event);
     events.take(event);
     const sentence = describe(event, nameOf);
     if (sentence === undefined) return;
-    if (sentence.label !== undefined) mark({ atUs: trueUs, label: sentence.label, tone: 'fault' });
-    chronicle.enter({ ...sentence, atUs: trueUs, topic: `${node}.${kind}` });
+    if (sentence.label !== undefined) addMarker({ atUs: trueUs, label: sentence.label, tone: 'fault' });
+    logHistory.enter({ ...sentence, atUs: trueUs, topic: `${node}.${kind}` });
   }
 
-  /** In the order of time, for their labels to find room: what the history tells may be older than what was seen. */
-  function mark(marker: Marker): void {
+  /** Markers are sorted by time so that their labels can be laid out. An event may be older than the newest marker. */
+  function addMarker(marker: Marker): void {
     markers = [...markers, marker].sort((a, b) => a.atUs - b.atUs).slice(-20);
   }
 
-  /** What is rare shows at once, as does another instant, and numbers that run when there was time to read the last ones. */
-  function look(nowMs: number, leastMs = 0): void {
+  /** Rare changes and playhead jumps are shown at once. Other numbers change only after there was time to read them. */
+  function updateDisplay(nowMs: number, minIntervalMs = 0): void {
     playback.settle(nowMs);
     const atUs = playback.at(nowMs);
-    const moment = moments.at(atUs);
-    if (moment === undefined) return;
-    const turned = changes(visible?.state ?? moment.state, moment.state);
-    const isRare = moved !== playback.moved.peek() || turned.length > 0;
+    const snapshot = snapshots.at(atUs);
+    if (snapshot === undefined) return;
+    const stateChanges = changes(displayed?.state ?? snapshot.state, snapshot.state);
+    const isRare = moved !== playback.moved.peek() || stateChanges.length > 0;
     const motion = playback.motion.peek();
-    if (visible !== undefined && !isRare && nowMs - renewedMs < Math.max(renewMs[motion], motion === 'live' ? leastMs : 0)) return;
-    renewedMs = nowMs;
+    if (displayed !== undefined && !isRare && nowMs - updatedMs < Math.max(updateIntervalMs[motion], motion === 'live' ? minIntervalMs : 0)) return;
+    updatedMs = nowMs;
     moved = playback.moved.peek();
-    visible = moment;
+    displayed = snapshot;
     batch(() => {
-      shown.value = moment.state;
-      log.value = chronicle.at(atUs);
-      if (isOwnRun()) announcement.value = turned.at(-1)?.text ?? announcement.peek();
+      shown.value = snapshot.state;
+      log.value = logHistory.at(atUs);
+      if (isSimulatedRun()) announcement.value = stateChanges.at(-1)?.text ?? announcement.peek();
     });
   }
 
@@ -227,42 +227,42 @@ export function createStore(playbackOver: (time: TrueTime) => Playback = createP
     playback,
     messages,
     wantsMessages,
-    isSeen,
+    isSeen: isVisible,
     lanes,
     events,
-    shownUs: () => visible?.atUs ?? 0,
+    shownUs: () => displayed?.atUs ?? 0,
     chosen,
     selected,
     time,
     history: () => ({ ring: rings, markers }),
-    moments,
-    nodeAt: (name, atUs) => moments.at(atUs)?.state.nodes.find((n) => n.name === name),
+    moments: snapshots,
+    nodeAt: (name, atUs) => snapshots.at(atUs)?.state.nodes.find((n) => n.name === name),
     column: (name, curve) => {
       const at = names.indexOf(name);
       return at === -1 ? -1 : at * perNode + curves[curve];
     },
-    seen: () => seen,
+    seen: () => lastSeq,
     apply(frame, nowMs) {
       batch(() => {
         switch (frame.type) {
           case 'hello':
-            greet(frame);
+            handleHello(frame);
             break;
           case 'past':
-            remember(frame);
+            addBacklog(frame);
             break;
           case 'state':
-            renew(frame.state, frame.atUs, nowMs);
+            addState(frame.state, frame.atUs, nowMs);
             break;
           case 'tick':
-            // Without a whole state there is nothing yet that it could renew.
-            if (latest !== undefined) renew({ ...latest, ...frame.state }, frame.atUs, nowMs);
+            // A tick only updates a full state, so it is ignored before the first one.
+            if (latest !== undefined) addState({ ...latest, ...frame.state }, frame.atUs, nowMs);
             break;
           case 'totals':
             if (latest !== undefined) latest = { ...latest, ...frame.state };
             break;
           case 'events':
-            frame.events.forEach(record);
+            frame.events.forEach(addEvent);
             break;
           case 'messages':
             messages.take(frame);
@@ -270,7 +270,7 @@ export function createStore(playbackOver: (time: TrueTime) => Playback = createP
         }
       });
     },
-    look,
+    look: updateDisplay,
   };
 }
 

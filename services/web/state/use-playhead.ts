@@ -1,23 +1,26 @@
-/** What a component shows of the very instant of the playhead: the numbers of `store.shown` may be half a second older. */
+/** Hooks for components that show the exact instant of the playhead. The numbers in `store.shown` may be half a second older. */
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { store } from './model.ts';
 import { everyFrame, isSparing } from './motion.ts';
 
-/** `read` is asked in every frame, and its component rendered again only where the answer is another. `of` is all else that it depends on. */
-export function usePlayhead<T extends string | number | boolean>(read: (atUs: number) => T, of: readonly unknown[]): T {
-  const found = useMemo(() => signal(read(store.playback.at(performance.now()))), of);
+/** Calls `read` on every frame, and renders the component again only if the result changes. `dependencies` lists the other inputs of `read`. */
+export function usePlayhead<T extends string | number | boolean>(read: (atUs: number) => T, dependencies: readonly unknown[]): T {
+  const result = useMemo(() => signal(read(store.playback.at(performance.now()))), dependencies);
   useLayoutEffect(
     () =>
       everyFrame((nowMs) => {
-        found.value = read(store.playback.at(nowMs));
+        result.value = read(store.playback.at(nowMs));
       }),
-    [found],
+    [result],
   );
-  return found.value;
+  return result.value;
 }
 
-/** The instant of the playhead, for a component that shows events. It is rendered again with the numbers and, unless live, with each event. */
+/**
+ * Returns the playhead's instant, for a component that shows events. The component renders again with the displayed numbers and, unless playback is
+ * live, with each event.
+ */
 export function useInstant(): number {
   store.shown.value;
   usePlayhead((atUs) => (store.playback.motion.peek() === 'live' ? -1 : store.events.all.countUpTo(atUs)), []);
@@ -25,7 +28,8 @@ export function useInstant(): number {
 }
 
 /**
- * The instant of which critical sections are shown. Nodes enter and leave a dozen times a second, and each time the page is laid out again:
- * where frames are dear it is the instant of the numbers, and all text changes in one frame. The strip has every section.
+ * Returns the instant for which critical sections are shown. Nodes enter and leave a dozen times a second, and each change causes a layout. If frames
+ * are expensive, the instant of the displayed numbers is used, so that all text changes in one frame. The timeline strip still shows every critical
+ * section.
  */
 export const sectionsAt = (atUs: number): number => (isSparing() ? store.shownUs() : atUs);

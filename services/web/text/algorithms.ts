@@ -1,17 +1,17 @@
-/** What the control room has said of its algorithms in its first frame. The page knows them from nowhere else. */
+/** The algorithm catalogue that the console sends in its first frame. The web UI has no other knowledge of the algorithms. */
 import type { Purpose } from '../../../shared/model/descriptor.ts';
 import type { Catalogue, Entry } from '../../../shared/node/catalogue.ts';
 
 let known: Catalogue = {};
 const senders = new Map<string, Entry>();
 
-/** Before the first state or message is shown. */
+/** Call this before the first state or message is shown. */
 export function learn(catalogue: Catalogue): void {
   known = catalogue;
   for (const entry of Object.values(catalogue)) for (const kind of Object.keys(entry.purposes)) senders.set(kind, entry);
 }
 
 export const algorithm = (name: string | null | undefined): Entry | undefined => known[name ?? ''];
-/** The algorithm that sends this kind of message; none sends what is said to the ledger, or by it. */
+/** Returns the algorithm that sends this kind of message. Messages to and from the ledger belong to no algorithm. */
 export const senderOf = (kind: string): Entry | undefined => senders.get(kind);
 export const purposeOf = (kind: string): Purpose => senderOf(kind)?.purposes[kind] ?? (kind === 'ledger.write' ? 'request' : 'reply');

@@ -1,5 +1,5 @@
-/** The lines a viewer may copy into a terminal: the page itself kills nobody. */
+/** Shell commands that a viewer can copy into a terminal to kill or restart a node. */
 import type { WorldName } from '../../console/protocol/live-frames.ts';
 
-export const lineFor = (world: WorldName, verb: 'kill' | 'restart', node: string): string =>
-  world === 'docker' ? `docker compose ${verb === 'restart' ? 'start' : verb} ${node}` : `npx lockstep ${verb} ${node}`;
+export const lineFor = (runtime: WorldName, command: 'kill' | 'restart', node: string): string =>
+  runtime === 'docker' ? `docker compose ${command === 'restart' ? 'start' : command} ${node}` : `npx lockstep ${command} ${node}`;

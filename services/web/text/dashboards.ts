@@ -1,9 +1,9 @@
-/** Where Grafana shows what the page shows: the same minute. */
+/** Builds the URL of the Grafana dashboard for the minute that the web UI shows. */
 const minuteMs = 60_000;
 
 /**
- * `shownUntilUs` is the wall clock at the instant at which the view stands still; `undefined` while it moves on. `node` is
- * the one that the viewer has chosen: without a choice the dashboards show all.
+ * `shownUntilUs` is the wall clock time at which playback is paused, or `undefined` while it runs. `node` is the node that the viewer chose; without
+ * one, the dashboard shows all nodes.
  */
 export function dashboardsAt(grafana: string, shownUntilUs: number | undefined, node?: string): string {
   const until = shownUntilUs === undefined ? undefined : Math.round(shownUntilUs / 1_000);

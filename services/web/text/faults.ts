@@ -1,11 +1,14 @@
-/** What was done to the cluster and is in force, in a few words. */
+/** Short descriptions of active faults. */
 import type { FaultView, StateView } from '../../console/protocol/live-frames.ts';
 
-/** Whether a node stands still since it was paused: to the others that looks like a crash. */
+/** Whether an operator has paused the node. To its peers, that looks like a crash. */
 export const isPaused = (state: Pick<StateView, 'faults'> | undefined, name: string): boolean =>
   state?.faults.some(({ verb, args }) => verb === 'pause' && args[0] === name) ?? false;
 
-/** `mit killed`, `cut off: sols, master`, `delay kmc/mit constant:50ms`. Of two sides alike, that is cut off which is without the leader. */
+/**
+ * For example `mit killed`, `cut off: sols, master` or `delay kmc/mit constant:50ms`. The smallest side of a partition is called cut off; if sizes
+ * are equal, the side without the leader is.
+ */
 export function worded({ verb, args }: Pick<FaultView, 'verb' | 'args'>, leader: string | null = null): string {
   const [first = '', ...rest] = args.map(String);
   if (verb === 'kill') return `${first} killed`;
@@ -13,7 +16,7 @@ export function worded({ verb, args }: Pick<FaultView, 'verb' | 'args'>, leader:
   if (verb === 'freeze') return `clock of ${first} frozen`;
   if (verb !== 'partition') return [verb, first, ...rest].join(' ');
   const sides = first.split(/[/:]/).map((side) => side.split(','));
-  const leads = (side: readonly string[]): number => Number(side.includes(`${leader}`));
-  const [fewest = []] = sides.toSorted((a, b) => a.length - b.length || leads(a) - leads(b));
-  return `cut off: ${fewest.join(', ')}`;
+  const hasLeader = (side: readonly string[]): number => Number(side.includes(`${leader}`));
+  const [smallest = []] = sides.toSorted((a, b) => a.length - b.length || hasLeader(a) - hasLeader(b));
+  return `cut off: ${smallest.join(', ')}`;
 }

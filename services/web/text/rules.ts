@@ -1,49 +1,86 @@
-/** What each rule of the checkers demands, in a sentence, and whose promise it is. */
-interface Rule {
+/** A one-sentence description of each invariant for the Verdicts view, with its source. Each begins with the name of the property. */
+interface InvariantDescription {
   readonly demands: string;
   readonly source: string;
 }
 
-export const rules: Readonly<Record<string, Rule>> = {
+export const rules: Readonly<Record<string, InvariantDescription>> = {
   'clock.bound': {
-    demands: 'What a node claims of its offset is true at every instant: it is wrong by no more than its bound.',
+    demands: 'Clock accuracy: a node’s offset estimate is never wrong by more than its error bound.',
     source: 'Cristian 1989',
   },
   'clock.steady': {
-    demands: 'The narrower claim of a node is true at every instant, as long as its crystal and that of its leader keep their rates.',
+    demands: 'Accuracy at steady rates: the narrower error bound always holds while the oscillators of the node and its leader keep their rates.',
     source: 'after Huygens, Geng et al. 2018',
   },
-  'clock.monotonic': { demands: 'No clock goes back, apart from steps that its node tells of.', source: 'Gusella and Zatti 1989' },
-  'clock.progress': { demands: 'Every running follower is corrected at least once in five periods.', source: 'after Cristian 1989' },
-  'berkeley.average': { demands: 'No round carries the group out of the range of its sound clocks.', source: 'Gusella and Zatti 1989' },
+  'clock.monotonic': {
+    demands: 'Monotonicity: a clock never goes backwards, except in a step that its node reports.',
+    source: 'Gusella and Zatti 1989',
+  },
+  'clock.progress': {
+    demands: 'Liveness of synchronisation: every running follower is corrected at least once in five periods.',
+    source: 'after Cristian 1989',
+  },
+  'berkeley.average': { demands: 'Validity: the average of a round stays within the range of the correct clocks.', source: 'Gusella and Zatti 1989' },
   'detector.suspicions': {
-    demands: 'Once all is quiet, who has crashed is suspected by everybody, and who lives by nobody.',
+    demands: 'Completeness and accuracy: once the cluster is stable, all running nodes suspect every crashed node and no running node.',
     source: 'Chandra and Toueg 1996',
   },
-  'election.one-leader': { demands: 'No two believe that they lead for longer than an election takes.', source: 'Garcia-Molina 1982' },
-  'election.one-lease': { demands: 'At no instant do two hold the lease of a majority.', source: 'Gray and Cheriton 1989' },
-  'election.one-per-term': { demands: 'Each term has one leader.', source: 'Ongaro and Ousterhout 2014' },
-  'election.term-order': { demands: 'No process goes back to an older term.', source: 'Ongaro and Ousterhout 2014' },
+  'election.one-leader': {
+    demands: 'Unique leader: two nodes never both act as leader for longer than an election takes.',
+    source: 'Garcia-Molina 1982',
+  },
+  'election.one-lease': {
+    demands: 'Lease exclusivity: two nodes never hold a lease from a majority at the same time.',
+    source: 'Gray and Cheriton 1989',
+  },
+  'election.one-per-term': { demands: 'Election safety: each term has at most one leader.', source: 'Ongaro and Ousterhout 2014' },
+  'election.term-order': { demands: 'Term monotonicity: a node never returns to an older term.', source: 'Ongaro and Ousterhout 2014' },
   'election.no-stale-command': {
-    demands: 'Nobody obeys a command of an older term than the newest that it accepted.',
+    demands: 'Stale leader rejection: a node never executes a command from a term older than the newest one that it has accepted.',
     source: 'Ongaro and Ousterhout 2014',
   },
   'election.agreement': {
-    demands: 'Once all is quiet, all who live follow one leader: the highest who lives, except that of timed’s elections any may lead.',
+    demands:
+      'Agreement: once the cluster is stable, all running nodes follow the running node with the highest id. In the timed election, any one node may lead.',
     source: 'Garcia-Molina 1982',
   },
-  'election.calm': { demands: 'Nobody calls for elections again and again.', source: 'Garcia-Molina 1982' },
-  'election.counts': { demands: 'An election takes as many messages as its closed form says.', source: 'Garcia-Molina 1982' },
-  'ring.winner': { demands: 'An election has one outcome: the highest who took part.', source: 'Chang and Roberts 1979' },
-  'ring.hops': { demands: 'No message goes round for ever.', source: 'Chang and Roberts 1979' },
-  'mutex.exclusion': { demands: 'No two are inside at once, in true time.', source: 'Dijkstra 1965' },
-  'mutex.progress': { demands: 'Who wants to enter does, as long as everybody lives whose word it needs.', source: 'Dijkstra 1965' },
-  'mutex.entries': { demands: 'Who enters has asked to, and who leaves was inside.', source: 'Dijkstra 1965' },
-  'mutex.order': { demands: 'Processes enter in the order of their requests, by Lamport time.', source: 'Lamport 1978' },
-  'mutex.bypass': { demands: 'Others enter only so often while one waits.', source: 'Suzuki and Kasami 1985' },
-  'mutex.votes': { demands: 'An arbiter lets one in at a time, and nobody waits in a circle for long.', source: 'Maekawa 1985' },
-  'mutex.census': { demands: 'There is one token in each epoch, held or on its way.', source: 'Suzuki and Kasami 1985' },
-  'mutex.counts': { demands: 'An entry takes as many messages as the closed form of its lock says.', source: 'Ricart and Agrawala 1981' },
-  'mutex.fencing': { demands: 'The ledger takes no write with a lower token than one that it has seen.', source: 'Kleppmann 2016' },
-  'ledger.value': { demands: 'The ledger counts the sections: no update is lost.', source: 'Kleppmann 2016' },
+  'election.calm': { demands: 'Stability: no node starts elections again and again.', source: 'Garcia-Molina 1982' },
+  'election.counts': {
+    demands: 'Message complexity: an election uses the number of messages that its formula predicts.',
+    source: 'Garcia-Molina 1982',
+  },
+  'ring.winner': { demands: 'Unique winner: a ring election has one winner, the participant with the highest id.', source: 'Chang and Roberts 1979' },
+  'ring.hops': { demands: 'Termination: no message goes round the ring for ever.', source: 'Chang and Roberts 1979' },
+  'mutex.exclusion': { demands: 'Mutual exclusion: two nodes are never in the critical section at the same true time.', source: 'Dijkstra 1965' },
+  'mutex.progress': {
+    demands: 'No starvation: every request is eventually granted, if all nodes whose permission it needs are running.',
+    source: 'Dijkstra 1965',
+  },
+  'mutex.entries': {
+    demands: 'Well-formedness: a node enters the critical section only after a request, and leaves only after it has entered.',
+    source: 'Dijkstra 1965',
+  },
+  'mutex.order': { demands: 'Fairness: nodes enter in the order of the Lamport timestamps of their requests.', source: 'Lamport 1978' },
+  'mutex.bypass': {
+    demands: 'Bounded waiting: while one node waits, the others enter only a limited number of times.',
+    source: 'Suzuki and Kasami 1985',
+  },
+  'mutex.votes': {
+    demands: 'Single vote and no deadlock: an arbiter votes for one request at a time, and no cycle of waiting nodes lasts long.',
+    source: 'Maekawa 1985',
+  },
+  'mutex.census': {
+    demands: 'Token uniqueness: each epoch has one token, which is held by a node or is in transit.',
+    source: 'Suzuki and Kasami 1985',
+  },
+  'mutex.counts': {
+    demands: 'Message complexity: an entry uses the number of messages that the lock’s formula predicts.',
+    source: 'Ricart and Agrawala 1981',
+  },
+  'mutex.fencing': {
+    demands: 'Fencing: the ledger never accepts a write whose token is lower than one that it has already seen.',
+    source: 'Kleppmann 2016',
+  },
+  'ledger.value': { demands: 'No lost updates: the ledger’s value counts every critical section that wrote to it.', source: 'Kleppmann 2016' },
 };

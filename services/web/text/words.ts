@@ -1,67 +1,67 @@
 /**
- * Says in one sentence what an event of the history means. Events that say nothing to an onlooker (each single sample,
- * each frame that was ignored) have no sentence here, and do not reach the log.
+ * Describes a history event in one sentence for the log. Events that do not matter to a viewer, such as single samples and ignored frames, have no
+ * sentence and do not appear in the log.
  */
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 import { ppm, signed, span } from './format.ts';
 
-/** How an entry of the log is marked. */
+/** How a log entry is highlighted. */
 export type Tone = 'plain' | 'good' | 'warn' | 'bad';
 
 export interface Sentence {
   readonly text: string;
   readonly tone: Tone;
-  /** Comes round again and again: the log shows it once, and counts. */
+  /** The event repeats often, so the log shows it once with a count. */
   readonly routine?: true;
-  /** The short form, where it is to be marked on the charts. */
+  /** The short form, if the event gets a chart marker. */
   readonly label?: string;
 }
 
-type Worded = (event: ConsoleEvent, who: string, nameOf: (id: unknown) => string) => Sentence | undefined;
+type Describer = (event: ConsoleEvent, name: string, nameOf: (id: unknown) => string) => Sentence | undefined;
 
-const number = (value: unknown): number | null => (typeof value === 'number' ? value : null);
+const toNumber = (value: unknown): number | null => (typeof value === 'number' ? value : null);
 const text = (value: unknown): string => (value === undefined || value === null ? '' : String(value));
-/** Of a word such as `stale-term`; the sign of a number stays. */
+/** Matches the hyphen in a word such as `stale-term`, but not the sign of a number. */
 const hyphen = /(?<=[a-z])-(?=[a-z])/g;
-const because = (value: unknown): string => (text(value) === '' ? '' : `: ${text(value).replaceAll(hyphen, ' ')}`);
+const reasonSuffix = (value: unknown): string => (text(value) === '' ? '' : `: ${text(value).replaceAll(hyphen, ' ')}`);
 
-/** The same, where nodes are told by their numbers: `5 asked`, `3 leads by now`. */
-const becauseOf = (value: unknown, nameOf: (id: unknown) => string): string =>
-  because(value).replace(/(?<=^: |grant to )\d+(?= [a-z])/, (id) => nameOf(+id));
+/** Like `reasonSuffix`, but replaces the node id in a reason such as `5 asked` with the node's name. */
+const reasonSuffixWithNames = (value: unknown, nameOf: (id: unknown) => string): string =>
+  reasonSuffix(value).replace(/(?<=^: |grant to )\d+(?= [a-z])/, (id) => nameOf(+id));
 
-/** The names of a list of nodes; empty where there are none. */
-const listed = (ids: unknown, nameOf: (id: unknown) => string): string => (Array.isArray(ids) ? ids.map(nameOf).join(', ') : '');
-const many = (list: unknown): number => (Array.isArray(list) ? list.length : 0);
+/** Joins the names of a list of node ids. Returns an empty string if there are none. */
+const formatNames = (ids: unknown, nameOf: (id: unknown) => string): string => (Array.isArray(ids) ? ids.map(nameOf).join(', ') : '');
+const lengthOf = (list: unknown): number => (Array.isArray(list) ? list.length : 0);
 
-/** Whom a client that asked several servers believed. */
-function selection(e: ConsoleEvent, nameOf: (id: unknown) => string): string {
-  const liars = listed(e.falsetickers, nameOf);
-  const heard = many(e.truechimers) + many(e.falsetickers);
-  return `${many(e.truechimers)} of ${heard} servers agree${liars === '' ? '' : `, not ${liars}`}`;
+/** Describes which time servers a client accepted. */
+function describeSelection(e: ConsoleEvent, nameOf: (id: unknown) => string): string {
+  const falsetickers = formatNames(e.falsetickers, nameOf);
+  const serverCount = lengthOf(e.truechimers) + lengthOf(e.falsetickers);
+  return `${lengthOf(e.truechimers)} of ${serverCount} servers agree${falsetickers === '' ? '' : `, not ${falsetickers}`}`;
 }
 
-/** What happened to a node's raw clock, and how a chart marks it. */
-function fault(e: ConsoleEvent, who: string): Sentence | undefined {
-  const by = signed(number(e.by));
+/** Describes a fault of a node's raw clock, with a label for the chart marker. */
+function describeClockFault(e: ConsoleEvent, name: string): Sentence | undefined {
+  const by = signed(toNumber(e.by));
   switch (e.fault) {
     case 'step':
-      return { text: `${who}’s clock jumped by ${by}`, tone: 'bad', label: `${who} ${by}` };
+      return { text: `${name}’s clock jumped by ${by}`, tone: 'bad', label: `${name} ${by}` };
     case 'drift':
-      return { text: `${who}’s clock runs at ${ppm(number(e.rate))} from now on`, tone: 'bad', label: `${who} ${ppm(number(e.rate))}` };
+      return { text: `${name}’s clock runs at ${ppm(toNumber(e.rate))} from now on`, tone: 'bad', label: `${name} ${ppm(toNumber(e.rate))}` };
     case 'freeze':
-      return { text: `${who}’s clock stands still`, tone: 'bad', label: `${who} stands still` };
+      return { text: `${name}’s clock is frozen`, tone: 'bad', label: `${name} frozen` };
     case 'thaw':
-      return { text: `${who}’s clock runs again from where it stood`, tone: 'good', label: `${who} runs again` };
+      return { text: `${name}’s clock runs again from its frozen time`, tone: 'good', label: `${name} runs again` };
     case 'wander':
       return {
-        text: `${who}’s clock wanders: its rate changes by about ${text(e.deviation)} ppm each second`,
+        text: `${name}’s clock wanders: its rate changes by about ${text(e.deviation)} ppm each second`,
         tone: 'bad',
-        label: `${who} wanders`,
+        label: `${name} wanders`,
       };
     case 'strobe':
-      return { text: `${who}’s clock jumps by ${by} and back, again and again`, tone: 'bad', label: `${who} jumps` };
+      return { text: `${name}’s clock repeatedly jumps by ${by} and back`, tone: 'bad', label: `${name} jumps` };
     case 'steady':
-      return { text: `${who}’s clock runs steadily again`, tone: 'good', label: `${who} steady` };
+      return { text: `${name}’s clock runs steadily again`, tone: 'good', label: `${name} steady` };
     default:
       return undefined;
   }
@@ -69,145 +69,154 @@ function fault(e: ConsoleEvent, who: string): Sentence | undefined {
 
 const termNumber = (value: unknown): string => text((value as { readonly number?: unknown } | null)?.number);
 
-/** What elections and failure detectors say. What everybody says of the same thing is routine: the log counts it. */
-const ofElections: Readonly<Record<string, Worded>> = {
-  'election.started': (e, who, nameOf) => ({
-    text: `${who} takes part in election ${text(e.number)}${becauseOf(e.why, nameOf)}`,
+/** Events of elections and failure detectors. An event that every node emits is routine. */
+const electionDescribers: Readonly<Record<string, Describer>> = {
+  'election.started': (e, name, nameOf) => ({
+    text: `${name} takes part in election ${text(e.number)}${reasonSuffixWithNames(e.why, nameOf)}`,
     tone: 'warn',
     routine: true,
   }),
-  'election.elected': (e, who, nameOf) =>
+  'election.elected': (e, name, nameOf) =>
     e.leader === e.node
-      ? { text: `${who} won, and leads in term ${termNumber(e.term)}`, tone: 'good' }
-      : { text: `${who} follows ${nameOf(e.leader)}, term ${termNumber(e.term)}`, tone: 'plain', routine: true },
-  'election.stepped-down': (e, who, nameOf) => ({ text: `${who} leads no more${becauseOf(e.why, nameOf)}`, tone: 'warn' }),
-  'election.forgotten': (e, who) => ({ text: `${who} forgets term ${termNumber(e.term)}, which no member knows any more`, tone: 'warn' }),
-  'election.stale': (e, who, nameOf) => ({
-    text: `${who} obeyed nothing of ${nameOf(e.from)}’s old term ${termNumber(e.term)}`,
+      ? { text: `${name} won the election and is the leader in term ${termNumber(e.term)}`, tone: 'good' }
+      : { text: `${name} follows ${nameOf(e.leader)}, term ${termNumber(e.term)}`, tone: 'plain', routine: true },
+  'election.stepped-down': (e, name, nameOf) => ({ text: `${name} is no longer the leader${reasonSuffixWithNames(e.why, nameOf)}`, tone: 'warn' }),
+  'election.forgotten': (e, name) => ({ text: `${name} forgets term ${termNumber(e.term)}, which no member knows any more`, tone: 'warn' }),
+  'election.stale': (e, name, nameOf) => ({
+    text: `${name} ignored a message from ${nameOf(e.from)}’s old term ${termNumber(e.term)}`,
     tone: 'warn',
     routine: true,
   }),
-  'election.skipped': (e, who, nameOf) => ({ text: `${who} passed over ${nameOf(e.past)}, whom it could not reach`, tone: 'warn', routine: true }),
-  'election.orphan': (e, who) => ({
-    text: `${who} took a frame off the ring after ${text(e.hops)} hops: nobody waits for it`,
+  'election.skipped': (e, name, nameOf) => ({ text: `${name} skipped ${nameOf(e.past)}, which is unreachable`, tone: 'warn', routine: true }),
+  'election.orphan': (e, name) => ({
+    text: `${name} removed a message from the ring after ${text(e.hops)} hops: its initiator is gone`,
     tone: 'warn',
     routine: true,
   }),
-  'election.granted': (e, who, nameOf) => ({
-    text: `${who} votes for ${nameOf((e.term as { readonly node?: unknown } | null)?.node)}, term ${termNumber(e.term)}`,
+  'election.granted': (e, name, nameOf) => ({
+    text: `${name} votes for ${nameOf((e.term as { readonly node?: unknown } | null)?.node)}, term ${termNumber(e.term)}`,
     tone: 'plain',
     routine: true,
   }),
-  'election.refused': (e, who, nameOf) => ({
-    text: `${who} refused its vote for term ${termNumber(e.term)}${becauseOf(e.why, nameOf)}`,
+  'election.refused': (e, name, nameOf) => ({
+    text: `${name} refused to vote in term ${termNumber(e.term)}${reasonSuffixWithNames(e.why, nameOf)}`,
     tone: 'warn',
     routine: true,
   }),
-  'heartbeat.suspected': (e, who, nameOf) => ({
-    text: `${who} suspects ${nameOf(e.peer)}: ${e.why === 'unreachable' ? 'it cannot be reached' : `nothing heard for ${span(number(e.silent))}`}`,
+  'heartbeat.suspected': (e, name, nameOf) => ({
+    text: `${name} suspects ${nameOf(e.peer)}: ${e.why === 'unreachable' ? 'it is unreachable' : `no heartbeat for ${span(toNumber(e.silent))}`}`,
     tone: 'warn',
     routine: true,
   }),
-  'heartbeat.trusted': (e, who, nameOf) => ({ text: `${who} hears ${nameOf(e.peer)}`, tone: 'good', routine: true }),
-  'heartbeat.stalled': (e, who) => ({ text: `${who} stood still for ${span(number(e.gap))}`, tone: 'bad' }),
+  'heartbeat.trusted': (e, name, nameOf) => ({ text: `${name} receives heartbeats from ${nameOf(e.peer)}`, tone: 'good', routine: true }),
+  'heartbeat.stalled': (e, name) => ({ text: `${name} stalled for ${span(toNumber(e.gap))}`, tone: 'bad' }),
 };
 
-/** A fencing token: the number of its term, and its count. */
-function tokenOf(value: unknown): string {
+/** Formats a fencing token as its term number and count. */
+function describeToken(value: unknown): string {
   const { term, count } = (value ?? {}) as { readonly term?: unknown; readonly count?: unknown };
   return term === undefined ? 'no token' : `token ${termNumber(term)}/${text(count)}`;
 }
 
-/** What happens around the critical section. That somebody enters and leaves is routine. */
-const ofExclusion: Readonly<Record<string, Worded>> = {
-  'mutex.entered': (e, who) => ({
-    text: `${who} entered the critical section after ${span(number(e.waited))}, ${tokenOf(e.token)}`,
+/** Events of the lock and the ledger. Entering the critical section is routine. */
+const mutexDescribers: Readonly<Record<string, Describer>> = {
+  'mutex.entered': (e, name) => ({
+    text: `${name} entered the critical section after ${span(toNumber(e.waited))}, ${describeToken(e.token)}`,
     tone: 'plain',
     routine: true,
   }),
-  'mutex.blocked': (e, who, nameOf) =>
-    many(e.on) === 0
-      ? { text: `${who} waits for nobody who is suspected any more`, tone: 'good' }
-      : { text: `${who} cannot enter: it waits for ${listed(e.on, nameOf)}, by design`, tone: 'warn' },
-  'mutex.recovered': (e, who, nameOf) => ({ text: `${who} heard of ${nameOf(e.from)} when it was told again`, tone: 'plain', routine: true }),
-  'mutex.skipped': (e, who, nameOf) => ({ text: `${who} does without the permission of ${nameOf(e.past)}`, tone: 'warn', routine: true }),
-  'mutex.lapsed': (e, who) => ({ text: `${who} is inside although its lease is over, ${tokenOf(e.token)}`, tone: 'warn' }),
-  'mutex.reclaimed': (e, who, nameOf) => ({ text: `${who} takes back what ${nameOf(e.from)} held${because(e.why)}`, tone: 'warn' }),
-  'mutex.regenerated': (e, who) => ({ text: `${who} made a new token, of term ${termNumber(e.term)}`, tone: 'warn' }),
-  'mutex.fenced': (e, who) => ({
-    text: `${who}’s write was refused: ${tokenOf(e.token)}, and the ledger has seen ${tokenOf(e.highest)}`,
+  'mutex.blocked': (e, name, nameOf) =>
+    lengthOf(e.on) === 0
+      ? { text: `${name} no longer waits for a suspected node`, tone: 'good' }
+      : { text: `${name} cannot enter: the algorithm must wait for ${formatNames(e.on, nameOf)}`, tone: 'warn' },
+  'mutex.recovered': (e, name, nameOf) => ({ text: `${name} received a resent message from ${nameOf(e.from)}`, tone: 'plain', routine: true }),
+  'mutex.skipped': (e, name, nameOf) => ({ text: `${name} continues without permission from ${nameOf(e.past)}`, tone: 'warn', routine: true }),
+  'mutex.lapsed': (e, name) => ({
+    text: `${name} is still in the critical section after its lease expired, ${describeToken(e.token)}`,
     tone: 'warn',
-    label: `${who} fenced`,
   }),
-  'mutex.unwritten': (_, who) => ({ text: `${who} left without having written: the ledger does not answer`, tone: 'bad' }),
-  'ledger.accepted': (e, who, nameOf) =>
-    e.stale === true ? { text: `${who} took a late write of ${nameOf(e.from)}, ${tokenOf(e.token)}: fencing is off`, tone: 'bad' } : undefined,
+  'mutex.reclaimed': (e, name, nameOf) => ({ text: `${name} reclaims the lock from ${nameOf(e.from)}${reasonSuffix(e.why)}`, tone: 'warn' }),
+  'mutex.regenerated': (e, name) => ({ text: `${name} created a new token in term ${termNumber(e.term)}`, tone: 'warn' }),
+  'mutex.fenced': (e, name) => ({
+    text: `${name}’s write was refused: it has ${describeToken(e.token)}, but the ledger has seen ${describeToken(e.highest)}`,
+    tone: 'warn',
+    label: `${name} fenced`,
+  }),
+  'mutex.unwritten': (_, name) => ({ text: `${name} left the critical section without writing: the ledger does not answer`, tone: 'bad' }),
+  'ledger.accepted': (e, name, nameOf) =>
+    e.stale === true
+      ? { text: `${name} accepted a stale write from ${nameOf(e.from)}, ${describeToken(e.token)}: fencing is off`, tone: 'bad' }
+      : undefined,
 };
 
-const words: Readonly<Record<string, Worded>> = {
-  ...ofElections,
-  ...ofExclusion,
-  'clock.status': (e, who) => ({
-    text: `${who} is ${text(e.status)}${e.status === 'synchronized' ? '' : because(e.why)}`,
+const describers: Readonly<Record<string, Describer>> = {
+  ...electionDescribers,
+  ...mutexDescribers,
+  'clock.status': (e, name) => ({
+    text: `${name} is ${text(e.status)}${e.status === 'synchronized' ? '' : reasonSuffix(e.why)}`,
     tone: e.status === 'synchronized' ? 'good' : e.status === 'disrupted' ? 'bad' : 'warn',
   }),
-  'berkeley.round-finished': (e, who) => ({
-    text: `${who}’s round ${text(e.round)}: ${text(e.agreeing)} of ${text(e.heard)} clocks agree, average ${signed(number(e.average))} from its own`,
+  'berkeley.round-finished': (e, name) => ({
+    text: `${name}’s round ${text(e.round)}: ${text(e.agreeing)} of ${text(e.heard)} clocks agree; their average is ${signed(toNumber(e.average))} from its own clock`,
     tone: 'plain',
     routine: true,
   }),
-  'berkeley.round-refused': (e, who) => ({ text: `${who} gave up round ${text(e.round)}${because(e.reason)}`, tone: 'warn', routine: true }),
-  'berkeley.adjusted': (e, who) => (e.how === 'step' ? { text: `${who} stepped its clock by ${signed(number(e.by))}`, tone: 'warn' } : undefined),
-  'cristian.read': (e, who, nameOf) =>
+  'berkeley.round-refused': (e, name) => ({ text: `${name} abandoned round ${text(e.round)}${reasonSuffix(e.reason)}`, tone: 'warn', routine: true }),
+  'berkeley.adjusted': (e, name) => (e.how === 'step' ? { text: `${name} stepped its clock by ${signed(toNumber(e.by))}`, tone: 'warn' } : undefined),
+  'cristian.read': (e, name, nameOf) =>
     e.how === 'step'
-      ? { text: `${who} stepped its clock by ${signed(number(e.by))} to ${nameOf(e.of)}’s time`, tone: 'warn' }
-      : { text: `${who} read ${nameOf(e.of)}’s clock and corrects by ${signed(number(e.by))}`, tone: 'plain', routine: true },
-  'cristian.failed': (e, who, nameOf) => ({
-    text: `${who} could not read ${nameOf(e.of)}’s clock${e.reason === 'contradiction' ? ': what it heard contradicts itself' : because(e.reason)}`,
+      ? { text: `${name} stepped its clock by ${signed(toNumber(e.by))} to ${nameOf(e.of)}’s time`, tone: 'warn' }
+      : { text: `${name} read ${nameOf(e.of)}’s clock and corrects by ${signed(toNumber(e.by))}`, tone: 'plain', routine: true },
+  'cristian.failed': (e, name, nameOf) => ({
+    text: `${name} could not read ${nameOf(e.of)}’s clock${e.reason === 'contradiction' ? ': the replies contradict each other' : reasonSuffix(e.reason)}`,
     tone: 'warn',
     routine: true,
   }),
-  'cristian.disproved': (e, who) => ({
-    text: `${who} assumes no minimum delay any more: ${span(number(e.roundTrip))} there and back, where one way was to take ${span(number(e.leastDelay))}`,
+  'cristian.disproved': (e, name) => ({
+    text: `${name} no longer assumes a minimum delay: a round trip took ${span(toNumber(e.roundTrip))}, but the assumed one-way minimum was ${span(toNumber(e.leastDelay))}`,
     tone: 'warn',
   }),
-  'marzullo.selected': (e, who, nameOf) => ({
-    text: `${who} ${e.how === 'step' ? `stepped its clock by ${signed(number(e.by))}` : `corrects by ${signed(number(e.by))}`}: ${selection(e, nameOf)}`,
+  'marzullo.selected': (e, name, nameOf) => ({
+    text: `${name} ${e.how === 'step' ? `stepped its clock by ${signed(toNumber(e.by))}` : `corrects by ${signed(toNumber(e.by))}`}: ${describeSelection(e, nameOf)}`,
     ...(e.how === 'step' ? { tone: 'warn' } : { tone: 'plain', routine: true }),
   }),
-  'marzullo.refused': (e, who) => ({ text: `${who} trusts no selection of servers${because(e.reason)}`, tone: 'warn', routine: true }),
-  'berkeley.excluded': (e, who, nameOf) => ({
-    text: `${who} leaves ${nameOf(e.of)} out of the average: ${e.why === 'frozen' ? 'its clock stands still' : 'it was beyond gamma three times'}, ${signed(number(e.offset))} from ${who}’s`,
+  'marzullo.refused': (e, name) => ({
+    text: `${name} found no set of servers that it can trust${reasonSuffix(e.reason)}`,
+    tone: 'warn',
+    routine: true,
+  }),
+  'berkeley.excluded': (e, name, nameOf) => ({
+    text: `${name} excludes ${nameOf(e.of)} from the average: ${e.why === 'frozen' ? 'its clock is frozen' : 'its clock was outside the tolerance (gamma) three times'}, ${signed(toNumber(e.offset))} from ${name}’s`,
     tone: 'bad',
   }),
-  'berkeley.readmitted': (e, who, nameOf) => ({ text: `${who} takes ${nameOf(e.of)} into the average again`, tone: 'good' }),
-  'clock.fault': fault,
-  'link.shaped': (e, who, nameOf) => ({
+  'berkeley.readmitted': (e, name, nameOf) => ({ text: `${name} includes ${nameOf(e.of)} in the average again`, tone: 'good' }),
+  'clock.fault': describeClockFault,
+  'link.shaped': (e, name, nameOf) => ({
     text:
       e.verb === 'heal'
-        ? `${who}’s links are as configured`
-        : `${text(e.verb)} from ${who} to ${listed(e.to, nameOf) || 'everyone'} ${text(e.how)}`.trimEnd(),
+        ? `${name}’s links are back to their configured state`
+        : `${text(e.verb)} from ${name} to ${formatNames(e.to, nameOf) || 'all nodes'} ${text(e.how)}`.trimEnd(),
     tone: e.verb === 'heal' ? 'good' : 'warn',
     routine: true,
   }),
-  'node.lies': (e, who, nameOf) =>
+  'node.lies': (e, name, nameOf) =>
     e.by === 0
-      ? { text: `${who} tells the truth about its clock again`, tone: 'good' }
-      : { text: `${who} lies about its clock by ${signed(number(e.by))}, to ${listed(e.to, nameOf) || 'everyone'}`, tone: 'bad' },
-  'node.started': (_, who) => ({ text: `${who} started`, tone: 'good' }),
-  'node.stopped': (e, who) => (e.how === 'left' ? { text: `${who} left in good order`, tone: 'plain' } : { text: `${who} crashed`, tone: 'bad' }),
-  'command.result': (e, who) => ({
-    text: `${text(e.verb)} ${who}: ${e.ok === false ? `refused${because(e.error)}` : 'done'}`,
+      ? { text: `${name} reports its real clock again`, tone: 'good' }
+      : { text: `${name} lies about its clock by ${signed(toNumber(e.by))}, to ${formatNames(e.to, nameOf) || 'all nodes'}`, tone: 'bad' },
+  'node.started': (_, name) => ({ text: `${name} started`, tone: 'good' }),
+  'node.stopped': (e, name) => (e.how === 'left' ? { text: `${name} shut down cleanly`, tone: 'plain' } : { text: `${name} crashed`, tone: 'bad' }),
+  'command.result': (e, name) => ({
+    text: `${text(e.verb)} ${name}: ${e.ok === false ? `refused${reasonSuffix(e.error)}` : 'done'}`,
     tone: e.ok === false ? 'bad' : 'plain',
   }),
 };
 
-/** Algorithms know each other by number, and say so where they give a reason: `5 is suspected`. */
+/** Replaces node ids with names in a reason such as `5 is suspected`. The algorithms know only ids. */
 export const withNames = (reason: string, nameOf: (id: unknown) => string): string =>
   reason.replaceAll(/\b\d+(?= (?:is suspected|leads, which|still runs))/g, (id) => nameOf(Number(id)));
 
-/** The sentence for an event, or nothing where the event is not one for the log. */
+/** Returns the sentence for an event, or `undefined` if the event does not belong in the log. */
 export function describe(event: ConsoleEvent, nameOf: (id: unknown) => string): Sentence | undefined {
-  const sentence = Object.hasOwn(words, event.kind) ? words[event.kind]?.(event, nameOf(event.node), nameOf) : undefined;
+  const sentence = Object.hasOwn(describers, event.kind) ? describers[event.kind]?.(event, nameOf(event.node), nameOf) : undefined;
   return sentence && { ...sentence, text: withNames(sentence.text, nameOf) };
 }
