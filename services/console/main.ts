@@ -43,11 +43,11 @@ if (!configResult.ok) fail(configResult.errors);
 else await run(configResult.config);
 
 async function run(config: Config): Promise<void> {
-  const { access, cluster, world } = config;
+  const { access, cluster, world: runtime } = config;
   reckonBy(config.trueTime);
   const printer = new Printer(1);
   const log = createLog('console', config.logLevel, config.logFormat);
-  const monitor = new ControlRoom(cluster, world, config.clocks, config.election, config.mutex, {
+  const monitor = new ControlRoom(cluster, runtime, config.clocks, config.election, config.mutex, {
     origin: { release: version, config: config.recorded },
     heartbeatFaults: config.heartbeatFaults,
   });
@@ -85,7 +85,7 @@ async function run(config: Config): Promise<void> {
     wallUs: () => wall.now(),
     hello: {
       cluster: cluster.map(({ id, name, role }) => ({ id, name, role })),
-      world,
+      world: runtime,
       grafana: config.grafanaUrl,
       epoch,
       choices: switchable,

@@ -26,11 +26,11 @@ export interface LauncherLine {
 export function launcherLine(onDisconnect: () => void, onDone: (message: DoneMessage) => void): LauncherLine | undefined {
   const send = process.send?.bind(process);
   if (send === undefined) return undefined;
-  const { act, hear } = actLine('the launcher', (message) => void send(message));
+  const { act, hear: handleMessage } = actLine('the launcher', (message) => void send(message));
   process.on('disconnect', onDisconnect);
   process.on('message', (message) => {
     if ((message as { readonly type?: unknown }).type === 'done') onDone(message as DoneMessage);
-    else hear(message);
+    else handleMessage(message);
   });
   return { act, ready: () => void send({ type: 'ready' }) };
 }

@@ -31,9 +31,9 @@ export class LinkFaults {
   /** The nodes that may have missed a command, and so may still apply a fault that was healed. */
   readonly #outOfDate = new Set<Watched>();
 
-  constructor(monitor: ControlRoom, send: Tell, nowUs: () => number) {
+  constructor(monitor: ControlRoom, sendCommand: Tell, nowUs: () => number) {
     this.#monitor = monitor;
-    this.#sendCommand = send;
+    this.#sendCommand = sendCommand;
     this.#nowUs = nowUs;
   }
 

@@ -63,7 +63,7 @@ export class ControlRoom {
 
   constructor(
     cluster: readonly Watchable[],
-    world: WorldName,
+    runtime: WorldName,
     clocks: Assumed,
     election?: ElectionConfig,
     mutex?: MutexConfig & JudgedMutex,
@@ -71,12 +71,12 @@ export class ControlRoom {
   ) {
     this.#origin = origin;
     this.history = history;
-    this.world = world;
+    this.world = runtime;
     this.nodes = cluster.map(({ id, name, role }) => watched(id, name, role));
     this.lock = mutex ?? mutexOf({});
     this.#running = { clock: 'berkeley', election, mutex: mutex?.algorithm };
     this.#checker = new Judge(clocks, this.nodes, election, mutex, heartbeatFaults);
-    this.#snapshot = picture(this.nodes, 0 as TrueTime, 0, world, this.#checker.verdicts());
+    this.#snapshot = picture(this.nodes, 0 as TrueTime, 0, runtime, this.#checker.verdicts());
   }
 
   /** The newest snapshot. */

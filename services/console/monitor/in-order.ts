@@ -72,7 +72,7 @@ export class InOrder {
     this.#buffer.push(event);
   }
 
-  /** Adds an event that the console made up; no node emitted it. */
+  /** Adds a synthetic event: one that no node emitted. */
   insert(event: HistoryEvent): void {
     this.#buffer.push(event);
   }
@@ -244,7 +244,7 @@ const isStartOrMessage = (kind: HistoryEvent['kind']): boolean => kind === 'node
 
 const sortByTime = (events: readonly HistoryEvent[]): readonly HistoryEvent[] => events.toSorted((a, b) => a.trueUs - b.trueUs);
 
-/** Something that the node itself did not tell. */
+/** Creates an event that the node did not emit. Such events have `seq` 0. */
 const syntheticEvent = ({ id }: Watched, incarnation: number, trueUs: number, fields: Happening): HistoryEvent =>
   ({
     seq: 0,

@@ -54,7 +54,7 @@ export class Judge {
     for (const { cluster } of this.#observers) for (const { id, name } of nodes) cluster.call(id, name);
     this.#merger = new InOrder(
       (event) => this.#observe(event),
-      (what, of, why, from, until) => this.#reportBrokenAssumption(what, of, why, from, until),
+      (assumption, of, why, from, until) => this.#reportBrokenAssumption(assumption, of, why, from, until),
     );
   }
 

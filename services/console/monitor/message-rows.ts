@@ -17,7 +17,7 @@ interface Message {
 }
 interface ReportedMessage extends Message {
   readonly delayUs: number;
-  readonly fate: Fate;
+  readonly outcome: Fate;
 }
 /** The messages reported in one tick. */
 interface Batch {
@@ -54,7 +54,7 @@ export class MessageRows {
     if (eventKind === 'message.received') {
       const from = Number(event.from);
       const delayUs = Number(event.delayUs);
-      this.#reported.push({ id, kind, from, to: node, sentUs: trueUs - delayUs, delayUs, fate: 'received' });
+      this.#reported.push({ id, kind, from, to: node, sentUs: trueUs - delayUs, delayUs, outcome: 'received' });
       const key = `${from}/${node}/${event.sentLamport}`;
       if (!this.#inFlight.delete(key)) this.#earlyArrivals.set(key, trueUs);
       return;
@@ -67,12 +67,12 @@ export class MessageRows {
     } else if (eventKind === 'message.dropped') {
       // A link drops a message in the same step in which it is sent, so this is the node's last message.
       this.#inFlight.delete(this.#lastSent.get(node) ?? '');
-      this.#reported.push({ id, kind, from: node, to, sentUs: trueUs, delayUs: 0, fate: event.why === 'cut' ? 'cut' : 'lost' });
+      this.#reported.push({ id, kind, from: node, to, sentUs: trueUs, delayUs: 0, outcome: event.why === 'cut' ? 'cut' : 'lost' });
     } else if (eventKind === 'message.unanswered') {
       const [found, sent] = [...this.#inFlight].find(([, open]) => open.from === node && open.to === to && open.kind === kind) ?? [];
       if (found !== undefined) this.#inFlight.delete(found);
       const sentUs = sent?.sentUs ?? trueUs;
-      this.#reported.push({ id, kind, from: node, to, sentUs, delayUs: trueUs - sentUs, fate: 'unanswered' });
+      this.#reported.push({ id, kind, from: node, to, sentUs, delayUs: trueUs - sentUs, outcome: 'unanswered' });
     }
   }
 
@@ -81,7 +81,7 @@ export class MessageRows {
     for (const [key, message] of this.#inFlight) {
       if (message.sentUs > atUs - inFlightAfterUs) break;
       this.#inFlight.delete(key);
-      this.#reported.push({ ...message, delayUs: 0, fate: 'flying' });
+      this.#reported.push({ ...message, delayUs: 0, outcome: 'flying' });
     }
     for (const [key, arrivedUs] of this.#earlyArrivals) if (arrivedUs < atUs - retentionUs) this.#earlyArrivals.delete(key);
     const last = this.#batches.at(-1);
@@ -112,7 +112,9 @@ export class MessageRows {
     const reported = batches.flatMap((batch) => batch.reported);
     const kinds = [...new Set(reported.map(({ kind }) => kind))];
     const row = (message: ReportedMessage): readonly number[] =>
-      columns.map((column) => (column === 'kind' ? kinds.indexOf(message.kind) : column === 'fate' ? fates.indexOf(message.fate) : message[column]));
+      columns.map((column) =>
+        column === 'kind' ? kinds.indexOf(message.kind) : column === 'outcome' ? fates.indexOf(message.outcome) : message[column],
+      );
     const more = batches.flatMap((batch) => [...batch.more].flatMap(([link, n]) => [...link.split('/').map(Number), n]));
     return { uptoUs: last.uptoUs, kinds, rows: reported.flatMap(row), more };
   }

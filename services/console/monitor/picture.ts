@@ -27,7 +27,7 @@ function nextSnapshotTime(nodes: readonly Watched[], last: TrueTime, nowUs: numb
   return watermarks.length === 0 ? last : (Math.min(...watermarks) as TrueTime);
 }
 
-export function picture(nodes: readonly Watched[], last: TrueTime, nowUs: number, world: WorldName, verdicts: readonly VerdictView[]): Picture {
+export function picture(nodes: readonly Watched[], last: TrueTime, nowUs: number, runtime: WorldName, verdicts: readonly VerdictView[]): Picture {
   const atUs = nextSnapshotTime(nodes, last, nowUs);
   const up = new Set(nodes.flatMap((node) => (isUp(node, atUs, nowUs) ? [node.id] : [])));
   const views = nodes.map((node) => toNodeView(node, nodes, up, atUs));
@@ -35,7 +35,7 @@ export function picture(nodes: readonly Watched[], last: TrueTime, nowUs: number
   // A node that is down or has stepped down is not the leader, even if its followers still believe so.
   const followed = views.some(({ name, leader }) => leader === name && name === highestTerm?.leader) ? highestTerm : undefined;
   const state: StateView = {
-    world,
+    world: runtime,
     leader: followed?.leader ?? null,
     term: followed?.term ?? null,
     truth: truthOf(nodes),

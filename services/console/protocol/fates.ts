@@ -6,4 +6,4 @@ export type Fate = (typeof fates)[number];
  * The numbers in a row: the number of the history event, the index of the message kind in the frame's list, the sender, the receiver, the send time,
  * the delay, and the index of the outcome in the list above.
  */
-export const columns = ['id', 'kind', 'from', 'to', 'sentUs', 'delayUs', 'fate'] as const;
+export const columns = ['id', 'kind', 'from', 'to', 'sentUs', 'delayUs', 'outcome'] as const;

@@ -89,7 +89,7 @@ export interface VerdictView {
   readonly evidence?: readonly EvidenceView[] | undefined;
 }
 
-/** Identifies an event. `seq` is the node's own number within one incarnation, or 0 for an event that the console made up. */
+/** Identifies an event. `seq` is the node's own number within one incarnation, or 0 for an event that the console inserted. */
 export interface EvidenceView {
   readonly node: number;
   readonly incarnation: number;

@@ -99,7 +99,7 @@ export function serveLive({ access, room: monitor, pingMs, hello, wallUs, can, g
   let totals: { readonly of: string; readonly frame: EncodedFrame } = { of: '', frame: { seq, line: Buffer.alloc(0) } };
   let lastHello = { wallUs: wallUs(), can: JSON.stringify(can()) };
 
-  function opened(socket: WebSocket, request: IncomingMessage): void {
+  function handleOpen(socket: WebSocket, request: IncomingMessage): void {
     const viewer: Viewer = {
       socket,
       admit(isGuest) {
@@ -174,7 +174,7 @@ export function serveLive({ access, room: monitor, pingMs, hello, wallUs, can, g
     send(viewer);
   }
 
-  function encode(frame: Unnumbered): EncodedFrame {
+  function encode(frame: UnnumberedFrame): EncodedFrame {
     seq += 1;
     return { seq, line: Buffer.from(`${JSON.stringify({ v: 1, seq, ...frame })}\n`) };
   }
@@ -281,7 +281,7 @@ export function serveLive({ access, room: monitor, pingMs, hello, wallUs, can, g
 
   return {
     admits: (headers) => ownPage(access, headers),
-    opened,
+    opened: handleOpen,
     tick() {
       turn += 1;
       compressed.clear();
@@ -305,4 +305,4 @@ export function serveLive({ access, room: monitor, pingMs, hello, wallUs, can, g
 
 const maxHz = ({ isOperator }: Viewer): number => (isOperator ? turnsPerSecond : viewersHz);
 
-type Unnumbered = ServerFrame extends infer F ? (F extends ServerFrame ? Omit<F, 'v' | 'seq'> : never) : never;
+type UnnumberedFrame = ServerFrame extends infer F ? (F extends ServerFrame ? Omit<F, 'v' | 'seq'> : never) : never;

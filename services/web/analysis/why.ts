@@ -69,8 +69,7 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'cristian.disproved': fixed('A reply arrived faster than the assumed minimum delay allows, so that assumption is false.'),
   'berkeley.round-started': fixed('In each round, the leader polls the clock of every member.'),
   'berkeley.sampled': (e) => `The round trip took ${span(toNumber(e.roundTrip))}. A member’s fastest reply gives the most accurate reading.`,
-  'berkeley.round-finished': (e) =>
-    `The leader averaged the ${e.agreeing} clocks that agree, which are a majority, and sends each member its adjustment.`,
+  'berkeley.round-finished': (e) => `A majority of ${e.agreeing} clocks agree. The leader averages them and sends each member its adjustment.`,
   'berkeley.round-refused': (e) => `An average needs a majority of clocks that agree: ${withoutHyphens(e.reason)}.`,
   'berkeley.adjusted': (e) =>
     e.how === 'step'
@@ -94,8 +93,8 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
     e.why === 'unreachable'
       ? `The connection to ${nameOf(e.peer)} closed, and could not be opened again.`
       : `${nameOf(e.peer)} was silent for ${span(toNumber(e.silent))}, longer than its heartbeats usually take.`,
-  'heartbeat.stalled': fixed('The node’s timers fired this much too late: the process was paused, or its machine was busy.'),
-  'election.started': fixed('A node starts an election if it knows no live leader, gets a command to, or receives another node’s election message.'),
+  'heartbeat.stalled': fixed('The node’s timers fired late: the process was paused, or its machine was busy.'),
+  'election.started': fixed('A node starts an election when it knows no running leader, on a command, or on another node’s election message.'),
   'election.elected': (e, nameOf) =>
     e.leader === e.node
       ? 'No other participant beat this node, so it won and announces that it is the leader.'

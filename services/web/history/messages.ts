@@ -43,8 +43,8 @@ export class Messages {
 
   take({ uptoUs, kinds, rows, more }: Pick<MessagesFrame, 'uptoUs' | 'kinds' | 'rows' | 'more'>): void {
     for (let i = 0; i < rows.length; i += columns.length) {
-      const [id = 0, kind = 0, from = 0, to = 0, sent = 0, delayUs = 0, fate = 0] = rows.slice(i, i + columns.length);
-      this.#add({ id, kind: kinds[kind] ?? '', from, to, sentUs: sent, delayUs, fate: fates[fate] ?? 'flying' });
+      const [id = 0, kind = 0, from = 0, to = 0, sent = 0, delayUs = 0, outcomeIndex = 0] = rows.slice(i, i + columns.length);
+      this.#add({ id, kind: kinds[kind] ?? '', from, to, sentUs: sent, delayUs, fate: fates[outcomeIndex] ?? 'flying' });
     }
     this.#uptoUs = uptoUs;
     this.version += 1;

@@ -20,21 +20,21 @@ export const ring = (size: number, columns: number): Ring => ({
 });
 
 /** Adds one sample. Returns `false` and adds nothing if the sample is not later than the newest one. */
-export function push(r: Ring, at: number, values: readonly (number | null)[]): boolean {
-  if (at <= newest(r)) return false;
-  const slot = r.taken % r.size;
-  r.times[slot] = at;
-  r.columns.forEach((column, i) => {
+export function push(buffer: Ring, at: number, values: readonly (number | null)[]): boolean {
+  if (at <= newest(buffer)) return false;
+  const slot = buffer.taken % buffer.size;
+  buffer.times[slot] = at;
+  buffer.columns.forEach((column, i) => {
     column[slot] = values[i] ?? Number.NaN;
   });
-  r.taken += 1;
+  buffer.taken += 1;
   return true;
 }
 
 /** Returns a new ring with a backlog merged in: the ring's samples before the backlog, the backlog, and the ring's samples after it. */
-export function joined(r: Ring, times: readonly number[], columns: readonly (readonly (number | null)[])[]): Ring {
-  const own = window(r, Number.NEGATIVE_INFINITY, [...r.columns.keys()]);
-  const next = ring(r.size, r.columns.length);
+export function joined(buffer: Ring, times: readonly number[], columns: readonly (readonly (number | null)[])[]): Ring {
+  const own = window(buffer, Number.NEGATIVE_INFINITY, [...buffer.columns.keys()]);
+  const next = ring(buffer.size, buffer.columns.length);
   const add = (instants: readonly number[], curves: readonly (readonly (number | null)[])[]): void => {
     for (const [i, at] of instants.entries()) {
       const values = curves.map((curve) => curve[i] ?? null);
@@ -50,27 +50,28 @@ export function joined(r: Ring, times: readonly number[], columns: readonly (rea
 }
 
 /** Returns the time of the newest sample, or negative infinity if there is none. */
-export const newest = (r: Ring): number => (r.taken === 0 ? Number.NEGATIVE_INFINITY : (r.times[(r.taken - 1) % r.size] as number));
+export const newest = (buffer: Ring): number =>
+  buffer.taken === 0 ? Number.NEGATIVE_INFINITY : (buffer.times[(buffer.taken - 1) % buffer.size] as number);
 
 /** Returns the time of the newest sample at or before `atUs`, or of the oldest sample if all are later. */
-export function newestUpTo(r: Ring, atUs: number): number {
-  const oldest = Math.max(0, r.taken - r.size);
-  let i = r.taken - 1;
-  while (i > oldest && (r.times[i % r.size] as number) > atUs) i -= 1;
-  return i < 0 ? Number.NEGATIVE_INFINITY : (r.times[i % r.size] as number);
+export function newestUpTo(buffer: Ring, atUs: number): number {
+  const oldest = Math.max(0, buffer.taken - buffer.size);
+  let i = buffer.taken - 1;
+  while (i > oldest && (buffer.times[i % buffer.size] as number) > atUs) i -= 1;
+  return i < 0 ? Number.NEGATIVE_INFINITY : (buffer.times[i % buffer.size] as number);
 }
 
 /** Returns the times and the requested columns of the samples from `since` on, oldest first. */
-export function window(r: Ring, since: number, columns: readonly number[]): { times: number[]; curves: (number | null)[][] } {
+export function window(buffer: Ring, since: number, columns: readonly number[]): { times: number[]; curves: (number | null)[][] } {
   const times: number[] = [];
   const curves = columns.map((): (number | null)[] => []);
-  for (let i = Math.max(0, r.taken - r.size); i < r.taken; i += 1) {
-    const slot = i % r.size;
-    const at = r.times[slot] as number;
+  for (let i = Math.max(0, buffer.taken - buffer.size); i < buffer.taken; i += 1) {
+    const slot = i % buffer.size;
+    const at = buffer.times[slot] as number;
     if (at < since) continue;
     times.push(at);
     columns.forEach((column, k) => {
-      const value = r.columns[column]?.[slot] as number;
+      const value = buffer.columns[column]?.[slot] as number;
       curves[k]?.push(Number.isNaN(value) ? null : value);
     });
   }

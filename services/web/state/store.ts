@@ -31,9 +31,9 @@ export interface Marker {
 
 /** The three curves that the ring stores for each node, in milliseconds. */
 export const curves = { error: 0, deviation: 1, bound: 2 } as const;
-const perNode = 3;
+const curvesPerNode = 3;
 /** A little more than two minutes at ten samples a second. */
-const samples = 1_260;
+const maxSamples = 1_260;
 /** The minimum interval between updates of the displayed numbers, for each playback mode. */
 const updateIntervalMs = { live: 240, playing: 100, still: 0 } as const;
 /** Two consoles share the same true time if their wall clock offsets differ by less than this. */
@@ -105,7 +105,7 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
   /** The time of each node's newest event from the previous console. */
   let previousConsoleUs: ReadonlyMap<number, number> = new Map();
   let names: readonly string[] = [];
-  let rings = ring(samples, 0);
+  let rings = ring(maxSamples, 0);
   let markers: readonly Marker[] = [];
 
   const nameOf = (id: unknown): string => hello.peek()?.cluster.find((n) => n.id === id)?.name ?? `node ${String(id)}`;
@@ -121,7 +121,7 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
     const now = frame.cluster.map((n) => n.name);
     if (now.join() === names.join()) return;
     names = now;
-    rings = ring(samples, now.length * perNode);
+    rings = ring(maxSamples, now.length * curvesPerNode);
   }
 
   /**
@@ -140,7 +140,7 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
       events.all.clear();
       logHistory = new Chronicle();
       markers = [];
-      rings = ring(samples, names.length * perNode);
+      rings = ring(maxSamples, names.length * curvesPerNode);
     }
     previousConsoleUs = new Map(lastEventUs);
   }
@@ -239,7 +239,7 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
     nodeAt: (name, atUs) => snapshots.at(atUs)?.state.nodes.find((n) => n.name === name),
     column: (name, curve) => {
       const at = names.indexOf(name);
-      return at === -1 ? -1 : at * perNode + curves[curve];
+      return at === -1 ? -1 : at * curvesPerNode + curves[curve];
     },
     seen: () => lastSeq,
     apply(frame, nowMs) {

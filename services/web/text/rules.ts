@@ -42,7 +42,7 @@ export const rules: Readonly<Record<string, InvariantDescription>> = {
   },
   'election.agreement': {
     demands:
-      'Agreement: once the cluster is stable, all running nodes follow the running node with the highest id. In the timed election, any one node may lead.',
+      'Agreement: once the cluster is stable, all running nodes follow the running node with the highest id. With the election of timed (the BSD time daemon), the leader may be any one node.',
     source: 'Garcia-Molina 1982',
   },
   'election.calm': { demands: 'Stability: no node starts elections again and again.', source: 'Garcia-Molina 1982' },

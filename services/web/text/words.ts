@@ -186,7 +186,7 @@ const describers: Readonly<Record<string, Describer>> = {
     routine: true,
   }),
   'berkeley.excluded': (e, name, nameOf) => ({
-    text: `${name} excludes ${nameOf(e.of)} from the average: ${e.why === 'frozen' ? 'its clock is frozen' : 'its clock was outside the tolerance (gamma) three times'}, ${signed(toNumber(e.offset))} from ${name}’s`,
+    text: `${name} excludes ${nameOf(e.of)} from the average: ${e.why === 'frozen' ? 'its clock is frozen' : 'its clock was outside the tolerance (gamma) three times'}; the offset is ${signed(toNumber(e.offset))}`,
     tone: 'bad',
   }),
   'berkeley.readmitted': (e, name, nameOf) => ({ text: `${name} includes ${nameOf(e.of)} in the average again`, tone: 'good' }),
