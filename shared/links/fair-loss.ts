@@ -1,9 +1,9 @@
 /**
- * Links as they are: they lose, double and reorder messages (fair-loss links: Cachin, Guerraoui and Rodrigues 2011, section 2.4.2).
- * For an algorithm that was written for perfect ones this shows what it needs them for.
+ * Fair-loss links: they may lose, duplicate and reorder messages (Cachin, Guerraoui and Rodrigues 2011, section 2.4.2). Running a lock over them
+ * shows why it needs perfect links.
  *
- * A lock resets its state for a peer when it meets that peer, and repeats its request. So no message may pass before the meeting: a node
- * sends nothing to a peer that it has not met, and it meets a peer at the first heartbeat or the first message, whichever arrives first.
+ * When a session with a peer starts, a lock resets its state for that peer and repeats its request. So no message may pass before then. A node sends
+ * nothing to a peer without a session, and the session starts with the peer's first heartbeat or first message, whichever arrives first.
  */
 import { type Incarnation, incarnation, type NodeId } from '../protocol.ts';
 import { type Frame, type Links, opened, replaced, type Sessions, sessionWith } from './links.ts';
@@ -12,27 +12,27 @@ import { type Frame, type Links, opened, replaced, type Sessions, sessionWith } 
 const unknownIncarnation = incarnation(-1);
 
 export const fairLoss = <M extends { readonly kind: string }>(): Links<M> => ({
-  send: (s, to, message) => ({ sessions: s, effects: sessionWith(s, to) === undefined ? [] : [{ kind: 'send', to, message }] }),
-  receive(s, from, frame) {
+  send: (state, to, message) => ({ sessions: state, effects: sessionWith(state, to) === undefined ? [] : [{ kind: 'send', to, message }] }),
+  receive(state, from, frame) {
     // The sender is configured for perfect links.
-    if (!isPlainMessage(frame)) return { sessions: s, effects: [], news: [], refused: 'outdated' };
-    const taken = { message: frame, late: false, resent: false };
-    if (sessionWith(s, from) !== undefined) return { sessions: s, effects: [], news: [taken] };
-    return { sessions: withPeer(s, from, unknownIncarnation), effects: [], news: [{ met: 'first' }, taken] };
+    if (!isPlainMessage(frame)) return { sessions: state, effects: [], news: [], refused: 'outdated' };
+    const delivery = { message: frame, late: false, resent: false };
+    if (sessionWith(state, from) !== undefined) return { sessions: state, effects: [], news: [delivery] };
+    return { sessions: withPeer(state, from, unknownIncarnation), effects: [], news: [{ met: 'first' }, delivery] };
   },
-  trusted(s, peer, start) {
-    const known = sessionWith(s, peer)?.start;
-    if (known !== undefined && known >= start) return { sessions: s, effects: [], news: [] };
-    const sessions = withPeer(s, peer, start);
+  trusted(state, peer, peerIncarnation) {
+    const known = sessionWith(state, peer)?.start;
+    if (known !== undefined && known >= peerIncarnation) return { sessions: state, effects: [], news: [] };
+    const sessions = withPeer(state, peer, peerIncarnation);
     if (known === unknownIncarnation) return { sessions, effects: [], news: [] };
     return { sessions, effects: [], news: [{ met: known === undefined ? 'first' : 'survivor' }] };
   },
-  end: (s) => ({ sessions: s, effects: [] }),
-  expire: (s) => ({ sessions: s, effects: [] }),
-  settle: (s) => ({ sessions: s, effects: [] }),
+  end: (state) => ({ sessions: state, effects: [] }),
+  expire: (state) => ({ sessions: state, effects: [] }),
+  settle: (state) => ({ sessions: state, effects: [] }),
 });
 
-const withPeer = <M>(s: Sessions<M>, peer: NodeId, start: Incarnation): Sessions<M> =>
-  replaced(s, { ...opened<M>(peer, start, 0, false), begun: true });
+const withPeer = <M>(state: Sessions<M>, peer: NodeId, peerIncarnation: Incarnation): Sessions<M> =>
+  replaced(state, { ...opened<M>(peer, peerIncarnation, 0, false), begun: true });
 
 const isPlainMessage = <M extends { readonly kind: string }>(frame: Frame<M>): frame is M => frame.link === undefined;

@@ -1,6 +1,6 @@
 /**
- * What links carry, and what is remembered of them: the words of `sessions.ts`, which makes perfect links of them, and of `fair-loss.ts`,
- * which leaves them as they are.
+ * Types and state shared by the two link implementations: perfect links (`shared/links/sessions.ts`) and fair-loss links
+ * (`shared/links/fair-loss.ts`).
  */
 import type { Effect, Incarnation, NodeId } from '../protocol.ts';
 import type { MonoTime } from '../time.ts';
@@ -10,30 +10,30 @@ interface Message {
   readonly kind: string;
 }
 
-/** What a session adds to a message. */
+/** The header that a session adds to each frame. */
 export interface Header {
-  /** Which start of the sender speaks to which start of the receiver, and in which of the sessions between these two. */
+  /** `start` is the sender's incarnation and `to` is the receiver's. `session` numbers the sessions between these two incarnations. */
   readonly start: Incarnation;
   readonly to: Incarnation;
   readonly session: number;
-  /** The sender has known an earlier start of the receiver, or has taken this one for crashed. */
+  /** True if the sender knew an earlier incarnation of the receiver, or has treated this one as crashed. */
   readonly knew: boolean;
-  /** From 1; nought for what is no message. */
+  /** Sequence number, from 1. Zero in a frame that carries no message. */
   readonly seq: number;
-  /** All up to this one have arrived. */
+  /** Cumulative acknowledgement: the sender has received every message up to this sequence number. */
   readonly heard: number;
 }
 export type Frame<M extends Message> =
   /** Fair-loss links add no header. */
   | (M & { readonly link?: Header })
-  /** A message that was not acknowledged in time. */
+  /** A retransmission of a message that was not acknowledged in time. */
   | { readonly kind: 'session.resent'; readonly link: Header; readonly message: M }
-  /** A greeting wants to be answered at once. `of` says whose session it is: another protocol may have run here before. */
+  /** A hello is acknowledged immediately. `of` names the session's protocol, because the node may have run another protocol before. */
   | { readonly kind: 'session.hello' | 'session.ack'; readonly link: Header; readonly of: string };
 
 export interface Pending<M> {
   readonly seq: number;
-  /** None where it is the greeting that waits for an answer. */
+  /** Undefined if the unacknowledged frame is the hello. */
   readonly message: M | undefined;
   readonly sent: MonoTime;
   readonly times: number;
@@ -43,37 +43,40 @@ export interface Session<M> {
   readonly start: Incarnation;
   readonly number: number;
   readonly knew: boolean;
-  /** The other end has spoken in this session. */
+  /** True once the peer has sent a frame in this session. */
   readonly begun: boolean;
-  /** The session with an earlier start, which goes on if the later one never speaks: it was only named by others. */
+  /** The session with an earlier incarnation of the peer. It is resumed if the later incarnation, known only from other nodes, never answers. */
   readonly before: Pick<Session<M>, 'start' | 'number'> | undefined;
   readonly sent: number;
   readonly pending: readonly Pending<M>[];
   readonly heard: number;
-  /** What came before its turn. */
+  /** Messages that arrived out of order, by sequence number. */
   readonly ahead: ReadonlyMap<number, Taken<M>>;
-  /** Something came that is not acknowledged yet. */
+  /** True if a received message has not been acknowledged yet. */
   readonly owes: boolean;
   readonly roundTrip: RoundTrip | undefined;
 }
 export interface Sessions<M> {
   readonly own: Incarnation;
-  /** One for each peer that was met, in that order. There are few, so that a list is searched and copied faster than a map. */
+  /** One session per peer, in order of first contact. With so few peers, an array is faster to search and copy than a map. */
   readonly peers: readonly Session<M>[];
-  /** For when the timer is set by which messages are sent again; and whether the one is that acknowledges them. */
+  /** When the retransmission timer fires, if it is set. */
   readonly resending: MonoTime | undefined;
   readonly acknowledging: boolean;
 }
 
-/** How a session begins: the two are new to each other, or this process has outlived an earlier start of the peer, or the peer one of this. */
+/**
+ * How a session starts. `first`: the nodes are new to each other. `survivor`: this node knew an earlier incarnation of the peer. `newcomer`: the peer
+ * knew an earlier incarnation of this node.
+ */
 export type Meeting = 'first' | 'survivor' | 'newcomer';
-/** A message that is taken. `late`: it was held up by the loss of a frame; `resent`: that was its own. */
+/** A message delivered to the protocol. `late`: a lost frame delayed it. `resent`: the lost frame was its own. */
 export interface Taken<M> {
   readonly message: M;
   readonly late: boolean;
   readonly resent: boolean;
 }
-/** What comes of a frame, in this order. */
+/** A notification to the protocol: a session has started, or a message is delivered. The session start comes first. */
 export type News<M> = { readonly met: Meeting } | Taken<M>;
 
 export type SessionTimer = 'session.resend' | 'session.acknowledge';
@@ -90,35 +93,34 @@ export interface Linked<M extends Message> {
 }
 export interface Received<M extends Message> extends Linked<M> {
   readonly news: readonly News<M>[];
-  /** Why a message was not taken. */
+  /** Why the message was not delivered. */
   readonly refused?: 'duplicate' | 'outdated';
 }
 
-/** How one protocol speaks to its peers. */
+/** The links between one protocol instance and its peers. */
 export interface Links<M extends Message> {
-  /** What is said to a peer before the session with it has begun is lost: the peer is told what it should know once it is met. */
-  send(s: Sessions<M>, to: NodeId, message: M, now: MonoTime, isSuspected: boolean): Linked<M>;
-  receive(s: Sessions<M>, from: NodeId, frame: Frame<M>, now: MonoTime): Received<M>;
-  /** The failure detector hears this start of the peer, for the first time or again. */
-  trusted(s: Sessions<M>, peer: NodeId, start: Incarnation, now: MonoTime): Received<M>;
-  /** The peer is taken for crashed; if it lives, the two meet again. */
-  end(s: Sessions<M>, peer: NodeId, now: MonoTime): Linked<M>;
-  expire(s: Sessions<M>, timer: SessionTimer, now: MonoTime): Linked<M>;
-  /** At the end of a step: sets what timers are needed and not set. */
-  settle(s: Sessions<M>, now: MonoTime): Linked<M>;
+  /** Drops the message if the session has not started. The protocol must send the peer what it needs when the session starts. */
+  send(state: Sessions<M>, to: NodeId, message: M, now: MonoTime, isSuspected: boolean): Linked<M>;
+  receive(state: Sessions<M>, from: NodeId, frame: Frame<M>, now: MonoTime): Received<M>;
+  /** Called when the failure detector trusts this incarnation of the peer, for the first time or again. */
+  trusted(state: Sessions<M>, peer: NodeId, start: Incarnation, now: MonoTime): Received<M>;
+  /** Ends the session because the peer is treated as crashed. If the peer is alive, a new session starts. */
+  end(state: Sessions<M>, peer: NodeId, now: MonoTime): Linked<M>;
+  expire(state: Sessions<M>, timer: SessionTimer, now: MonoTime): Linked<M>;
+  /** Sets the timers that are needed and not yet set. Called at the end of each step. */
+  settle(state: Sessions<M>, now: MonoTime): Linked<M>;
 }
 
 export const noSessions = <M>(own: Incarnation): Sessions<M> => ({ own, peers: [], resending: undefined, acknowledging: false });
 
-export const sessionWith = <M>(s: Sessions<M>, peer: NodeId): Session<M> | undefined => s.peers.find((session) => session.peer === peer);
+export const sessionWith = <M>(state: Sessions<M>, peer: NodeId): Session<M> | undefined => state.peers.find((session) => session.peer === peer);
 
-/** This one instead of the one before with the same peer. */
-export function replaced<M>(s: Sessions<M>, session: Session<M>): Sessions<M> {
-  const at = s.peers.findIndex(({ peer }) => peer === session.peer);
-  return { ...s, peers: at < 0 ? [...s.peers, session] : s.peers.with(at, session) };
+/** Replaces the session with the same peer, or adds it. */
+export function replaced<M>(state: Sessions<M>, session: Session<M>): Sessions<M> {
+  const index = state.peers.findIndex(({ peer }) => peer === session.peer);
+  return { ...state, peers: index < 0 ? [...state.peers, session] : state.peers.with(index, session) };
 }
 
-/** Nothing was said yet. */
 export const opened = <M>(peer: NodeId, start: Incarnation, number: number, knew: boolean, before?: Session<M>['before']): Session<M> => ({
   peer,
   start,

@@ -1,7 +1,6 @@
 /**
- * How long to wait for an acknowledgement: what it took on average, and four times how far it strays from that (Jacobson and Karels
- * 1988, "Congestion avoidance and control", appendix A). An answer may wait for a message to ride on, and so none is missed sooner
- * than `shortestWait`.
+ * The retransmission timeout: the mean round-trip time plus four times its mean deviation (Jacobson and Karels 1988, "Congestion avoidance and
+ * control", appendix A). The peer may delay an acknowledgement to piggyback it on a message, so the timeout is at least `minTimeout`.
  */
 import { type Duration, longest, magnitude, microseconds, milliseconds, minus } from '../time.ts';
 
@@ -10,17 +9,17 @@ export interface RoundTrip {
   readonly deviation: Duration;
 }
 
-/** Before anything is measured. */
+/** The timeout until the first round trip is measured. */
 export const initialTimeout = milliseconds(250);
-const shortestWait = milliseconds(100);
+const minTimeout = milliseconds(100);
 
-export function measured(before: RoundTrip | undefined, took: Duration): RoundTrip {
-  if (before === undefined) return { mean: took, deviation: microseconds(took / 2) };
-  const error = minus(took, before.mean);
+export function measured(estimate: RoundTrip | undefined, sample: Duration): RoundTrip {
+  if (estimate === undefined) return { mean: sample, deviation: microseconds(sample / 2) };
+  const error = minus(sample, estimate.mean);
   return {
-    mean: microseconds(before.mean + error / 8),
-    deviation: microseconds(before.deviation + (magnitude(error) - before.deviation) / 4),
+    mean: microseconds(estimate.mean + error / 8),
+    deviation: microseconds(estimate.deviation + (magnitude(error) - estimate.deviation) / 4),
   };
 }
 
-export const timeoutOf = ({ mean, deviation }: RoundTrip): Duration => longest(shortestWait, microseconds(mean + 4 * deviation));
+export const timeoutOf = ({ mean, deviation }: RoundTrip): Duration => longest(minTimeout, microseconds(mean + 4 * deviation));

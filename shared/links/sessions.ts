@@ -1,12 +1,12 @@
 /**
- * Perfect links over links that lose, double and reorder frames: each message is numbered, sent again until it is acknowledged, and
- * taken once, in the order of sending (stubborn and perfect links: Cachin, Guerraoui and Rodrigues 2011, sections 2.4.3 to 2.4.5).
+ * Perfect links on top of links that lose, duplicate and reorder frames. Each message is numbered, retransmitted until it is acknowledged, and
+ * delivered once, in FIFO order (stubborn and perfect links: Cachin, Guerraoui and Rodrigues 2011, sections 2.4.3 to 2.4.5).
  *
- * A session is between one start of one process and one start of another. Where either starts anew another session begins, what was
- * said in the one before is void, and both are told how the new one began. So a session opens with a greeting, and nothing is said in
- * it before the other end has answered: only then is it known who has known whom.
+ * A session connects one incarnation of a node with one incarnation of a peer. If either restarts, a new session starts, the messages of the old one
+ * are discarded, and both protocols are notified of how the new one started. A session therefore opens with a handshake, and carries no message until
+ * the peer has answered. Only then is it known which side knew an earlier incarnation of the other.
  *
- * Acknowledgements ride on messages that go the other way; one that finds none is sent by itself after a while.
+ * Acknowledgements are piggybacked on messages in the other direction. If there is none, the acknowledgement is sent alone after a delay.
  */
 import type { Effect, Incarnation, NodeId } from '../protocol.ts';
 import { type Duration, elapsed, later, longest, type MonoTime, microseconds, milliseconds, shortest } from '../time.ts';
@@ -30,178 +30,189 @@ import {
 } from './links.ts';
 import { initialTimeout, measured, timeoutOf } from './round-trip.ts';
 
-/** So long does an acknowledgement wait for a message to ride on: less than `timeoutOf` is at least. */
-const acknowledgeAfter = milliseconds(40);
-/** So many messages are kept for a peer that is suspected. One more, and it is taken for crashed: its session ends. */
+/** How long an acknowledgement waits to be piggybacked. Must be below the minimum of `timeoutOf`. */
+const ackDelay = milliseconds(40);
+/** Maximum number of unacknowledged messages for a suspected peer. With one more, the peer is treated as crashed and its session ends. */
 export const mostPending = 64;
-/** So far ahead of its turn may a message come, and so many are kept for a peer that lives and acknowledges nothing: no process that keeps to this protocol. */
+/**
+ * Limits both how far out of order a message may arrive, and the unacknowledged messages for a trusted peer. A peer that follows the protocol never
+ * reaches this limit.
+ */
 export const mostAhead = 1_024;
 
-/** Sessions of the protocol `of`. */
-export function sessions<M extends { readonly kind: string }>(of: string): Links<M> {
-  return { send, receive, trusted, end, expire, settle };
+/** Creates perfect links for the protocol with the given name. */
+export function sessions<M extends { readonly kind: string }>(protocol: string): Links<M> {
+  return { send, receive, trusted: onTrusted, end, expire, settle: armTimers };
 
-  function send(s: Sessions<M>, to: NodeId, message: M, now: MonoTime, isSuspected: boolean): Linked<M> {
-    const session = sessionWith(s, to);
-    if (session === undefined || !session.begun) return { sessions: s, effects: [] };
-    if (session.pending.length >= (isSuspected ? mostPending : mostAhead)) return end(s, to, now);
+  function send(state: Sessions<M>, to: NodeId, message: M, now: MonoTime, isSuspected: boolean): Linked<M> {
+    const session = sessionWith(state, to);
+    if (session === undefined || !session.begun) return { sessions: state, effects: [] };
+    if (session.pending.length >= (isSuspected ? mostPending : mostAhead)) return end(state, to, now);
     const seq = session.sent + 1;
     const next = { ...session, sent: seq, pending: [...session.pending, { seq, message, sent: now, times: 1 }], owes: false };
-    const frame = { ...message, link: header(s, next, seq) } as Frame<M>;
-    return { sessions: replaced(s, next), effects: [{ kind: 'send', to, message: frame }] };
+    const frame = { ...message, link: buildHeader(state, next, seq) } as Frame<M>;
+    return { sessions: replaced(state, next), effects: [{ kind: 'send', to, message: frame }] };
   }
 
-  function trusted(s: Sessions<M>, peer: NodeId, start: Incarnation, now: MonoTime): Received<M> {
-    const known = sessionWith(s, peer);
+  function onTrusted(state: Sessions<M>, peer: NodeId, start: Incarnation, now: MonoTime): Received<M> {
+    const known = sessionWith(state, peer);
     if (known === undefined || known.start < start) {
       const before = known?.begun ? { start: known.start, number: known.number } : known?.before;
-      return { ...greet(s, opened(peer, start, 0, hasKnown(known), before), now), news: [] };
+      return { ...sendHello(state, opened(peer, start, 0, hasKnown(known), before), now), news: [] };
     }
-    // The later start was only named, and this one lives. What was said meanwhile is lost, so that the two meet again.
+    // The later incarnation never answered, and this one is alive. Messages sent in between are lost, so start a new session.
     if (known.start > start && !known.begun) {
       const number = known.before?.start === start ? known.before.number + 1 : 0;
-      return { ...greet(s, opened(peer, start, number, hasKnown(known)), now), news: [] };
+      return { ...sendHello(state, opened(peer, start, number, hasKnown(known)), now), news: [] };
     }
-    return { ...(known.start === start ? resend(s, now, peer) : { sessions: s, effects: [] }), news: [] };
+    return { ...(known.start === start ? resend(state, now, peer) : { sessions: state, effects: [] }), news: [] };
   }
 
-  function end(s: Sessions<M>, peer: NodeId, now: MonoTime): Linked<M> {
-    const session = sessionWith(s, peer);
-    return session?.begun ? greet(s, opened(peer, session.start, session.number + 1, true), now) : { sessions: s, effects: [] };
+  function end(state: Sessions<M>, peer: NodeId, now: MonoTime): Linked<M> {
+    const session = sessionWith(state, peer);
+    return session?.begun ? sendHello(state, opened(peer, session.start, session.number + 1, true), now) : { sessions: state, effects: [] };
   }
 
-  function greet(s: Sessions<M>, session: Session<M>, now: MonoTime): Linked<M> {
-    const greeted: Session<M> = { ...session, pending: [{ seq: 0, message: undefined, sent: now, times: 1 }] };
-    return { sessions: replaced(s, greeted), effects: [{ kind: 'send', to: session.peer, message: bare(s, greeted, 'session.hello') }] };
+  function sendHello(state: Sessions<M>, session: Session<M>, now: MonoTime): Linked<M> {
+    const withHello: Session<M> = { ...session, pending: [{ seq: 0, message: undefined, sent: now, times: 1 }] };
+    return {
+      sessions: replaced(state, withHello),
+      effects: [{ kind: 'send', to: session.peer, message: controlFrame(state, withHello, 'session.hello') }],
+    };
   }
 
-  function receive(s: Sessions<M>, from: NodeId, frame: Frame<M>, now: MonoTime): Received<M> {
+  function receive(state: Sessions<M>, from: NodeId, frame: Frame<M>, now: MonoTime): Received<M> {
     const { link } = frame;
-    // A message that is in no session comes from a process that was configured to do without.
-    if (link === undefined) return { sessions: s, effects: [], news: [], refused: 'outdated' };
-    const known = sessionWith(s, from);
+    // A message without a header comes from a node that is configured for fair-loss links.
+    if (link === undefined) return { sessions: state, effects: [], news: [], refused: 'outdated' };
+    const known = sessionWith(state, from);
     const order = known === undefined ? 1 : link.start - known.start || link.session - known.number;
-    if (link.to !== s.own || order < 0) return { sessions: s, effects: [], news: [], refused: 'outdated' };
-    // The peer has started anew, or has taken this process for crashed.
+    if (link.to !== state.own || order < 0) return { sessions: state, effects: [], news: [], refused: 'outdated' };
+    // A later session means that the peer has restarted, or has treated this node as crashed.
     const session =
       known !== undefined && order === 0 ? known : opened<M>(from, link.start, link.session, known?.start !== link.start && hasKnown(known));
-    const begun: Session<M> = session.begun ? session : { ...session, begun: true, pending: [] };
-    const met: readonly News<M>[] = session.begun ? [] : [{ met: meeting(session.knew, link.knew) }];
-    const heard = acknowledged(begun, link.heard, now);
-    const { session: next, news } = link.seq === 0 ? { session: heard, news: [] } : taken(heard, link.seq, frame);
-    const answers = frame.kind === 'session.hello' ? ([{ kind: 'send', to: from, message: bare(s, next, 'session.ack') }] as const) : [];
-    const isNews = link.seq === 0 || (link.seq > heard.heard && !heard.ahead.has(link.seq));
-    const received = { sessions: replaced(s, next), effects: answers, news: met.length === 0 ? news : [...met, ...news] };
-    return isNews ? received : { ...received, refused: 'duplicate' };
+    const established: Session<M> = session.begun ? session : { ...session, begun: true, pending: [] };
+    const sessionStart: readonly News<M>[] = session.begun ? [] : [{ met: classifyStart(session.knew, link.knew) }];
+    const afterAck = applyAck(established, link.heard, now);
+    const { session: next, news: notifications } = link.seq === 0 ? { session: afterAck, news: [] } : deliverInOrder(afterAck, link.seq, frame);
+    const replies = frame.kind === 'session.hello' ? ([{ kind: 'send', to: from, message: controlFrame(state, next, 'session.ack') }] as const) : [];
+    const isNew = link.seq === 0 || (link.seq > afterAck.heard && !afterAck.ahead.has(link.seq));
+    const received = {
+      sessions: replaced(state, next),
+      effects: replies,
+      news: sessionStart.length === 0 ? notifications : [...sessionStart, ...notifications],
+    };
+    return isNew ? received : { ...received, refused: 'duplicate' };
   }
 
-  /** Sends again what is due; or all that one peer may have missed. */
-  function resend(s: Sessions<M>, now: MonoTime, only?: NodeId): Linked<M> {
+  /** Retransmits every frame whose timeout has expired or, if `onlyPeer` is given, all unacknowledged frames for that peer. */
+  function resend(state: Sessions<M>, now: MonoTime, onlyPeer?: NodeId): Linked<M> {
     const effects: Effect<Words<M>>[] = [];
-    const peers = s.peers.map((session) => {
-      const isDue = (p: Pending<M>): boolean => (only === undefined ? due(session, p) <= now : only === session.peer);
+    const peers = state.peers.map((session) => {
+      const isDue = (frame: Pending<M>): boolean => (onlyPeer === undefined ? resendTimeOf(session, frame) <= now : onlyPeer === session.peer);
       if (!session.pending.some(isDue)) return session;
-      const pending = session.pending.map((p) => (isDue(p) ? { ...p, sent: now, times: p.times + 1 } : p));
+      const pending = session.pending.map((frame) => (isDue(frame) ? { ...frame, sent: now, times: frame.times + 1 } : frame));
       const next = { ...session, pending, owes: false };
       for (const { seq, message } of session.pending.filter(isDue)) {
-        const again = message === undefined ? bare(s, next, 'session.hello') : resent(message, header(s, next, seq));
-        effects.push({ kind: 'send', to: session.peer, message: again });
+        const retransmission =
+          message === undefined ? controlFrame(state, next, 'session.hello') : resentFrame(message, buildHeader(state, next, seq));
+        effects.push({ kind: 'send', to: session.peer, message: retransmission });
       }
       return next;
     });
-    return { sessions: { ...s, peers }, effects };
+    return { sessions: { ...state, peers }, effects };
   }
 
-  function expire(s: Sessions<M>, timer: SessionTimer, now: MonoTime): Linked<M> {
-    if (timer === 'session.resend') return resend({ ...s, resending: undefined }, now);
-    const peers = s.peers.map((session) => (session.owes ? { ...session, owes: false } : session));
-    const owing = s.peers.filter(({ owes }) => owes);
-    const effects = owing.map((session) => ({ kind: 'send', to: session.peer, message: bare(s, session, 'session.ack') }) as const);
-    return { sessions: { ...s, peers, acknowledging: false }, effects };
+  function expire(state: Sessions<M>, timer: SessionTimer, now: MonoTime): Linked<M> {
+    if (timer === 'session.resend') return resend({ ...state, resending: undefined }, now);
+    const peers = state.peers.map((session) => (session.owes ? { ...session, owes: false } : session));
+    const withAckDue = state.peers.filter(({ owes }) => owes);
+    const effects = withAckDue.map((session) => ({ kind: 'send', to: session.peer, message: controlFrame(state, session, 'session.ack') }) as const);
+    return { sessions: { ...state, peers, acknowledging: false }, effects };
   }
 
-  function settle(s: Sessions<M>, now: MonoTime): Linked<M> {
-    const oldest = firstDue(s);
-    // One that is due earlier than the timer rings does not wait for a peer that has been silent for long.
-    const first = oldest !== undefined && oldest < (s.resending ?? Number.POSITIVE_INFINITY) ? oldest : undefined;
-    const owes = !s.acknowledging && s.peers.some((session) => session.owes);
-    if (first === undefined && !owes) return { sessions: s, effects: [] };
+  function armTimers(state: Sessions<M>, now: MonoTime): Linked<M> {
+    const oldest = earliestResendTime(state);
+    // Move the timer forward if a frame is due earlier, so that it does not wait for the long backoff of a silent peer.
+    const first = oldest !== undefined && oldest < (state.resending ?? Number.POSITIVE_INFINITY) ? oldest : undefined;
+    const needsAckTimer = !state.acknowledging && state.peers.some((session) => session.owes);
+    if (first === undefined && !needsAckTimer) return { sessions: state, effects: [] };
     return {
-      sessions: { ...s, resending: first ?? s.resending, acknowledging: s.acknowledging || owes },
+      sessions: { ...state, resending: first ?? state.resending, acknowledging: state.acknowledging || needsAckTimer },
       effects: [
         ...(first === undefined
           ? []
           : [{ kind: 'set-timer', timer: 'session.resend', after: longest(milliseconds(1), elapsed(now, first)) } as const]),
-        ...(owes ? [{ kind: 'set-timer', timer: 'session.acknowledge', after: acknowledgeAfter } as const] : []),
+        ...(needsAckTimer ? [{ kind: 'set-timer', timer: 'session.acknowledge', after: ackDelay } as const] : []),
       ],
     };
   }
 
-  function bare(s: Sessions<M>, session: Session<M>, kind: 'session.hello' | 'session.ack'): Frame<M> {
-    return { kind, of, link: header(s, session, 0) };
+  function controlFrame(state: Sessions<M>, session: Session<M>, kind: 'session.hello' | 'session.ack'): Frame<M> {
+    return { kind, of: protocol, link: buildHeader(state, session, 0) };
   }
 }
 
-/** A message is taken in its turn, with those that waited for it. */
-function taken<M extends { readonly kind: string }>(session: Session<M>, seq: number, frame: Frame<M>) {
-  const owing = { ...session, owes: true };
-  if (seq <= session.heard || seq > session.heard + mostAhead || session.ahead.has(seq)) return { session: owing, news: [] };
+/** Delivers a message if it is next in order, together with the buffered messages that follow it. Otherwise buffers it. */
+function deliverInOrder<M extends { readonly kind: string }>(session: Session<M>, seq: number, frame: Frame<M>) {
+  const withAckDue = { ...session, owes: true };
+  if (seq <= session.heard || seq > session.heard + mostAhead || session.ahead.has(seq)) return { session: withAckDue, news: [] };
   const resent = frame.kind === 'session.resent';
-  const message = resent ? (frame as { readonly message: M }).message : unlinked<M>(frame);
-  const isInTurn = seq === session.heard + 1;
-  const next: Taken<M> = { message, late: resent || !isInTurn, resent };
-  if (isInTurn && session.ahead.size === 0) return { session: { ...owing, heard: seq }, news: [next] };
-  const ahead = new Map(session.ahead).set(seq, next);
-  const news: Taken<M>[] = [];
-  let { heard } = session;
-  for (let after = ahead.get(heard + 1); after !== undefined; after = ahead.get(heard + 1)) {
-    heard += 1;
-    ahead.delete(heard);
-    news.push(after);
+  const message = resent ? (frame as { readonly message: M }).message : stripHeader<M>(frame);
+  const isInOrder = seq === session.heard + 1;
+  const next: Taken<M> = { message, late: resent || !isInOrder, resent };
+  if (isInOrder && session.ahead.size === 0) return { session: { ...withAckDue, heard: seq }, news: [next] };
+  const outOfOrder = new Map(session.ahead).set(seq, next);
+  const notifications: Taken<M>[] = [];
+  let { heard: receivedUpTo } = session;
+  for (let after = outOfOrder.get(receivedUpTo + 1); after !== undefined; after = outOfOrder.get(receivedUpTo + 1)) {
+    receivedUpTo += 1;
+    outOfOrder.delete(receivedUpTo);
+    notifications.push(after);
   }
-  return { session: { ...owing, heard, ahead }, news };
+  return { session: { ...withAckDue, heard: receivedUpTo, ahead: outOfOrder }, news: notifications };
 }
 
-function unlinked<M>(frame: object): M {
+function stripHeader<M>(frame: object): M {
   const { link: _, ...message } = frame as { readonly link: Header };
   return message as M;
 }
 
-/** The round trip is measured on what was sent once: of anything else it is not known which copy is answered (Karn and Partridge 1987). */
-function acknowledged<M>(session: Session<M>, heard: number, now: MonoTime): Session<M> {
-  const answered = session.pending.filter(({ seq }) => seq <= heard);
-  const last = answered.at(-1);
+/** Only frames that were sent once give a round-trip sample. For the others it is unknown which copy was acknowledged (Karn and Partridge 1987). */
+function applyAck<M>(session: Session<M>, receivedUpTo: number, now: MonoTime): Session<M> {
+  const acked = session.pending.filter(({ seq }) => seq <= receivedUpTo);
+  const last = acked.at(-1);
   if (last === undefined) return session;
   const roundTrip = last.times === 1 ? measured(session.roundTrip, elapsed(last.sent, now)) : session.roundTrip;
-  return { ...session, pending: session.pending.slice(answered.length), roundTrip };
+  return { ...session, pending: session.pending.slice(acked.length), roundTrip };
 }
 
-/** Each time it is sent in vain, twice as long is waited for the answer. */
-function due<M>({ roundTrip }: Session<M>, { sent, times }: Pending<M>): MonoTime {
+/** Exponential backoff: the timeout doubles with each retransmission. */
+function resendTimeOf<M>({ roundTrip }: Session<M>, { sent, times: attempts }: Pending<M>): MonoTime {
   const timeout = roundTrip === undefined ? initialTimeout : timeoutOf(roundTrip);
-  return later(sent, shortest(microseconds(timeout * 2 ** Math.min(times - 1, 10)), longestWait));
+  return later(sent, shortest(microseconds(timeout * 2 ** Math.min(attempts - 1, 10)), longestWait));
 }
 export const longestWait: Duration = milliseconds(2_000);
 
-/** Of each session, what waits longest for an acknowledgement is due first. */
-function firstDue<M>({ peers }: Sessions<M>): MonoTime | undefined {
+/** The earliest retransmission time of all sessions. Within a session, the oldest unacknowledged frame is due first. */
+function earliestResendTime<M>({ peers }: Sessions<M>): MonoTime | undefined {
   let first: MonoTime | undefined;
   for (const session of peers) {
     const [oldest] = session.pending;
-    if (oldest !== undefined) first = Math.min(due(session, oldest), first ?? Number.POSITIVE_INFINITY) as MonoTime;
+    if (oldest !== undefined) first = Math.min(resendTimeOf(session, oldest), first ?? Number.POSITIVE_INFINITY) as MonoTime;
   }
   return first;
 }
 
 const hasKnown = (session: Pick<Session<never>, 'begun' | 'knew'> | undefined): boolean => session !== undefined && (session.begun || session.knew);
-const meeting = (knew: boolean, wasKnown: boolean): Meeting => (knew === wasKnown ? 'first' : knew ? 'survivor' : 'newcomer');
+const classifyStart = (knew: boolean, wasKnown: boolean): Meeting => (knew === wasKnown ? 'first' : knew ? 'survivor' : 'newcomer');
 
-const header = <M>(s: Sessions<M>, session: Session<M>, seq: number): Header => ({
-  start: s.own,
+const buildHeader = <M>(state: Sessions<M>, session: Session<M>, seq: number): Header => ({
+  start: state.own,
   to: session.start,
   session: session.number,
   knew: session.knew,
   seq,
   heard: session.heard,
 });
-const resent = <M extends { readonly kind: string }>(message: M, link: Header): Frame<M> => ({ kind: 'session.resent', link, message });
+const resentFrame = <M extends { readonly kind: string }>(message: M, link: Header): Frame<M> => ({ kind: 'session.resent', link, message });

@@ -1,4 +1,4 @@
-/** What is configured of mutual exclusion: which lock, how often members want the critical section, and what they do when one is gone. */
+/** Configuration of mutual exclusion: the algorithm, the workload, and what nodes do when a peer crashes. */
 import type { NodeId } from '../protocol.ts';
 import { type Duration, milliseconds, seconds } from '../time.ts';
 import type { MutexAlgorithm } from './index.ts';
@@ -6,28 +6,28 @@ import { defaultOptions, type LockOptions } from './options.ts';
 
 export type { MutexAlgorithm };
 
-/** When a process wants the critical section, and for how long it stays. */
+/** How often a node requests the critical section, and how long it stays inside. */
 export interface Workload {
-  /** Mean of the exponential time from leaving to wanting again; `saturated` wants again at once, `off` only when told to. */
+  /** Mean time from an exit to the next request, exponentially distributed. `saturated`: request again immediately. `off`: only on command. */
   readonly think: Duration | 'saturated' | 'off';
-  /** A section takes a time between these, drawn uniformly. */
+  /** The duration of a critical section is drawn uniformly from this range. */
   readonly shortest: Duration;
   readonly longest: Duration;
 }
 
 export interface MutexConfig extends LockOptions {
   readonly algorithm: MutexAlgorithm;
-  /** Rises when the algorithm is switched, so that fencing tokens of the new one are above all earlier ones. */
+  /** Increases when the algorithm is switched, so that the new lock's fencing tokens rank above all earlier ones. */
   readonly generation: number;
   readonly workload: Workload;
   /**
-   * What a permission that a crashed process cannot give is worth: `block` waits for its return, by design; `suspect` does without a process
-   * that is suspected, so that safety rests on the failure detector from then on.
+   * What a node does if it needs the permission of a crashed peer. `block` waits until the peer returns. `suspect` skips a suspected peer, so that
+   * safety then depends on the failure detector.
    */
   readonly onCrash: 'block' | 'suspect';
-  /** The perfect links that the lock was written for, or those that there are: for the lesson. */
+  /** The locks assume perfect links. `fair-loss` shows what goes wrong without them. */
   readonly links: 'perfect' | 'fair-loss';
-  /** Who keeps the register that critical sections write to; without it they write nothing. */
+  /** The node that hosts the register. Without it, critical sections write nothing. */
   readonly ledger?: NodeId;
 }
 

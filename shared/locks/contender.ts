@@ -1,4 +1,4 @@
-/** Where a process stands, whichever the lock: whether it wants to enter, who leads, and who is suspected. */
+/** The node state that is common to all locks: the phase of its request, the leader, and the suspected peers. */
 import { log } from '../maths.ts';
 import { excluding, including } from '../model/sets.ts';
 import type { Member, NodeId, Reading, Signal, Term } from '../protocol.ts';
@@ -8,14 +8,14 @@ import type { Workload } from './config.ts';
 export interface Contender {
   readonly member: Member;
   readonly phase: 'idle' | 'wanted' | 'held';
-  /** Numbers the requests of this start of the process, from 1; nought before the first. */
+  /** Number of the latest request of this incarnation, from 1. Zero before the first request. */
   readonly request: number;
-  /** Who leads, and so serves as coordinator and looks after a token. */
+  /** The leader acts as coordinator, and replaces a lost token. */
   readonly leader: { readonly id: NodeId; readonly term: Term } | undefined;
   readonly suspects: ReadonlySet<NodeId>;
 }
 
-/** What the process learns of its peers. */
+/** Updates the leader and the suspects from a signal of the election or the failure detector. */
 export function informed(contender: Contender, signal: Signal): Contender {
   const { suspects } = contender;
   switch (signal.kind) {
@@ -32,8 +32,8 @@ export function informed(contender: Contender, signal: Signal): Contender {
   }
 }
 
-/** From leaving to wanting again: exponential, by inversion; `undefined` for a process that wants nothing by itself. */
-export function pauseOf({ think }: Workload, { chance }: Reading): Duration | undefined {
+/** Draws the time from an exit to the next request (exponential, by inverse transform). Undefined if the node requests only on command. */
+export function pauseOf({ think }: Workload, { chance: random }: Reading): Duration | undefined {
   if (think === 'off') return undefined;
-  return think === 'saturated' ? none : microseconds(-log(1 - chance) * think);
+  return think === 'saturated' ? none : microseconds(-log(1 - random) * think);
 }

@@ -1,7 +1,7 @@
 /**
- * What mutual exclusion has in common, whichever the lock: when a process wants the critical section, what it does inside, and for whom it
- * waits. The lock itself is one of several algorithms. It is told when the process wants to enter and when it has left, and says when it may
- * go in. The leader serves as coordinator of the central locks, and looks after the tokens.
+ * The part of mutual exclusion that is common to all locks: when a node requests the critical section, what it does inside, and which peers block it.
+ * The configured lock is notified of each request and each exit, and decides when the node may enter. The leader is the coordinator of the central
+ * locks, and replaces lost tokens.
  */
 import type { Frame, SessionTimer } from '../links/links.ts';
 import { type FencingToken, inTurn, type NodeId, type Protocol, type Reading, type Step, type Term, unchanged } from '../protocol.ts';
@@ -23,25 +23,25 @@ export interface Mutex {
 }
 
 export interface MutexState extends LockState {
-  /** When the process began to want, or entered. */
+  /** When the current phase began. */
   readonly since: MonoTime;
-  /** Present while the process is inside. */
+  /** Set while the node is in the critical section. */
   readonly section: Section | undefined;
-  /** Suspected processes that it waits for. */
+  /** The suspected peers that this node is waiting for. */
   readonly blockedOn: readonly NodeId[];
 }
 
-/** Exclusion as one protocol, which can also say for whom a process waits, and of which term the fencing tokens are that are given now. */
+/** The mutual exclusion protocol, with two queries: which peers a node is waiting for, and the term of the current fencing tokens. */
 export interface MutexProtocol extends Protocol<Mutex> {
   awaits(state: MutexState): readonly NodeId[];
   term(state: MutexState): Term | undefined;
 }
 
-type Turn = Step<Mutex>;
+type MutexStep = Step<Mutex>;
 
 export function mutex(config: MutexConfig): MutexProtocol {
   const { workload, resend, generation, algorithm, onCrash } = config;
-  const mayPass = locks[algorithm].mayPassOver === true && onCrash === 'suspect';
+  const maySkipSuspects = locks[algorithm].mayPassOver === true && onCrash === 'suspect';
   const lock: LinkedLock = linkedLock(config);
 
   return {
@@ -51,24 +51,24 @@ export function mutex(config: MutexConfig): MutexProtocol {
     start(member, now) {
       const contender: Contender = { member, phase: 'idle', request: 0, leader: undefined, suspects: new Set() };
       const state: MutexState = { contender, ...lock.init(member), since: now.mono, section: undefined, blockedOn: [] };
-      const started = lock.ask(state, now, (its, own) => its.start?.(own));
-      return then(started, (next) => think(next, now));
+      const started = lock.ask(state, now, (impl, lockState) => impl.start?.(lockState));
+      return then(started, (next) => scheduleNextRequest(next, now));
     },
 
     step(state, input, now) {
-      const turn = then(take(state, input, now), (next) => enterWhereAllowed(next, now));
-      return then(then(turn, blocked), (next) => lock.settle(next, now));
+      const result = then(handleInput(state, input, now), (next) => enterIfAllowed(next, now));
+      return then(then(result, reportBlocked), (next) => lock.settle(next, now));
     },
   };
 
-  function take(state: MutexState, input: Parameters<MutexProtocol['step']>[1], now: Reading): Turn {
+  function handleInput(state: MutexState, input: Parameters<MutexProtocol['step']>[1], now: Reading): MutexStep {
     switch (input.kind) {
       case 'message':
         return receive(state, input.from, input.message, now);
       case 'timer':
         return expire(state, input.timer, now);
       case 'command':
-        return want(state, now);
+        return requestEntry(state, now);
       case 'undelivered':
         return unchanged(state);
       default:
@@ -76,14 +76,14 @@ export function mutex(config: MutexConfig): MutexProtocol {
     }
   }
 
-  function receive(state: MutexState, from: NodeId, message: Mutex['message'], now: Reading): Turn {
+  function receive(state: MutexState, from: NodeId, message: Mutex['message'], now: Reading): MutexStep {
     switch (message.kind) {
       case 'ledger.accepted':
       case 'ledger.refused':
-        // Nobody but the ledger can say what became of a write.
+        // Only the ledger may answer a write.
         return state.section === undefined || from !== config.ledger
           ? unchanged(state)
-          : inside(state, answered(state.section, message, resend), now);
+          : applySectionStep(state, answered(state.section, message, resend), now);
       case 'ledger.write':
         return unchanged(state);
       default:
@@ -91,96 +91,96 @@ export function mutex(config: MutexConfig): MutexProtocol {
     }
   }
 
-  function expire(state: MutexState, timer: Mutex['timer'], now: Reading): Turn {
+  function expire(state: MutexState, timer: Mutex['timer'], now: Reading): MutexStep {
     switch (timer) {
       case 'mutex.want':
-        return want(state, now);
+        return requestEntry(state, now);
       case 'mutex.hold':
-        return state.section === undefined ? unchanged(state) : inside(state, timeUp(state.section, resend), now);
+        return state.section === undefined ? unchanged(state) : applySectionStep(state, timeUp(state.section, resend), now);
       case 'mutex.write':
-        return state.section === undefined ? unchanged(state) : inside(state, resendWrite(state.section, resend), now);
+        return state.section === undefined ? unchanged(state) : applySectionStep(state, resendWrite(state.section, resend), now);
       default:
         return lock.expire(state, timer, now);
     }
   }
 
-  /** A process that wants to already, or is inside, is about to have what is asked for. */
-  function want(state: MutexState, now: Reading): Turn {
+  /** Requests the critical section. Does nothing if the node is already waiting or inside. */
+  function requestEntry(state: MutexState, now: Reading): MutexStep {
     const { contender } = state;
     if (contender.phase !== 'idle') return unchanged(state);
     const request = contender.request + 1;
-    const wanting: MutexState = { ...state, contender: { ...contender, phase: 'wanted', request }, since: now.mono };
-    const asking: Turn = {
-      state: wanting,
+    const waiting: MutexState = { ...state, contender: { ...contender, phase: 'wanted', request }, since: now.mono };
+    const requested: MutexStep = {
+      state: waiting,
       effects: [
         { kind: 'clear-timer', timer: 'mutex.want' },
         { kind: 'emit', event: { kind: 'mutex.requested', request, timestamp: now.lamport } },
       ],
     };
-    return then(asking, (next) => lock.ask(next, now, (its, own, here) => its.request(own, now.lamport, here)));
+    return then(requested, (next) => lock.ask(next, now, (impl, lockState, context) => impl.request(lockState, now.lamport, context)));
   }
 
   /**
-   * In, once nobody's word is missing; or nobody's but that of processes which are suspected, where the configuration allows for it.
-   * From such an entry on, exclusion rests on the failure detector.
+   * Enters the critical section if no permission is missing. With `onCrash: suspect` the permissions of suspected peers may be missing; mutual
+   * exclusion then depends on the failure detector.
    */
-  function enterWhereAllowed(state: MutexState, now: Reading): Turn {
+  function enterIfAllowed(state: MutexState, now: Reading): MutexStep {
     const { phase, suspects, request } = state.contender;
     if (phase !== 'wanted') return unchanged(state);
-    const allowed = lock.enter(state, now, (id) => mayPass && suspects.has(id));
+    const allowed = lock.enter(state, now, (id) => maySkipSuspects && suspects.has(id));
     if (allowed === undefined) return unchanged(state);
-    const skipped: Turn['effects'] = allowed.without.map((past) => ({ kind: 'emit', event: { kind: 'mutex.skipped', request, past } }));
-    return then({ state: allowed.state, effects: skipped }, (next) => entered(next, allowed.token, now));
+    const skipped: MutexStep['effects'] = allowed.without.map((peer) => ({ kind: 'emit', event: { kind: 'mutex.skipped', request, past: peer } }));
+    return then({ state: allowed.state, effects: skipped }, (next) => enterSection(next, allowed.token, now));
   }
 
-  function entered(state: MutexState, token: FencingToken | null, now: Reading): Turn {
+  function enterSection(state: MutexState, token: FencingToken | null, now: Reading): MutexStep {
     const { contender, since } = state;
     const { member, request } = contender;
     const { shortest, longest } = workload;
-    const opened = { generation, token, incarnation: member.incarnation, request, ledger: config.ledger };
-    const turn = enter(opened, microseconds(shortest + now.chance * (longest - shortest)), resend);
+    const details = { generation, token, incarnation: member.incarnation, request, ledger: config.ledger };
+    const result = enter(details, microseconds(shortest + now.chance * (longest - shortest)), resend);
     const event = { kind: 'mutex.entered', request, generation, token, waited: elapsed(since, now.mono) } as const;
     return {
-      state: { ...state, contender: { ...contender, phase: 'held' }, since: now.mono, section: turn.section },
-      effects: [{ kind: 'emit', event }, ...turn.effects],
+      state: { ...state, contender: { ...contender, phase: 'held' }, since: now.mono, section: result.section },
+      effects: [{ kind: 'emit', event }, ...result.effects],
     };
   }
 
-  function inside(state: MutexState, { section, effects, over }: SectionTurn, now: Reading): Turn {
-    const turned = { state: { ...state, section }, effects };
-    return over ? then(turned, (next) => leave(next, now)) : turned;
+  function applySectionStep(state: MutexState, { section, effects, over }: SectionTurn, now: Reading): MutexStep {
+    const stepped = { state: { ...state, section }, effects };
+    return over ? then(stepped, (next) => exitSection(next, now)) : stepped;
   }
 
-  function leave(state: MutexState, now: Reading): Turn {
+  function exitSection(state: MutexState, now: Reading): MutexStep {
     const { contender, since } = state;
-    const left: MutexState = { ...state, contender: { ...contender, phase: 'idle' }, since: now.mono, section: undefined };
-    const exited: Turn = {
-      state: left,
+    const idle: MutexState = { ...state, contender: { ...contender, phase: 'idle' }, since: now.mono, section: undefined };
+    const exited: MutexStep = {
+      state: idle,
       effects: [
         { kind: 'clear-timer', timer: 'mutex.hold' },
         { kind: 'clear-timer', timer: 'mutex.write' },
         { kind: 'emit', event: { kind: 'mutex.exited', request: contender.request, held: elapsed(since, now.mono) } },
       ],
     };
-    const released = then(exited, (next) => lock.ask(next, now, (its, own, here) => its.release(own, here)));
-    return then(released, (next) => think(next, now));
+    const released = then(exited, (next) => lock.ask(next, now, (impl, lockState, context) => impl.release(lockState, context)));
+    return then(released, (next) => scheduleNextRequest(next, now));
   }
 
-  function think(state: MutexState, now: Reading): Turn {
+  function scheduleNextRequest(state: MutexState, now: Reading): MutexStep {
     const after = pauseOf(workload, now);
     return { state, effects: after === undefined ? [] : [{ kind: 'set-timer', timer: 'mutex.want', after }] };
   }
 
-  /** Tells for whom it waits in vain, whenever that changes. */
-  function blocked(state: MutexState): Turn {
+  /** Emits `mutex.blocked` whenever the set of suspected peers that block this node changes. */
+  function reportBlocked(state: MutexState): MutexStep {
     const { suspects, request, phase } = state.contender;
     if (state.blockedOn.length === 0 && (phase !== 'wanted' || suspects.size === 0)) return unchanged(state);
     const on = phase === 'wanted' ? lock.awaits(state).filter((id) => suspects.has(id)) : [];
     if (on.join() === state.blockedOn.join()) return unchanged(state);
-    // A process that may enter is blocked no more; its entry says so.
+    // `mutex.entered` already shows that the node is no longer blocked.
     const silent = on.length === 0 && phase !== 'wanted';
     return { state: { ...state, blockedOn: on }, effects: silent ? [] : [{ kind: 'emit', event: { kind: 'mutex.blocked', request, on } }] };
   }
 }
 
-const then: (turn: Turn, next: (state: MutexState) => Turn) => Turn = inTurn;
+const then: (result: MutexStep, next: (state: MutexState) => MutexStep) => MutexStep = inTurn;

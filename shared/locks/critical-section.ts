@@ -1,7 +1,7 @@
 /**
- * What a process does inside the critical section: it opens with a write to the ledger, stays for a while, and closes with
- * a write of the value after the one it read. It does not look at its lease before it writes: whatever it found, it
- * could be paused between looking and writing, and so it is the ledger that has to refuse.
+ * What a node does in the critical section: it reads the register with an `open` write, stays for a while, and stores the value plus one with a
+ * `close` write. The node does not check its lease before it writes. It could be paused between the check and the write, so the ledger must refuse
+ * stale writes.
  */
 import type { Effect, FencingToken, NodeId } from '../protocol.ts';
 import type { Accepted, Refused, Write } from '../register/fenced-register.ts';
@@ -14,11 +14,11 @@ export interface Section {
   readonly incarnation: number;
   readonly request: number;
   readonly ledger: NodeId | undefined;
-  /** What the register held as the section opened; unknown until the ledger says so. */
+  /** The register's value at the start of the section. Undefined until the ledger replies. */
   readonly read: number | undefined;
-  /** The time is up; what is left is to write. */
+  /** True once the hold time has expired and only the `close` write remains. */
   readonly due: boolean;
-  /** How often the write that is waited for was sent. */
+  /** How many times the outstanding write has been sent. */
   readonly sent: number;
 }
 
@@ -33,51 +33,50 @@ export interface SectionWords {
 export interface SectionTurn {
   readonly section: Section;
   readonly effects: readonly Effect<SectionWords>[];
-  /** There is nothing left to do inside. */
+  /** True if the node can now exit the critical section. */
   readonly over: boolean;
 }
 
-/** So often is a write sent before a process gives its ledger up. */
-const mostSent = 8;
+/** How many times a write is sent before the node gives up. */
+const maxAttempts = 8;
 
-export function enter(opened: Omit<Section, 'read' | 'due' | 'sent'>, stay: Duration, resend: Duration): SectionTurn {
+export function enter(opened: Omit<Section, 'read' | 'due' | 'sent'>, holdTime: Duration, resend: Duration): SectionTurn {
   const section: Section = { ...opened, read: undefined, due: false, sent: 0 };
-  const written = section.ledger === undefined ? { section, effects: [] } : write(section, resend);
-  return { section: written.section, effects: [{ kind: 'set-timer', timer: 'mutex.hold', after: stay }, ...written.effects], over: false };
+  const written = section.ledger === undefined ? { section, effects: [] } : sendWrite(section, resend);
+  return { section: written.section, effects: [{ kind: 'set-timer', timer: 'mutex.hold', after: holdTime }, ...written.effects], over: false };
 }
 
-/** The time to stay is up. */
 export function timeUp(section: Section, resend: Duration): SectionTurn {
   const due = { ...section, due: true, sent: section.read === undefined ? section.sent : 0 };
   if (section.ledger === undefined) return { section: due, effects: [], over: true };
-  return { ...(section.read === undefined ? { section: due, effects: [] } : write(due, resend)), over: false };
+  return { ...(section.read === undefined ? { section: due, effects: [] } : sendWrite(due, resend)), over: false };
 }
 
-/** The ledger has not answered. */
+/** Called when the ledger has not replied in time. */
 export function resendWrite(section: Section, resend: Duration): SectionTurn {
-  if (section.sent < mostSent) return { ...write(section, resend), over: false };
+  if (section.sent < maxAttempts) return { ...sendWrite(section, resend), over: false };
   return { section, effects: [{ kind: 'emit', event: { kind: 'mutex.unwritten', request: section.request } }], over: true };
 }
 
-export function answered(section: Section, answer: Accepted | Refused, resend: Duration): SectionTurn {
+export function answered(section: Section, reply: Accepted | Refused, resend: Duration): SectionTurn {
   const { request, token, incarnation, read, due } = section;
-  const awaited = answer.incarnation === incarnation && answer.request === request && answer.part === (isClosing(section) ? 'close' : 'open');
-  if (!awaited || (read !== undefined && !due)) return { section, effects: [], over: false };
-  const heard = { kind: 'clear-timer', timer: 'mutex.write' } as const;
-  if (answer.kind === 'ledger.refused') {
-    return { section, effects: [heard, { kind: 'emit', event: { kind: 'mutex.fenced', request, token, highest: answer.highest } }], over: true };
+  const isExpected = reply.incarnation === incarnation && reply.request === request && reply.part === (isClosing(section) ? 'close' : 'open');
+  if (!isExpected || (read !== undefined && !due)) return { section, effects: [], over: false };
+  const clearTimer = { kind: 'clear-timer', timer: 'mutex.write' } as const;
+  if (reply.kind === 'ledger.refused') {
+    return { section, effects: [clearTimer, { kind: 'emit', event: { kind: 'mutex.fenced', request, token, highest: reply.highest } }], over: true };
   }
   if (isClosing(section)) {
-    return { section, effects: [heard, { kind: 'emit', event: { kind: 'mutex.written', request, value: answer.value } }], over: true };
+    return { section, effects: [clearTimer, { kind: 'emit', event: { kind: 'mutex.written', request, value: reply.value } }], over: true };
   }
-  const opened = { ...section, read: answer.value, sent: 0 };
-  const next = due ? write(opened, resend) : { section: opened, effects: [] };
-  return { section: next.section, effects: [heard, ...next.effects], over: false };
+  const opened = { ...section, read: reply.value, sent: 0 };
+  const next = due ? sendWrite(opened, resend) : { section: opened, effects: [] };
+  return { section: next.section, effects: [clearTimer, ...next.effects], over: false };
 }
 
 const isClosing = ({ read, due }: Section): boolean => due && read !== undefined;
 
-function write(section: Section, resend: Duration): Omit<SectionTurn, 'over'> {
+function sendWrite(section: Section, resend: Duration): Omit<SectionTurn, 'over'> {
   const { incarnation, request, generation, token, ledger, read } = section;
   const closing = isClosing(section);
   const message: Write = {

@@ -1,32 +1,34 @@
-/** What is said of a lock beside its paper: whose it is, what it sends, what it rests on, and what an entry costs. */
+/** The descriptor of a lock: its source, its messages, its assumptions and its message cost. */
 import type { Assumption } from '../model/assumptions.ts';
 import type { Descriptor } from '../model/descriptor.ts';
 import type { Lock } from './lock.ts';
 import type { LockOptions } from './options.ts';
 
-/** Safety: no two are inside at once, over perfect links. Liveness: a process that wants to enter does in the end. */
+/** For a lock, safety is mutual exclusion over perfect links, and liveness is no starvation: every request eventually leads to an entry. */
 export interface About extends Descriptor {
-  /** How it lets one in at a time, in half a sentence. */
+  /** The idea of the algorithm in half a sentence, used in scenario titles. */
   readonly idea: string;
-  /** Whose word lets a process in: everyone's who is asked, a coordinator's, or that of a token. */
+  /** What allows a node to enter: the permission of its peers, the grant of a coordinator, or a token. */
   readonly by: 'permission' | 'coordinator' | 'token';
-  /** Who talks to whom, where that is fixed by design. */
+  /** The communication structure, if the algorithm has a fixed one. */
   readonly topology?: 'ring' | 'tree' | 'quorums';
-  /** What else is said, so that a token is not lost: counted apart. */
+  /** The message kinds that find and replace a lost token. They do not count towards the message cost. */
   readonly upkeep?: readonly string[];
-  /** What an entry costs among `n` processes. */
+  /** The message cost of an entry among `n` nodes. */
   readonly cost: (n: number, options: CostOptions) => Cost;
-  /** One message serves several requests, so that only all entries together have a cost. */
+  /** One message may serve several requests, so only the mean cost over all entries is defined. */
   readonly pooled?: true;
-  /** What it promises beyond exclusion and progress: entries in the order of their requests, or that each other passes a waiting process once at most. */
+  /**
+   * The fairness guarantee. `request-order`: nodes enter in timestamp order. `bounded-bypass`: each other node overtakes a waiting node at most once.
+   */
   readonly fairness?: 'request-order' | 'bounded-bypass';
-  /** It can do without a process that is suspected, where it is told to (`onCrash`). */
+  /** The lock can skip a suspected peer if `onCrash` is `suspect`. */
   readonly mayPassOver?: true;
-  /** The algorithm, with what lies beside its paper: how it begins anew where a coordinator, an arbiter or a token is new. */
+  /** Creates the lock: the published algorithm, wrapped in the code that handles a new coordinator, arbiter or token. */
   lock(options: LockOptions): Lock<unknown, { readonly kind: string }>;
 }
 
-/** Whatever happens to a cluster may keep a process waiting until it is got over. */
+/** The liveness assumptions of every lock. Any of these disturbances may delay a node until the cluster has recovered. */
 export const calm = [
   'no-long-pause',
   'accurate-detector',
@@ -39,21 +41,21 @@ export const calm = [
 
 export interface CostOptions {
   readonly tree: LockOptions['tree'];
-  /** Of Maekawa's, with oneself. */
+  /** The size of Maekawa's quorum, including the node itself. */
   readonly quorum: number;
-  /** The coordinator itself enters; where that is left out, it does so as often as everyone else. */
+  /** Whether the entering node is the coordinator. If omitted, the coordinator is assumed to enter as often as any other node. */
   readonly coordinator?: boolean;
 }
 
-/** In messages delivered, those to oneself being none. */
+/** Messages delivered per entry, from `least` to `most`. Messages from a node to itself do not count. */
 export interface Cost {
   readonly least: number;
   readonly most: number;
-  /** Whether the limits hold for each entry, or for their mean. */
+  /** True if the limits hold for each entry, false if they hold for the mean. */
   readonly each: boolean;
-  /** The only two numbers that an entry may cost, or the only one. */
+  /** The only possible costs of an entry, if there are just one or two. */
   readonly exactly?: readonly number[];
-  /** Means over all members, where there is a form: at light load, with hardly ever two at a time, and in a crowd, with everyone always. */
+  /** The mean over all nodes, if a formula is known. `light`: requests rarely overlap. `saturated`: all nodes are always requesting. */
   readonly light?: number;
   readonly saturated?: number;
 }
@@ -67,7 +69,7 @@ export const exact = (messages: number): Cost => ({
   saturated: messages,
 });
 
-/** Where a coordinator is asked: REQUEST, GRANT and RELEASE, and nothing where it asks itself. */
+/** The cost of a central lock: REQUEST, GRANT and RELEASE, or zero if the coordinator itself enters. */
 export function coordinated(n: number, { coordinator }: CostOptions): Cost {
   if (coordinator !== undefined) return exact(coordinator ? 0 : 3);
   const mean = (3 * (n - 1)) / n;

@@ -1,6 +1,7 @@
 /**
- * Those who grant, and start anew, do not know whom an earlier start or an earlier coordinator has let in. So they answer no request for a
- * while, in which a process that is inside says so, or its lease ends. That is not in the papers, whose processes do not start anew.
+ * Adds a grace period to a lock. A new or restarted coordinator or arbiter does not know which node its predecessor allowed to enter. So it defers
+ * all requests for a while. In that time a node in the critical section reports itself, or its lease expires. The papers have no grace period,
+ * because their processes never restart.
  */
 import type { NodeId } from '../protocol.ts';
 import type { Duration } from '../time.ts';
@@ -9,46 +10,47 @@ import { withNext } from './waiting.ts';
 
 export interface Graced<S, M> {
   readonly inner: S;
-  /** What waits for the end of the grace period; `undefined` after it. */
+  /** The requests deferred until the grace period ends. Undefined after it has ended. */
   readonly waiting: readonly { readonly from: NodeId; readonly message: M }[] | undefined;
 }
 
-/** `isRequest` tells which messages wait for the end of the grace period. */
+/** `isRequest` selects the messages that are deferred during the grace period. */
 export function afterGrace<S, M, T extends string>(
   lock: Lock<S, M, T>,
   timer: T,
   grace: Duration,
   isRequest: (message: M) => boolean,
 ): Lock<Graced<S, M>, M, T> {
-  const { enter, expire, judged } = lock;
-  const still = (s: Graced<S, M>, [inner, ...effects]: Move<S, M, T>): Move<Graced<S, M>, M, T> => [{ ...s, inner }, ...effects];
+  const { enter, expire, judged: onSuspicionChange } = lock;
+  const withInner = (s: Graced<S, M>, [inner, ...effects]: Move<S, M, T>): Move<Graced<S, M>, M, T> => [{ ...s, inner }, ...effects];
   return {
-    init: (self, others, root, before) => ({ inner: lock.init(self, others, root, before?.inner), waiting: [] }),
+    init: (self, others, root, previous) => ({ inner: lock.init(self, others, root, previous?.inner), waiting: [] }),
     start: (s) => [s, { set: timer, after: grace }],
-    request: (s, time, here) => still(s, lock.request(s.inner, time, here)),
-    receive: (s, from, message, here) =>
+    request: (s, time, context) => withInner(s, lock.request(s.inner, time, context)),
+    receive: (s, from, message, context) =>
       s.waiting !== undefined && isRequest(message)
-        ? [{ ...s, waiting: withNext(s.waiting, { from, message }, (one) => one.from) }]
-        : still(s, lock.receive(s.inner, from, message, here)),
-    release: (s, here) => still(s, lock.release(s.inner, here)),
-    awaits: (s, here) => lock.awaits(s.inner, here),
-    met: (s, peer, how, here) => still({ ...s, waiting: s.waiting?.filter(({ from }) => from !== peer) }, lock.met(s.inner, peer, how, here)),
-    expire(s, expired, here) {
-      if (expired !== timer) return still(s, expire?.(s.inner, expired, here) ?? [s.inner]);
+        ? [{ ...s, waiting: withNext(s.waiting, { from, message }, (entry) => entry.from) }]
+        : withInner(s, lock.receive(s.inner, from, message, context)),
+    release: (s, context) => withInner(s, lock.release(s.inner, context)),
+    awaits: (s, context) => lock.awaits(s.inner, context),
+    met: (s, peer, how, context) =>
+      withInner({ ...s, waiting: s.waiting?.filter(({ from }) => from !== peer) }, lock.met(s.inner, peer, how, context)),
+    expire(s, expired, context) {
+      if (expired !== timer) return withInner(s, expire?.(s.inner, expired, context) ?? [s.inner]);
       let { inner } = s;
       const effects = (s.waiting ?? []).flatMap(({ from, message }) => {
-        const [next, ...said] = lock.receive(inner, from, message, here);
+        const [next, ...newEffects] = lock.receive(inner, from, message, context);
         inner = next;
-        return said;
+        return newEffects;
       });
       return [{ inner, waiting: undefined }, ...effects];
     },
     ...(enter && {
-      enter(s, here) {
-        const [inner, token] = enter(s.inner, here) ?? [];
+      enter(s, context) {
+        const [inner, token] = enter(s.inner, context) ?? [];
         return token === undefined ? undefined : [{ ...s, inner: inner as S }, token];
       },
     }),
-    ...(judged && { judged: (s, peer, here) => still(s, judged(s.inner, peer, here)) }),
+    ...(onSuspicionChange && { judged: (s, peer, context) => withInner(s, onSuspicionChange(s.inner, peer, context)) }),
   };
 }

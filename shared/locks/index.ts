@@ -1,4 +1,4 @@
-/** The locks, one a line. Whatever else knows their names, messages and costs has them from here. */
+/** The registry of locks. All other code takes their names, messages and costs from here. */
 import { sessionKinds } from '../links/kinds.ts';
 import { type KindOf, kindFor } from '../model/descriptor.ts';
 import type { MessageOf } from '../model/schema.ts';
@@ -20,34 +20,34 @@ const all = [central, centralLease, tokenRing, lamport, ricartAgrawala, roucairo
 type Locks = (typeof all)[number];
 
 export type MutexAlgorithm = Locks['name'];
-/** A compiler error here names a message kind that has no schema in `messages.ts`. */
+/** A compiler error here names a message kind that has no schema in `shared/locks/messages.ts`. */
 export type LockMessage = MessageOf<Pick<typeof lockMessages, KindOf<Locks> | Upkeep['kind']>>;
 export type LockTimer = Locks['timers'][number];
 
 export const lockNames: readonly MutexAlgorithm[] = all.map(({ name }) => name);
-export const locks = Object.fromEntries<About>(all.map((about) => [about.name, about])) as Readonly<Record<MutexAlgorithm, About>>;
+export const locks = Object.fromEntries<About>(all.map((descriptor) => [descriptor.name, descriptor])) as Readonly<Record<MutexAlgorithm, About>>;
 
-/** What a lock is counted by. */
+/** The message kinds that count towards a lock's message cost. */
 export const kindsOf = (name: MutexAlgorithm): readonly string[] => Object.keys(locks[name].purposes);
 
-/** The locks whose processes talk to each other in this way. */
+/** The locks that use this communication structure. */
 export const locksOn = (topology: About['topology']): readonly MutexAlgorithm[] => lockNames.filter((name) => locks[name].topology === topology);
 
-/** The locks that are safe only over links that keep the order of messages. */
+/** The locks that are safe only over FIFO links. */
 export const fifoLocks: readonly MutexAlgorithm[] = lockNames.filter((name) => locks[name].safety.includes('fifo'));
 
-const leases = new Set(all.map((about) => kindFor(about, 'lease')));
-/** Whether a message grants a lease, under any lock. */
-export const isLease = (kind: string): boolean => leases.has(kind);
+const leaseKinds = new Set(all.map((descriptor) => kindFor(descriptor, 'lease')));
+/** Whether this message kind grants a lease, in any lock. */
+export const isLease = (kind: string): boolean => leaseKinds.has(kind);
 
-/** What is said beside the papers, to look after a token or a session. */
-export const upkeepKinds: readonly string[] = [...all.flatMap((about) => ('upkeep' in about ? about.upkeep : [])), ...sessionKinds];
+/** The message kinds that maintain a token or a session. They are not part of the published algorithms. */
+export const upkeepKinds: readonly string[] = [...all.flatMap((descriptor) => ('upkeep' in descriptor ? descriptor.upkeep : [])), ...sessionKinds];
 
-const spoken = new Map(lockNames.map((name) => [name, new Set([...kindsOf(name), ...(locks[name].upkeep ?? [])])]));
+const kindsByLock = new Map(lockNames.map((name) => [name, new Set([...kindsOf(name), ...(locks[name].upkeep ?? [])])]));
 /** Timers that every lock has. */
-const common: readonly string[] = ['mutex.want', 'mutex.hold', 'mutex.write', 'session.resend', 'session.acknowledge'];
-export const lockTimersOf = (name: MutexAlgorithm): readonly string[] => [...common, ...locks[name].timers];
-export const isTimerOf = (name: MutexAlgorithm, timer: string): boolean => common.includes(timer) || locks[name].timers.includes(timer);
+const commonTimers: readonly string[] = ['mutex.want', 'mutex.hold', 'mutex.write', 'session.resend', 'session.acknowledge'];
+export const lockTimersOf = (name: MutexAlgorithm): readonly string[] => [...commonTimers, ...locks[name].timers];
+export const isTimerOf = (name: MutexAlgorithm, timer: string): boolean => commonTimers.includes(timer) || locks[name].timers.includes(timer);
 
-/** Whether a message is of this lock, one that looks after its token or its sessions among them. */
-export const isSpokenBy = (name: MutexAlgorithm, kind: string): boolean => spoken.get(name)?.has(kind) === true || sessionKinds.includes(kind);
+/** Whether this lock uses the message kind, including token upkeep and session messages. */
+export const isSpokenBy = (name: MutexAlgorithm, kind: string): boolean => kindsByLock.get(name)?.has(kind) === true || sessionKinds.includes(kind);

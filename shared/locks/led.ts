@@ -1,7 +1,9 @@
 /**
- * The epochs of a lock whose coordinator is the leader: one that leads no more grants nothing, and a process that knows no leader asks nobody.
- * A leader that stood still may go on in its own term. Then nobody else has granted anything, and what happened meanwhile is made up for;
- * with a later leader the lock begins anew.
+ * Runs a lock whose coordinator is the leader, with one epoch per term. A deposed leader grants nothing, and a node without a leader sends no
+ * request. Inputs that arrive while there is no leader are deferred.
+ *
+ * A leader that was paused may continue in the same term. No other node has granted anything in that case, so the deferred inputs are replayed. With
+ * a later term, the lock restarts.
  */
 import { compareTerms, type NodeId } from '../protocol.ts';
 import { type Dated, type Epochs, inEpochs } from './epochs.ts';
@@ -11,62 +13,62 @@ import { withNext } from './waiting.ts';
 interface Message {
   readonly kind: string;
 }
-/** What happens to a lock. */
-type Happening<M> =
+/** An input to a lock, in a form that can be deferred. */
+type LockInput<M> =
   | { readonly kind: 'request'; readonly time: number }
   | { readonly kind: 'receive'; readonly from: NodeId; readonly message: Dated<M> }
   | { readonly kind: 'release' }
-  | { readonly kind: 'met'; readonly peer: NodeId; readonly how: Meeting }
+  | { readonly kind: 'session-start'; readonly peer: NodeId; readonly how: Meeting }
   | { readonly kind: 'expire'; readonly timer: string }
-  | { readonly kind: 'crashed' | 'judged'; readonly peer: NodeId };
+  | { readonly kind: 'crashed' | 'suspicion-change'; readonly peer: NodeId };
 
-/** Who said it, or whom it concerns. */
-const concerned = (what: Happening<unknown>): NodeId | undefined => ('from' in what ? what.from : 'peer' in what ? what.peer : undefined);
+/** The peer that sent the input, or that the input is about. */
+const peerOf = (input: LockInput<unknown>): NodeId | undefined => ('from' in input ? input.from : 'peer' in input ? input.peer : undefined);
 
 export interface Led<S, M> {
   readonly runs: Epochs<S, M>;
-  /** What happened while this process knew no leader; `undefined` while it knows one. */
-  readonly missed: readonly Happening<M>[] | undefined;
+  /** The inputs deferred while this node had no leader. Undefined while it has one. */
+  readonly missed: readonly LockInput<M>[] | undefined;
 }
 
 export function ledBy<S, M extends Message, T extends string>(lock: Lock<S, M, T>): Lock<Led<S, M>, Dated<M>, T> {
   type Next = Move<Led<S, M>, Dated<M>, T>;
   const epochs = inEpochs(lock);
-  const still = (s: Led<S, M>, [runs, ...effects]: Move<Epochs<S, M>, Dated<M>, T>): Next => [{ ...s, runs }, ...effects];
-  const leaderless = ({ runs }: Led<S, M>): Epochs<S, M> => ({ ...runs, inner: undefined });
+  const withEpochState = (s: Led<S, M>, [epochState, ...effects]: Move<Epochs<S, M>, Dated<M>, T>): Next => [{ ...s, runs: epochState }, ...effects];
+  const leaderless = ({ runs: epochState }: Led<S, M>): Epochs<S, M> => ({ ...epochState, inner: undefined });
 
-  function happened(runs: Epochs<S, M>, what: Happening<M>, here: Context): Move<Epochs<S, M>, Dated<M>, T> {
-    switch (what.kind) {
+  function applyInput(epochState: Epochs<S, M>, input: LockInput<M>, context: Context): Move<Epochs<S, M>, Dated<M>, T> {
+    switch (input.kind) {
       case 'request':
-        return epochs.request(runs, what.time, here);
+        return epochs.request(epochState, input.time, context);
       case 'receive':
-        return epochs.receive(runs, what.from, what.message, here);
+        return epochs.receive(epochState, input.from, input.message, context);
       case 'release':
-        return epochs.release(runs, here);
-      case 'met':
-        return epochs.met(runs, what.peer, what.how, here);
+        return epochs.release(epochState, context);
+      case 'session-start':
+        return epochs.met(epochState, input.peer, input.how, context);
       case 'expire':
-        return epochs.expire?.(runs, what.timer as T, here) ?? [runs];
+        return epochs.expire?.(epochState, input.timer as T, context) ?? [epochState];
       default:
-        return epochs[what.kind]?.(runs, what.peer, here) ?? [runs];
+        return (input.kind === 'crashed' ? epochs.crashed : epochs.judged)?.(epochState, input.peer, context) ?? [epochState];
     }
   }
 
-  const take = (s: Led<S, M>, what: Happening<M>, here: Context): Next =>
-    s.missed === undefined ? still(s, happened(s.runs, what, here)) : [{ ...s, missed: withNext(s.missed, what, concerned) }];
+  const applyOrDefer = (s: Led<S, M>, input: LockInput<M>, context: Context): Next =>
+    s.missed === undefined ? withEpochState(s, applyInput(s.runs, input, context)) : [{ ...s, missed: withNext(s.missed, input, peerOf) }];
 
-  function led(s: Led<S, M>, here: Context): Next {
-    const { leader } = here;
+  function onLeaderChange(s: Led<S, M>, context: Context): Next {
+    const { leader } = context;
     if (leader === undefined) return [{ ...s, missed: s.missed ?? [] }];
-    const missed = s.missed ?? [];
-    const goesOn = s.runs.epoch !== undefined && compareTerms(leader.term, s.runs.epoch) === 0;
+    const deferred = s.missed ?? [];
+    const isSameTerm = s.runs.epoch !== undefined && compareTerms(leader.term, s.runs.epoch) === 0;
     let next: Next = [{ ...s, missed: undefined }];
-    if (!goesOn) next = still({ ...s, missed: undefined }, epochs.begin(s.runs, leader.term, leader.id, here));
-    // Of an epoch that is over nothing counts but what was said early of this one.
-    for (const what of goesOn ? missed : missed.filter(({ kind }) => kind === 'receive')) {
+    if (!isSameTerm) next = withEpochState({ ...s, missed: undefined }, epochs.begin(s.runs, leader.term, leader.id, context));
+    // If the epoch has ended, replay only the messages, because some may belong to the new epoch.
+    for (const input of isSameTerm ? deferred : deferred.filter(({ kind }) => kind === 'receive')) {
       const [before, ...effects] = next;
-      // How old a grant is that was put aside, nobody knows.
-      const [after, ...more] = take(before, what, goesOn ? { ...here, late: true } : here);
+      // The age of a deferred grant is unknown, so mark it as late.
+      const [after, ...more] = applyOrDefer(before, input, isSameTerm ? { ...context, late: true } : context);
       next = [after, ...effects, ...more];
     }
     return next;
@@ -74,18 +76,18 @@ export function ledBy<S, M extends Message, T extends string>(lock: Lock<S, M, T
 
   return {
     init: (self, others, root) => ({ runs: epochs.init(self, others, root), missed: undefined }),
-    request: (s, time, here) => take(s, { kind: 'request', time }, here),
-    receive: (s, from, message, here) => take(s, { kind: 'receive', from, message }, here),
-    release: (s, here) => take(s, { kind: 'release' }, here),
-    awaits: (s, here) => epochs.awaits(s.missed === undefined ? s.runs : leaderless(s), here),
-    met: (s, peer, how, here) => take(s, { kind: 'met', peer, how }, here),
-    enter(s, here) {
-      const [runs, token] = (s.missed === undefined ? epochs.enter?.(s.runs, here) : undefined) ?? [];
-      return token === undefined ? undefined : [{ ...s, runs: runs as Epochs<S, M> }, token];
+    request: (s, time, context) => applyOrDefer(s, { kind: 'request', time }, context),
+    receive: (s, from, message, context) => applyOrDefer(s, { kind: 'receive', from, message }, context),
+    release: (s, context) => applyOrDefer(s, { kind: 'release' }, context),
+    awaits: (s, context) => epochs.awaits(s.missed === undefined ? s.runs : leaderless(s), context),
+    met: (s, peer, how, context) => applyOrDefer(s, { kind: 'session-start', peer, how }, context),
+    enter(s, context) {
+      const [epochState, token] = (s.missed === undefined ? epochs.enter?.(s.runs, context) : undefined) ?? [];
+      return token === undefined ? undefined : [{ ...s, runs: epochState as Epochs<S, M> }, token];
     },
-    expire: (s, timer, here) => take(s, { kind: 'expire', timer }, here),
-    crashed: (s, peer, here) => take(s, { kind: 'crashed', peer }, here),
-    judged: (s, peer, here) => take(s, { kind: 'judged', peer }, here),
-    led,
+    expire: (s, timer, context) => applyOrDefer(s, { kind: 'expire', timer }, context),
+    crashed: (s, peer, context) => applyOrDefer(s, { kind: 'crashed', peer }, context),
+    judged: (s, peer, context) => applyOrDefer(s, { kind: 'suspicion-change', peer }, context),
+    led: onLeaderChange,
   };
 }

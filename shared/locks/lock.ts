@@ -1,20 +1,20 @@
 /**
- * What an algorithm of mutual exclusion is, as its paper has it: pure, over links that lose, double and reorder nothing, between
- * processes that do not start anew. `links/sessions.ts` provides such links. What the papers leave out, that a peer may start anew,
- * is one method: `met`. When a process wants the critical section, and what it does inside, is the same for all: `contention.ts`.
+ * The interface of a mutual exclusion algorithm. As in the papers, an algorithm is a pure state machine that assumes perfect FIFO links, which
+ * `shared/links/sessions.ts` provides. The papers also assume that no node restarts; one extra method, `onSessionStart`, handles restarts. The
+ * workload and the critical section are the same for all locks: see `shared/locks/contention.ts`.
  */
 import type { FencingToken, NodeId, Term } from '../protocol.ts';
 import type { Duration, MonoTime } from '../time.ts';
 import type { MutexEvent } from './events.ts';
 
-/** A request's place in the order of all requests (Lamport 1978): by logical time, and by process number where two times are equal. */
+/** A request's position in the total order of requests (Lamport 1978): by Lamport time, with ties broken by node id. */
 export interface Stamp {
   readonly time: number;
   readonly node: NodeId;
 }
 export const precedes = (a: Stamp, b: Stamp): boolean => a.time < b.time || (a.time === b.time && a.node < b.node);
 
-/** A message to oneself is no message: it is received at once, and costs nothing. */
+/** A message from a node to itself is delivered immediately and does not count towards the message cost. */
 export interface Send<M> {
   readonly to: NodeId;
   readonly message: M;
@@ -25,66 +25,71 @@ export type LockEffect<M, T extends string = string> =
   | { readonly clear: T }
   | { readonly tell: MutexEvent };
 
-/** The next state, and what is to be done. */
+/** The result of a step: the next state, followed by the effects. */
 export type Move<S, M, T extends string = string> = readonly [state: S, ...effects: readonly LockEffect<M, T>[]];
 
-/** How a session with a peer begins: the two are new to each other, or this process has outlived an earlier start of the peer, or the peer one of this. */
+/**
+ * How a session starts. `first`: the nodes are new to each other. `survivor`: this node knew an earlier incarnation of the peer. `newcomer`: the peer
+ * knew an earlier incarnation of this node.
+ */
 export type Meeting = 'first' | 'survivor' | 'newcomer';
 
-/** Where the process stands, whichever the lock: read only. */
+/** The node state that every lock may read. */
 export interface Context {
   readonly phase: 'idle' | 'wanted' | 'held';
-  /** Numbers the requests of this start of the process, from 1. */
+  /** Number of the latest request of this incarnation, from 1. */
   readonly request: number;
-  /** Who leads, and so serves as coordinator and looks after a token. */
+  /** The leader acts as coordinator, and replaces a lost token. */
   readonly leader: { readonly id: NodeId; readonly term: Term } | undefined;
   readonly suspects: ReadonlySet<NodeId>;
-  /** Its own monotonic counter, and its Lamport time. */
+  /** `now` is the node's monotonic clock, and `time` is its Lamport time. */
   readonly now: MonoTime;
   readonly time: number;
-  /** What is received was held up: a frame was lost, and sent again. */
+  /** True if the received message was delayed, for example because a frame was lost and retransmitted. */
   readonly late: boolean;
-  /** Whether what is said to this process now arrives, as far as is known: it was met, and is not suspected. */
+  /** Whether a message sent to the peer now is expected to arrive: the session is established and the peer is not suspected. */
   readonly reaches: (peer: NodeId) => boolean;
 }
 
-/** Methods, so that a lock that understands only its own messages stands for any: it is never given those of another. */
+/**
+ * Declared with method syntax, so that a lock with its own message type is assignable to a general one. It never receives another lock's messages.
+ */
 export interface Lock<S, M, T extends string = string> {
-  /** `root` is where a coordinator or a token is at first; locks without one do not look at it. `before` is what an earlier epoch left. */
-  init(self: NodeId, others: readonly NodeId[], root: NodeId, before?: S): S;
-  /** The process wants to enter; `time` is its Lamport time. */
-  request(state: S, time: number, here: Context): Move<S, M, T>;
-  receive(state: S, from: NodeId, message: M, here: Context): Move<S, M, T>;
-  /** The process has left. */
-  release(state: S, here: Context): Move<S, M, T>;
-  /** Whose word is missing. Unless the lock has a method `enter`, the process enters once that is nobody's. */
-  awaits(state: S, here: Context): readonly NodeId[];
-  /** Beside the paper: a session with this peer begins, and nothing that was said before it counts. */
-  met(state: S, peer: NodeId, how: Meeting, here: Context): Move<S, M, T>;
-  /** The process goes in, with this fencing token, if it may. */
-  enter?(state: S, here: Context): readonly [state: S, token: FencingToken | null] | undefined;
-  /** Of which term the fencing tokens are that it gives now, as far as this process knows; that of the leader where the method is left out. */
+  /** `root` is the coordinator or the first token holder; other locks ignore it. `previous` is the final state of the previous epoch. */
+  init(self: NodeId, others: readonly NodeId[], root: NodeId, previous?: S): S;
+  /** The node requests the critical section at Lamport time `time`. */
+  request(state: S, time: number, context: Context): Move<S, M, T>;
+  receive(state: S, from: NodeId, message: M, context: Context): Move<S, M, T>;
+  /** The node has exited the critical section. */
+  release(state: S, context: Context): Move<S, M, T>;
+  /** The peers that this node is waiting for. If the lock has no `enter` method, the node enters when this list is empty. */
+  awaits(state: S, context: Context): readonly NodeId[];
+  /** Not in the papers: a session with the peer has started, and all earlier messages to and from it are void. */
+  met(state: S, peer: NodeId, how: Meeting, context: Context): Move<S, M, T>;
+  /** Enters the critical section and returns the fencing token. Returns undefined if the node may not enter yet. */
+  enter?(state: S, context: Context): readonly [state: S, token: FencingToken | null] | undefined;
+  /** The term of the current fencing tokens, as far as this node knows. Defaults to the leader's term. */
   term?(state: S): Term | undefined;
-  /** Beside the paper: whatever must be done as the process starts. */
+  /** Not in the papers: called when the node or an epoch starts. */
   start?(state: S): Move<S, M, T>;
-  expire?(state: S, timer: T, here: Context): Move<S, M, T>;
-  /** Who leads has changed: `here` says who does, if anybody. */
-  led?(state: S, here: Context): Move<S, M, T>;
-  /** The failure detector has changed its mind about a peer: `here` says to what. */
-  judged?(state: S, peer: NodeId, here: Context): Move<S, M, T>;
-  /** A peer that is suspected is taken for crashed, where the configuration says so. */
-  crashed?(state: S, peer: NodeId, here: Context): Move<S, M, T>;
+  expire?(state: S, timer: T, context: Context): Move<S, M, T>;
+  /** The leader has changed. `context.leader` is the new one, if any. */
+  led?(state: S, context: Context): Move<S, M, T>;
+  /** The failure detector has started or stopped suspecting the peer. `context.suspects` shows which. */
+  judged?(state: S, peer: NodeId, context: Context): Move<S, M, T>;
+  /** A suspected peer is treated as crashed. Called only if `onCrash` is `suspect`. */
+  crashed?(state: S, peer: NodeId, context: Context): Move<S, M, T>;
 }
 
 export const nobody: ReadonlySet<NodeId> = new Set();
 export { excluding, including } from '../model/sets.ts';
 
-/** A planted bug: the paper with one method replaced, and the rule that has to name it. */
+/** A deliberate bug for mutation testing. `plant` replaces methods of the algorithm, and the invariant named in `rule` must detect the bug. */
 export interface Mutant<S, M, T extends string = string> {
   readonly name: string;
   readonly does: string;
   readonly rule: string;
-  /** Where it shows, if not among five who want in again at once, each new request taking the place of what was forgotten. */
+  /** The setup that exposes the bug. The default is five nodes under saturated load, where a new request can hide a forgotten one. */
   readonly where?: { readonly wants?: 'now-and-then' | 'once'; readonly quorums?: readonly (readonly number[])[] };
-  plant(paper: Lock<S, M, T>): Partial<Lock<S, M, T>>;
+  plant(algorithm: Lock<S, M, T>): Partial<Lock<S, M, T>>;
 }

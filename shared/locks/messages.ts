@@ -1,4 +1,4 @@
-/** The message schemas of all locks. They are separate from `index.ts`, so that the simulator loads no schema library. */
+/** The message schemas of all locks. They are separate from `shared/locks/index.ts`, so that the simulator loads no schema library. */
 import type { Shapes } from '../model/schema.ts';
 import { messages as central } from './central/messages.ts';
 import { messages as centralLease } from './central-lease/messages.ts';

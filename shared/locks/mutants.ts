@@ -1,4 +1,4 @@
-/** The planted bugs of all locks, by the lock. */
+/** The mutants of all locks, by algorithm. */
 import { mutants as central } from './central/mutants.ts';
 import { mutants as centralLease } from './central-lease/mutants.ts';
 import type { MutexAlgorithm } from './index.ts';
@@ -12,7 +12,7 @@ import { mutants as roucairolCarvalho } from './roucairol-carvalho/mutants.ts';
 import { mutants as suzukiKasami } from './suzuki-kasami/mutants.ts';
 import { mutants as tokenRing } from './token-ring/mutants.ts';
 
-type AnyMutant = Omit<Mutant<unknown, unknown>, 'plant'> & { plant(paper: never): object };
+type AnyMutant = Omit<Mutant<unknown, unknown>, 'plant'> & { plant(algorithm: never): object };
 
 export const lockMutants: Readonly<Record<MutexAlgorithm, readonly AnyMutant[]>> = {
   central: central,
@@ -26,8 +26,8 @@ export const lockMutants: Readonly<Record<MutexAlgorithm, readonly AnyMutant[]>>
   raymond: raymond,
 };
 
-/** Plants a bug into the paper of its lock, and of no other. */
+/** Returns a hook that applies the mutant to the lock `target` and leaves other locks unchanged. */
 export const planting =
-  (of: MutexAlgorithm, { plant }: AnyMutant): Plant =>
-  (name, paper) =>
-    name === of ? { ...paper, ...plant(paper as never) } : paper;
+  (target: MutexAlgorithm, { plant }: AnyMutant): Plant =>
+  (name, algorithm) =>
+    name === target ? { ...algorithm, ...plant(algorithm as never) } : algorithm;

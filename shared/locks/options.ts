@@ -1,32 +1,32 @@
-/** What can be chosen of the single locks. */
+/** The options of the individual locks. */
 import { type Duration, milliseconds, type Ppm, ppm, seconds } from '../time.ts';
 import type { Lock } from './lock.ts';
 import type { QuorumChoice } from './maekawa/quorums.ts';
 import type { Shape } from './raymond/trees.ts';
 
 export interface LockOptions {
-  /** How long a grant of the central lock with leases lasts, and how much longer the coordinator waits. */
+  /** The duration of a lease in `central-lease`. The coordinator waits `leaseMargin` longer before it revokes the lease. */
   readonly lease: Duration;
   readonly leaseMargin: Duration;
-  /** The drift that leases allow for: larger than that of the clocks' bounds, since a false lease is worse. */
+  /** The clock drift that leases tolerate. It is larger than the drift assumed for clock error bounds, because a wrong lease does more harm. */
   readonly leaseRho: Ppm;
-  /** So long a coordinator or an arbiter that is new waits to be told who is inside. */
+  /** How long a new coordinator or arbiter waits to learn which node is in the critical section. */
   readonly grace: Duration;
-  /** What is not answered is asked again after this long, where no session does it. */
+  /** The retry interval for messages that the lock must repeat itself: ledger writes and searches for the token. */
   readonly resend: Duration;
-  /** How long a token that goes round rests with a process that does not want it: an unused one would flood the links. */
+  /** How long an idle node holds the ring's token. Without a pause, an unused token would flood the links. */
   readonly idlePause: Duration;
-  /** How Maekawa's quorums are drawn. */
+  /** How Maekawa's quorums are constructed. */
   readonly quorums: QuorumChoice;
-  /** Maekawa's arbiters ask a grant back where a better request came later; without that, they deadlock. */
+  /** Whether Maekawa's arbiters send INQUIRE when a request with higher priority arrives after a grant. Without it, the lock can deadlock. */
   readonly yields: boolean;
   /** The shape of Raymond's tree. */
   readonly tree: Shape;
-  /** Replaces the paper of the lock of this name, for example by one with a planted bug. */
+  /** A hook that can replace a lock's algorithm, for example with a mutant. */
   readonly plant?: Plant;
 }
-export type Plant = <S, M, T extends string>(name: string, paper: Lock<S, M, T>) => Lock<S, M, T>;
-export const asItIs: Plant = (_, paper) => paper;
+export type Plant = <S, M, T extends string>(name: string, algorithm: Lock<S, M, T>) => Lock<S, M, T>;
+export const asItIs: Plant = (_, algorithm) => algorithm;
 
 export const defaultOptions: LockOptions = {
   lease: seconds(1),

@@ -1,15 +1,15 @@
 /**
- * What a process cannot take yet and puts aside, the oldest first. A peer that keeps to its protocol says a few things and waits for an answer;
- * of one that does not, only the newest are remembered.
+ * A bounded buffer for inputs that a node cannot handle yet, oldest first. A correct peer sends a few messages and then waits for a reply. If a
+ * faulty peer sends more, only its newest inputs are retained.
  */
 import type { NodeId } from '../protocol.ts';
 
-/** Of each peer. */
+/** The limit per peer. */
 export const mostWaiting = 64;
 
-/** `of` tells from whom something came, or whom it concerns; what concerns nobody but this process itself is few. */
-export function withNext<W>(waiting: readonly W[], next: W, of: (one: W) => NodeId | undefined): readonly W[] {
-  const peer = of(next);
-  const theirs = peer === undefined ? [] : waiting.filter((one) => of(one) === peer);
-  return [...(theirs.length < mostWaiting ? waiting : waiting.filter((one) => one !== theirs[0])), next];
+/** `peerOf` gives the peer that an input came from or is about. The node's own inputs have no peer and no limit, because they are few. */
+export function withNext<W>(waiting: readonly W[], next: W, peerOf: (entry: W) => NodeId | undefined): readonly W[] {
+  const peer = peerOf(next);
+  const fromPeer = peer === undefined ? [] : waiting.filter((entry) => peerOf(entry) === peer);
+  return [...(fromPeer.length < mostWaiting ? waiting : waiting.filter((entry) => entry !== fromPeer[0])), next];
 }

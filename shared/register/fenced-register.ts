@@ -1,11 +1,12 @@
 /**
- * The protected resource: a register that critical sections write to, and that refuses stale fencing tokens.
+ * The ledger, the resource that the lock protects: a register that critical sections write to, and that refuses stale fencing tokens.
  *
- * A section opens with a write that reads the value, and closes with one that stores the next value. Two sections that
- * overlap therefore lose an update, which shows: the register falls behind the number of sections that were told that
- * they had written. A token that is lower than the highest seen so far is refused, also after a restart. That is the only
- * defence against a holder that was paused past its lease: no check on its own side can help, since it may be paused
- * between the check and the write (Kleppmann 2016, "How to do distributed locking").
+ * A critical section starts with an `open` write, which reads the value, and ends with a `close` write, which stores the next value. Two overlapping
+ * sections therefore lose an update, and the register falls behind the number of acknowledged writes.
+ *
+ * A token below the highest one seen so far is refused, even after a restart. This is the only defence against a holder that was paused beyond the
+ * end of its lease. No check by the holder can help, because it may be paused between the check and the write (Kleppmann 2016, "How to do distributed
+ * locking").
  */
 import { compareTokens, type FencingToken, type NodeId, type PersistentState, type Protocol, type Register, type Step } from '../protocol.ts';
 
@@ -15,14 +16,14 @@ export interface Write {
   readonly incarnation: number;
   readonly request: number;
   readonly part: 'open' | 'close';
-  /** Of the lock: it rises when the algorithm is switched, so that its tokens are above all earlier ones. */
+  /** The lock's generation. It increases when the algorithm is switched, so that the new lock's tokens rank above all earlier ones. */
   readonly generation: number;
-  /** `null` where the algorithm issues none: such a write is accepted, and judged for overlap only. */
+  /** `null` if the algorithm issues no fencing tokens. Such a write is always accepted, and is only checked for overlap. */
   readonly token: FencingToken | null;
   readonly value: number;
 }
 
-/** The register's value after the write. */
+/** The reply to an accepted write, with the register's value after the write. */
 export interface Accepted {
   readonly kind: 'ledger.accepted';
   readonly incarnation: number;
@@ -36,7 +37,7 @@ export interface Refused {
   readonly incarnation: number;
   readonly request: number;
   readonly part: Write['part'];
-  /** The latest token that was seen, and of which lock it is. */
+  /** The highest token that the ledger has seen, and the generation of its lock. */
   readonly generation: number;
   readonly highest: FencingToken | null;
 }
@@ -50,9 +51,9 @@ export interface Ledger {
 }
 
 export type LedgerEvent =
-  /** What the register holds as its process starts, and whether that stood on its disk; without, it begins anew. */
+  /** The register's contents at start-up. `stored` is true if they were read from disk; otherwise the register starts at zero. */
   | ({ readonly kind: 'ledger.recovered'; readonly stored: boolean } & Register)
-  /** `stale`: the token was lower than the highest, and the write was accepted only because fencing is off. */
+  /** `start` is the writer's incarnation. `stale`: the token was below the highest, and was accepted only because fencing is off. */
   | {
       readonly kind: 'ledger.accepted';
       readonly from: NodeId;
@@ -74,34 +75,34 @@ export type LedgerEvent =
     };
 
 export interface LedgerState extends Register {
-  /** The newest write of each process and what it was answered, so that a write that is sent again is not counted again. */
+  /** Each node's latest write and the reply to it, so that a retransmitted write is not applied twice. */
   readonly answered: ReadonlyMap<NodeId, { readonly write: Write; readonly answer: Accepted | Refused }>;
 }
 
 export interface LedgerConfig {
-  /** Without it the register takes every write: for the lesson. */
+  /** If false, the register accepts every write. This shows why fencing is needed. */
   readonly fencing: boolean;
 }
 
 export function ledger({ fencing }: LedgerConfig): Protocol<Ledger> {
   return {
-    start(_, __, found) {
-      const register = found?.register ?? { value: 0, generation: 0, highest: null };
-      const event = { kind: 'ledger.recovered', stored: found?.register !== undefined, ...register } as const;
+    start(_, __, persisted) {
+      const register = persisted?.register ?? { value: 0, generation: 0, highest: null };
+      const event = { kind: 'ledger.recovered', stored: persisted?.register !== undefined, ...register } as const;
       return { state: { ...register, answered: new Map() }, effects: [{ kind: 'emit', event }] };
     },
 
     step(state, input) {
       if (input.kind !== 'message' || input.message.kind !== 'ledger.write') return { state, effects: [] };
-      return written(state, input.from, input.message);
+      return handleWrite(state, input.from, input.message);
     },
   };
 
-  function written(state: LedgerState, from: NodeId, write: Write): Step<Ledger> {
-    const before = state.answered.get(from);
-    const order = before === undefined ? 1 : compareWrites(write, before.write);
-    if (before !== undefined && order === 0) return { state, effects: [{ kind: 'send', to: from, message: before.answer }] };
-    // A second copy that comes after what followed it.
+  function handleWrite(state: LedgerState, from: NodeId, write: Write): Step<Ledger> {
+    const previous = state.answered.get(from);
+    const order = previous === undefined ? 1 : compareWrites(write, previous.write);
+    if (previous !== undefined && order === 0) return { state, effects: [{ kind: 'send', to: from, message: previous.answer }] };
+    // A delayed duplicate of an earlier write.
     if (order < 0) return { state, effects: [] };
     const stale = isStale(state, write);
     return stale && fencing ? refuse(state, from, write) : accept(state, from, write, stale);
@@ -117,7 +118,7 @@ export function ledger({ fencing }: LedgerConfig): Protocol<Ledger> {
     const event = { kind: 'ledger.accepted', from, start: incarnation, request, part, token, value, stale } as const;
     return {
       state: { ...register, answered: new Map(state.answered).set(from, { write, answer }) },
-      // An answer that was seen must not be forgotten by a crash.
+      // Persist before replying, so that a crash cannot lose an acknowledged write.
       effects: [
         { kind: 'persist', keep },
         { kind: 'emit', event },
@@ -140,13 +141,13 @@ export function ledger({ fencing }: LedgerConfig): Protocol<Ledger> {
   }
 }
 
-/** A token is never lower than itself, so that a section writes twice with one. Without a token there is nothing to compare. */
+/** An equal token is not stale, because a critical section writes twice with the same token. A write without a token is never stale. */
 function isStale({ generation, highest }: Register, write: Write): boolean {
   if (write.token === null || highest === null) return false;
   return write.generation < generation || (write.generation === generation && compareTokens(write.token, highest) < 0);
 }
 
-const places = { open: 0, close: 1 } as const;
-/** Positive where `a` was written later; both are of one process. */
+const partOrder = { open: 0, close: 1 } as const;
+/** Positive if `a` was written after `b`. Both writes must come from the same node. */
 const compareWrites = (a: Write, b: Write): number =>
-  a.incarnation - b.incarnation || a.generation - b.generation || a.request - b.request || places[a.part] - places[b.part];
+  a.incarnation - b.incarnation || a.generation - b.generation || a.request - b.request || partOrder[a.part] - partOrder[b.part];

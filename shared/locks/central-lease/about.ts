@@ -1,4 +1,4 @@
-/** The central lock with leases: whose it is, what it rests on, and what it costs. */
+/** Descriptor of the central lock with leases: source, assumptions and message cost. */
 import { type About, calm, coordinated } from '../descriptor.ts';
 import { afterGrace } from '../grace.ts';
 import { ledBy } from '../led.ts';
@@ -9,7 +9,7 @@ import { longest } from './words.ts';
 export const centralLease = {
   name: 'central-lease',
   title: 'Central lock with leases',
-  idea: 'the coordinator grants leases, and the ledger looks at their tokens',
+  idea: 'the coordinator grants leases, and the ledger checks their fencing tokens',
   source: 'C. G. Gray and D. R. Cheriton 1989, SOSP 12; M. Kleppmann 2016, "How to do distributed locking"',
   by: 'coordinator',
   purposes: {
@@ -21,7 +21,7 @@ export const centralLease = {
   timers: ['central-lease.open', 'central-lease.reclaim', 'central-lease.renew', 'central-lease.lapse'],
   safety: ['no-long-pause', 'bounded-drift', 'bounded-delay', 'unexpired-lease', 'one-coordinator'],
   liveness: calm,
-  // Without renewals, which take two each.
+  // Excludes renewals, which cost two messages each.
   cost: coordinated,
   lock: (options) =>
     ledBy(

@@ -1,4 +1,4 @@
-/** The holder's side of a lease: from its grant until it is over. */
+/** The holder's side of a lease, from the grant until it expires. */
 import { atMost, half, later, minus, ppm } from '../../time.ts';
 import type { Context, LockEffect } from '../lock.ts';
 import type { Message } from './messages.ts';
@@ -9,14 +9,14 @@ export const toCoordinator = (s: State, kind: 'central-lease.request' | 'central
   message: { kind },
 });
 
-export function granted({ lease: length, leaseRho }: Lengths, s: State, count: number, here: Context): Next {
-  const { phase, leader, now, late } = here;
+export function granted({ lease: length, leaseRho }: Lengths, s: State, count: number, context: Context): Next {
+  const { phase, leader, now, late } = context;
   if (leader === undefined || (phase === 'wanted' && count <= s.used)) return [s];
-  // Nobody knows how old a grant is that was held up: it is given back, and another asked for.
+  // The age of a delayed grant is unknown, so release it and request a new one.
   if (late && phase === 'wanted') return [s, toCoordinator(s, 'central-lease.release'), toCoordinator(s, 'central-lease.request')];
-  const extends_ = phase === 'held' && s.lease?.token.count === count && !s.lease.lapsed && !late;
-  if (phase !== 'wanted' && !extends_) return [s];
-  // By a clock that may be slow while the coordinator's is fast.
+  const isRenewal = phase === 'held' && s.lease?.token.count === count && !s.lease.lapsed && !late;
+  if (phase !== 'wanted' && !isRenewal) return [s];
+  // Shorten the lease, because this clock may run slow while the coordinator's runs fast.
   const usable = minus(length, atMost(length, ppm(2 * leaseRho)));
   const lease = { token: { term: leader.term, count }, until: later(now, usable), lapsed: false };
   return [
@@ -26,7 +26,7 @@ export function granted({ lease: length, leaseRho }: Lengths, s: State, count: n
   ];
 }
 
-/** Its lease is over. It goes on to its write all the same: the ledger is the one to refuse it. */
+/** Marks the lease as expired. The node still sends its write; the ledger must refuse it if it is stale. */
 export function lapsed(s: State, { phase, request }: Context): Next {
   if (phase !== 'held' || s.lease === undefined || s.lease.lapsed) return [s];
   return [

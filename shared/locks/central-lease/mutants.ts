@@ -1,4 +1,4 @@
-/** Bugs planted into the central lock with leases. */
+/** Mutants of the central lock with leases. */
 import type { Mutant } from '../lock.ts';
 import type { Message } from './messages.ts';
 import type { State, Timer } from './words.ts';
@@ -9,25 +9,26 @@ export const mutants: readonly Mutant<State, Message, Timer>[] = [
     does: 'grants every request at once',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
-      receive: (s, from, message, here) => receive(message.kind === 'central-lease.request' ? { ...s, holder: undefined } : s, from, message, here),
+      receive: (s, from, message, context) =>
+        receive(message.kind === 'central-lease.request' ? { ...s, holder: undefined } : s, from, message, context),
     }),
   },
   {
     name: 'forgets-who-waits',
-    does: 'forgets its queue when somebody leaves',
+    does: 'forgets its queue when a node exits',
     rule: 'mutex.progress',
     plant: ({ receive }) => ({
-      receive: (s, from, message, here) =>
-        receive(message.kind === 'central-lease.release' ? { ...s, queue: s.queue.slice(1) } : s, from, message, here),
+      receive: (s, from, message, context) =>
+        receive(message.kind === 'central-lease.release' ? { ...s, queue: s.queue.slice(1) } : s, from, message, context),
     }),
   },
   {
     name: 'releases-twice',
-    does: 'releases twice',
+    does: 'sends RELEASE twice',
     rule: 'mutex.counts',
     plant: ({ release }) => ({
-      release(s, here) {
-        const [next, ...sends] = release(s, here);
+      release(s, context) {
+        const [next, ...sends] = release(s, context);
         return [next, ...sends, ...sends.filter((effect) => 'to' in effect)];
       },
     }),

@@ -1,4 +1,4 @@
-/** The words of the central lock with leases: what a process remembers, its timers, and how long a lease is. */
+/** Types of the central lock with leases: state, timers and lease timing. */
 import type { FencingToken, NodeId } from '../../protocol.ts';
 import { type Duration, type MonoTime, type Ppm, sum } from '../../time.ts';
 import type { Move } from '../lock.ts';
@@ -7,9 +7,9 @@ import type { Message } from './messages.ts';
 export interface State {
   readonly coordinator: NodeId;
   readonly lease: { readonly token: FencingToken; readonly until: MonoTime; readonly lapsed: boolean } | undefined;
-  /** The last grant that this process has used: its renewal may still be on its way when the process wants to enter again. */
+  /** The count of the last grant that this node used. A renewal of it may still be in transit when the node requests again. */
   readonly used: number;
-  /** Of the coordinator: who is inside, who waits, and how often it has granted. */
+  /** Coordinator state: the lease holder, the waiting nodes, and the number of grants so far. */
   readonly holder: NodeId | undefined;
   readonly queue: readonly NodeId[];
   readonly count: number;
@@ -22,5 +22,5 @@ export interface Lengths {
   readonly leaseMargin: Duration;
   readonly leaseRho: Ppm;
 }
-/** So long after a grant can its holder not be inside by it any more. */
+/** This long after a grant was sent, the lease has certainly expired. */
 export const longest = ({ lease, leaseMargin }: Lengths): Duration => sum(lease, leaseMargin);

@@ -1,4 +1,4 @@
-/** The central lock: whose it is, what it rests on, and what it costs. */
+/** Descriptor of the central lock: source, assumptions and message cost. */
 import { type About, calm, coordinated } from '../descriptor.ts';
 import { afterGrace } from '../grace.ts';
 import { ledBy } from '../led.ts';
@@ -8,7 +8,7 @@ import { central as paper } from './central.ts';
 export const central = {
   name: 'central',
   title: 'Central lock',
-  idea: 'the textbook coordinator grants one request at a time',
+  idea: 'a central coordinator grants one request at a time',
   source: 'M. van Steen and A. S. Tanenbaum, "Distributed Systems"',
   by: 'coordinator',
   purposes: { 'central.request': 'request', 'central.grant': 'grant', 'central.release': 'release' },

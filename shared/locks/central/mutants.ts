@@ -1,4 +1,4 @@
-/** Bugs planted into the central lock. */
+/** Mutants of the central lock. */
 import { type Mutant, nobody } from '../lock.ts';
 import type { State } from './central.ts';
 import type { Message } from './messages.ts';
@@ -9,24 +9,25 @@ export const mutants: readonly Mutant<State, Message>[] = [
     does: 'grants every request at once',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
-      receive: (s, from, message, here) => receive(message.kind === 'central.request' ? { ...s, inside: nobody } : s, from, message, here),
+      receive: (s, from, message, context) => receive(message.kind === 'central.request' ? { ...s, inside: nobody } : s, from, message, context),
     }),
   },
   {
     name: 'forgets-who-waits',
-    does: 'forgets its queue when somebody leaves',
+    does: 'forgets its queue when a node exits',
     rule: 'mutex.progress',
     plant: ({ receive }) => ({
-      receive: (s, from, message, here) => receive(message.kind === 'central.release' ? { ...s, queue: s.queue.slice(1) } : s, from, message, here),
+      receive: (s, from, message, context) =>
+        receive(message.kind === 'central.release' ? { ...s, queue: s.queue.slice(1) } : s, from, message, context),
     }),
   },
   {
     name: 'asks-twice',
-    does: 'releases twice',
+    does: 'sends RELEASE twice',
     rule: 'mutex.counts',
     plant: ({ release }) => ({
-      release(s, here) {
-        const [next, ...sends] = release(s, here);
+      release(s, context) {
+        const [next, ...sends] = release(s, context);
         return [next, ...sends, ...sends];
       },
     }),

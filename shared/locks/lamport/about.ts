@@ -1,4 +1,4 @@
-/** Lamport's lock: whose it is, what it rests on, and what it costs. */
+/** Descriptor of Lamport's lock: source, assumptions and message cost. */
 import { type About, calm, exact } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
 import { lamport as paper } from './lamport.ts';
@@ -6,7 +6,7 @@ import { lamport as paper } from './lamport.ts';
 export const lamport = {
   name: 'lamport',
   title: 'Lamport',
-  idea: "Lamport's queues, the same for all, over links that keep the order",
+  idea: "every node has a copy of Lamport's request queue, over FIFO links",
   source: 'L. Lamport 1978, CACM 21(7):558-565',
   by: 'permission',
   purposes: { 'lamport.request': 'request', 'lamport.ack': 'reply', 'lamport.release': 'release' },

@@ -1,6 +1,6 @@
 /**
- * Lamport's lock (1978, CACM 21(7):558-565): every process keeps the queue of all requests, in the order of their timestamps, and
- * enters when its own is at the head and something later came from everyone else. 3(n - 1) messages an entry.
+ * Lamport's lock (1978, CACM 21(7):558-565). Every node has a queue of all requests, in timestamp order. A node enters when its own request is first
+ * and it has received a later message from every other node. An entry costs 3(n - 1) messages.
  */
 import type { NodeId } from '../../protocol.ts';
 import { excluding, including, type Lock, nobody, precedes, type Send, type Stamp } from '../lock.ts';
@@ -11,15 +11,15 @@ export interface State {
   readonly others: readonly NodeId[];
   /** The paper's request queue. */
   readonly queue: ReadonlyMap<NodeId, Stamp>;
-  /** Who has acknowledged one's own request: the later message that has to come from everyone. */
+  /** The peers that have acknowledged this node's request. The acknowledgement is the later message that rule 5 requires. */
   readonly acks: ReadonlySet<NodeId>;
-  /** Beside the paper: who has started since one's own request, and may ask with an earlier time than that. */
+  /** Not in the paper: the peers that have started since this node's request. They may request with an earlier timestamp. */
   readonly late: ReadonlySet<NodeId>;
 }
 
-const queued = (queue: State['queue'], stamp: Stamp): State['queue'] => new Map(queue).set(stamp.node, stamp);
-const unqueued = (queue: State['queue'], node: NodeId): State['queue'] => new Map([...queue].filter(([id]) => id !== node));
-/** Whether another process has asked before this one. */
+const enqueue = (queue: State['queue'], stamp: Stamp): State['queue'] => new Map(queue).set(stamp.node, stamp);
+const dequeue = (queue: State['queue'], node: NodeId): State['queue'] => new Map([...queue].filter(([id]) => id !== node));
+/** Whether the peer's request precedes this node's request. */
 function isEarlier({ queue, self }: State, id: NodeId): boolean {
   const [own, theirs] = [queue.get(self), queue.get(id)];
   return own !== undefined && theirs !== undefined && precedes(theirs, own);
@@ -33,37 +33,37 @@ export const lamport: Lock<State, Message> = {
 
   // Rule 1.
   request: (s, time) => [
-    { ...s, queue: queued(s.queue, { time, node: s.self }), acks: nobody, late: nobody },
+    { ...s, queue: enqueue(s.queue, { time, node: s.self }), acks: nobody, late: nobody },
     ...s.others.map((to) => request(to, time)),
   ],
 
   receive(s, from, message, { phase }) {
     switch (message.kind) {
       case 'lamport.request': {
-        // Rule 2: it is put on the queue and acknowledged.
+        // Rule 2: queue the request and acknowledge it.
         const theirs: Stamp = { time: message.time, node: from };
-        const asked = { ...s, queue: queued(s.queue, theirs) };
-        // Over FIFO links nothing earlier can come to a process that is inside, unless its sender has started anew: that one waits.
-        return phase === 'held' && isEarlier(asked, from) && s.late.has(from) ? [asked] : [asked, ack(from)];
+        const next = { ...s, queue: enqueue(s.queue, theirs) };
+        // Over FIFO links, only a restarted peer can send an earlier request to a node in the critical section. Defer its acknowledgement.
+        return phase === 'held' && isEarlier(next, from) && s.late.has(from) ? [next] : [next, ack(from)];
       }
       case 'lamport.ack':
         return [{ ...s, acks: including(s.acks, from) }];
       default:
         // Rule 4.
-        return [{ ...s, queue: unqueued(s.queue, from) }];
+        return [{ ...s, queue: dequeue(s.queue, from) }];
     }
   },
 
   // Rule 3.
-  release: (s) => [{ ...s, queue: unqueued(s.queue, s.self) }, ...s.others.map(release), ...[...s.late].filter((id) => isEarlier(s, id)).map(ack)],
+  release: (s) => [{ ...s, queue: dequeue(s.queue, s.self) }, ...s.others.map(release), ...[...s.late].filter((id) => isEarlier(s, id)).map(ack)],
 
-  // Rule 5: (i) its own request comes before any other on the queue, (ii) something later came from every other process.
+  // Rule 5: (i) this node's request is first in the queue, and (ii) every other node has sent a later message.
   awaits: (s) => (s.queue.has(s.self) ? s.others.filter((id) => !s.acks.has(id) || isEarlier(s, id)) : []),
 
-  // Beside the paper: what an earlier start asked and said is void, and this one has not heard what is asked.
+  // Not in the paper: drop the request and acknowledgement of the peer's earlier incarnation, and repeat this node's request.
   met(s, peer) {
-    const forgotten = { ...s, queue: unqueued(s.queue, peer), acks: excluding(s.acks, peer), late: including(s.late, peer) };
+    const reset = { ...s, queue: dequeue(s.queue, peer), acks: excluding(s.acks, peer), late: including(s.late, peer) };
     const own = s.queue.get(s.self);
-    return own === undefined ? [forgotten] : [forgotten, request(peer, own.time)];
+    return own === undefined ? [reset] : [reset, request(peer, own.time)];
   },
 };

@@ -1,4 +1,4 @@
-/** What is said under Lamport's lock. */
+/** The messages of Lamport's lock. */
 import { count, type MessageOf } from '../../model/schema.ts';
 
 export const messages = { 'lamport.request': { time: count }, 'lamport.ack': {}, 'lamport.release': {} };

@@ -1,4 +1,4 @@
-/** Bugs planted into Lamport's lock. */
+/** Mutants of Lamport's lock. */
 import type { Mutant } from '../lock.ts';
 import type { State } from './lamport.ts';
 import type { Message } from './messages.ts';
@@ -6,26 +6,28 @@ import type { Message } from './messages.ts';
 export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'does-not-queue',
-    does: 'acknowledges a request, and does not put it on its queue',
+    does: 'acknowledges a request but does not queue it',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
-      receive(s, from, message, here) {
-        const [next, ...sends] = receive(s, from, message, here);
+      receive(s, from, message, context) {
+        const [next, ...sends] = receive(s, from, message, context);
         return [message.kind === 'lamport.request' ? { ...next, queue: s.queue } : next, ...sends];
       },
     }),
   },
   {
     name: 'waits-for-nobody',
-    does: 'enters when its own request heads its queue, whatever may still come',
+    does: 'enters when its own request is first in its queue, without waiting for acknowledgements',
     rule: 'mutex.exclusion',
-    plant: ({ awaits }) => ({ awaits: (s, here) => awaits({ ...s, acks: new Set(s.others) }, here) }),
+    plant: ({ awaits }) => ({ awaits: (s, context) => awaits({ ...s, acks: new Set(s.others) }, context) }),
   },
   {
     name: 'keeps-what-is-released',
     where: { wants: 'once' },
-    does: 'does not take a request off its queue when it is released',
+    does: 'does not remove a released request from its queue',
     rule: 'mutex.progress',
-    plant: ({ receive }) => ({ receive: (s, from, message, here) => (message.kind === 'lamport.release' ? [s] : receive(s, from, message, here)) }),
+    plant: ({ receive }) => ({
+      receive: (s, from, message, context) => (message.kind === 'lamport.release' ? [s] : receive(s, from, message, context)),
+    }),
   },
 ];

@@ -1,4 +1,4 @@
-/** Maekawa's lock: whose it is, what it rests on, and what it costs. */
+/** Descriptor of Maekawa's lock: source, assumptions and message cost. */
 
 import type { NodeId } from '../../protocol.ts';
 import { type About, calm } from '../descriptor.ts';
@@ -10,7 +10,7 @@ import { quorumsOf } from './quorums.ts';
 export const maekawa = {
   name: 'maekawa',
   title: 'Maekawa',
-  idea: 'a row and a column of a grid have to agree',
+  idea: 'a node needs the grants of its quorum, a row and a column of a grid',
   source: 'M. Maekawa 1985, ACM TOCS 3(2):145-159; B. A. Sanders 1987, ACM TOCS 5(3):284-299',
   by: 'permission',
   topology: 'quorums',
@@ -25,7 +25,7 @@ export const maekawa = {
   timers: ['maekawa.open'],
   safety: ['no-restart'],
   liveness: ['inquiry', 'no-crash', ...calm],
-  // In a crowd each arbiter says to most requests first that they failed.
+  // At saturation, an arbiter answers most requests with FAILED before it grants them.
   cost: (_, { quorum }) => ({ least: 3 * (quorum - 1), most: 5 * (quorum - 1), each: false, light: 3 * (quorum - 1), saturated: 4 * (quorum - 1) }),
   lock: ({ quorums, yields, grace, plant = asItIs }) => {
     const quorumOf = (self: NodeId, others: readonly NodeId[]): readonly NodeId[] => {

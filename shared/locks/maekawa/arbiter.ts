@@ -1,8 +1,8 @@
 /**
- * An arbiter has one grant to give, and gives it to the first in the order of requests (Maekawa 1985, section 3). It may learn of an
- * earlier request only when it has granted a later one already. Then it asks the holder for its grant back, which a holder gives that
- * cannot enter yet; and each process that may have to wait is told that it failed, so that holders know whether they can enter
- * (Sanders 1987, ACM TOCS 5(3):284-299: in the original of 1985 one of them is not told, and there can be a deadlock).
+ * The arbiter of Maekawa's lock. It has one grant, which goes to the earliest request (Maekawa 1985, section 3). If an earlier request arrives after
+ * a later one was granted, the arbiter sends INQUIRE to the holder, which yields the grant if it cannot enter yet. Every node that may have to wait
+ * is sent FAILED, so that holders know whether they can enter. The 1985 version omits one of these FAILED messages and can deadlock (Sanders 1987,
+ * ACM TOCS 5(3):284-299).
  */
 import type { NodeId } from '../../protocol.ts';
 import { excluding, including, nobody, precedes, type Send, type Stamp } from '../lock.ts';
@@ -10,13 +10,13 @@ import type { Message } from './messages.ts';
 
 export interface Arbiter {
   readonly granted: Stamp | undefined;
-  /** Beside the paper: who else is inside, by grants of earlier starts of this arbiter. It has its grant after the holder. */
+  /** Not in the paper: other nodes in the critical section with a grant from an earlier incarnation of this arbiter. They get the grant next. */
   readonly inside: readonly Stamp[];
-  /** The holder was asked for the grant; once is enough. */
+  /** True once INQUIRE has been sent to the current holder. */
   readonly inquired: boolean;
-  /** The earliest first. */
+  /** The waiting requests, earliest first. */
   readonly queue: readonly Stamp[];
-  /** Those in the queue who know that they cannot count on this grant soon. */
+  /** The queued nodes that know that they must wait: they were sent FAILED, or have yielded. */
   readonly failed: ReadonlySet<NodeId>;
 }
 export type ArbiterMove = readonly [Arbiter, ...sends: readonly Send<Message>[]];
@@ -24,46 +24,59 @@ type Answer = 'maekawa.grant' | 'maekawa.inquire' | 'maekawa.failed';
 
 export const free: Arbiter = { granted: undefined, inside: [], inquired: false, queue: [], failed: nobody };
 
-const say = (kind: Answer, { node: to }: Stamp): Send<Message> => ({ to, message: { kind } });
-/** Each process has one request at a time: a later one takes the place of what it asked before. */
-const queued = (queue: Arbiter['queue'], stamp: Stamp): Arbiter['queue'] =>
+const send = (kind: Answer, { node: to }: Stamp): Send<Message> => ({ to, message: { kind } });
+/** A node has one request at a time, so a new request replaces its previous one. */
+const enqueue = (queue: Arbiter['queue'], stamp: Stamp): Arbiter['queue'] =>
   [...queue.filter(({ node }) => node !== stamp.node), stamp].toSorted((a, b) => (precedes(a, b) ? -1 : 1));
 
-export function requested(a: Arbiter, stamp: Stamp, yields: boolean): ArbiterMove {
-  const { granted, queue } = a;
-  const waiting = { ...a, queue: queued(queue, stamp) };
-  if (granted === undefined) return next(waiting);
+export function requested(arbiter: Arbiter, stamp: Stamp, yields: boolean): ArbiterMove {
+  const { granted, queue } = arbiter;
+  const waiting = { ...arbiter, queue: enqueue(queue, stamp) };
+  if (granted === undefined) return grantNext(waiting);
   if (!yields) return [waiting];
   const [head] = queue;
   if (!precedes(stamp, granted) || (head !== undefined && precedes(head, stamp)))
-    return [{ ...waiting, failed: including(a.failed, stamp.node) }, say('maekawa.failed', stamp)];
-  const inquiry = a.inquired ? [] : [say('maekawa.inquire', granted)];
-  // Sanders' correction: the one that the newcomer displaces at the head has not been told yet.
-  if (head === undefined || a.failed.has(head.node)) return [{ ...waiting, inquired: true }, ...inquiry];
-  return [{ ...waiting, inquired: true, failed: including(a.failed, head.node) }, say('maekawa.failed', head), ...inquiry];
+    return [{ ...waiting, failed: including(arbiter.failed, stamp.node) }, send('maekawa.failed', stamp)];
+  const inquiry = arbiter.inquired ? [] : [send('maekawa.inquire', granted)];
+  // Sanders' correction: send FAILED to the request that the new one displaces from the head of the queue.
+  if (head === undefined || arbiter.failed.has(head.node)) return [{ ...waiting, inquired: true }, ...inquiry];
+  return [{ ...waiting, inquired: true, failed: including(arbiter.failed, head.node) }, send('maekawa.failed', head), ...inquiry];
 }
 
-/** Beside the paper: the process is inside with the grant of an earlier start of this arbiter. */
-export const claimed = (a: Arbiter, stamp: Stamp): ArbiterMove => [
-  a.granted === undefined ? { ...a, granted: stamp } : { ...a, inside: queued(a.inside, stamp) },
+/** Not in the paper: a node reports that it is in the critical section with a grant from an earlier incarnation of this arbiter. */
+export const claimed = (arbiter: Arbiter, stamp: Stamp): ArbiterMove => [
+  arbiter.granted === undefined ? { ...arbiter, granted: stamp } : { ...arbiter, inside: enqueue(arbiter.inside, stamp) },
 ];
 
-/** The holder gives the grant back, and stays in the queue. */
-export const yielded = (a: Arbiter, from: NodeId): ArbiterMove =>
-  a.granted?.node === from
-    ? next({ ...a, granted: undefined, inquired: false, queue: queued(a.queue, a.granted), failed: including(a.failed, from) })
-    : [a];
+/** The holder returns the grant and rejoins the queue. */
+export const yielded = (arbiter: Arbiter, from: NodeId): ArbiterMove =>
+  arbiter.granted?.node === from
+    ? grantNext({
+        ...arbiter,
+        granted: undefined,
+        inquired: false,
+        queue: enqueue(arbiter.queue, arbiter.granted),
+        failed: including(arbiter.failed, from),
+      })
+    : [arbiter];
 
-/** The process has left the critical section; or it is gone, and all that it asked for. */
-export function released(a: Arbiter, from: NodeId): ArbiterMove {
-  const others = (stamps: readonly Stamp[]): readonly Stamp[] => stamps.filter(({ node }) => node !== from);
-  const left = { ...a, inside: others(a.inside), queue: others(a.queue), failed: excluding(a.failed, from) };
-  return a.granted?.node === from ? next({ ...left, granted: undefined, inquired: false }) : [left];
+/** Removes a node's grant and request, because it has exited or restarted. */
+export function released(arbiter: Arbiter, from: NodeId): ArbiterMove {
+  const withoutSender = (stamps: readonly Stamp[]): readonly Stamp[] => stamps.filter(({ node }) => node !== from);
+  const remaining = {
+    ...arbiter,
+    inside: withoutSender(arbiter.inside),
+    queue: withoutSender(arbiter.queue),
+    failed: excluding(arbiter.failed, from),
+  };
+  return arbiter.granted?.node === from ? grantNext({ ...remaining, granted: undefined, inquired: false }) : [remaining];
 }
 
-function next(a: Arbiter): ArbiterMove {
-  const [other, ...inside] = a.inside;
-  if (other !== undefined) return [{ ...a, granted: other, inside }];
-  const [granted, ...queue] = a.queue;
-  return granted === undefined ? [a] : [{ ...a, granted, queue, failed: excluding(a.failed, granted.node) }, say('maekawa.grant', granted)];
+function grantNext(arbiter: Arbiter): ArbiterMove {
+  const [other, ...inside] = arbiter.inside;
+  if (other !== undefined) return [{ ...arbiter, granted: other, inside }];
+  const [granted, ...queue] = arbiter.queue;
+  return granted === undefined
+    ? [arbiter]
+    : [{ ...arbiter, granted, queue, failed: excluding(arbiter.failed, granted.node) }, send('maekawa.grant', granted)];
 }

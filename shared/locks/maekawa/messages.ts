@@ -1,4 +1,4 @@
-/** What is said under Maekawa's lock. */
+/** The messages of Maekawa's lock. */
 import { z } from 'zod';
 import { count, type MessageOf } from '../../model/schema.ts';
 

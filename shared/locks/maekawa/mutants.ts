@@ -1,4 +1,4 @@
-/** Bugs planted into Maekawa's lock. */
+/** Mutants of Maekawa's lock. */
 import type { Mutant } from '../lock.ts';
 import { free } from './arbiter.ts';
 import type { State } from './maekawa.ts';
@@ -7,27 +7,29 @@ import type { Message } from './messages.ts';
 export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'forgets-the-holder',
-    does: 'is an arbiter that grants every request at once',
+    does: 'grants every request at once, as an arbiter',
     rule: 'mutex.votes',
     plant: ({ receive }) => ({
-      receive: (s, from, message, here) => receive(message.kind === 'maekawa.request' ? { ...s, arbiter: free } : s, from, message, here),
+      receive: (s, from, message, context) => receive(message.kind === 'maekawa.request' ? { ...s, arbiter: free } : s, from, message, context),
     }),
   },
   {
     name: 'does-not-yield',
-    does: 'does not look at an INQUIRE',
+    does: 'ignores INQUIRE',
     rule: 'mutex.votes',
-    plant: ({ receive }) => ({ receive: (s, from, message, here) => (message.kind === 'maekawa.inquire' ? [s] : receive(s, from, message, here)) }),
+    plant: ({ receive }) => ({
+      receive: (s, from, message, context) => (message.kind === 'maekawa.inquire' ? [s] : receive(s, from, message, context)),
+    }),
   },
   {
     name: 'leaves-out-the-displaced',
-    // The third arbiter has granted the third request, the second waits, and the first displaces it.
+    // Arbiter 3 has granted the latest of three requests. The second one waits, and then the earliest displaces it.
     where: { quorums: [[1, 2, 3], [2, 3], [3], [3, 4], [3, 5], [3, 6]] },
-    does: 'is the original of 1985, without Sanders’ correction: who waits first, and then second, is not told that it failed',
+    does: 'omits Sanders’ correction, as in 1985: a request displaced from the head of the queue gets no FAILED',
     rule: 'mutex.progress',
     plant: ({ receive }) => ({
-      receive: (s, from, message, here) => {
-        const [next, ...effects] = receive(s, from, message, here);
+      receive: (s, from, message, context) => {
+        const [next, ...effects] = receive(s, from, message, context);
         if (message.kind !== 'maekawa.request') return [next, ...effects];
         return [next, ...effects.filter((effect) => !('to' in effect && effect.to !== from && effect.message.kind === 'maekawa.failed'))];
       },
@@ -37,6 +39,6 @@ export const mutants: readonly Mutant<State, Message>[] = [
     name: 'does-without-one',
     does: 'enters when one grant is missing',
     rule: 'mutex.votes',
-    plant: ({ awaits }) => ({ awaits: (s, here) => awaits(s, here).slice(1) }),
+    plant: ({ awaits }) => ({ awaits: (s, context) => awaits(s, context).slice(1) }),
   },
 ];

@@ -1,4 +1,4 @@
-/** Raymond's lock: whose it is, what it rests on, and what it costs. */
+/** Descriptor of Raymond's lock: source, assumptions and message cost. */
 import { type About, calm } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';
@@ -9,7 +9,7 @@ import { distances } from './trees.ts';
 export const raymond = {
   name: 'raymond',
   title: 'Raymond',
-  idea: 'the token comes along a tree',
+  idea: 'requests and the token travel along a tree',
   source: 'K. Raymond 1989, ACM TOCS 7(1):61-77',
   by: 'token',
   topology: 'tree',
@@ -19,7 +19,8 @@ export const raymond = {
   upkeep,
   safety: ['accurate-detector', 'one-coordinator'],
   liveness: calm,
-  // To wherever the token is and back; in a crowd it goes round the tree, both ways over each edge, after a request.
+  // The request travels to the token, and the token travels back. At saturation the token crosses each edge twice per round, each time after a
+  // request.
   cost(n, { tree }) {
     const { diameter, mean } = distances(tree, n);
     return { least: 0, most: 2 * diameter, each: false, light: 2 * mean, saturated: (4 * (n - 1)) / n };

@@ -1,7 +1,7 @@
-/** What is said under Raymond's lock. */
+/** The messages of Raymond's lock. */
 import { dated, type MessageOf } from '../../model/schema.ts';
 import { tokenFields } from '../token/messages.ts';
 
-const said = { 'raymond.request': {}, 'raymond.token': {} };
-export type Message = MessageOf<typeof said>;
-export const messages = dated({ ...said, 'raymond.token': tokenFields });
+const shapes = { 'raymond.request': {}, 'raymond.token': {} };
+export type Message = MessageOf<typeof shapes>;
+export const messages = dated({ ...shapes, 'raymond.token': tokenFields });

@@ -1,4 +1,4 @@
-/** Bugs planted into Raymond's lock. */
+/** Mutants of Raymond's lock. */
 import type { Mutant } from '../lock.ts';
 import type { Message } from './messages.ts';
 import type { State } from './raymond.ts';
@@ -6,28 +6,28 @@ import type { State } from './raymond.ts';
 export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'keeps-the-token',
-    does: 'hands the token over, and keeps it',
+    does: 'passes the token on but also keeps it',
     rule: 'mutex.exclusion',
     plant: ({ release }) => ({
-      release(s, here) {
-        const [next, ...sends] = release(s, here);
+      release(s, context) {
+        const [next, ...sends] = release(s, context);
         return [{ ...next, holder: s.holder }, ...sends];
       },
     }),
   },
   {
     name: 'enters-without-it',
-    does: 'enters as soon as it has asked for the token',
+    does: 'enters as soon as it has requested the token',
     rule: 'mutex.exclusion',
     plant: () => ({ awaits: () => [] }),
   },
   {
     name: 'asks-once-only',
-    does: 'hands the token over and does not ask for it on behalf of those who still wait',
+    does: 'passes the token on and does not request it back for the nodes still in its queue',
     rule: 'mutex.progress',
     plant: ({ release }) => ({
-      release(s, here) {
-        const [next, ...sends] = release(s, here);
+      release(s, context) {
+        const [next, ...sends] = release(s, context);
         return [{ ...next, asked: true }, ...sends.slice(0, 1)];
       },
     }),

@@ -1,9 +1,9 @@
 /**
- * Raymond (1989, ACM TOCS 7(1):61-77): processes form a tree, and each knows only which neighbour leads to the token. It asks that neighbour,
- * once, on behalf of itself and of those who asked it, whom it queues. The token comes back the same way and turns the pointers round. An
- * entry costs at most twice the diameter of the tree.
+ * Raymond's lock (1989, ACM TOCS 7(1):61-77). The nodes form a tree, and each knows only which neighbour leads to the token. A node queues its own
+ * request and those of its neighbours, and sends one request towards the token for all of them. The token returns along the same path and reverses
+ * the pointers. An entry costs at most twice the diameter of the tree.
  *
- * A crashed process cuts the tree: those beyond it wait until it is back, or until the token was lost with it and there is a new one.
+ * A crashed node splits the tree. The nodes behind it wait until it restarts or, if it held the token, until the token is regenerated.
  */
 import type { NodeId } from '../../protocol.ts';
 import type { Context, Lock, LockEffect, Move } from '../lock.ts';
@@ -12,31 +12,32 @@ import { type Shape, towards } from './trees.ts';
 
 export interface State {
   readonly self: NodeId;
-  /** The paper's HOLDER: the neighbour on whose side the token is, or this process itself. */
+  /** The paper's HOLDER: the neighbour in the direction of the token, or this node if it holds the token. */
   readonly holder: NodeId;
-  /** The paper's REQUEST_Q: who asked, this process itself among them. */
+  /** The paper's REQUEST_Q: the requesting neighbours, and possibly this node. */
   readonly queue: readonly NodeId[];
   /** The paper's ASKED. */
   readonly asked: boolean;
 }
 
-/** A neighbour that cannot be reached yet stays in the queue: the token would be lost on the way. */
-const first = ({ self, queue }: State, { reaches }: Context): NodeId | undefined => queue.find((id) => id === self || reaches(id));
-const joined = (s: State, node: NodeId): State => (s.queue.includes(node) ? s : { ...s, queue: [...s.queue, node] });
-const left = (s: State, node: NodeId): State => ({ ...s, queue: s.queue.filter((id) => id !== node) });
+/** An unreachable neighbour is skipped and stays in the queue, because a token sent to it would be lost. */
+const firstReachable = ({ self, queue }: State, { reaches: isReachable }: Context): NodeId | undefined =>
+  queue.find((id) => id === self || isReachable(id));
+const enqueue = (s: State, node: NodeId): State => (s.queue.includes(node) ? s : { ...s, queue: [...s.queue, node] });
+const dequeue = (s: State, node: NodeId): State => ({ ...s, queue: s.queue.filter((id) => id !== node) });
 
 /** ASSIGN_PRIVILEGE, then MAKE_REQUEST. */
-function serve(s: State, here: Context): Move<State, Message> {
-  const to = first(s, here);
-  if (s.holder !== s.self || to === undefined || to === s.self || here.phase === 'held') return ask(s, here);
-  const [next, ...asks] = ask({ ...left(s, to), holder: to, asked: false }, here);
-  return [next, { to, message: { kind: 'raymond.token' } }, ...asks];
+function assignPrivilege(s: State, context: Context): Move<State, Message> {
+  const to = firstReachable(s, context);
+  if (s.holder !== s.self || to === undefined || to === s.self || context.phase === 'held') return makeRequest(s, context);
+  const [next, ...requests] = makeRequest({ ...dequeue(s, to), holder: to, asked: false }, context);
+  return [next, { to, message: { kind: 'raymond.token' } }, ...requests];
 }
 
-function ask(s: State, here: Context): Move<State, Message> {
-  const isWorth = s.holder !== s.self && !s.asked && first(s, here) !== undefined;
+function makeRequest(s: State, context: Context): Move<State, Message> {
+  const shouldRequest = s.holder !== s.self && !s.asked && firstReachable(s, context) !== undefined;
   const request: LockEffect<Message> = { to: s.holder, message: { kind: 'raymond.request' } };
-  return isWorth ? [{ ...s, asked: true }, request] : [s];
+  return shouldRequest ? [{ ...s, asked: true }, request] : [s];
 }
 
 export const raymond = (tree: Shape): Lock<State, Message> => ({
@@ -45,16 +46,19 @@ export const raymond = (tree: Shape): Lock<State, Message> => ({
     return { self, holder: towards(tree, members, self, root) ?? self, queue: [], asked: false };
   },
 
-  request: (s, _, here) => serve(joined(s, s.self), here),
+  request: (s, _, context) => assignPrivilege(enqueue(s, s.self), context),
 
-  receive: (s, from, message, here) =>
-    message.kind === 'raymond.request' ? serve(joined(s, from), here) : serve({ ...s, holder: s.self, asked: false }, here),
+  receive: (s, from, message, context) =>
+    message.kind === 'raymond.request'
+      ? assignPrivilege(enqueue(s, from), context)
+      : assignPrivilege({ ...s, holder: s.self, asked: false }, context),
 
-  release: (s, here) => serve(left(s, s.self), here),
+  release: (s, context) => assignPrivilege(dequeue(s, s.self), context),
 
-  awaits: (s, here) => (s.holder !== s.self ? [s.holder] : [first(s, here)].filter((id) => id !== undefined && id !== s.self)) as readonly NodeId[],
-  judged: (s, _, here) => serve(s, here),
+  awaits: (s, context) =>
+    (s.holder !== s.self ? [s.holder] : [firstReachable(s, context)].filter((id) => id !== undefined && id !== s.self)) as readonly NodeId[],
+  judged: (s, _, context) => assignPrivilege(s, context),
 
-  // Beside the paper: what an earlier start asked is void, and this one has not heard what is asked.
-  met: (s, peer, _, here) => serve({ ...left(s, peer), asked: s.asked && s.holder !== peer }, here),
+  // Not in the paper: drop the request of the peer's earlier incarnation. If the peer is HOLDER, repeat this node's request.
+  met: (s, peer, _, context) => assignPrivilege({ ...dequeue(s, peer), asked: s.asked && s.holder !== peer }, context),
 });

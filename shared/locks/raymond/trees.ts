@@ -1,13 +1,13 @@
 /**
- * The static trees, by position in the order of ids. The root of the star is the highest id, which leads at the start; the
- * binary tree is a heap, and the line follows the ids.
+ * The static trees of Raymond's lock, defined on the nodes' positions in id order. The centre of the star is the highest id, which is the first
+ * leader. The binary tree is laid out like a heap, and the line follows the ids.
  */
 import { type NodeId, nodeId } from '../../protocol.ts';
 
 export type Shape = 'star' | 'binary' | 'line';
 
-/** The parent of the process that stands at `index` among `size`; none of the root. Only the way of drawing the tree: it has no top otherwise. */
-function parent(shape: Shape, index: number, size: number): number | undefined {
+/** The parent of position `index` in a tree of `size` nodes; undefined for the root. The root only defines the shape and has no role in the lock. */
+function parentOf(shape: Shape, index: number, size: number): number | undefined {
   switch (shape) {
     case 'star':
       return index === size - 1 ? undefined : size - 1;
@@ -18,27 +18,27 @@ function parent(shape: Shape, index: number, size: number): number | undefined {
   }
 }
 
-/** From `index` up to the root. */
-function ancestry(shape: Shape, index: number, size: number): readonly number[] {
-  const above = parent(shape, index, size);
-  return above === undefined ? [index] : [index, ...ancestry(shape, above, size)];
+/** The path from `index` up to the root. */
+function pathToRoot(shape: Shape, index: number, size: number): readonly number[] {
+  const above = parentOf(shape, index, size);
+  return above === undefined ? [index] : [index, ...pathToRoot(shape, above, size)];
 }
 
-/** The path from one process to another along the tree, both included; empty where one of them stands nowhere in it. */
+/** The path between two nodes, including both. Empty if either is not a member. */
 export function pathBetween(shape: Shape, members: readonly NodeId[], from: NodeId, to: NodeId): readonly NodeId[] {
   const [start, end] = [members.indexOf(from), members.indexOf(to)];
   if (start < 0 || end < 0) return [];
-  const [up, down] = [ancestry(shape, start, members.length), ancestry(shape, end, members.length)];
-  const meets = up.findIndex((index) => down.includes(index));
-  const path = [...up.slice(0, meets + 1), ...down.slice(0, down.indexOf(up[meets] ?? 0)).reverse()];
+  const [up, down] = [pathToRoot(shape, start, members.length), pathToRoot(shape, end, members.length)];
+  const junction = up.findIndex((index) => down.includes(index));
+  const path = [...up.slice(0, junction + 1), ...down.slice(0, down.indexOf(up[junction] ?? 0)).reverse()];
   return path.flatMap((index) => members[index] ?? []);
 }
 
-/** The neighbour of `self` on the way to `at`; none to oneself. */
-export const towards = (shape: Shape, members: readonly NodeId[], self: NodeId, at: NodeId): NodeId | undefined =>
-  pathBetween(shape, members, self, at)[1];
+/** The neighbour of `self` on the path to `target`. Undefined if they are the same node. */
+export const towards = (shape: Shape, members: readonly NodeId[], self: NodeId, target: NodeId): NodeId | undefined =>
+  pathBetween(shape, members, self, target)[1];
 
-/** Between any two processes of a tree of `n`, a process and itself among them. */
+/** The maximum and mean distance over all pairs of nodes in a tree of `n`, including each node paired with itself. */
 export function distances(shape: Shape, n: number): { readonly diameter: number; readonly mean: number } {
   const members = Array.from({ length: n }, (_, i) => nodeId(i + 1));
   const all = members.flatMap((a) => members.map((b) => pathBetween(shape, members, a, b).length - 1));

@@ -1,4 +1,4 @@
-/** Ricart and Agrawala's lock: whose it is, what it rests on, and what it costs. */
+/** Descriptor of Ricart and Agrawala's lock: source, assumptions and message cost. */
 import { type About, calm, exact } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
 import { ricartAgrawala as paper } from './ricart-agrawala.ts';
@@ -6,7 +6,7 @@ import { ricartAgrawala as paper } from './ricart-agrawala.ts';
 export const ricartAgrawala = {
   name: 'ricart-agrawala',
   title: 'Ricart and Agrawala',
-  idea: 'everyone has to agree, and who asked first agrees last',
+  idea: 'every node must reply, and a node with an earlier request defers its reply',
   source: 'G. Ricart and A. K. Agrawala 1981, CACM 24(1):9-17',
   by: 'permission',
   purposes: { 'ricart-agrawala.request': 'request', 'ricart-agrawala.reply': 'reply' },

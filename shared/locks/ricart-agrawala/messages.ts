@@ -1,4 +1,4 @@
-/** What is said under Ricart and Agrawala's lock. */
+/** The messages of Ricart and Agrawala's lock. */
 import { count, type MessageOf } from '../../model/schema.ts';
 
 export const messages = { 'ricart-agrawala.request': { time: count }, 'ricart-agrawala.reply': {} };

@@ -1,4 +1,4 @@
-/** Bugs planted into Ricart and Agrawala's lock. */
+/** Mutants of Ricart and Agrawala's lock. */
 import type { Mutant } from '../lock.ts';
 import type { Message } from './messages.ts';
 import type { State } from './ricart-agrawala.ts';
@@ -6,39 +6,39 @@ import type { State } from './ricart-agrawala.ts';
 export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'replies-at-once',
-    does: 'replies to every request, also while it is inside or asked earlier',
+    does: 'replies to every request, even in the critical section or with an earlier request of its own',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
-      receive(s, from, message, here) {
-        const [{ own: _, ...next }, ...sends] = receive({ ...s, own: undefined }, from, message, here);
+      receive(s, from, message, context) {
+        const [{ own: _, ...next }, ...sends] = receive({ ...s, own: undefined }, from, message, context);
         return [{ ...next, own: s.own }, ...sends];
       },
     }),
   },
   {
     name: 'forgets-the-deferred',
-    does: 'leaves, and replies to nobody',
+    does: 'exits without sending the deferred replies',
     rule: 'mutex.progress',
-    plant: ({ release }) => ({ release: (s, here) => release({ ...s, deferred: new Set() }, here) }),
+    plant: ({ release }) => ({ release: (s, context) => release({ ...s, deferred: new Set() }, context) }),
   },
   {
     name: 'replies-twice',
-    does: 'says everything twice on leaving',
+    does: 'sends each deferred reply twice',
     rule: 'mutex.counts',
     plant: ({ release }) => ({
-      release(s, here) {
-        const [next, ...sends] = release(s, here);
+      release(s, context) {
+        const [next, ...sends] = release(s, context);
         return [next, ...sends, ...sends];
       },
     }),
   },
   {
     name: 'orders-by-time-alone',
-    does: 'takes a request of the same time as its own for an earlier one',
+    does: 'treats a request with the same timestamp as its own as earlier',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
-      receive: (s, from, message, here) =>
-        receive(s, from, 'time' in message && message.time === s.own?.time ? { ...message, time: message.time - 1 } : message, here),
+      receive: (s, from, message, context) =>
+        receive(s, from, 'time' in message && message.time === s.own?.time ? { ...message, time: message.time - 1 } : message, context),
     }),
   },
 ];

@@ -1,6 +1,6 @@
 /**
- * Ricart and Agrawala (1981, CACM 24(1):9-17): a process that wants to enter asks every other one, and enters when all have replied.
- * One that is inside, or asked earlier, replies when it leaves. 2(n - 1) messages an entry.
+ * Ricart and Agrawala's lock (1981, CACM 24(1):9-17). A node sends a request to every other node, and enters when all have replied. A node that is in
+ * the critical section, or has an earlier request, defers its reply until it exits. An entry costs 2(n - 1) messages.
  */
 import type { NodeId } from '../../protocol.ts';
 import { excluding, including, type Lock, nobody, precedes, type Send, type Stamp } from '../lock.ts';
@@ -9,7 +9,7 @@ import type { Message } from './messages.ts';
 export interface State {
   readonly others: readonly NodeId[];
   readonly self: NodeId;
-  /** The paper's Our_Sequence_Number, from requesting to releasing. */
+  /** The paper's Our_Sequence_Number. Set from the request until the release. */
   readonly own: Stamp | undefined;
   readonly replies: ReadonlySet<NodeId>;
   /** The paper's Reply_Deferred. */
@@ -27,7 +27,7 @@ export const ricartAgrawala: Lock<State, Message> = {
 
   receive(s, from, message, { phase }) {
     if (message.kind === 'ricart-agrawala.reply') return [{ ...s, replies: including(s.replies, from) }];
-    // Section 2.1: the REPLY is deferred where one's own request has priority.
+    // Section 2.1: defer the REPLY if this node's request has priority.
     const defers = s.own !== undefined && (phase === 'held' || precedes(s.own, { time: message.time, node: from }));
     return defers ? [{ ...s, deferred: including(s.deferred, from) }] : [s, reply(from)];
   },
@@ -36,9 +36,9 @@ export const ricartAgrawala: Lock<State, Message> = {
 
   awaits: (s) => (s.own === undefined ? [] : s.others.filter((id) => !s.replies.has(id))),
 
-  // Beside the paper: what an earlier start replied or asked is void, and this one has not heard what is asked.
+  // Not in the paper: drop the reply and request of the peer's earlier incarnation, and repeat this node's request.
   met(s, peer, _, { phase }) {
-    const forgotten = { ...s, replies: excluding(s.replies, peer), deferred: excluding(s.deferred, peer) };
-    return s.own === undefined || phase === 'held' ? [forgotten] : [forgotten, request(peer, s.own.time)];
+    const reset = { ...s, replies: excluding(s.replies, peer), deferred: excluding(s.deferred, peer) };
+    return s.own === undefined || phase === 'held' ? [reset] : [reset, request(peer, s.own.time)];
   },
 };

@@ -1,4 +1,4 @@
-/** Carvalho and Roucairol's lock: whose it is, what it rests on, and what it costs. */
+/** Descriptor of Carvalho and Roucairol's lock: source, assumptions and message cost. */
 import { type About, calm } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
 import { roucairolCarvalho as paper } from './roucairol-carvalho.ts';
@@ -6,14 +6,14 @@ import { roucairolCarvalho as paper } from './roucairol-carvalho.ts';
 export const roucairolCarvalho = {
   name: 'roucairol-carvalho',
   title: 'Roucairol and Carvalho',
-  idea: 'a permission lasts until it is asked back',
+  idea: 'a permission stays valid until the other node requests it back',
   source: 'O. S. F. Carvalho and G. Roucairol 1983, CACM 26(2):146-147',
   by: 'permission',
   purposes: { 'roucairol-carvalho.request': 'request', 'roucairol-carvalho.reply': 'reply' },
   timers: [],
   safety: [],
   liveness: ['no-crash', ...calm],
-  // At light load half of the others have been inside since one's own last entry, on average; in a crowd, all.
+  // At light load, half of the peers have entered since this node's last entry, on average. At saturation, all of them have.
   cost: (n) => ({ least: 0, most: 2 * (n - 1), each: true, light: n - 1, saturated: 2 * (n - 1) }),
   mayPassOver: true,
   lock: ({ plant = asItIs }) => plant('roucairol-carvalho', paper),

@@ -1,4 +1,4 @@
-/** What is said under Carvalho and Roucairol's lock. */
+/** The messages of Carvalho and Roucairol's lock. */
 import { count, type MessageOf } from '../../model/schema.ts';
 
 export const messages = { 'roucairol-carvalho.request': { time: count }, 'roucairol-carvalho.reply': {} };

@@ -1,4 +1,4 @@
-/** Bugs planted into Carvalho and Roucairol's lock. */
+/** Mutants of Carvalho and Roucairol's lock. */
 import type { Mutant } from '../lock.ts';
 import type { Message } from './messages.ts';
 import type { State } from './roucairol-carvalho.ts';
@@ -7,11 +7,11 @@ export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'keeps-the-permission',
     where: { wants: 'now-and-then' },
-    does: 'gives a permission away, and keeps it',
+    does: 'sends a permission but also keeps it',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
-      receive(s, from, message, here) {
-        const [next, ...sends] = receive(s, from, message, here);
+      receive(s, from, message, context) {
+        const [next, ...sends] = receive(s, from, message, context);
         return [message.kind === 'roucairol-carvalho.request' ? { ...next, permissions: s.permissions } : next, ...sends];
       },
     }),
@@ -19,22 +19,22 @@ export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'does-not-ask-again',
     where: { wants: 'now-and-then' },
-    does: 'gives a permission away that it wants itself, and does not ask for it again',
+    does: 'sends a permission that it still needs, and does not request it again',
     rule: 'mutex.progress',
     plant: ({ receive }) => ({
-      receive(s, from, message, here) {
-        const [next, ...sends] = receive(s, from, message, here);
+      receive(s, from, message, context) {
+        const [next, ...sends] = receive(s, from, message, context);
         return [next, ...sends.slice(0, 1)];
       },
     }),
   },
   {
     name: 'gives-while-inside',
-    does: 'gives a permission away while it is inside',
+    does: 'sends a permission while it is in the critical section',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
-      receive(s, from, message, here) {
-        const [next, ...sends] = receive(here.phase === 'held' ? { ...s, own: undefined } : s, from, message, here);
+      receive(s, from, message, context) {
+        const [next, ...sends] = receive(context.phase === 'held' ? { ...s, own: undefined } : s, from, message, context);
         return [{ ...next, own: s.own }, ...sends];
       },
     }),

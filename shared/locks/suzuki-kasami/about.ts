@@ -1,4 +1,4 @@
-/** Suzuki and Kasami's lock: whose it is, what it rests on, and what it costs. */
+/** Descriptor of Suzuki and Kasami's lock: source, assumptions and message cost. */
 import { type About, calm } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';
@@ -8,7 +8,7 @@ import { suzukiKasami as paper } from './suzuki-kasami.ts';
 export const suzukiKasami = {
   name: 'suzuki-kasami',
   title: 'Suzuki and Kasami',
-  idea: 'the token comes to a process that asks for it',
+  idea: 'a node broadcasts a request for the token',
   source: 'I. Suzuki and T. Kasami 1985, ACM TOCS 3(4):344-349',
   by: 'token',
   purposes: { 'suzuki-kasami.request': 'request', 'suzuki-kasami.token': 'token' },
@@ -17,7 +17,7 @@ export const suzukiKasami = {
   upkeep,
   safety: ['accurate-detector', 'one-coordinator'],
   liveness: calm,
-  // Once in n times it is the same process that wants to enter again.
+  // At light load, one request in n comes from the node that already holds the token.
   cost: (n) => ({ least: 0, most: n === 1 ? 0 : n, each: true, exactly: n === 1 ? [0] : [0, n], light: n - 1, saturated: n === 1 ? 0 : n }),
   lock: ({ resend, plant = asItIs }) => oneToken(plant('suzuki-kasami', paper), 'suzuki-kasami.token', resend),
 } as const satisfies About;

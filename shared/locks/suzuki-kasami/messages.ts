@@ -1,13 +1,13 @@
-/** What is said under Suzuki and Kasami's lock. */
+/** The messages of Suzuki and Kasami's lock. */
 import { z } from 'zod';
 import { count, dated, id, type MessageOf, several } from '../../model/schema.ts';
 import { tokenFields } from '../token/messages.ts';
 
-const numbered = z.strictObject({ node: id, time: count });
-export type Numbered = Readonly<z.infer<typeof numbered>>;
-const said = {
+const requestNumber = z.strictObject({ node: id, time: count });
+export type Numbered = Readonly<z.infer<typeof requestNumber>>;
+const shapes = {
   'suzuki-kasami.request': { time: count },
-  'suzuki-kasami.token': { served: several(numbered), queue: several(id) },
+  'suzuki-kasami.token': { served: several(requestNumber), queue: several(id) },
 };
-export type Message = MessageOf<typeof said>;
-export const messages = dated({ ...said, 'suzuki-kasami.token': { ...said['suzuki-kasami.token'], ...tokenFields } });
+export type Message = MessageOf<typeof shapes>;
+export const messages = dated({ ...shapes, 'suzuki-kasami.token': { ...shapes['suzuki-kasami.token'], ...tokenFields } });

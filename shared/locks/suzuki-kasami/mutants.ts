@@ -1,4 +1,4 @@
-/** Bugs planted into Suzuki and Kasami's lock. */
+/** Mutants of Suzuki and Kasami's lock. */
 import type { Mutant } from '../lock.ts';
 import type { Message } from './messages.ts';
 import type { State } from './suzuki-kasami.ts';
@@ -6,38 +6,38 @@ import type { State } from './suzuki-kasami.ts';
 export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'keeps-the-token',
-    does: 'hands the token over, and keeps it',
+    does: 'passes the token on but also keeps it',
     rule: 'mutex.exclusion',
     plant: ({ release }) => ({
-      release(s, here) {
-        const [next, ...sends] = release(s, here);
+      release(s, context) {
+        const [next, ...sends] = release(s, context);
         return [{ ...next, token: s.token }, ...sends];
       },
     }),
   },
   {
     name: 'serves-the-last-first',
-    does: 'puts those who have just asked at the head of the queue',
+    does: 'puts the newest requests at the head of the queue',
     rule: 'mutex.bypass',
     plant: ({ release }) => ({
-      release(s, here) {
+      release(s, context) {
         const { token } = s;
-        if (token === undefined) return release(s, here);
-        const last = (id: (typeof s.others)[number]): number => token.served.find(({ node }) => node === id)?.time ?? -1;
-        const joining = s.others.filter((id) => !token.queue.includes(id) && (s.requested.get(id) ?? -1) > last(id));
-        return release({ ...s, token: { ...token, queue: [...joining, ...token.queue] } }, here);
+        if (token === undefined) return release(s, context);
+        const lastServed = (id: (typeof s.others)[number]): number => token.served.find(({ node }) => node === id)?.time ?? -1;
+        const joining = s.others.filter((id) => !token.queue.includes(id) && (s.requested.get(id) ?? -1) > lastServed(id));
+        return release({ ...s, token: { ...token, queue: [...joining, ...token.queue] } }, context);
       },
     }),
   },
   {
     name: 'forgets-who-waits',
-    does: 'forgets the queue of the token when it comes',
+    does: 'discards the queue of a token that it receives',
     rule: 'mutex.progress',
     plant: ({ receive }) => ({
-      receive: (s, from, message, here) =>
+      receive: (s, from, message, context) =>
         message.kind === 'suzuki-kasami.token'
-          ? receive({ ...s, requested: new Map([...s.requested].slice(0, 1)) }, from, { ...message, queue: [] }, here)
-          : receive(s, from, message, here),
+          ? receive({ ...s, requested: new Map([...s.requested].slice(0, 1)) }, from, { ...message, queue: [] }, context)
+          : receive(s, from, message, context),
     }),
   },
 ];

@@ -1,10 +1,10 @@
 /**
- * Suzuki and Kasami (1985, ACM TOCS 3(4):344-349): a process that wants to enter and has no token asks everyone for it, n - 1 messages and the
- * token; one that has it already enters for nothing.
+ * Suzuki and Kasami's lock (1985, ACM TOCS 3(4):344-349). A node without the token broadcasts a request, so an entry costs n - 1 requests plus the
+ * token. A node that already holds the token enters without any message.
  *
- * The token bears the number of each process's last request that was served (the paper's LN), and the queue of those whose turn is next. The
- * queue is first come, first served: where the last to come is served first, as in one published example, a process may wait for ever.
- * Requests are numbered by Lamport time, which goes on where a process starts anew, as a count of its own would not.
+ * The token carries the number of each node's last served request (the paper's LN) and the queue of waiting nodes. The queue is FIFO. With a LIFO
+ * queue, as in one published example, a node can starve. Requests are numbered by Lamport time, which continues after a restart; a separate counter
+ * would not.
  */
 import type { NodeId } from '../../protocol.ts';
 import type { Context, Lock, Move, Send } from '../lock.ts';
@@ -13,21 +13,21 @@ import type { Message, Numbered } from './messages.ts';
 export interface State {
   readonly self: NodeId;
   readonly others: readonly NodeId[];
-  /** The paper's RN: the newest request heard of from each, one's own among them. */
+  /** The paper's RN: the latest known request of each node, including this one. */
   readonly requested: ReadonlyMap<NodeId, number>;
   readonly token: { readonly served: readonly Numbered[]; readonly queue: readonly NodeId[] } | undefined;
 }
 
 const request = (to: NodeId, time: number): Send<Message> => ({ to, message: { kind: 'suzuki-kasami.request', time } });
 
-/** What is asked for joins the queue at its end, and the first in it gets the token. One that cannot be reached yet stays in the queue. */
-function serve(s: State, { phase, reaches }: Context): Move<State, Message> {
+/** Appends new requests to the token's queue and sends the token to the first reachable node. Unreachable nodes stay in the queue. */
+function passToken(s: State, { phase, reaches: isReachable }: Context): Move<State, Message> {
   if (s.token === undefined || phase !== 'idle') return [s];
   const { served, queue } = s.token;
-  const last = (id: NodeId): number => served.find(({ node }) => node === id)?.time ?? -1;
-  const joining = s.others.filter((id) => !queue.includes(id) && (s.requested.get(id) ?? -1) > last(id));
+  const lastServed = (id: NodeId): number => served.find(({ node }) => node === id)?.time ?? -1;
+  const joining = s.others.filter((id) => !queue.includes(id) && (s.requested.get(id) ?? -1) > lastServed(id));
   const waiting = [...queue, ...joining];
-  const to = waiting.find(reaches);
+  const to = waiting.find(isReachable);
   if (to === undefined) return [{ ...s, token: { served, queue: waiting } }];
   const message = { kind: 'suzuki-kasami.token', served, queue: waiting.filter((id) => id !== to) } as const;
   return [
@@ -44,25 +44,25 @@ export const suzukiKasami: Lock<State, Message> = {
     ...(s.token === undefined ? s.others.map((to) => request(to, time)) : []),
   ],
 
-  receive(s, from, message, here) {
-    if (message.kind === 'suzuki-kasami.token') return serve({ ...s, token: { served: message.served, queue: message.queue } }, here);
-    return serve({ ...s, requested: new Map(s.requested).set(from, Math.max(message.time, s.requested.get(from) ?? 0)) }, here);
+  receive(s, from, message, context) {
+    if (message.kind === 'suzuki-kasami.token') return passToken({ ...s, token: { served: message.served, queue: message.queue } }, context);
+    return passToken({ ...s, requested: new Map(s.requested).set(from, Math.max(message.time, s.requested.get(from) ?? 0)) }, context);
   },
 
-  release(s, here) {
+  release(s, context) {
     if (s.token === undefined) return [s];
     const own = { node: s.self, time: s.requested.get(s.self) ?? 0 };
-    return serve({ ...s, token: { ...s.token, served: [...s.token.served.filter(({ node }) => node !== s.self), own] } }, here);
+    return passToken({ ...s, token: { ...s.token, served: [...s.token.served.filter(({ node }) => node !== s.self), own] } }, context);
   },
 
   awaits: (s) => (s.token === undefined ? s.others : []),
-  judged: (s, _, here) => serve(s, here),
+  judged: (s, _, context) => passToken(s, context),
 
-  // Beside the paper: what an earlier start asked for is void, and this one has not heard what is asked.
-  met(s, peer, _, here) {
+  // Not in the paper: drop the request of the peer's earlier incarnation, and repeat this node's request.
+  met(s, peer, _, context) {
     const token = s.token && { ...s.token, queue: s.token.queue.filter((id) => id !== peer) };
-    const forgotten = { ...s, token, requested: new Map([...s.requested].filter(([id]) => id !== peer)) };
-    const isWaiting = here.phase === 'wanted' && token === undefined;
-    return isWaiting ? [forgotten, request(peer, s.requested.get(s.self) ?? 0)] : serve(forgotten, here);
+    const reset = { ...s, token, requested: new Map([...s.requested].filter(([id]) => id !== peer)) };
+    const isWaiting = context.phase === 'wanted' && token === undefined;
+    return isWaiting ? [reset, request(peer, s.requested.get(s.self) ?? 0)] : passToken(reset, context);
   },
 };

@@ -1,4 +1,4 @@
-/** The token ring: whose it is, what it rests on, and what it costs. */
+/** Descriptor of the token ring: source, assumptions and message cost. */
 import { type About, calm } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';
@@ -8,7 +8,7 @@ import { tokenRing as paper } from './token-ring.ts';
 export const tokenRing = {
   name: 'token-ring',
   title: 'Token ring',
-  idea: 'a token goes round',
+  idea: 'a token circulates around a ring',
   source: 'G. Le Lann 1977, IFIP Congress, pages 155-160',
   by: 'token',
   topology: 'ring',

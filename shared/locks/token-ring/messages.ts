@@ -1,7 +1,7 @@
-/** What is said under the token ring. */
+/** The messages of the token ring. */
 import { dated, type MessageOf } from '../../model/schema.ts';
 import { tokenFields } from '../token/messages.ts';
 
-const said = { 'token-ring.token': {} };
-export type Message = MessageOf<typeof said>;
+const shapes = { 'token-ring.token': {} };
+export type Message = MessageOf<typeof shapes>;
 export const messages = dated({ 'token-ring.token': tokenFields });

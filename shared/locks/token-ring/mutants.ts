@@ -1,4 +1,4 @@
-/** Bugs planted into the token ring. */
+/** Mutants of the token ring. */
 import type { Mutant } from '../lock.ts';
 import type { Message } from './messages.ts';
 import type { State } from './token-ring.ts';
@@ -6,24 +6,24 @@ import type { State } from './token-ring.ts';
 export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'keeps-the-token',
-    does: 'hands the token on, and keeps it',
+    does: 'passes the token on but also keeps it',
     rule: 'mutex.exclusion',
     plant: ({ release }) => ({
-      release(s, here) {
-        const [next, ...sends] = release(s, here);
+      release(s, context) {
+        const [next, ...sends] = release(s, context);
         return [{ ...next, token: s.token }, ...sends];
       },
     }),
   },
   {
     name: 'enters-without-it',
-    does: 'enters wherever the token is',
+    does: 'enters without the token',
     rule: 'mutex.exclusion',
     plant: () => ({ awaits: () => [] }),
   },
   {
     name: 'loses-the-token',
-    does: 'leaves, and does not hand the token on',
+    does: 'exits without passing the token on',
     rule: 'mutex.progress',
     plant: () => ({ release: (s) => [{ ...s, token: false }] }),
   },

@@ -1,9 +1,8 @@
 /**
- * The token ring (Le Lann 1977, IFIP Congress, pages 155-160): one token goes round, from each process to the next one, and the process that
- * has it may enter. Nobody asks for anything. Where everybody wants to enter, an entry costs one message; where nobody does, the token still
- * goes round, n messages a lap.
+ * The token ring (Le Lann 1977, IFIP Congress, pages 155-160). One token circulates from node to node, and its holder may enter. There are no request
+ * messages. If every node wants to enter, an entry costs one message. If none does, the token still costs n messages per round.
  *
- * An unused token would go round as fast as the links carry it, for nothing. So it rests for a moment with each process that does not want it.
+ * An unused token would circulate as fast as the links allow, so each idle node holds it for a short pause.
  */
 import type { NodeId } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
@@ -11,34 +10,34 @@ import type { Context, Lock, Move } from '../lock.ts';
 import type { Message } from './messages.ts';
 
 export interface State {
-  /** Everyone else, in the order of the ring, from the next one on. */
+  /** The other nodes in ring order, starting with this node's successor. */
   readonly ring: readonly NodeId[];
   readonly token: boolean;
 }
 type Timer = 'token-ring.rest';
 
-export const tokenRing = (rest: Duration): Lock<State, Message, Timer> => {
-  /** To the next that can be reached; a token that nobody else can have stays here. */
-  function pass(s: State, { reaches }: Context): Move<State, Message, Timer> {
-    const to = s.ring.find(reaches);
+export const tokenRing = (idlePause: Duration): Lock<State, Message, Timer> => {
+  /** Sends the token to the next reachable node. If there is none, this node keeps it and tries again after a pause. */
+  function passToken(s: State, { reaches: isReachable }: Context): Move<State, Message, Timer> {
+    const to = s.ring.find(isReachable);
     if (!s.token) return [s];
     return to === undefined
-      ? resting(s)
+      ? holdToken(s)
       : [
           { ...s, token: false },
           { to, message: { kind: 'token-ring.token' } },
         ];
   }
-  const resting = (s: State): Move<State, Message, Timer> => [s, { set: 'token-ring.rest', after: rest }];
+  const holdToken = (s: State): Move<State, Message, Timer> => [s, { set: 'token-ring.rest', after: idlePause }];
 
   return {
     init: (self, others, root) => ({ ring: [...others.filter((id) => id > self), ...others.filter((id) => id < self)], token: self === root }),
-    start: (s) => (s.token ? resting(s) : [s]),
+    start: (s) => (s.token ? holdToken(s) : [s]),
     request: (s) => [s],
-    receive: (s, _, __, { phase }) => (phase === 'idle' ? resting({ ...s, token: true }) : [{ ...s, token: true }]),
-    release: pass,
+    receive: (s, _, __, { phase }) => (phase === 'idle' ? holdToken({ ...s, token: true }) : [{ ...s, token: true }]),
+    release: passToken,
     awaits: (s) => (s.token ? [] : s.ring),
-    expire: (s, _, here) => (here.phase === 'idle' ? pass(s, here) : [s]),
+    expire: (s, _, context) => (context.phase === 'idle' ? passToken(s, context) : [s]),
     met: (s) => [s],
   };
 };

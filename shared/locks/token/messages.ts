@@ -1,16 +1,16 @@
-/** What is said of a token, whichever lock it belongs to: beside the papers, and counted apart from what an entry costs. */
+/** The messages with which all token locks find and replace a lost token. They are not in the papers, and do not count towards the message cost. */
 import { z } from 'zod';
 import { count, id, type MessageOf, nullable, ownTerm, term } from '../../model/schema.ts';
 
-/** What a token bears: how often it was handed over, and how often a process went in with it. */
+/** The fields of every token: `hop` counts its transfers, and `count` the entries made with it. */
 export const tokenFields = { hop: count, count };
 
 export const upkeep = {
-  /** The leader asks everyone what they know of the token. */
+  /** The leader asks each node what it knows about the token. `number` identifies the search. */
   'mutex.locate': { term: ownTerm, number: count },
-  /** The newest that a process knows: at which hop the token was at whom, and whether the session in which it went there has ended since. */
+  /** A node's latest knowledge: the token was at node `at` at hop `hop`. `ended`: the session that carried it there has ended since. */
   'mutex.report': { number: count, epoch: nullable(term), hop: count, at: nullable(id), ended: z.boolean() },
-  /** Where the token of the newest epoch is, or that it was handed to the receiver. Those of earlier epochs are void. */
+  /** Announces the location of the newest epoch's token, or that it was sent to the receiver. Tokens of earlier epochs are void. */
   'mutex.renewed': { epoch: term, hop: count, at: id },
 };
 export type Upkeep = MessageOf<typeof upkeep>;

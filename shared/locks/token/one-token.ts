@@ -1,9 +1,10 @@
 /**
- * That there is one token, whichever lock it belongs to. A token disappears with the process that has it. One authority, the leader, asks
- * everyone for it whenever a process may have crashed, and makes the next one where it is lost (Misra's two tokens, each of which notices the
- * loss of the other, are the alternative). The next one is of a higher epoch, in which the lock begins anew, and every token of an earlier one
- * is refused: so a process that was merely paused while it was given up comes back with a token that is worth nothing. It may even be inside,
- * and stays there; its late write is refused by the ledger, since the epoch is part of the fencing token.
+ * Token regeneration for all token locks. A token is lost when its holder crashes. Whenever a node may have crashed, the leader asks every node about
+ * the token, and creates a new one if it is lost. (An alternative is Misra's pair of tokens, each of which detects the loss of the other.)
+ *
+ * The new token has a higher epoch, in which the lock restarts, and all tokens of earlier epochs are refused. So a holder that was only paused
+ * resumes with an invalid token. It may even still be in the critical section, but the ledger refuses its late write, because the epoch is part of
+ * the fencing token.
  */
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, sum } from '../../time.ts';
@@ -20,37 +21,37 @@ interface Transfer {
   readonly count: number;
 }
 type Renewed = Extract<Upkeep, { kind: 'mutex.renewed' }>;
-type Said<M> = Dated<M> | Upkeep;
+type TokenLockMessage<M> = Dated<M> | Upkeep;
 
-/** The last that is known of the token of this epoch: at which hop it was at whom. */
-interface Place extends Transfer {
+/** The last known location of this epoch's token: the node and the hop. */
+interface TokenLocation extends Transfer {
   readonly at: NodeId | undefined;
-  /** This process did not hand it over there, or the session in which it did has ended: it is not on its way. */
+  /** True if this node did not send the token there, or if the session that carried it has ended. The token is then not in transit from here. */
   readonly ended: boolean;
 }
 export interface HandOver<S, M> {
   readonly runs: Epochs<S, M>;
-  readonly place: Place;
-  /** How many searches were begun; and what was answered to the last, where it is not over. */
+  readonly place: TokenLocation;
+  /** The number of searches started. `reports` holds the replies to the current search, and is undefined if none is running. */
   readonly searches: number;
   readonly reports: ReadonlyMap<NodeId, Report> | undefined;
   readonly doubt: string | undefined;
 }
 
-/** `transfer` is the kind of the message that hands the token over; a search that is not over is repeated after `again`. */
+/** `transfer` is the message kind that carries the token. An unfinished search is repeated after `retryAfter`. */
 export function oneToken<S, M extends Message, T extends string>(
   lock: Lock<S, M, T>,
   transfer: M['kind'],
-  again: Duration,
-): Lock<HandOver<S, M>, Said<M>, T | 'mutex.locate'> {
+  retryAfter: Duration,
+): Lock<HandOver<S, M>, TokenLockMessage<M>, T | 'mutex.locate'> {
   type State = HandOver<S, M>;
-  type Next = Move<State, Said<M>, T | 'mutex.locate'>;
-  type Effects = readonly LockEffect<Said<M>, T | 'mutex.locate'>[];
+  type Next = Move<State, TokenLockMessage<M>, T | 'mutex.locate'>;
+  type Effects = readonly LockEffect<TokenLockMessage<M>, T | 'mutex.locate'>[];
   const epochs = inEpochs(lock);
-  const selfOf = ({ runs }: State): NodeId => runs.self;
-  const isTransfer = (message: Said<M>): message is Dated<M> & Transfer => message.kind === transfer;
-  const earlyTransfer = ({ runs }: State, epoch: Term) =>
-    runs.early.findLast(({ message }) => isTransfer(message) && compareTerms(message.epoch, epoch) === 0);
+  const selfOf = ({ runs: epochState }: State): NodeId => epochState.self;
+  const isTransfer = (message: TokenLockMessage<M>): message is Dated<M> & Transfer => message.kind === transfer;
+  const findEarlyTransfer = ({ runs: epochState }: State, epoch: Term) =>
+    epochState.early.findLast(({ message }) => isTransfer(message) && compareTerms(message.epoch, epoch) === 0);
 
   return {
     init: (self, others, root) => ({
@@ -60,148 +61,157 @@ export function oneToken<S, M extends Message, T extends string>(
       reports: undefined,
       doubt: undefined,
     }),
-    request: (s, time, here) => handed(s, epochs.request(s.runs, time, here)),
+    request: (s, time, context) => applyMove(s, epochs.request(s.runs, time, context)),
     receive,
-    release: (s, here) => handed(s, epochs.release(s.runs, here)),
-    awaits(s, here) {
-      const of = epochs.awaits(s.runs, here);
-      // A process that waits for the token wherever it is waits for the one that has it.
-      return of.length > 1 && s.place.at !== undefined && s.place.at !== selfOf(s) ? [s.place.at] : of;
+    release: (s, context) => applyMove(s, epochs.release(s.runs, context)),
+    awaits(s, context) {
+      const peers = epochs.awaits(s.runs, context);
+      // A node that would accept the token from any peer is waiting for the last known holder.
+      return peers.length > 1 && s.place.at !== undefined && s.place.at !== selfOf(s) ? [s.place.at] : peers;
     },
-    enter(s, here) {
+    enter(s, context) {
       const { epoch } = s.runs;
-      if (epoch === undefined || epochs.enter?.(s.runs, here) === undefined) return undefined;
+      if (epoch === undefined || epochs.enter?.(s.runs, context) === undefined) return undefined;
       const count = s.place.count + 1;
       return [
         { ...s, place: { ...s.place, count } },
         { term: epoch, count },
       ];
     },
-    // While a search is not over, there may be a token of a later epoch.
-    term: ({ runs, reports }) => (reports === undefined ? runs.epoch : undefined),
-    expire: (s, timer, here) => (timer === 'mutex.locate' ? repeat(s, here) : handed(s, epochs.expire?.(s.runs, timer as T, here) ?? [s.runs])),
-    met(s, peer, how, here) {
-      const place = s.place.at === peer ? { ...s.place, ended: true } : s.place;
-      return and(handed({ ...s, place }, epochs.met(s.runs, peer, how, here)), (next) => take(next, here));
+    // While a search is running, a token of a later epoch may exist.
+    term: ({ runs: epochState, reports }) => (reports === undefined ? epochState.epoch : undefined),
+    expire: (s, timer, context) =>
+      timer === 'mutex.locate' ? repeatSearch(s, context) : applyMove(s, epochs.expire?.(s.runs, timer as T, context) ?? [s.runs]),
+    met(s, peer, how, context) {
+      const location = s.place.at === peer ? { ...s.place, ended: true } : s.place;
+      return andThen(applyMove({ ...s, place: location }, epochs.met(s.runs, peer, how, context)), (next) => startSearch(next, context));
     },
-    led: take,
-    judged: (s, peer, here) => and(handed(s, epochs.judged?.(s.runs, peer, here) ?? [s.runs]), (next) => take(next, here)),
+    led: startSearch,
+    judged: (s, peer, context) => andThen(applyMove(s, epochs.judged?.(s.runs, peer, context) ?? [s.runs]), (next) => startSearch(next, context)),
   };
 
-  function receive(s: State, from: NodeId, message: Said<M>, here: Context): Next {
+  function receive(s: State, from: NodeId, message: TokenLockMessage<M>, context: Context): Next {
     switch (message.kind) {
       case 'mutex.locate':
-        return answer(s, from, message as Extract<Upkeep, { kind: 'mutex.locate' }>, here);
+        return handleLocate(s, from, message as Extract<Upkeep, { kind: 'mutex.locate' }>, context);
       case 'mutex.report': {
         const report = message as Report;
         if (s.reports === undefined || report.number !== s.searches) return [s];
-        return conclude({ ...s, reports: new Map(s.reports).set(from, report) }, here);
+        return concludeSearch({ ...s, reports: new Map(s.reports).set(from, report) }, context);
       }
       case 'mutex.renewed':
-        return learnPlace(s, message as Renewed, here);
+        return handleRenewed(s, message as Renewed, context);
       default:
-        return handed(arrived(s, message as Dated<M>), epochs.receive(s.runs, from, message as Dated<M>, here));
+        return applyMove(recordArrival(s, message as Dated<M>), epochs.receive(s.runs, from, message as Dated<M>, context));
     }
   }
 
-  /** A token of this epoch has come. */
-  function arrived(s: State, message: Dated<M>): State {
+  /** Records the arrival of this epoch's token. Ignores any other message. */
+  function recordArrival(s: State, message: Dated<M>): State {
     if (!isTransfer(message) || s.runs.epoch === undefined || compareTerms(message.epoch, s.runs.epoch) !== 0) return s;
     const { hop, count } = message;
     return { ...s, place: { hop, count, at: selfOf(s), ended: false } };
   }
 
-  /** What the lock does; where it hands the token over, that is one more hop. */
-  function handed(s: State, [runs, ...effects]: Move<Epochs<S, M>, Dated<M>, T>): Next {
-    let { place } = s;
-    const said = effects.map((effect) => {
+  /** Applies a step of the lock. Each transfer of the token adds one hop. */
+  function applyMove(s: State, [epochState, ...effects]: Move<Epochs<S, M>, Dated<M>, T>): Next {
+    let { place: location } = s;
+    const stamped = effects.map((effect) => {
       if (!('to' in effect) || effect.message.kind !== transfer) return effect;
-      place = { hop: place.hop + 1, count: place.count, at: effect.to, ended: false };
-      return { to: effect.to, message: { ...effect.message, hop: place.hop, count: place.count } };
+      location = { hop: location.hop + 1, count: location.count, at: effect.to, ended: false };
+      return { to: effect.to, message: { ...effect.message, hop: location.hop, count: location.count } };
     });
-    return [{ ...s, runs, place }, ...said];
+    return [{ ...s, runs: epochState, place: location }, ...stamped];
   }
 
-  /** A process that is told that the token was handed to itself begins only if it has come: it may have gone to an earlier start. */
-  function learnPlace(s: State, { epoch, hop, at }: Renewed, here: Context): Next {
-    const root = at === selfOf(s) ? earlyTransfer(s, epoch)?.from : at;
-    return root === undefined ? [s] : begin(s, epoch, { hop, at: root, count: 0, ended: true }, here);
+  /** If the token was sent to this node, start the epoch only if it has arrived. It may have gone to an earlier incarnation. */
+  function handleRenewed(s: State, { epoch, hop, at }: Renewed, context: Context): Next {
+    const root = at === selfOf(s) ? findEarlyTransfer(s, epoch)?.from : at;
+    return root === undefined ? [s] : begin(s, epoch, { hop, at: root, count: 0, ended: true }, context);
   }
 
-  /** The lock begins anew with the token of a later epoch, which may have come before the news of it. */
-  function begin(s: State, epoch: Term, place: Place, here: Context): Next {
-    const runs = epochs.begin(s.runs, epoch, place.at ?? epoch.node, here);
-    if (runs[0] === s.runs) return [s];
-    const came = earlyTransfer(s, epoch);
-    const next: State = { ...s, runs: { ...s.runs, epoch }, place };
-    return handed(came === undefined ? next : arrived(next, came.message), runs);
+  /** Restarts the lock in a later epoch. The token may have arrived before the announcement of its epoch. */
+  function begin(s: State, epoch: Term, location: TokenLocation, context: Context): Next {
+    const epochState = epochs.begin(s.runs, epoch, location.at ?? epoch.node, context);
+    if (epochState[0] === s.runs) return [s];
+    const earlyToken = findEarlyTransfer(s, epoch);
+    const next: State = { ...s, runs: { ...s.runs, epoch }, place: location };
+    return applyMove(earlyToken === undefined ? next : recordArrival(next, earlyToken.message), epochState);
   }
 
-  /** A process that follows a later leader has nothing to say to an earlier one, which might make a token of it. */
-  function answer(s: State, to: NodeId, { term, number }: Extract<Upkeep, { kind: 'mutex.locate' }>, { leader }: Context): Next {
-    const isPast = leader !== undefined && compareTerms(term, leader.term) < 0;
-    return isPast ? [s] : [s, { to, message: reportOf(s, number) }];
+  /** A node that follows a later leader does not answer an earlier one, which might otherwise regenerate the token. */
+  function handleLocate(s: State, to: NodeId, { term, number }: Extract<Upkeep, { kind: 'mutex.locate' }>, { leader }: Context): Next {
+    const isStale = leader !== undefined && compareTerms(term, leader.term) < 0;
+    return isStale ? [s] : [s, { to, message: reportOf(s, number) }];
   }
 
-  /** The leader asks everyone who is not suspected. */
-  function take(s: State, here: Context): Next {
-    const { leader, suspects } = here;
+  /** The leader sends `mutex.locate` to every node that it does not suspect. */
+  function startSearch(s: State, context: Context): Next {
+    const { leader, suspects } = context;
     if (leader?.id !== selfOf(s)) return [{ ...s, reports: undefined }];
     const number = s.searches + 1;
     const message = { kind: 'mutex.locate', term: leader.term, number } as const;
-    const asked: Effects = s.runs.others.filter((id) => !suspects.has(id)).map((to) => ({ to, message }));
-    const [next, ...effects] = conclude({ ...s, searches: number, reports: new Map() }, here);
-    return [next, ...asked, ...(next.reports === undefined ? [] : ([{ set: 'mutex.locate', after: again }] as const)), ...effects];
-  }
-
-  /** Answers that are late count all the same: a search that began anew each time would never end over links that lose much. */
-  function repeat(s: State, here: Context): Next {
-    const { leader, suspects } = here;
-    const missing = s.runs.others.filter((id) => !suspects.has(id) && s.reports?.has(id) === false);
-    if (leader?.id !== selfOf(s) || missing.length === 0) return take(s, here);
-    const message = { kind: 'mutex.locate', term: leader.term, number: s.searches } as const;
-    return [s, ...missing.map((to) => ({ to, message })), { set: 'mutex.locate', after: sum(again, again, again, again) }];
-  }
-
-  /** Once everyone has answered: what this process itself knows counts as of now. */
-  function conclude(s: State, here: Context): Next {
-    const { reports } = s;
-    const { leader, suspects } = here;
-    if (reports === undefined || leader === undefined || s.runs.others.some((id) => !suspects.has(id) && !reports.has(id))) return [s];
-    const all = new Map(reports).set(selfOf(s), reportOf(s, s.searches));
-    const { kind, last, by, doubt } = findingOf(all, suspects, s.doubt);
-    const open = kind === 'open';
-    const concluded: Next = open ? [{ ...s, doubt }] : [{ ...s, reports: undefined, doubt: undefined }, { clear: 'mutex.locate' }];
-    if (kind === 'lost' || last === undefined || by === undefined)
-      return and(concluded, (next) => regenerate(next, last?.epoch ?? null, leader.term, here));
-    if (doubt !== undefined) return concluded;
-    return and(concluded, (next) => announce(next, last, by, all, here));
-  }
-
-  function regenerate(s: State, instead: Term | null, { incarnation }: Term, here: Context): Next {
-    const at = selfOf(s);
-    const epoch: Term = { number: (instead?.number ?? 0) + 1, node: at, incarnation };
-    const news: Effects = s.runs.others.map((to) => ({ to, message: { kind: 'mutex.renewed', epoch, hop: 0, at } }));
-    const made = { tell: { kind: 'mutex.regenerated', term: epoch, instead } } as const;
-    return and([s, made, ...news], (next) => begin(next, epoch, { hop: 0, count: 0, at, ended: false }, here));
+    const queries: Effects = s.runs.others.filter((id) => !suspects.has(id)).map((to) => ({ to, message }));
+    const [next, ...effects] = concludeSearch({ ...s, searches: number, reports: new Map() }, context);
+    return [next, ...queries, ...(next.reports === undefined ? [] : ([{ set: 'mutex.locate', after: retryAfter }] as const)), ...effects];
   }
 
   /**
-   * Those who know of no token, or of an earlier one, are told where it is; one that is on its way was with its sender one hop before. Where it was
-   * handed to one of them, only that one is told: an earlier start of it may have passed the token on, and pointers to the sender would form a circle.
+   * Repeats the question to the nodes that have not replied. Late replies still count: over lossy links, a search that restarted each time would
+   * never finish.
    */
-  function announce(s: State, last: Report, by: NodeId, all: ReadonlyMap<NodeId, Report>, here: Context): Next {
+  function repeatSearch(s: State, context: Context): Next {
+    const { leader, suspects } = context;
+    const missing = s.runs.others.filter((id) => !suspects.has(id) && s.reports?.has(id) === false);
+    if (leader?.id !== selfOf(s) || missing.length === 0) return startSearch(s, context);
+    const message = { kind: 'mutex.locate', term: leader.term, number: s.searches } as const;
+    return [s, ...missing.map((to) => ({ to, message })), { set: 'mutex.locate', after: sum(retryAfter, retryAfter, retryAfter, retryAfter) }];
+  }
+
+  /** Evaluates the search once all unsuspected nodes have replied, together with this node's own current knowledge. */
+  function concludeSearch(s: State, context: Context): Next {
+    const { reports } = s;
+    const { leader, suspects } = context;
+    if (reports === undefined || leader === undefined || s.runs.others.some((id) => !suspects.has(id) && !reports.has(id))) return [s];
+    const all = new Map(reports).set(selfOf(s), reportOf(s, s.searches));
+    const { kind, last, by: reporter, doubt: suspectedLoss } = findingOf(all, suspects, s.doubt);
+    const open = kind === 'open';
+    const concluded: Next = open ? [{ ...s, doubt: suspectedLoss }] : [{ ...s, reports: undefined, doubt: undefined }, { clear: 'mutex.locate' }];
+    if (kind === 'lost' || last === undefined || reporter === undefined)
+      return andThen(concluded, (next) => regenerate(next, last?.epoch ?? null, leader.term, context));
+    if (suspectedLoss !== undefined) return concluded;
+    return andThen(concluded, (next) => announce(next, last, reporter, all, context));
+  }
+
+  function regenerate(s: State, lostEpoch: Term | null, { incarnation }: Term, context: Context): Next {
+    const at = selfOf(s);
+    const epoch: Term = { number: (lostEpoch?.number ?? 0) + 1, node: at, incarnation };
+    const announcements: Effects = s.runs.others.map((to) => ({ to, message: { kind: 'mutex.renewed', epoch, hop: 0, at } }));
+    const event = { tell: { kind: 'mutex.regenerated', term: epoch, instead: lostEpoch } } as const;
+    return andThen([s, event, ...announcements], (next) => begin(next, epoch, { hop: 0, count: 0, at, ended: false }, context));
+  }
+
+  /**
+   * Announces the token's location to the nodes that know no token or only an earlier one. A token in transit is announced at its sender, one hop
+   * earlier. If it was sent to one of those nodes, only that node is notified: its earlier incarnation may have passed the token on, and pointers to
+   * the sender would then form a cycle.
+   */
+  function announce(s: State, last: Report, reporter: NodeId, all: ReadonlyMap<NodeId, Report>, context: Context): Next {
     const { epoch, hop, at } = last;
     if (epoch === null || at === null) return [s];
     const behind = [...all].filter(([, report]) => compareReports({ ...report, hop: 0 }, { ...last, hop: 0 }) < 0).map(([id]) => id);
-    const isUnsure = behind.includes(at);
-    const message: Renewed = { kind: 'mutex.renewed', epoch, ...(isUnsure || at === by ? { hop, at } : { hop: hop - 1, at: by }) };
-    const told = isUnsure ? [at] : behind;
-    const news: Effects = told.filter((id) => id !== selfOf(s)).map((to) => ({ to, message }));
-    return and([s, ...news], (next) => (told.includes(selfOf(s)) ? learnPlace(next, message, here) : [next]));
+    const isReceiverBehind = behind.includes(at);
+    const message: Renewed = {
+      kind: 'mutex.renewed',
+      epoch,
+      ...(isReceiverBehind || at === reporter ? { hop, at } : { hop: hop - 1, at: reporter }),
+    };
+    const recipients = isReceiverBehind ? [at] : behind;
+    const announcements: Effects = recipients.filter((id) => id !== selfOf(s)).map((to) => ({ to, message }));
+    return andThen([s, ...announcements], (next) => (recipients.includes(selfOf(s)) ? handleRenewed(next, message, context) : [next]));
   }
 
-  function and([s, ...effects]: Next, next: (s: State) => Next): Next {
+  function andThen([s, ...effects]: Next, next: (s: State) => Next): Next {
     const [after, ...more] = next(s);
     return [after, ...effects, ...more];
   }
