@@ -1,7 +1,8 @@
 /**
- * Where and when an assumption was broken. A breach begins and ends, and may do harm for a while after it.
+ * Records which assumptions were broken, for which nodes and when. A broken assumption has a start and an end, and can still cause a violation for a
+ * while after its end.
  *
- * What is said of a breach is told once; further ones of the same kind and of the same processes, soon after, lengthen it.
+ * Records of the same assumption and the same nodes that follow each other closely are merged, so that they are reported once.
  */
 import type { HistoryEvent } from '../history.ts';
 import type { Assumption } from '../model/assumptions.ts';
@@ -10,90 +11,92 @@ import { type Duration, later, milliseconds, seconds, type TrueTime } from '../t
 
 export interface Breach {
   readonly assumption: Assumption;
-  /** A process, or whose clock it is; or both ends of a link. Nobody: the whole cluster. */
+  /** The affected node, or both ends of the affected link. Empty for the whole cluster. */
   readonly of: readonly NodeId[];
   readonly from: TrueTime;
-  /** `forever` while it is in force. */
+  /** `forever` while the assumption is still broken. */
   readonly until: TrueTime;
   readonly says: string;
   readonly proof: readonly HistoryEvent[];
 }
 
-/** Where and when somebody came to harm, and what that may be blamed on. */
+/** Describes which broken assumptions could explain a violation at time `at`. */
 export interface Cause {
   readonly at: TrueTime;
-  /** Of all that it follows from, the oldest. What was over by then has nothing to do with it. */
+  /** The time of the earliest event that led to the violation. An assumption that had recovered by then cannot explain it. */
   readonly since: TrueTime;
-  /** Whom it concerns; everyone where that is left out. */
+  /** All nodes of the broken assumption must be in this list. Defaults to all nodes. */
   readonly of?: readonly NodeId[];
-  /** Which of them it must have befallen; anybody where that is left out. */
+  /** At least one node of the broken assumption must be in this list. Defaults to all nodes. */
   readonly about?: readonly NodeId[];
-  /** What it may be blamed on, where that is less than what the rule rests on. */
+  /** The assumptions that could explain the violation. Defaults to those of the invariant. */
   readonly rests?: readonly Assumption[];
 }
 
 export const forever = Number.POSITIVE_INFINITY as TrueTime;
-/** Breaches that follow each other so soon are one. */
-const together: Duration = milliseconds(100);
-/** What ended longer ago excuses nothing that is judged now. */
-const kept: Duration = seconds(120);
+/** Records that are at most this far apart are merged. */
+const mergeGap: Duration = milliseconds(100);
+/** Records that ended longer ago than this are dropped: they cannot explain a new violation. */
+const retention: Duration = seconds(120);
 
 export class Breaches {
-  /** How long after its end a breach can still do harm. */
+  /** How long after its end a broken assumption can still cause a violation. */
   readonly #aftermath: Duration;
-  /** By assumption and whom it concerns, in the order of time. */
-  readonly #found = new Map<Assumption, Map<string, readonly Breach[]>>();
+  /** The records by assumption and by affected nodes, in time order. */
+  readonly #records = new Map<Assumption, Map<string, readonly Breach[]>>();
 
   constructor(aftermath: Duration) {
     this.#aftermath = aftermath;
   }
 
-  add(breach: Breach): void {
-    const kin = this.#found.get(breach.assumption) ?? new Map<string, readonly Breach[]>();
-    this.#found.set(breach.assumption, kin);
-    const key = breach.of.join();
-    const earlier = (kin.get(key) ?? []).filter(({ until }) => later(until, kept) >= breach.from);
+  add(broken: Breach): void {
+    const byNodes = this.#records.get(broken.assumption) ?? new Map<string, readonly Breach[]>();
+    this.#records.set(broken.assumption, byNodes);
+    const key = broken.of.join();
+    const earlier = (byNodes.get(key) ?? []).filter(({ until }) => later(until, retention) >= broken.from);
     const last = earlier.at(-1);
-    const isSame = last !== undefined && breach.from - last.until <= together && last.from - breach.until <= together;
-    // What proves it says it better.
-    const longer = isSame
+    const isSame = last !== undefined && broken.from - last.until <= mergeGap && last.from - broken.until <= mergeGap;
+    // Prefer the record that has events as evidence.
+    const merged = isSame
       ? {
-          ...(last.proof.length === 0 && breach.proof.length > 0 ? breach : last),
-          from: Math.min(last.from, breach.from) as TrueTime,
-          until: Math.max(last.until, breach.until) as TrueTime,
+          ...(last.proof.length === 0 && broken.proof.length > 0 ? broken : last),
+          from: Math.min(last.from, broken.from) as TrueTime,
+          until: Math.max(last.until, broken.until) as TrueTime,
         }
-      : breach;
-    kin.set(key, isSame ? [...earlier.slice(0, -1), longer] : [...earlier, longer]);
+      : broken;
+    byNodes.set(key, isSame ? [...earlier.slice(0, -1), merged] : [...earlier, merged]);
   }
 
-  /** What was in force of these processes is over at `at`. */
+  /** Ends the open record of this assumption for these nodes, if there is one. */
   end(assumption: Assumption, of: readonly NodeId[], at: TrueTime): void {
-    const kin = this.#found.get(assumption);
-    const found = kin?.get(of.join());
-    if (found?.at(-1)?.until === forever) kin?.set(of.join(), [...found.slice(0, -1), { ...(found.at(-1) as Breach), until: at }]);
+    const byNodes = this.#records.get(assumption);
+    const records = byNodes?.get(of.join());
+    if (records?.at(-1)?.until === forever) byNodes?.set(of.join(), [...records.slice(0, -1), { ...(records.at(-1) as Breach), until: at }]);
   }
 
-  /** One that could do harm to what happened `at`, as it follows from things since `since`: what was in force then, or else the first of `assumptions`. */
+  /**
+   * Finds a broken assumption that explains the cause. Prefers one that is still broken at `at`, and otherwise follows the order of `assumptions`.
+   */
   before(assumptions: readonly Assumption[], { since, at, of, about }: Cause): Breach | undefined {
-    const concerns = (breach: Breach): boolean =>
-      breach.of.length === 0 ||
-      ((of === undefined || breach.of.every((id) => of.includes(id))) && (about === undefined || breach.of.some((id) => about.includes(id))));
-    let over: Breach | undefined;
+    const concerns = (broken: Breach): boolean =>
+      broken.of.length === 0 ||
+      ((of === undefined || broken.of.every((id) => of.includes(id))) && (about === undefined || broken.of.some((id) => about.includes(id))));
+    let ended: Breach | undefined;
     for (const assumption of assumptions)
-      for (const found of this.#found.get(assumption)?.values() ?? []) {
-        const breach = found.findLast((b) => b.from <= at && later(b.until, this.#aftermath) >= since && concerns(b));
-        // A process that is suspected wrongly is so for one of the other reasons, which may be over by then.
-        if (breach !== undefined && breach.until >= at && (over === undefined || assumption !== 'accurate-detector')) return breach;
-        over ??= breach;
+      for (const records of this.#records.get(assumption)?.values() ?? []) {
+        const broken = records.findLast((b) => b.from <= at && later(b.until, this.#aftermath) >= since && concerns(b));
+        // A false suspicion results from another broken assumption. Prefer that one, even if it has ended.
+        if (broken !== undefined && broken.until >= at && (ended === undefined || assumption !== 'accurate-detector')) return broken;
+        ended ??= broken;
       }
-    return over;
+    return ended;
   }
 
   ever(assumption: Assumption): Breach | undefined {
-    return [...(this.#found.get(assumption)?.values() ?? [])][0]?.[0];
+    return [...(this.#records.get(assumption)?.values() ?? [])][0]?.[0];
   }
 }
 
-/** What befalls two befalls them in either order. */
+/** The two nodes in ascending order, for relations that are symmetric. */
 export const pair = (a: NodeId, b: NodeId): readonly NodeId[] => (a < b ? [a, b] : [b, a]);
 export const ms = (us: number): string => `${(us / 1e3).toFixed(1)} ms`;

@@ -1,38 +1,38 @@
 /**
- * How far what two processes take for true time may be apart. On one host they share a counter, and it is nothing. On several, each is as
- * good as the clock of its host: whatever compares two of them can say no more than that allows.
+ * The uncertainty of true time between two nodes. Nodes on one host share a clock, so it is zero. Across hosts, true time is only as accurate as each
+ * host's clock, which limits every comparison between two nodes.
  */
 
 import type { NodeId } from '../protocol.ts';
 import { type Duration, none, sum, type TrueTime } from '../time.ts';
 import type { Breach } from './breaches.ts';
 
-interface Place {
-  /** Processes that share it share its true time. */
+interface HostInfo {
+  /** Nodes on the same host share its true time. */
   readonly host: string;
-  /** How far that may be from the true time of other hosts; infinite where nobody knows. */
+  /** The error bound of the host's true time. Infinite if unknown. */
   readonly within: Duration;
 }
 
 export class Hosts {
-  readonly #places = new Map<NodeId, Place>();
+  readonly #hosts = new Map<NodeId, HostInfo>();
 
-  place(node: NodeId, place: Place): void {
-    this.#places.set(node, place);
+  place(node: NodeId, place: HostInfo): void {
+    this.#hosts.set(node, place);
   }
 
   apart(a: NodeId, b: NodeId): Duration {
-    const [one, other] = [this.#places.get(a), this.#places.get(b)];
+    const [one, other] = [this.#hosts.get(a), this.#hosts.get(b)];
     return one === undefined || other === undefined || one.host === other.host ? none : sum(one.within, other.within);
   }
 }
 
-/** What makes something undecidable that is closer to its limit than the hosts' clocks are known to be to each other. */
-export const withinHosts = (of: readonly NodeId[], at: TrueTime, apart: Duration): Breach => ({
+/** The broken assumption that makes a check inconclusive if its margin is smaller than the uncertainty between the hosts' clocks. */
+export const withinHosts = (of: readonly NodeId[], at: TrueTime, uncertainty: Duration): Breach => ({
   assumption: 'common-time',
   of,
   from: at,
   until: at,
-  says: `the clocks of their hosts may be ${Number.isFinite(apart) ? `${(apart / 1e3).toFixed(1)} ms` : 'any time'} apart`,
+  says: `the clocks of the hosts may differ by ${Number.isFinite(uncertainty) ? `${(uncertainty / 1e3).toFixed(1)} ms` : 'an unknown amount'}`,
   proof: [],
 });

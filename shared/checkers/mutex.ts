@@ -1,10 +1,8 @@
 /**
- * Judges the critical sections of a run, simulated or real, whichever lock guards them, also where it is switched. Events must
- * come in the order of true time.
+ * Checks the mutual exclusion invariants of a simulated or real run, for any lock and across lock switches. Events must arrive in true-time order.
  *
- * Sections exclude each other whatever lock each of them is in, and there is one register. Every other rule is about one lock,
- * and is judged anew from the moment at which the next one opens; by then everybody has left the one before. What was
- * found of earlier ones stays: the gravest decides.
+ * Mutual exclusion and the ledger's invariants apply across all locks. Every other invariant belongs to one lock, and its check restarts when the
+ * next lock opens; by then all nodes have left the previous one. Violations under earlier locks are retained, and the most severe decides.
  */
 import { detectorDefaults } from '../detector/heartbeat.ts';
 import type { HistoryEvent } from '../history.ts';
@@ -23,7 +21,7 @@ import { type Fold, type Hears, type Rules, telling, together } from './rule.ts'
 import { joined, type Verdict } from './verdict.ts';
 
 export interface JudgedMutex extends Partial<MutexConfig> {
-  /** Whether the ledger refuses stale writes, as it does by default. */
+  /** Whether the ledger refuses stale writes. Defaults to true. */
   readonly fencing?: boolean;
 }
 
@@ -32,22 +30,22 @@ export class MutexJudge {
   readonly #config: MutexConfig;
   readonly #heartbeat: Duration;
   readonly #exclusion: Exclusion;
-  /** Those that outlast a lock. */
-  readonly #lasting: Rules;
-  readonly #running: ReturnType<typeof running>;
-  readonly #tell: Hears;
-  #rules: LockRules | undefined;
+  /** The checkers that continue across lock switches. */
+  readonly #permanent: Rules;
+  readonly #activeLocks: ReturnType<typeof running>;
+  readonly #dispatch: Hears;
+  #current: LockRules | undefined;
   #previous: LockRules | undefined;
   #earlier: readonly Verdict[] = [];
   #now = 0 as TrueTime;
 
-  /** How the section is guarded at first, `undefined` where nobody takes it; and how long it is from one heartbeat to the next. */
+  /** `config` is the initial lock, or undefined if no lock runs at first. `heartbeat` is the heartbeat interval. */
   constructor(config: JudgedMutex | undefined, heartbeat: Duration = detectorDefaults.every) {
     const { fencing: isFenced = true, ...lock } = config ?? {};
     this.#heartbeat = heartbeat;
     this.#config = { ...mutexDefaults, ...lock };
     const { generation, algorithm, leaseRho, leaseMargin, lease, yields, links } = this.#config;
-    this.#running = running({ generation, mutex: config === undefined ? null : algorithm });
+    this.#activeLocks = running({ generation, mutex: config === undefined ? null : algorithm });
     this.observer = new Observer({
       aftermath: recoveryTime,
       drift: leaseRho,
@@ -55,65 +53,65 @@ export class MutexJudge {
       lease: minus(lease, atMost(lease, leaseRho)),
       longestDelay: leaseMargin,
       isAwaited: isLease,
-      unaided: links === 'fair-loss' ? (kind) => isSpokenBy(this.#running.judged().mutex ?? algorithm, kind) : undefined,
+      unaided: links === 'fair-loss' ? (kind) => isSpokenBy(this.#activeLocks.checked().mutex ?? algorithm, kind) : undefined,
       without: {
         ...(isFenced ? {} : { fencing: 'fencing is off' }),
-        ...(yields ? {} : { inquiry: 'arbiters do not ask their grants back' }),
+        ...(yields ? {} : { inquiry: 'the arbiters do not send INQUIRE' }),
       },
     });
-    const runs = (node: NodeId): MutexAlgorithm => this.#running.lockOf(node) ?? algorithm;
-    this.#exclusion = exclusion(this.#config, this.observer, runs, () => this.#rules?.tokens);
-    this.#lasting = together([this.#exclusion, fencing(this.observer), ledgerValue(this.observer, this.#exclusion.causeOf)]);
-    this.#rules = this.#rulesOfLock();
-    const { folds, cluster } = this.observer;
-    const judged: Fold = { each: (event) => this.#running.isJudged(event) && this.#rules?.observe(event) };
-    this.#tell = telling([...folds, ...this.#lasting.folds, judged, cluster.on]);
+    const algorithmOf = (node: NodeId): MutexAlgorithm => this.#activeLocks.lockOf(node) ?? algorithm;
+    this.#exclusion = exclusion(this.#config, this.observer, algorithmOf, () => this.#current?.tokens);
+    this.#permanent = together([this.#exclusion, fencing(this.observer), ledgerValue(this.observer, this.#exclusion.causeOf)]);
+    this.#current = this.#createLockCheckers();
+    const { folds: handlers, cluster } = this.observer;
+    const currentLockHandlers: Fold = { each: (event) => this.#activeLocks.isRelevant(event) && this.#current?.observe(event) };
+    this.#dispatch = telling([...handlers, ...this.#permanent.folds, currentLockHandlers, cluster.on]);
   }
 
-  /** How many entries there were, and how many of them found somebody else inside. */
   get entries(): number {
     return this.#exclusion.figures.entries;
   }
   get overlaps(): number {
     return this.#exclusion.figures.overlaps;
   }
-  /** How often others entered while one waited, under the lock that runs. */
+  /** How often other nodes entered while a node was waiting, under the current lock. */
   get bypass(): { readonly largest: number; readonly mean: number } {
-    return this.#rules?.bypass() ?? { largest: 0, mean: 0 };
+    return this.#current?.bypass() ?? { largest: 0, mean: 0 };
   }
-  /** Messages delivered for those entries that nothing disturbed. */
+  /** The messages delivered for the entries that were not disturbed. */
   get cost(): { readonly entries: number; readonly messages: number } {
-    return this.#rules?.cost() ?? { entries: 0, messages: 0 };
+    return this.#current?.cost() ?? { entries: 0, messages: 0 };
   }
 
   observe(event: HistoryEvent): void {
     this.#now = event.trueUs;
-    if (this.#running.opens(event)) this.#open(event.trueUs);
-    this.#tell(event);
-    if (event.kind === 'node.started' && this.observer.cluster.change === undefined && this.#running.beginsAnew()) this.#open(event.trueUs);
+    if (this.#activeLocks.opens(event)) this.#switchLock(event.trueUs);
+    this.#dispatch(event);
+    if (event.kind === 'node.started' && this.observer.cluster.change === undefined && this.#activeLocks.resetToConfigured())
+      this.#switchLock(event.trueUs);
   }
 
-  /** As of `at`, where nothing has happened since the last event; nothing to say where nobody ever wanted to enter. */
+  /** The verdicts at time `at`, assuming no events since the last one. Empty if no node ever requested the critical section. */
   verdicts(at?: TrueTime): readonly Verdict[] {
     if (this.observer.cluster.requested.size === 0) return [];
     const now = Math.max(at ?? this.#now, this.#now) as TrueTime;
-    const current = [...this.#lasting.verdicts(now), ...(this.#rules?.verdicts(now) ?? [])];
+    const current = [...this.#permanent.verdicts(now), ...(this.#current?.verdicts(now) ?? [])];
     return joined(current, [...this.#earlier, ...(this.#previous?.violated(now) ?? [])]);
   }
 
-  /** Those of the lock that is judged from now on; none where nobody takes the critical section. */
-  #rulesOfLock(): LockRules | undefined {
-    const lock = this.#running.judged();
+  /** Creates the checkers for the current lock. Undefined if no lock runs. */
+  #createLockCheckers(): LockRules | undefined {
+    const lock = this.#activeLocks.checked();
     const { mutex: algorithm, generation } = lock;
     if (algorithm === null) return undefined;
     this.#exclusion.open(algorithm);
-    return lockRules({ ...this.#config, algorithm, generation }, this.observer, this.#heartbeat, (node) => this.#running.isRunBy(node, lock));
+    return lockRules({ ...this.#config, algorithm, generation }, this.observer, this.#heartbeat, (node) => this.#activeLocks.isRunBy(node, lock));
   }
 
-  #open(at: TrueTime): void {
+  #switchLock(at: TrueTime): void {
     this.#earlier = joined([], [...this.#earlier, ...(this.#previous?.violated(at) ?? [])]);
-    this.#previous = this.#rules;
+    this.#previous = this.#current;
     this.#previous?.close(at);
-    this.#rules = this.#rulesOfLock();
+    this.#current = this.#createLockCheckers();
   }
 }

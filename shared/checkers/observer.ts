@@ -1,9 +1,9 @@
 /**
- * What breaks which assumption: only this and the files of `observer/` know.
+ * Detects broken assumptions. Only this file and those in `shared/checkers/observer/` map events to assumptions.
  *
- * Each event either breaks one at an instant, or begins or ends a breach. What is suspected and lives, what is lost, what comes late, and
- * a clock that jumps are told by the truth that worlds record, never by what an algorithm makes of it: a lock that takes back a grant too
- * early is no excuse for itself.
+ * An event breaks an assumption for an instant, or starts or ends a period in which it is broken. False suspicions, lost or late messages and clock
+ * jumps are detected from the ground truth that the runtime records, never from an algorithm's own conclusions. Otherwise a lock that revoked a grant
+ * too early could explain its own bug.
  */
 import { clocks } from './observer/clocks.ts';
 import { cutsOf } from './observer/cuts.ts';
@@ -15,6 +15,6 @@ import type { Fold } from './rule.ts';
 
 export class Observer extends Monitor {
   readonly #cuts = cutsOf(this);
-  /** To be told of each event before the cluster is. */
+  /** These handlers must receive each event before the cluster does. */
   readonly folds: readonly Fold[] = [this.#cuts.on, processes(this, this.#cuts), links(this), clocks(this), sections(this, this.#cuts)];
 }

@@ -1,4 +1,4 @@
-/** On what rules rest, beside what each algorithm says of itself. The first that was broken is named. */
+/** The assumptions of each invariant, beyond those in the algorithm's descriptor. A verdict names the first one in the list that was broken. */
 import { clockRules } from '../clocks/index.ts';
 import type { MutexConfig } from '../locks/config.ts';
 import { locks } from '../locks/index.ts';
@@ -6,31 +6,31 @@ import type { Assumption } from '../model/assumptions.ts';
 import type { TrueTime } from '../time.ts';
 import type { Cause } from './breaches.ts';
 
-interface Rests {
+interface LockAssumptions {
   readonly safety: readonly Assumption[];
   readonly liveness: readonly Assumption[];
 }
 
-/** Where a suspicion is taken for a crash, safety rests on the failure detector as well. */
-export function restsOf({ algorithm, onCrash }: Pick<MutexConfig, 'algorithm' | 'onCrash'>): Rests {
+/** If a suspected peer is treated as crashed, safety also depends on the failure detector. */
+export function restsOf({ algorithm, onCrash }: Pick<MutexConfig, 'algorithm' | 'onCrash'>): LockAssumptions {
   const { safety, liveness } = locks[algorithm];
   return { safety: onCrash === 'suspect' ? ['all-permissions', ...safety] : safety, liveness };
 }
 
 /**
- * Over fair-loss links nothing removes duplicates, or messages from before a restart. One such message can corrupt
- * the state of a lock for good. `more` lists the other link faults that the invariant cannot survive. Perfect links excuse nothing.
+ * Fair-loss links do not remove duplicates, or messages from before a restart. One such message can corrupt the state of a lock permanently. `more`
+ * lists the other link faults that the invariant cannot survive. Returns undefined for perfect links, which explain no violation.
  */
 export const linkFaults = ({ links }: Pick<MutexConfig, 'links'>, at: TrueTime, more: readonly Assumption[] = []): Cause | undefined =>
   links === 'fair-loss' ? { at, since: 0 as TrueTime, rests: [...more, 'no-duplication', 'no-restart'] } : undefined;
 
-/** Before a lock opens that was switched on, everybody has left the one before, apart from those who are taken for crashed. */
+/** The assumptions of a lock switch: the new lock opens only after all nodes have left the old one, except those treated as crashed. */
 export const switching: readonly Assumption[] = ['no-long-pause', 'accurate-detector', 'stable-membership', 'no-loss', 'one-coordinator'];
 
-/** What silence may come from, beside a crash; and who has come or gone a moment ago is still to be noticed. */
+/** The assumptions of a failure detector. Silence has other causes than a crash, and a recent start or stop takes time to detect. */
 export const detectors: readonly Assumption[] = ['no-long-pause', 'no-loss', 'bounded-delay', 'stable-membership'];
 
-/** Members and devices run different rules at once, and a clock's line does not say by which it was set. */
+/** The assumptions of all clock algorithms: members and devices run different ones, and a clock segment does not record which one set it. */
 const bound = [...new Set(Object.values(clockRules).flatMap(({ safety }) => safety))];
 export const clocks = {
   bound,

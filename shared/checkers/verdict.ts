@@ -1,9 +1,9 @@
 /**
- * The one rule by which every verdict is made, from what violated a rule and what was broken of that on which it rests.
+ * Derives every verdict from the violations of an invariant and the assumptions that were broken.
  *
- * A violation is to be expected only where an assumption that the rule rests on was broken before it, for one of those whom
- * it concerns, and could still do harm; otherwise it is a bug. Without a violation a rule is at risk as long as such a breach
- * lasts, and holds again afterwards. The gravest violation decides, not the first.
+ * A violation is expected only if an assumption of the invariant was broken before it, affected the nodes involved, and was recent enough to cause
+ * it. Otherwise it is a bug. An invariant without a violation is at risk while one of its assumptions is broken, and holds again afterwards. The most
+ * severe violation decides the verdict, not the first.
  */
 import type { HistoryEvent } from '../history.ts';
 import type { Assumption } from '../model/assumptions.ts';
@@ -12,7 +12,7 @@ import type { Breach, Breaches, Cause } from './breaches.ts';
 
 export type Finding = 'holds' | 'at-risk' | 'expected-violation' | 'inconclusive' | 'bug';
 
-/** An event that proves something, as it stands in the history: `seq` counts within the start of its node. */
+/** A reference to an event in the history. `seq` counts within one incarnation of the node. */
 export interface Evidence {
   readonly node: number;
   readonly incarnation: number;
@@ -25,139 +25,142 @@ export interface Verdict {
   readonly rule: string;
   readonly verdict: Finding;
   readonly detail: string;
-  /** What proves the violation, and what proves the breach that it is blamed on; the earliest first. */
+  /** The events that show the violation and the broken assumption that explains it, earliest first. */
   readonly evidence?: readonly Evidence[] | undefined;
 }
 
 export interface Violation extends Cause {
-  /** What else it may be blamed on, where nothing of that was broken. */
+  /** A second possible cause, tried if the first explains nothing. */
   readonly or?: Cause | undefined;
-  /** Why nobody can tell whether it is one. */
+  /** If set, the reason why it cannot be decided whether this is a violation. */
   readonly unsure?: Breach;
   readonly says: string;
   readonly proof: readonly HistoryEvent[];
 }
 
-/** What the observer itself needs. Where that was missing, nobody can tell. */
-const ofTheRecord: readonly Assumption[] = ['complete-history', 'awake-observer', 'common-time'];
-/** Whatever a rule rests on, it rests on these too. */
-const always: readonly Assumption[] = ['unique-ids', ...ofTheRecord];
+/** The assumptions of the observer itself. If one is broken, the verdict is inconclusive. */
+const observerAssumptions: readonly Assumption[] = ['complete-history', 'awake-observer', 'common-time'];
+/** The assumptions of every invariant. */
+const commonAssumptions: readonly Assumption[] = ['unique-ids', ...observerAssumptions];
 
-/** Without these nobody can tell what came first, or who did it. */
-const orderly: readonly Assumption[] = ['unique-ids', 'common-time'];
+/** Without these, the order of events or the node that caused them is unknown. */
+const orderingAssumptions: readonly Assumption[] = ['unique-ids', 'common-time'];
 
-/** More violations than this that nothing excuses change no verdict. */
-const mostKept = 50;
+/** The maximum number of unexplained violations to retain. More would not change the verdict. */
+const maxUnexplained = 50;
 
-const gravity: readonly Finding[] = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'];
+const severityOrder: readonly Finding[] = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'];
 export const graver = (a: Verdict | undefined, b: Verdict): Verdict =>
-  a === undefined || gravity.indexOf(b.verdict) > gravity.indexOf(a.verdict) ? b : a;
+  a === undefined || severityOrder.indexOf(b.verdict) > severityOrder.indexOf(a.verdict) ? b : a;
 
-/** One verdict a rule, the gravest, with those of earlier generations of what is judged. */
+/** Merges current verdicts with those of earlier algorithms, and keeps the most severe for each invariant. */
 export function joined(verdicts: readonly Verdict[], earlier: readonly Verdict[]): readonly Verdict[] {
   const found = new Map(verdicts.map((verdict) => [verdict.rule, verdict]));
   for (const verdict of earlier) found.set(verdict.rule, graver(found.get(verdict.rule), verdict));
   return [...found.values()];
 }
 
-/** What is still said of something that is over, which was run `under` this name. What it would risk now concerns nobody. */
+/** The verdicts that still matter after the algorithm named `under` was replaced. `holds` and `at-risk` are dropped. */
 export const violated = (verdicts: readonly Verdict[], under: string): readonly Verdict[] =>
   verdicts.flatMap((found) =>
     found.verdict === 'holds' || found.verdict === 'at-risk' ? [] : [{ ...found, detail: `under ${under}: ${found.detail}` }],
   );
 
-/** All that was found against one rule. */
+/** Collects the violations of one invariant and derives its verdict. */
 export class Findings {
-  readonly #rule: string;
-  #rests: readonly Assumption[];
-  readonly #breaches: Breaches;
-  /** Those without an excuse yet: a pause is known only when it is over. */
-  #unexcused: readonly Violation[] = [];
-  /** The first of those that are to be expected, and of those of which nobody can tell. */
-  readonly #excused = new Map<Finding, { readonly violation: Violation; readonly breach: Breach }>();
+  readonly #invariant: string;
+  #assumptions: readonly Assumption[];
+  readonly #brokenAssumptions: Breaches;
+  /** The violations that are not explained yet. An explanation may come later: a pause, for example, is only reported when it ends. */
+  #unexplained: readonly Violation[] = [];
+  /** The first expected violation and the first inconclusive one. */
+  readonly #explained = new Map<Finding, { readonly violation: Violation; readonly explanation: Breach }>();
   #count = 0;
 
-  constructor(rule: string, rests: readonly Assumption[], breaches: Breaches) {
-    this.#rule = rule;
-    this.#rests = rests;
-    this.#breaches = breaches;
+  constructor(invariant: string, assumptions: readonly Assumption[], brokenAssumptions: Breaches) {
+    this.#invariant = invariant;
+    this.#assumptions = assumptions;
+    this.#brokenAssumptions = brokenAssumptions;
   }
 
   get count(): number {
     return this.#count;
   }
 
-  /** What the rule rests on from now on, as what is judged is another. */
-  restOn(rests: readonly Assumption[]): void {
-    this.#rests = rests;
+  /** Replaces the invariant's assumptions after an algorithm switch. */
+  restOn(assumptions: readonly Assumption[]): void {
+    this.#assumptions = assumptions;
   }
 
-  /** Whether it has an excuse, as far as is known by now. */
+  /** Records a violation. Returns whether a broken assumption known so far explains it. */
   violated(violation: Violation): boolean {
-    if (this.#unexcused.some(({ says }) => says === violation.says)) return false;
+    if (this.#unexplained.some(({ says: description }) => description === violation.says)) return false;
     this.#count += 1;
-    const isExcused = this.#isExcused(violation);
-    if (!isExcused && this.#unexcused.length < mostKept) this.#unexcused = [...this.#unexcused, violation];
-    return isExcused;
+    const isExplained = this.#tryExplain(violation);
+    if (!isExplained && this.#unexplained.length < maxUnexplained) this.#unexplained = [...this.#unexplained, violation];
+    return isExplained;
   }
 
-  /** One event is wrong by itself, or `after` an earlier one. */
-  broke(event: HistoryEvent, says: string, { after, ...more }: Partial<Violation> & { readonly after?: HistoryEvent | undefined } = {}): boolean {
+  /** Records a violation by one event, either alone or because it follows the event `after`. */
+  broke(
+    event: HistoryEvent,
+    description: string,
+    { after, ...more }: Partial<Violation> & { readonly after?: HistoryEvent | undefined } = {},
+  ): boolean {
     const proof = after === undefined ? [event] : [after, event];
-    return this.violated({ at: event.trueUs, since: (after ?? event).trueUs, says, proof, ...more });
+    return this.violated({ at: event.trueUs, since: (after ?? event).trueUs, says: description, proof, ...more });
   }
 
-  /** What can be said as long as nothing was found. */
-  unless(sound: string): string {
-    return this.#count === 0 ? sound : '';
+  /** Returns the text if there was no violation, and an empty string otherwise. */
+  unless(text: string): string {
+    return this.#count === 0 ? text : '';
   }
 
-  /** `told` says what was seen, and `now` what is wrong at this moment, and may be right in the next. */
-  verdict(at: TrueTime, told: string, now?: Violation): Verdict {
-    this.#unexcused = this.#unexcused.filter((violation) => !this.#isExcused(violation));
+  /** `summary` describes what was observed. `ongoing` is a violation at this moment, which is not recorded because it may resolve itself. */
+  verdict(at: TrueTime, summary: string, ongoing?: Violation): Verdict {
+    this.#unexplained = this.#unexplained.filter((violation) => !this.#tryExplain(violation));
     const violations = [
-      ...this.#unexcused.slice(0, 1).map((violation) => ({ violation, breach: undefined })),
-      // A better reason may have become known since.
-      ...[...this.#excused.values()].map(({ violation, breach }) => ({ violation, breach: this.#excuseOf(violation) ?? breach })),
-      ...(now === undefined ? [] : [{ violation: now, breach: this.#excuseOf(now) }]),
+      ...this.#unexplained.slice(0, 1).map((violation) => ({ violation, explanation: undefined })),
+      // A better explanation may have been recorded since.
+      ...[...this.#explained.values()].map(({ violation, explanation }) => ({ violation, explanation: this.#explain(violation) ?? explanation })),
+      ...(ongoing === undefined ? [] : [{ violation: ongoing, explanation: this.#explain(ongoing) }]),
     ];
-    const worst = violations.map(({ violation, breach }) => this.#found(told, violation, breach)).reduce<Verdict | undefined>(graver, undefined);
-    const harmed = { since: at, at };
-    const risk = this.#breaches.before(always, harmed) ?? this.#breaches.before(this.#rests, harmed);
-    // What was missed may have violated the rule, long ago too.
-    return worst ?? this.#found(told, undefined, risk ?? this.#breaches.ever('complete-history'));
+    const worst = violations
+      .map(({ violation, explanation }) => this.#buildVerdict(summary, violation, explanation))
+      .reduce<Verdict | undefined>(graver, undefined);
+    const instant = { since: at, at };
+    const risk = this.#brokenAssumptions.before(commonAssumptions, instant) ?? this.#brokenAssumptions.before(this.#assumptions, instant);
+    // Missing events may hide a violation, however long ago they were lost.
+    return worst ?? this.#buildVerdict(summary, undefined, risk ?? this.#brokenAssumptions.ever('complete-history'));
   }
 
-  /**
-   * The verdict, unless it would be `holds` without evidence. `checked` counts the cases that the invariant was checked on, such as
-   * entries or terms.
-   */
-  verdicts(at: TrueTime, checked: number, told: string): readonly Verdict[] {
-    const found = this.verdict(at, told);
+  /** Returns the verdict, or nothing if it would be `holds` without any case checked. `checked` counts the cases, such as entries or terms. */
+  verdicts(at: TrueTime, checked: number, summary: string): readonly Verdict[] {
+    const found = this.verdict(at, summary);
     return checked === 0 && found.verdict === 'holds' ? [] : [found];
   }
 
-  /** What was heard to be broken of that on which the rule rests explains more than that something else was not heard, or late. */
-  #excuseOf({ unsure, or, ...violation }: Violation): Breach | undefined {
-    const broken = (of?: readonly Assumption[]): Breach | undefined => {
-      const found = (cause: Cause): Breach | undefined => this.#breaches.before(of ?? cause.rests ?? this.#rests, cause);
-      return found(violation) ?? (or && found(or));
+  /** A broken assumption of the invariant is a better explanation than missing or late events, so it is tried before those. */
+  #explain({ unsure, or, ...violation }: Violation): Breach | undefined {
+    const findBroken = (of?: readonly Assumption[]): Breach | undefined => {
+      const search = (cause: Cause): Breach | undefined => this.#brokenAssumptions.before(of ?? cause.rests ?? this.#assumptions, cause);
+      return search(violation) ?? (or && search(or));
     };
-    return unsure ?? broken(orderly) ?? broken() ?? broken(ofTheRecord);
+    return unsure ?? findBroken(orderingAssumptions) ?? findBroken() ?? findBroken(observerAssumptions);
   }
 
-  #isExcused(violation: Violation): boolean {
-    const breach = this.#excuseOf(violation);
-    if (breach === undefined) return false;
-    const found = finding(true, breach.assumption);
-    if (!this.#excused.has(found)) this.#excused.set(found, { violation, breach });
+  #tryExplain(violation: Violation): boolean {
+    const explanation = this.#explain(violation);
+    if (explanation === undefined) return false;
+    const kind = finding(true, explanation.assumption);
+    if (!this.#explained.has(kind)) this.#explained.set(kind, { violation, explanation });
     return true;
   }
 
-  #found(told: string, violation: Violation | undefined, breach: Breach | undefined): Verdict {
-    const proof = [...new Set([...(breach?.proof ?? []), ...(violation?.proof ?? [])])].toSorted((a, b) => a.trueUs - b.trueUs);
-    const detail = [told, violation?.says, breach?.says].filter((text) => text !== undefined && text !== '').join('; ');
-    const found = { rule: this.#rule, verdict: finding(violation !== undefined, breach?.assumption), detail };
+  #buildVerdict(summary: string, violation: Violation | undefined, explanation: Breach | undefined): Verdict {
+    const proof = [...new Set([...(explanation?.proof ?? []), ...(violation?.proof ?? [])])].toSorted((a, b) => a.trueUs - b.trueUs);
+    const detail = [summary, violation?.says, explanation?.says].filter((text) => text !== undefined && text !== '').join('; ');
+    const found = { rule: this.#invariant, verdict: finding(violation !== undefined, explanation?.assumption), detail };
     return proof.length === 0 ? found : { ...found, evidence: proof.map(evidenceOf) };
   }
 }
@@ -165,7 +168,7 @@ export class Findings {
 /** What follows from a violation, or none, and from what was broken of that on which the rule rests, or nothing. */
 export function finding(isViolated: boolean, broken: string | undefined): Finding {
   if (broken === undefined) return isViolated ? 'bug' : 'holds';
-  if (ofTheRecord.some((assumption) => assumption === broken)) return 'inconclusive';
+  if (observerAssumptions.some((assumption) => assumption === broken)) return 'inconclusive';
   return isViolated ? 'expected-violation' : 'at-risk';
 }
 

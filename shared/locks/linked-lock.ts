@@ -169,7 +169,7 @@ export function linkedLock(config: MutexConfig): LinkedLock {
       result = then(result, (next) => {
         if ('set' in effect) return { state: next, effects: [{ kind: 'set-timer', timer: effect.set, after: effect.after }] };
         if ('clear' in effect) return { state: next, effects: [{ kind: 'clear-timer', timer: effect.clear }] };
-        if ('tell' in effect) return { state: next, effects: [{ kind: 'emit', event: effect.tell }] };
+        if (!('to' in effect)) return { state: next, effects: [{ kind: 'emit', event: effect.tell }] };
         const { to, message } = effect;
         if (to === member.self) return applyMove(next, lock.receive(next.lock, to, message, contextOf(next, now)), now);
         return applyLinkStep(next, links.send(next.sessions, to, message, now.mono, suspects.has(to)));

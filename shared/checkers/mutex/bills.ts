@@ -1,7 +1,7 @@
 /**
- * What each entry costs. A message belongs to the request that it serves: a grant, a reply or a token to its receiver, everything
- * else to its sender. An entry is judged once each of its messages has been seen to leave and to arrive, and only if
- * nothing happened to the cluster from its request on.
+ * Checks the message cost of each entry. A message counts towards the request that it serves: a request, release or announcement towards its
+ * sender's, and any other message towards its receiver's. An entry is checked once all its messages have been sent and received, and only if the
+ * cluster was not disturbed since the request.
  */
 import type { EventOf } from '../../history.ts';
 import { quorumsOf } from '../../locks/maekawa/quorums.ts';
@@ -14,89 +14,89 @@ import { greetings } from './greetings.ts';
 import type { LockRun, Requested } from './run.ts';
 import type { Tokens } from './tokens.ts';
 
-interface Bill {
-  readonly asked: Requested;
-  /** How often anything had happened to the cluster by then; nothing where it is not to be judged. */
+interface EntryCost {
+  readonly requested: Requested;
+  /** The disturbance count at the time of the request. Undefined if the entry is not to be checked. */
   disturbances: number | undefined;
-  /** How many messages have left and not arrived. */
-  onTheWay: number;
+  /** The number of messages sent and not yet received. */
+  inTransit: number;
   delivered: number;
-  /** So many requests may not have been sent, since their sessions had not begun. A token comes all the same. */
+  /** The number of requests that may not have been sent, because their sessions had not started. The token arrives without them. */
   readonly unsent: number;
-  over: boolean;
+  exited: boolean;
 }
 
-const ofSender: readonly Purpose[] = ['request', 'release', 'announcement'];
-/** Of more entries than this, what has not arrived of the first will not be told any more. */
-const mostOpen = 500;
-/** By then, a process that was asked again has answered, though the question was passed on, and everyone has heard of a new token. */
-const answeredWithin: Duration = seconds(1);
+const chargedToSender: readonly Purpose[] = ['request', 'release', 'announcement'];
+/** The maximum number of unsettled entries. Beyond it, the missing events of the oldest are assumed lost. */
+const maxOpen = 500;
+/** Within this time, repeated requests are answered even if they are forwarded, and every node has learnt of a new token. */
+const regenerationSettleTime: Duration = seconds(1);
 
 export function bills(run: LockRun, findings: Findings, tokens: Tokens | undefined) {
-  const { lock, about, observer, cluster } = run;
+  const { lock, descriptor, observer, cluster } = run;
   const { tree, quorums } = lock;
-  const open = new Set<Bill>();
-  /** Of the last request of each process. */
-  const current = new Map<NodeId, Bill>();
-  /** By sender and the Lamport time of sending, whose entry each message on its way serves. */
-  const onTheWay = new Map<string, Bill>();
-  const sessions = greetings(run);
-  /** By process, the count of the last lease that it asked to have renewed. The answer may come when it waits for the next one. */
+  const open = new Set<EntryCost>();
+  /** The entry of each node's latest request. */
+  const current = new Map<NodeId, EntryCost>();
+  /** The entry that each message in transit serves, by sender and Lamport send time. */
+  const inTransit = new Map<string, EntryCost>();
+  const handshakes = greetings(run);
+  /** For each node, the count of the last lease that it asked to renew. The reply may arrive while it waits for its next lease. */
   const renewing = new Map<NodeId, number>();
-  /** Processes to which their present coordinator has granted a lease: one of the coordinator before is not renewed. */
+  /** The nodes that have had a lease from their current coordinator. A lease from an earlier coordinator is not renewed. */
   const granted = new Set<NodeId>();
-  const sum = { entries: 0, messages: 0, least: 0, most: 0, spared: 0 };
+  const totals = { entries: 0, messages: 0, least: 0, most: 0, skipped: 0 };
 
-  /** One of an epoch that is over serves nobody: a process that slept while the token was replaced hands it over, and it is refused. */
-  const isPast = (epoch: Term): boolean => compareTerms(epoch, tokens?.newest()?.epoch ?? epoch) < 0;
+  /** A token of a past epoch serves no request. A node that was paused during a regeneration still passes it on, and it is refused. */
+  const isPastEpoch = (epoch: Term): boolean => compareTerms(epoch, tokens?.newest()?.epoch ?? epoch) < 0;
 
-  /** Judges what is over, of this process or of all, and of which no message is on its way any more; what was disturbed is not judged. */
+  /** Checks the finished entries that have no message in transit, for one node or for all. Disturbed entries are skipped. */
   function settle(node?: NodeId): void {
-    for (const bill of open) {
-      if (node !== undefined && bill.asked.node !== node) continue;
-      const isFair = bill.disturbances === observer.disturbances && open.size <= mostOpen;
-      if (isFair && (!bill.over || bill.onTheWay > 0)) continue;
-      open.delete(bill);
-      if (isFair) judge(bill);
-      else if (bill.over) sum.spared += 1;
+    for (const entry of open) {
+      if (node !== undefined && entry.requested.node !== node) continue;
+      const isCheckable = entry.disturbances === observer.disturbances && open.size <= maxOpen;
+      if (isCheckable && (!entry.exited || entry.inTransit > 0)) continue;
+      open.delete(entry);
+      if (isCheckable) checkEntry(entry);
+      else if (entry.exited) totals.skipped += 1;
     }
   }
 
-  function judge({ asked, delivered, unsent }: Bill): void {
+  function checkEntry({ requested, delivered, unsent }: EntryCost): void {
     const { ids } = cluster;
-    const quorum = about.topology === 'quorums' ? (quorumsOf(quorums, ids)[ids.indexOf(asked.node)]?.length ?? 1) : 1;
-    const { exactly, each, least, most } = about.cost(ids.length, { tree, quorum, coordinator: cluster.leaders.includes(asked.node) });
+    const quorum = descriptor.topology === 'quorums' ? (quorumsOf(quorums, ids)[ids.indexOf(requested.node)]?.length ?? 1) : 1;
+    const { exactly, each, least, most } = descriptor.cost(ids.length, { tree, quorum, coordinator: cluster.leaders.includes(requested.node) });
     const fits = exactly?.includes(delivered) ?? (delivered >= least && delivered <= most);
     if (!fits && delivered < most && delivered + unsent >= most) {
-      sum.spared += 1;
+      totals.skipped += 1;
       return;
     }
-    sum.entries += 1;
-    sum.messages += delivered;
-    sum.least += least;
-    sum.most += most;
-    const says = `an entry of ${cluster.name(asked.node)} took ${delivered}, expected ${exactly?.join(' or ') ?? `${least} to ${most}`}`;
-    if (each && !fits) findings.violated({ at: asked.trueUs, since: asked.trueUs, says, proof: [asked] });
+    totals.entries += 1;
+    totals.messages += delivered;
+    totals.least += least;
+    totals.most += most;
+    const description = `the message cost of an entry by ${cluster.name(requested.node)} was ${delivered}, expected ${exactly?.join(' or ') ?? `${least} to ${most}`}`;
+    if (each && !fits) findings.violated({ at: requested.trueUs, since: requested.trueUs, says: description, proof: [requested] });
   }
 
-  /** What this process pays for its present request is not judged. */
-  function spare(node: NodeId): void {
-    const bill = current.get(node);
-    if (bill !== undefined) bill.disturbances = undefined;
+  /** Excludes the node's current request from the check. */
+  function skipEntry(node: NodeId): void {
+    const entry = current.get(node);
+    if (entry !== undefined) entry.disturbances = undefined;
   }
 
-  function ask(event: Requested): void {
+  function handleRequest(event: Requested): void {
     const { node, trueUs: at } = event;
     settle(node);
-    const isAskedAnew = tokens?.isRenewed() === true && observer.disturbed > at - answeredWithin;
-    const disturbances = run.isWhole() && !isAskedAnew ? observer.disturbances : undefined;
-    const unsent = tokens === undefined ? 0 : sessions.missing(node, at);
-    const bill = { asked: event, disturbances, onTheWay: 0, delivered: 0, unsent, over: false };
-    open.add(bill);
-    current.set(node, bill);
+    const followsRegeneration = tokens?.isRenewed() === true && observer.disturbed > at - regenerationSettleTime;
+    const disturbances = run.isHealthy() && !followsRegeneration ? observer.disturbances : undefined;
+    const unsent = tokens === undefined ? 0 : handshakes.missing(node, at);
+    const entry = { requested: event, disturbances, inTransit: 0, delivered: 0, unsent, exited: false };
+    open.add(entry);
+    current.set(node, entry);
   }
 
-  /** What renews a lease is no part of the forms: neither the question, nor the grant that answers it. */
+  /** Lease renewals are not part of the cost formula: neither the renewal request nor the grant that answers it. */
   function isRenewal({ node, to, message }: EventOf<'message.sent'>, purpose: Purpose): boolean {
     if ((purpose !== 'renewal' && purpose !== 'lease') || !('count' in message)) return false;
     if (purpose === 'lease') granted.add(to);
@@ -104,56 +104,56 @@ export function bills(run: LockRun, findings: Findings, tokens: Tokens | undefin
     return purpose === 'renewal' || renewing.get(to) === message.count;
   }
 
-  /** A message serves the present request of the process that it goes to, where it is an answer, or else of its sender. */
-  function send(event: EventOf<'message.sent'>): void {
+  /** Assigns the message to the current request of its receiver if it is a reply, and otherwise to that of its sender. */
+  function handleSent(event: EventOf<'message.sent'>): void {
     const { node, to, lamport, message } = event;
-    sessions.on['message.sent'](event);
+    handshakes.on['message.sent'](event);
     const purpose = run.purposeOf(message.kind);
     if (purpose === undefined || isRenewal(event, purpose)) return;
-    if (purpose === 'token' && 'epoch' in message && message.epoch !== null && isPast(message.epoch)) return;
-    const bill = current.get(ofSender.includes(purpose) ? node : to);
-    if (bill === undefined) return;
-    onTheWay.set(`${node}/${lamport}`, bill);
-    bill.onTheWay += 1;
+    if (purpose === 'token' && 'epoch' in message && message.epoch !== null && isPastEpoch(message.epoch)) return;
+    const entry = current.get(chargedToSender.includes(purpose) ? node : to);
+    if (entry === undefined) return;
+    inTransit.set(`${node}/${lamport}`, entry);
+    entry.inTransit += 1;
   }
 
-  function receive({ from, sentLamport }: EventOf<'message.received'>): void {
-    const name = `${from}/${sentLamport}`;
-    const bill = onTheWay.get(name);
-    if (bill === undefined) return;
-    onTheWay.delete(name);
-    bill.onTheWay -= 1;
-    bill.delivered += 1;
+  function handleReceived({ from, sentLamport }: EventOf<'message.received'>): void {
+    const key = `${from}/${sentLamport}`;
+    const entry = inTransit.get(key);
+    if (entry === undefined) return;
+    inTransit.delete(key);
+    entry.inTransit -= 1;
+    entry.delivered += 1;
   }
 
   const on: Fold = {
-    ...sessions.on,
-    // The next coordinator counts its grants anew.
+    ...handshakes.on,
+    // A new coordinator restarts the grant count.
     'election.elected': ({ node }) => {
       granted.delete(node);
       renewing.delete(node);
     },
-    'mutex.requested': ask,
-    // Of a token that is worth nothing the way to its holder is not counted.
-    'mutex.entered': ({ node, token }) => token !== null && isPast(token.term) && spare(node),
-    // What was lost long before may hold up an answer, so that it is worth nothing, and another is asked for.
-    'mutex.recovered': ({ node }) => spare(node),
+    'mutex.requested': handleRequest,
+    // Skip entries made with a token from a past epoch, because its transfer was not counted.
+    'mutex.entered': ({ node, token }) => token !== null && isPastEpoch(token.term) && skipEntry(node),
+    // A much earlier loss can delay a grant, so that the node discards it and requests another.
+    'mutex.recovered': ({ node }) => skipEntry(node),
     'mutex.exited': ({ node, request }) => {
-      const bill = current.get(node);
-      if (bill?.asked.request !== request) return;
-      bill.over = true;
-      if (!open.has(bill)) sum.spared += 1;
+      const entry = current.get(node);
+      if (entry?.requested.request !== request) return;
+      entry.exited = true;
+      if (!open.has(entry)) totals.skipped += 1;
     },
-    'message.sent': send,
-    'message.received': receive,
+    'message.sent': handleSent,
+    'message.received': handleReceived,
   };
   return {
     on,
-    /** What was paid, as far as it is judged: `least` and `most` are means of the closed forms, and `spared` entries are not judged. */
+    /** Totals of the checked entries. `least` and `most` are the means of the formula's limits, and `skipped` counts the unchecked entries. */
     sum() {
       settle();
-      const n = Math.max(1, sum.entries);
-      return { ...sum, least: sum.least / n, most: sum.most / n, begun: 1 };
+      const n = Math.max(1, totals.entries);
+      return { ...totals, least: totals.least / n, most: totals.most / n, requestsPerEntry: 1 };
     },
   };
 }

@@ -1,6 +1,7 @@
 /**
- * What the entries did cost, beside the closed form that each lock says of itself: messages delivered, those to oneself being none. Each entry is
- * judged by itself (`bills.ts`), or all together where a message serves several requests at once. Only entries that nothing disturbed are judged.
+ * Compares the message cost of entries with the formula in the lock's descriptor. Delivered messages count, except those from a node to itself.
+ * Entries are checked one by one (`shared/checkers/mutex/bills.ts`), or together if one message can serve several requests. Disturbed entries are not
+ * checked.
  */
 import type { MutexAlgorithm } from '../../locks/config.ts';
 import type { Cost, CostOptions } from '../../locks/descriptor.ts';
@@ -13,79 +14,79 @@ import type { Tokens } from './tokens.ts';
 
 export { quorumSize } from '../../locks/maekawa/quorums.ts';
 
-interface Asked extends Partial<CostOptions> {
+interface CostQuery extends Partial<CostOptions> {
   readonly algorithm: MutexAlgorithm;
   readonly n: number;
 }
 
-export const costOf = ({ algorithm, n, ...options }: Asked): Cost => locks[algorithm].cost(n, { tree: 'binary', quorum: 1, ...options });
+export const costOf = ({ algorithm, n, ...options }: CostQuery): Cost => locks[algorithm].cost(n, { tree: 'binary', quorum: 1, ...options });
 
 export function costs(run: LockRun, tokens: Tokens | undefined) {
-  const { lock, about, cluster, observer } = run;
+  const { lock, descriptor, cluster, observer } = run;
   const { algorithm, tree } = lock;
   const findings = observer.findings('mutex.counts', []);
-  const form = (): Cost => costOf({ algorithm, n: cluster.members.size, tree });
-  const { on, sum } = about.pooled ? pool(run, form) : bills(run, findings, tokens);
+  const formula = (): Cost => costOf({ algorithm, n: cluster.members.size, tree });
+  const { on, sum } = descriptor.pooled ? trackPooledCost(run, formula) : bills(run, findings, tokens);
   return {
     on,
     verdicts(at: TrueTime) {
-      const { entries, messages, least, most, begun, spared } = sum();
+      const { entries, messages, least, most, requestsPerEntry, skipped } = sum();
       if (entries === 0) return [];
       const mean = messages / entries;
-      const { each, exactly } = form();
-      const limits = between(least, most);
-      const isOutside = !each && (mean < least || mean > most * begun);
-      const says = `a mean of ${round(mean)}, expected ${limits}`;
-      const expected = `${about.topology === 'tree' ? `${tree} tree, ` : ''}${each ? 'each' : 'mean'} ${exactly?.join(' or ') ?? limits}`;
-      const rest = spared === 0 ? '' : `; ${spared} entries in troubled times, or of which not all was told, are not judged`;
-      const told = `${mean.toFixed(2)} delivered an entry over ${entries} entries (${expected})${rest}`;
-      return [findings.verdict(at, told, isOutside ? { at, since: at, says, proof: [] } : undefined)];
+      const { each, exactly } = formula();
+      const limits = formatRange(least, most);
+      const isOutside = !each && (mean < least || mean > most * requestsPerEntry);
+      const description = `the mean message cost is ${round(mean)}, expected ${limits}`;
+      const expected = `${descriptor.topology === 'tree' ? `${tree} tree, ` : ''}expected ${exactly?.join(' or ') ?? limits} ${each ? 'each' : 'on average'}`;
+      const skippedNote = skipped === 0 ? '' : `; entries not checked because of a disturbance or missing events: ${skipped}`;
+      const summary = `${mean.toFixed(2)} messages per entry (entries: ${entries}, ${expected})${skippedNote}`;
+      return [findings.verdict(at, summary, isOutside ? { at, since: at, says: description, proof: [] } : undefined)];
     },
     sum,
   };
 }
 
-/** The messages of all entries together, in windows: what happens to the cluster begins a new one, and one in which nobody has entered is left out. */
-function pool({ observer, cluster, wanting, isCounted }: LockRun, form: () => Cost) {
-  const over = { messages: 0, entries: 0, requests: 0 };
-  /** Requests that messages may have served; those count from the first request on. */
-  let now = { disturbances: 0, asked: false, messages: 0, entries: 0, requests: 0 };
+/** Counts the messages of all entries together, in windows. Each disturbance starts a new window, and windows without an entry are ignored. */
+function trackPooledCost({ observer, cluster, waiting, isCounted }: LockRun, formula: () => Cost) {
+  const closed = { messages: 0, entries: 0, requests: 0 };
+  /** The current window. `requests` counts the requests that its messages may have served. Messages count from its first request. */
+  let current = { disturbances: 0, hasRequest: false, messages: 0, entries: 0, requests: 0 };
 
-  function close(): void {
-    if (now.entries > 0) {
-      over.messages += now.messages;
-      over.entries += now.entries;
-      over.requests += now.requests;
+  function closeWindow(): void {
+    if (current.entries > 0) {
+      closed.messages += current.messages;
+      closed.entries += current.entries;
+      closed.requests += current.requests;
     }
-    now = { disturbances: observer.disturbances, asked: false, messages: 0, entries: 0, requests: wanting.size + cluster.inside.size };
+    current = { disturbances: observer.disturbances, hasRequest: false, messages: 0, entries: 0, requests: waiting.size + cluster.inside.size };
   }
 
   const on: Fold = {
     each: () => {
-      if (now.disturbances !== observer.disturbances) close();
+      if (current.disturbances !== observer.disturbances) closeWindow();
     },
     'mutex.requested': () => {
-      now.asked = true;
-      now.requests += 1;
+      current.hasRequest = true;
+      current.requests += 1;
     },
     'mutex.exited': () => {
-      now.entries += 1;
+      current.entries += 1;
     },
     'message.received': ({ message }) => {
-      if (now.asked && isCounted(message.kind)) now.messages += 1;
+      if (current.hasRequest && isCounted(message.kind)) current.messages += 1;
     },
   };
   return {
     on,
     sum() {
-      const { least, most } = form();
-      const entries = over.entries + now.entries;
-      /** Entries begun for each that is over: those who still wait have cost something as well. */
-      const begun = Math.max(1, (over.requests + now.requests) / entries);
-      return { entries, messages: over.messages + now.messages, least, most, begun, spared: 0 };
+      const { least, most } = formula();
+      const entries = closed.entries + current.entries;
+      /** Requests that are still waiting have also cost messages, so the upper limit is scaled by this ratio. */
+      const requestsPerEntry = Math.max(1, (closed.requests + current.requests) / entries);
+      return { entries, messages: closed.messages + current.messages, least, most, requestsPerEntry, skipped: 0 };
     },
   };
 }
 
 const round = (n: number): number => Math.round(n * 100) / 100;
-const between = (least: number, most: number): string => (Number.isFinite(most) ? `${round(least)} to ${round(most)}` : 'any number');
+const formatRange = (least: number, most: number): string => (Number.isFinite(most) ? `${round(least)} to ${round(most)}` : 'any number');

@@ -1,29 +1,30 @@
-/** A process that enters has asked to, one that leaves was inside, and nobody speaks for an earlier start of a process. */
+/** Checks that entries are well formed: a node enters only after a request, exits only after an entry, and earlier incarnations emit no events. */
 import type { HistoryEvent } from '../../history.ts';
 import type { Rule } from '../rule.ts';
 import type { LockRun } from './run.ts';
 
-export function entries({ observer, cluster, wanting }: LockRun): Rule {
+export function entries({ observer, cluster, waiting }: LockRun): Rule {
   const findings = observer.findings('mutex.entries', []);
   const { inside } = cluster;
   let count = 0;
 
-  function judge(event: HistoryEvent, isSound: boolean, otherwise: string): void {
+  function check(event: HistoryEvent, isValid: boolean, problem: string): void {
     const { node, incarnation, kind } = event;
     const name = cluster.name(node);
-    if (!isSound) findings.broke(event, `${name} ${otherwise}`, { of: [node] });
-    if (incarnation < (cluster.up.get(node) ?? 0)) findings.broke(event, `an earlier start of ${name} speaks (${kind})`, { of: [node] });
+    if (!isValid) findings.broke(event, `${name} ${problem}`, { of: [node] });
+    if (incarnation < (cluster.up.get(node) ?? 0)) findings.broke(event, `an earlier incarnation of ${name} emitted ${kind}`, { of: [node] });
   }
 
   return {
     on: {
-      'mutex.requested': (event) => judge(event, !inside.has(event.node), 'asked while it was inside'),
+      'mutex.requested': (event) => check(event, !inside.has(event.node), 'made a request while in the critical section'),
       'mutex.entered': (event) => {
         count += 1;
-        judge(event, wanting.get(event.node)?.request === event.request, 'entered and had not asked for that');
+        check(event, waiting.get(event.node)?.request === event.request, 'entered the critical section without a request');
       },
-      'mutex.exited': (event) => judge(event, inside.get(event.node)?.request === event.request, 'left and was not inside'),
+      'mutex.exited': (event) =>
+        check(event, inside.get(event.node)?.request === event.request, 'exited the critical section without having entered it'),
     },
-    verdicts: (at) => findings.verdicts(at, count, `entries: ${count}${findings.unless(', each asked for')}`),
+    verdicts: (at) => findings.verdicts(at, count, `entries: ${count}${findings.unless(', each after a request')}`),
   };
 }

@@ -1,9 +1,10 @@
 /**
- * Sections do not overlap in true time: the one promise that all locks make. A crash ends a section, a pause does not.
+ * Checks mutual exclusion: critical sections do not overlap in true time. Every lock guarantees this. A crash ends a critical section, but a pause
+ * does not.
  *
- * What an overlap may be blamed on is a matter of whose word let the two in: a coordinator of some term, a token of some epoch. Where it is the same
- * one, nothing excuses it that it let two in, apart from what it takes for a crash. Where it is not, the later one was made, or elected, while
- * somebody was inside by the earlier one, and whatever hid that is to blame.
+ * Which broken assumptions can explain an overlap depends on what admitted the two nodes: the coordinator of a term, or the token of an epoch. If it
+ * was the same one, the only explanation is that it wrongly treated the first node as crashed. Otherwise the later coordinator or token appeared
+ * while a node was still inside, and the explanation is whatever hid that node.
  */
 import type { MutexAlgorithm, MutexConfig } from '../../locks/config.ts';
 import { locks } from '../../locks/index.ts';
@@ -22,64 +23,64 @@ import { hiding, type Tokens } from './tokens.ts';
 
 interface Section {
   readonly entered: Entered;
-  /** When it began to want. */
+  /** The time of the request. */
   readonly since: TrueTime;
   readonly algorithm: MutexAlgorithm;
-  /** Of the coordinator or the token by which it is inside. */
+  /** The term of the coordinator, or the epoch of the token, that admitted the node. */
   readonly term: Term | undefined;
 }
 
-const mostLed = 20;
+const maxLeaderships = 20;
 
 export type Exclusion = ReturnType<typeof exclusion>;
 
-/** `runs`: the lock of a process. `tokens`: where those of the present lock are, if it has any. */
-export function exclusion(config: MutexConfig, observer: Observer, runs: (node: NodeId) => MutexAlgorithm, tokens: () => Tokens | undefined) {
-  const { cluster, breaches } = observer;
+/** `algorithmOf` gives the lock that a node runs. `tokens` gives the token tracker of the current lock, if it uses a token. */
+export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: (node: NodeId) => MutexAlgorithm, tokens: () => Tokens | undefined) {
+  const { cluster, breaches: brokenAssumptions } = observer;
   const findings = observer.findings('mutex.exclusion', restsOf(config).safety);
   const sections = new Map<NodeId, Section>();
-  /** What the last overlap of any two may be blamed on. */
+  /** The possible cause of the latest overlap of each pair of nodes. */
   const causes = new Map<string, Cause>();
-  /** Leaderships that began, in that order. */
-  let led: readonly Elected[] = [];
-  /** How many entries there were, and how many of them found somebody else inside. */
+  /** The most recent events in which a node became leader, oldest first. */
+  let leaderships: readonly Elected[] = [];
+  /** The number of entries, and how many of them found another node in the critical section. */
   const figures = { entries: 0, overlaps: 0 };
 
-  /** `b` entered while `a` was inside. */
+  /** The possible cause of an overlap in which `b` entered while `a` was inside. */
   function causeOf(a: Section, b: Section): Cause {
     const { algorithm } = b;
     const when = { at: b.entered.trueUs, since: Math.min(a.since, b.since) as TrueTime };
     const generations = a.entered.generation - b.entered.generation;
     if (generations !== 0 || a.algorithm !== algorithm) return { ...when, about: [(generations <= 0 ? a : b).entered.node], rests: switching };
-    const rests = restsOf({ ...config, algorithm }).safety;
+    const assumptions = restsOf({ ...config, algorithm }).safety;
     const both = [a.entered.node, b.entered.node];
-    const { by } = locks[algorithm];
-    if (locks[algorithm].topology === 'quorums') return suspected([a, b], when) ?? forgotten([a, b], when);
-    if (by === 'permission') return { ...when, of: both, rests };
-    if (a.term === undefined || b.term === undefined) return { ...when, rests };
+    const { by: basis } = locks[algorithm];
+    if (locks[algorithm].topology === 'quorums') return suspicionCause([a, b], when) ?? arbiterRestartCause([a, b], when);
+    if (basis === 'permission') return { ...when, of: both, rests: assumptions };
+    if (a.term === undefined || b.term === undefined) return { ...when, rests: assumptions };
     const order = compareTerms(a.term, b.term);
-    if (by === 'token') return order === 0 ? { ...when, rests: [] } : { ...when, rests, ...renewed(a, b) };
+    if (basis === 'token') return order === 0 ? { ...when, rests: [] } : { ...when, rests: assumptions, ...regenerationCause(a, b) };
     const of = [...both, a.term.node, b.term.node];
-    if (order === 0) return { ...when, of, rests: rests.filter((assumption) => withinTerm(config, algorithm).includes(assumption)) };
+    if (order === 0) return { ...when, of, rests: assumptions.filter((assumption) => sameTermAssumptions(config, algorithm).includes(assumption)) };
     const [earlier, next] = order < 0 ? [a, b.term] : [b, a.term];
-    const began = hasLeases(algorithm) ? undefined : led.find(({ term }) => compareTerms(term, next) === 0);
-    const isUnheard = began !== undefined && earlier.entered.trueUs < began.trueUs && !hasWaited(began.trueUs, when.at);
-    return isUnheard ? { ...when, rests: [] } : { ...when, of, rests };
+    const began = hasLeases(algorithm) ? undefined : leaderships.find(({ term }) => compareTerms(term, next) === 0);
+    const skippedGrace = began !== undefined && earlier.entered.trueUs < began.trueUs && !hasWaited(began.trueUs, when.at);
+    return skippedGrace ? { ...when, rests: [] } : { ...when, of, rests: assumptions };
   }
 
   /**
-   * A fault of fair-loss links, if there was one and `cause` explains nothing. Ricart-Agrawala and Roucairol-Carvalho are safe in any
-   * order of messages, and for Lamport's lock `cause` says exactly which reorderings matter.
+   * Returns a fault of fair-loss links, if there was one and `cause` explains nothing. Ricart-Agrawala and Roucairol-Carvalho are safe in any message
+   * order, and for Lamport's lock `cause` already covers the reorderings that matter.
    */
   function orLinkFault(cause: Cause, algorithm: MutexAlgorithm): Cause {
-    const isBroken = (found: Cause): boolean => breaches.before(found.rests ?? [], found) !== undefined;
+    const isBroken = (found: Cause): boolean => brokenAssumptions.before(found.rests ?? [], found) !== undefined;
     const isSafeInAnyOrder = algorithm === 'ricart-agrawala' || algorithm === 'roucairol-carvalho';
-    const ofLinks = linkFaults(config, cause.at, isSafeInAnyOrder || cause.rests?.includes('fifo') ? [] : ['fifo']);
-    return ofLinks !== undefined && !isBroken(cause) && isBroken(ofLinks) ? ofLinks : cause;
+    const linkCause = linkFaults(config, cause.at, isSafeInAnyOrder || cause.rests?.includes('fifo') ? [] : ['fifo']);
+    return linkCause !== undefined && !isBroken(cause) && isBroken(linkCause) ? linkCause : cause;
   }
 
-  /** A token was made while there was another, by which somebody was inside or was to enter. */
-  function renewed(a: Section, b: Section): Partial<Cause> {
+  /** The cause if a token was regenerated while the old one still existed and admitted a node. */
+  function regenerationCause(a: Section, b: Section): Partial<Cause> {
     const made = [
       { made: tokens()?.apart(a.term, b.term), other: b.entered },
       { made: tokens()?.apart(b.term, a.term), other: a.entered },
@@ -88,42 +89,42 @@ export function exclusion(config: MutexConfig, observer: Observer, runs: (node: 
     return last?.made === undefined ? {} : hiding(last.made, last.other.node, last.other.trueUs);
   }
 
-  /** A coordinator that is to grant from `since` on lets nobody in for a while, in which it hears who is inside. That rests on nothing. */
+  /** Whether a new coordinator or arbiter has waited for its grace period. It must always do so: no broken assumption explains an early grant. */
   const hasWaited = (since: TrueTime, at: TrueTime): boolean => elapsed(since, at) >= minus(config.grace, milliseconds(1));
 
-  /** The arbiters that both sections needed. */
+  /** The arbiters that are in the quorums of both nodes. */
   function sharedArbiters(both: readonly Section[]): readonly NodeId[] {
     const quorums = quorumsOf(config.quorums, cluster.ids);
     const [one = [], other = []] = both.map(({ entered }) => quorums[cluster.ids.indexOf(entered.node)]);
     return one.filter((id) => other.includes(id));
   }
 
-  /** With `onCrash: suspect`, a wrong suspicion between one of the two and a shared arbiter voids a grant. */
-  function suspected(both: readonly Section[], when: Pick<Cause, 'at' | 'since'>): Cause | undefined {
+  /** With `onCrash: suspect`, a false suspicion between one of the two nodes and a shared arbiter voids a grant. */
+  function suspicionCause(both: readonly Section[], when: Pick<Cause, 'at' | 'since'>): Cause | undefined {
     if (config.onCrash !== 'suspect') return undefined;
-    const causes = sharedArbiters(both).flatMap((arbiter) =>
+    const causes = sharedArbiters(both).flatMap((arbiter): readonly Cause[] =>
       both.map(({ entered }) => ({ ...when, of: [arbiter, entered.node], rests: ['accurate-detector'] as const })),
     );
-    return causes.find((cause) => breaches.before(cause.rests, cause) !== undefined);
+    return causes.find((cause) => brokenAssumptions.before(['accurate-detector'], cause) !== undefined);
   }
 
   /**
-   * Of the arbiters that both needed, those that have started anew may not have heard of a process that asked before: it is inside, or enters
-   * yet, by a grant of the start before.
+   * A shared arbiter that has restarted may not know of an earlier request. That node is inside, or may still enter, with a grant from the arbiter's
+   * previous incarnation.
    */
-  function forgotten(both: readonly Section[], { at, since }: Pick<Cause, 'at' | 'since'>): Cause {
-    const anew = sharedArbiters(both)
-      .flatMap((id) => breaches.before(['no-restart'], { at, since, about: [id] }) ?? [])
+  function arbiterRestartCause(both: readonly Section[], { at, since }: Pick<Cause, 'at' | 'since'>): Cause {
+    const restarts = sharedArbiters(both)
+      .flatMap((id) => brokenAssumptions.before(['no-restart'], { at, since, about: [id] }) ?? [])
       .filter(({ until }) => both.some((section) => section.since < until));
-    const unheard = both.filter((section) => anew.some(({ until }) => section.since < until));
-    const of = [...unheard.map(({ entered }) => entered.node), ...anew.flatMap((breach) => breach.of)];
-    return { at, since: at, of, rests: anew.every(({ until }) => hasWaited(until, at)) ? ['no-long-pause', 'accurate-detector', 'no-loss'] : [] };
+    const unknownToArbiter = both.filter((section) => restarts.some(({ until }) => section.since < until));
+    const of = [...unknownToArbiter.map(({ entered }) => entered.node), ...restarts.flatMap((restart) => restart.of)];
+    return { at, since: at, of, rests: restarts.every(({ until }) => hasWaited(until, at)) ? ['no-long-pause', 'accurate-detector', 'no-loss'] : [] };
   }
 
-  function enter(event: Entered): void {
+  function handleEntry(event: Entered): void {
     const { node, trueUs, token } = event;
     const term = token?.term ?? cluster.follows.get(node)?.term;
-    const section = { entered: event, since: cluster.requested.get(node)?.trueUs ?? trueUs, algorithm: runs(node), term };
+    const section = { entered: event, since: cluster.requested.get(node)?.trueUs ?? trueUs, algorithm: algorithmOf(node), term };
     const others = [...cluster.inside.keys()].flatMap((id) => (id === node ? [] : (sections.get(id) ?? [])));
     sections.set(node, section);
     figures.entries += 1;
@@ -132,35 +133,39 @@ export function exclusion(config: MutexConfig, observer: Observer, runs: (node: 
       const { entered: before } = other;
       const cause = orLinkFault(causeOf(other, section), section.algorithm);
       causes.set(pair(before.node, node).join(), cause);
-      const says = `${cluster.name(node)} entered, and ${cluster.name(before.node)} was inside for ${ms(trueUs - before.trueUs)} by then`;
-      findings.violated({ ...cause, says, proof: [before, event] });
+      const description = `${cluster.name(node)} entered when ${cluster.name(before.node)} had been in the critical section for ${ms(trueUs - before.trueUs)}`;
+      findings.violated({ ...cause, says: description, proof: [before, event] });
     }
   }
 
   const on: Fold = {
-    'mutex.entered': enter,
+    'mutex.entered': handleEntry,
     'election.elected': (event) => {
-      if (event.leader === event.node) led = [...led.slice(-mostLed), event];
+      if (event.leader === event.node) leaderships = [...leaderships.slice(-maxLeaderships), event];
     },
   };
   return {
     on,
     verdicts(at: TrueTime) {
       const { entries, overlaps } = figures;
-      return findings.verdicts(at, entries, overlaps === 0 ? `entries: ${entries}, no overlap` : `overlaps: ${overlaps} in ${entries} entries`);
+      return findings.verdicts(
+        at,
+        entries,
+        `mutual exclusion ${overlaps === 0 ? 'held' : 'was violated'} (entries: ${entries}, overlaps: ${overlaps})`,
+      );
     },
     figures,
-    /** What the last overlap of these two may be blamed on. */
+    /** The possible cause of the latest overlap of these two nodes. */
     causeOf: (a: NodeId, b: NodeId) => causes.get(pair(a, b).join()),
-    /** This lock is run from now on. */
+    /** Switches to the assumptions of a new lock. */
     open: (algorithm: MutexAlgorithm) => findings.restOn(restsOf({ ...config, algorithm }).safety),
   };
 }
 
 const hasLeases = (algorithm: MutexAlgorithm): boolean => kindFor(locks[algorithm], 'lease') !== undefined;
 
-/** What a coordinator may be wrong about within one term: that somebody has crashed, or that a lease is over. */
-const withinTerm = ({ onCrash }: MutexConfig, algorithm: MutexAlgorithm): readonly Assumption[] => {
+/** The assumptions that a coordinator can get wrong within one term: that a node has crashed, or that a lease has expired. */
+const sameTermAssumptions = ({ onCrash }: MutexConfig, algorithm: MutexAlgorithm): readonly Assumption[] => {
   if (hasLeases(algorithm)) return ['no-long-pause', 'bounded-drift', 'bounded-delay', 'unexpired-lease'];
   return onCrash === 'suspect' ? ['no-long-pause', 'accurate-detector'] : [];
 };

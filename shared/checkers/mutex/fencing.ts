@@ -1,42 +1,43 @@
 /**
- * What the ledger accepts never goes back: no write bears a lower token than one accepted before, and no token serves two
- * sections. It is the one promise that survives a holder that is paused past its lease, and it rests on nothing but the ledger:
- * that it compares, and that it remembers what it has seen.
+ * Checks fencing: the ledger never accepts a lower token than before, and no token serves two critical sections. This is the only guarantee that
+ * survives a holder that is paused beyond the end of its lease. It assumes only that the ledger compares tokens and persists the highest.
  *
- * Nor does it refuse the process that has the newest grant there is: that would be for ever. Where a later token was made by one that led beside another,
- * or that has crashed since, the first to enter after that finds out, however much later, and the lock begins above that token.
- * A token that the ledger persisted before the history began is found in the same way. That refusal is no violation, unless refusals continue.
+ * The ledger must also not refuse the node with the newest grant, because such refusals would never end. A higher token may come from a second
+ * leader, or from one that has since crashed. The next node to enter, however much later, learns of it from a refusal, and the lock restarts above
+ * that token. A token that the ledger persisted before the history began is found in the same way. Such a refusal is not a violation, unless refusals
+ * continue.
  */
 import type { EventOf } from '../../history.ts';
 import { compareTokens, type FencingToken, formatToken, type NodeId } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
+import type { Cause } from '../breaches.ts';
 import type { Observer } from '../observer.ts';
 import type { Rule } from '../rule.ts';
 import { type Entered, recoveryTime, sectionOf } from './run.ts';
 
-interface Written {
+interface AcceptedWrite {
   readonly generation: number;
   readonly token: FencingToken;
   readonly event: EventOf<'ledger.accepted'>;
 }
 
-/** What may let the ledger know of a later token than there is, or than that of a lease which was read late. */
-const outrun = ['stable-storage', 'one-coordinator', 'accurate-detector', 'no-long-pause', 'bounded-delay'] as const;
+/** The broken assumptions that can explain why the ledger knows a higher token than the newest grant, including a lease that arrived late. */
+const higherTokenCauses = ['stable-storage', 'one-coordinator', 'accurate-detector', 'no-long-pause', 'bounded-delay'] as const;
 
 export function fencing(observer: Observer): Rule {
   const { cluster } = observer;
   const findings = observer.findings('mutex.fencing', ['fencing', 'stable-storage']);
-  /** The last section of each process, and of all. */
+  /** Each node's latest entry. `last` is the latest entry of any node. */
   const entered = new Map<NodeId, Entered>();
   let last: Entered | undefined;
-  let highest: Written | undefined;
-  /** Since when the newest grants are refused, and what was written last with a later token. */
-  let refusing: { readonly by: Written | undefined; readonly since: TrueTime } | undefined;
-  /** The token that the ledger read from its disk; `unknown` if the history lacks the ledger's start. */
+  let highest: AcceptedWrite | undefined;
+  /** Since when the ledger has been refusing the newest grants, and the write whose higher token causes that. */
+  let refusing: { readonly by: AcceptedWrite | undefined; readonly since: TrueTime } | undefined;
+  /** The token that the ledger read from its disk. `unknown` if the history does not include the ledger's start. */
   let recovered: FencingToken | 'unknown' | null = null;
   let [accepted, refused] = [0, 0];
 
-  function accept(event: EventOf<'ledger.accepted'>, token: FencingToken): void {
+  function handleAccepted(event: EventOf<'ledger.accepted'>, token: FencingToken): void {
     accepted += 1;
     const [section, name] = [sectionOf(event), cluster.name(event.from)];
     const entry = entered.get(event.from);
@@ -44,30 +45,30 @@ export function fencing(observer: Observer): Rule {
     const generation = isOwn ? entry.generation : (highest?.generation ?? 0);
     const order = highest === undefined ? 1 : generation - highest.generation || compareTokens(token, highest.token);
     const before = highest === undefined ? 'a higher one' : formatToken(highest.token);
-    const broke = (says: string): boolean => findings.broke(event, says, { after: highest?.event });
-    if (order < 0 || event.stale) broke(`${formatToken(token)} of ${name} was accepted after ${before}`);
+    const recordViolation = (description: string): boolean => findings.broke(event, description, { after: highest?.event });
+    if (order < 0 || event.stale) recordViolation(`the ledger accepted fencing token ${formatToken(token)} from ${name} after ${before}`);
     else if (order === 0 && highest !== undefined && sectionOf(highest.event) !== section)
-      broke(`${before} served both ${cluster.name(highest.event.from)} and ${name}`);
+      recordViolation(`fencing token ${before} was used by both ${cluster.name(highest.event.from)} and ${name}`);
     if (order > 0) highest = { generation, token, event };
   }
 
-  /** Nobody has entered since, and nobody wrote with a higher token who entered before it: the ledger knows of a past that is over. */
-  function refuse(event: EventOf<'ledger.refused'>): void {
+  /** A refusal is suspicious only if no node has entered since. The ledger's higher token must then come from an earlier leader or epoch. */
+  function handleRefused(event: EventOf<'ledger.refused'>): void {
     refused += 1;
     if (last === undefined || sectionOf(last) !== sectionOf(event)) return;
     const { node: ledger, trueUs: at } = event;
     if (refusing === undefined || refusing.by !== highest) refusing = { by: highest, since: at };
     const isOverdue = later(refusing.since, recoveryTime) < at;
     if (!isOverdue && predatesHistory(event.highest)) return;
-    const lately = { at, since: last.trueUs, rests: outrun };
-    // How the later token came to be explains it, as long as the lock has not had the time to begin anew.
-    const past =
+    const recentCause: Cause = { at, since: last.trueUs, rests: higherTokenCauses };
+    // The origin of the higher token explains the refusal, but only until the lock has had time to restart.
+    const originCause: Cause =
       highest === undefined || isOverdue
-        ? lately
-        : { at, since: highest.event.trueUs, about: [highest.token.term.node, ledger], rests: [...outrun, 'no-crash'] as const };
-    const seen = event.highest === null ? 'more' : formatToken(event.highest);
-    const says = `${cluster.name(event.from)} entered last of all, and the ledger refused it: it has seen ${seen}`;
-    findings.violated({ ...past, or: lately, says, proof: [last, event] });
+        ? recentCause
+        : { at, since: highest.event.trueUs, about: [highest.token.term.node, ledger], rests: [...higherTokenCauses, 'no-crash'] as const };
+    const seen = event.highest === null ? 'a higher one' : formatToken(event.highest);
+    const description = `the ledger refused the fencing token of ${cluster.name(event.from)}, the last node to enter, because it has seen ${seen}`;
+    findings.violated({ ...originCause, or: recentCause, says: description, proof: [last, event] });
   }
 
   /** Whether the ledger accepted `token` before the first event of the history. */
@@ -89,14 +90,14 @@ export function fencing(observer: Observer): Rule {
         entered.set(event.node, event);
         last = event;
       },
-      'ledger.refused': refuse,
-      // Only a leader can restart the lock, so each new leader gets the whole recovery time.
+      'ledger.refused': handleRefused,
+      // Only a leader can restart the lock, so each new leader gets the full recovery time.
       'election.elected': ({ node, leader }) => {
         if (node === leader) refusing = undefined;
       },
-      'ledger.accepted': (event) => event.token !== null && accept(event, event.token),
+      'ledger.accepted': (event) => event.token !== null && handleAccepted(event, event.token),
     },
     verdicts: (at) =>
-      accepted + refused === 0 ? [] : [findings.verdict(at, `writes with a token: ${accepted} accepted, ${refused} refused as stale`)],
+      accepted + refused === 0 ? [] : [findings.verdict(at, `writes with a fencing token: ${accepted} accepted, ${refused} refused as stale`)],
   };
 }

@@ -1,4 +1,4 @@
-/** The rules of one lock, from the moment at which it opens until the next one does. */
+/** The invariant checkers of one lock. They run from when the lock opens until the next one opens. */
 import type { MutexConfig } from '../../locks/config.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Duration, TrueTime } from '../../time.ts';
@@ -18,25 +18,25 @@ export type LockRules = ReturnType<typeof lockRules>;
 
 export function lockRules(lock: MutexConfig, observer: Observer, heartbeat: Duration, isRunBy: (node: NodeId) => boolean) {
   const run = lockRunOf(lock, observer, isRunBy);
-  const { by, fairness, topology } = run.about;
-  const tokens = by === 'token' ? trackTokens(run) : undefined;
-  const [passing, paid] = [bypass(run), costs(run, tokens)];
-  const own = [fairness === 'request-order' ? order(run) : undefined, topology === 'quorums' ? votes(run) : undefined, tokens].filter(
-    (rule) => rule !== undefined,
+  const { by: basis, fairness, topology } = run.descriptor;
+  const tokens = basis === 'token' ? trackTokens(run) : undefined;
+  const [bypassChecker, costChecker] = [bypass(run), costs(run, tokens)];
+  const specific = [fairness === 'request-order' ? order(run) : undefined, topology === 'quorums' ? votes(run) : undefined, tokens].filter(
+    (checker) => checker !== undefined,
   );
-  const { folds, verdicts } = together([progress(run, tokens, heartbeat), passing, entries(run), ...own, paid]);
+  const { folds: handlers, verdicts } = together([progress(run, tokens, heartbeat), bypassChecker, entries(run), ...specific, costChecker]);
   return {
-    observe: telling([...folds, run.on]),
+    observe: telling([...handlers, run.on]),
     verdicts,
     tokens,
-    bypass: passing.figures,
-    cost: paid.sum,
-    /** A process that waits from now on waits for another lock. */
+    bypass: bypassChecker.figures,
+    cost: costChecker.sum,
+    /** Ends the checks: a node that is still waiting now waits for the next lock. */
     close(at: TrueTime): void {
       verdicts(at);
-      run.wanting.clear();
+      run.waiting.clear();
     },
-    /** What is said of it once it is over. */
+    /** The violations to report after this lock was replaced. */
     violated: (at: TrueTime) => violated(verdicts(at), lock.algorithm),
   };
 }

@@ -1,6 +1,6 @@
 /**
- * What every rule of one lock looks at: who waits for the critical section, and the cluster around them. It is told of an event after the rules,
- * which therefore find it as it was just before.
+ * The state shared by the checkers of one lock: the waiting nodes, the lock's descriptor and the cluster. It receives each event after the checkers,
+ * so they see the state just before the event.
  */
 import type { EventOf } from '../../history.ts';
 import type { MutexConfig } from '../../locks/config.ts';
@@ -13,45 +13,45 @@ import type { Fold } from '../rule.ts';
 export type Requested = EventOf<'mutex.requested'>;
 export type Entered = EventOf<'mutex.entered'>;
 
-/** Which section that is, or which one writes to the ledger. */
+/** A key for the critical section that an entry or a ledger write belongs to. */
 export const sectionOf = (event: Entered | EventOf<'mutex.written' | 'ledger.accepted' | 'ledger.refused'>): string =>
   'from' in event ? `${event.from}/${event.start}/${event.request}` : `${event.node}/${event.incarnation}/${event.request}`;
 
-/** A wait may take so many sections of each member. */
-const laps = 2;
-/** By then what was lost has been sent again, or a lost token been looked for. */
+/** A wait may last for this many critical sections of each member. */
+const maxRounds = 2;
+/** Within this time, lost messages have been retransmitted and a lost token has been searched for. */
 export const recoveryTime: Duration = seconds(2);
 
 export type LockRun = ReturnType<typeof lockRunOf>;
 
-/** `isRunBy`: whether a process runs this lock; one that has missed a switch, or has not left the lock before, does not yet. */
+/** `isRunBy` tests whether a node runs this lock. A node that missed a switch, or has not left the previous lock, does not yet. */
 export function lockRunOf(lock: MutexConfig, observer: Observer, isRunBy: (node: NodeId) => boolean) {
   const { cluster } = observer;
-  const wanting = new Map<NodeId, Requested>();
-  const about = locks[lock.algorithm];
-  const purposes = new Map(Object.entries(about.purposes));
+  const waiting = new Map<NodeId, Requested>();
+  const descriptor = locks[lock.algorithm];
+  const purposes = new Map(Object.entries(descriptor.purposes));
   const on: Fold = {
-    'node.started': ({ node }) => wanting.delete(node),
-    'node.stopped': ({ node }) => wanting.delete(node),
-    // A process that waits while the lock is exchanged for another waits for that one, and asks anew.
-    'node.switched': ({ node, generation }) => generation !== lock.generation && wanting.delete(node),
-    'mutex.requested': (event) => wanting.set(event.node, event),
-    'mutex.entered': ({ node }) => wanting.delete(node),
+    'node.started': ({ node }) => waiting.delete(node),
+    'node.stopped': ({ node }) => waiting.delete(node),
+    // A node that is waiting during a switch repeats its request under the new lock.
+    'node.switched': ({ node, generation }) => generation !== lock.generation && waiting.delete(node),
+    'mutex.requested': (event) => waiting.set(event.node, event),
+    'mutex.entered': ({ node }) => waiting.delete(node),
   };
   return {
     lock,
-    about,
+    descriptor,
     observer,
     cluster,
-    wanting,
+    waiting,
     on,
-    /** Everyone lives, has heard of everyone, and runs this lock: a process that asks everyone finds everyone. */
-    isWhole: (): boolean => cluster.down.length === 0 && cluster.allTrusted && cluster.live.every(isRunBy),
-    /** So long may the sections take that others ahead spend inside. */
-    queue: (): number => laps * cluster.members.size * lock.workload.longest,
-    /** One of the lock's own messages, which are counted. */
+    /** Whether all members are up, trust each other and run this lock, so that a broadcast reaches all of them. */
+    isHealthy: (): boolean => cluster.down.length === 0 && cluster.allTrusted && cluster.live.every(isRunBy),
+    /** The maximum time that the nodes ahead in the queue may spend in the critical section. */
+    maxQueueTime: (): number => maxRounds * cluster.members.size * lock.workload.longest,
+    /** Whether the message kind counts towards this lock's message cost. */
     isCounted: (kind: string): boolean => purposes.has(kind),
-    /** What one of those is for; `undefined` for any other, one of the lock before too. */
+    /** The purpose of one of this lock's message kinds. Undefined for all others, including those of the previous lock. */
     purposeOf: (kind: string) => purposes.get(kind),
   };
 }

@@ -1,12 +1,12 @@
 /**
- * Maekawa's arbiters give one grant at a time, any two quorums meet, and nobody waits in a circle for long.
+ * Checks Maekawa's lock: each arbiter gives one grant at a time, any two quorums intersect, and there is no lasting deadlock.
  *
- * Grants are read off the frames. A process is its own arbiter as well, and what it says to itself is no frame; but it
- * needs its own grant to enter, so that while it is inside its arbiter must have granted nobody else. And where it has
- * heard a request and granted nothing, although it has granted nobody else, it keeps its grant for itself.
+ * Grants are inferred from messages. A node is also its own arbiter, and messages to itself are not recorded. But it needs its own grant to enter, so
+ * while it is inside, its arbiter must have granted no other node. And an arbiter that has received a request but has granted no other node must be
+ * holding the grant for itself.
  *
- * An arbiter that has not heard yet that a process has started anew may grant the start before. That grant is void, and frames do not say so;
- * but then the start that runs now has asked this arbiter for nothing yet.
+ * An arbiter that does not know yet of a node's restart may grant the previous incarnation. That grant is void. The message does not show this, but
+ * the current incarnation has then sent no request to this arbiter yet.
  */
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
@@ -16,60 +16,61 @@ import { linkFaults, restsOf } from '../rests.ts';
 import type { Rule } from '../rule.ts';
 import type { LockRun } from './run.ts';
 
-/** Circles that are younger are about to be undone. */
-const limit: Duration = seconds(1);
+/** A wait cycle younger than this may still be resolved by INQUIRE and YIELD. */
+const minDeadlockAge: Duration = seconds(1);
 
-export function votes({ lock, observer, cluster, wanting, queue, purposeOf }: LockRun): Rule {
+export function votes({ lock, observer, cluster, waiting, maxQueueTime, purposeOf }: LockRun): Rule {
   const findings = observer.findings('mutex.votes', ['inquiry']);
-  /** By arbiter, who has its grant, and which start of that one it was given to, and when. */
+  /** For each arbiter: the node and incarnation that holds its grant, and since when. */
   const granted = new Map<NodeId, { readonly to: NodeId; readonly start: number | undefined; readonly at: TrueTime }>();
-  /** By process, which arbiters it has asked for its present request, beside itself. */
-  const asked = new Map<NodeId, ReadonlySet<NodeId>>();
-  /** By arbiter and peer, the last request that the arbiter has heard of: its Lamport time, and which start of the peer it is of. */
-  const heard = new Map<string, { readonly time: number; readonly start: number | undefined }>();
+  /** For each node, the other arbiters to which it has sent its current request. */
+  const requestedFrom = new Map<NodeId, ReadonlySet<NodeId>>();
+  /** For each arbiter and peer, the last request received: its Lamport time and the peer's incarnation. */
+  const lastRequests = new Map<string, { readonly time: number; readonly start: number | undefined }>();
   let grants = 0;
 
   const name = (id: NodeId): string => cluster.name(id);
-  const broke = (event: HistoryEvent, what: string, cause: Partial<Cause> = {}): boolean =>
-    findings.broke(event, `${name(event.node)} ${what}`, { rests: [], or: linkFaults(lock, event.trueUs, ['fifo']), ...cause });
-  /** With `onCrash: suspect` an arbiter takes its grant back from a holder that it suspects, and no message shows that. */
-  const suspecting = (arbiter: NodeId, holder: NodeId): Partial<Cause> =>
+  const recordViolation = (event: HistoryEvent, problem: string, cause: Partial<Cause> = {}): boolean =>
+    findings.broke(event, `${name(event.node)} ${problem}`, { rests: [], or: linkFaults(lock, event.trueUs, ['fifo']), ...cause });
+  /** With `onCrash: suspect`, an arbiter revokes its grant from a holder that it suspects, and no message shows that. */
+  const suspicionCause = (arbiter: NodeId, holder: NodeId): Partial<Cause> =>
     lock.onCrash === 'suspect' ? { rests: ['accurate-detector'], of: [arbiter, holder], since: granted.get(arbiter)?.at as TrueTime } : {};
   const holderOf = (arbiter: NodeId): NodeId | undefined => {
     const grant = granted.get(arbiter);
     return grant !== undefined && cluster.up.get(grant.to) === grant.start ? grant.to : undefined;
   };
 
-  function grant(event: EventOf<'message.sent'>): void {
+  function handleGrant(event: EventOf<'message.sent'>): void {
     const { node: arbiter, to } = event;
     const before = holderOf(arbiter);
     grants += 1;
-    if (before !== undefined && before !== to) broke(event, `granted ${name(to)} while ${name(before)} had its grant`, suspecting(arbiter, before));
-    if (cluster.inside.has(arbiter)) broke(event, `granted ${name(to)} while it was inside by its own grant`);
-    granted.set(arbiter, { to, at: event.trueUs, start: (heard.get(`${arbiter}/${to}`) ?? { start: cluster.up.get(to) }).start });
+    if (before !== undefined && before !== to)
+      recordViolation(event, `sent its grant to ${name(to)} while ${name(before)} still held it`, suspicionCause(arbiter, before));
+    if (cluster.inside.has(arbiter)) recordViolation(event, `sent its grant to ${name(to)} while using it for its own critical section`);
+    granted.set(arbiter, { to, at: event.trueUs, start: (lastRequests.get(`${arbiter}/${to}`) ?? { start: cluster.up.get(to) }).start });
   }
 
-  function hear({ node: arbiter, from, message }: EventOf<'message.received' | 'mutex.recovered'>): void {
-    const isBack = purposeOf(message.kind) === 'release';
-    if (isBack && granted.get(arbiter)?.to === from) granted.delete(arbiter);
+  function handleReceived({ node: arbiter, from, message }: EventOf<'message.received' | 'mutex.recovered'>): void {
+    const isReturned = purposeOf(message.kind) === 'release';
+    if (isReturned && granted.get(arbiter)?.to === from) granted.delete(arbiter);
     if (purposeOf(message.kind) !== 'request' || !('time' in message)) return;
     const { time } = message;
-    // By its time a request is known, also where it arrives late.
+    // The Lamport time identifies the request, even if it arrives late.
     const last = cluster.requested.get(from);
     const start = last === undefined ? cluster.up.get(from) : last.timestamp === time ? last.incarnation : 0;
-    heard.set(`${arbiter}/${from}`, { time, start });
+    lastRequests.set(`${arbiter}/${from}`, { time, start });
   }
 
-  /** Who waits for whom, as a circle in which everyone has waited for long. */
-  function circle(at: TrueTime): string | undefined {
-    const waiting = new Map([...wanting].filter(([, { trueUs }]) => at - trueUs > limit));
+  /** Describes a cycle in the wait-for graph in which every node has waited longer than `minDeadlockAge`, if there is one. */
+  function findDeadlock(at: TrueTime): string | undefined {
+    const overdue = new Map([...waiting].filter(([, { trueUs }]) => at - trueUs > minDeadlockAge));
     const holders = (node: NodeId): readonly NodeId[] =>
-      [node, ...(asked.get(node) ?? [])].flatMap((arbiter) => {
-        const isKept = wanting.has(arbiter) && heard.get(`${arbiter}/${node}`)?.time === waiting.get(node)?.timestamp;
-        const holder = holderOf(arbiter) ?? (isKept ? arbiter : node);
-        return holder !== node && waiting.has(holder) ? [holder] : [];
+      [node, ...(requestedFrom.get(node) ?? [])].flatMap((arbiter) => {
+        const isSelfGranted = waiting.has(arbiter) && lastRequests.get(`${arbiter}/${node}`)?.time === overdue.get(node)?.timestamp;
+        const holder = holderOf(arbiter) ?? (isSelfGranted ? arbiter : node);
+        return holder !== node && overdue.has(holder) ? [holder] : [];
       });
-    /** The first way from the last of `path` back to its first, if there is one. */
+    /** Extends `path` until it returns to its first node, if possible. */
     const walk = (path: readonly NodeId[]): readonly NodeId[] | undefined => {
       for (const next of holders(path.at(-1) as NodeId)) {
         const found = next === path[0] ? [...path, next] : path.includes(next) ? undefined : walk([...path, next]);
@@ -77,8 +78,8 @@ export function votes({ lock, observer, cluster, wanting, queue, purposeOf }: Lo
       }
       return undefined;
     };
-    const path = [...waiting.keys()].map((from) => walk([from])).find((found) => found !== undefined);
-    return path && `${path.map(name).join(' -> ')} wait for each other`;
+    const path = [...overdue.keys()].map((from) => walk([from])).find((found) => found !== undefined);
+    return path && `deadlock: ${path.map(name).join(' -> ')} wait for each other`;
   }
 
   return {
@@ -87,23 +88,25 @@ export function votes({ lock, observer, cluster, wanting, queue, purposeOf }: Lo
       'node.stopped': ({ node }) => granted.delete(node),
       'message.sent': (event) => {
         const { node, to, message } = event;
-        if (purposeOf(message.kind) === 'grant') grant(event);
-        if (purposeOf(message.kind) === 'request') asked.set(node, new Set(asked.get(node)).add(to));
+        if (purposeOf(message.kind) === 'grant') handleGrant(event);
+        if (purposeOf(message.kind) === 'request') requestedFrom.set(node, new Set(requestedFrom.get(node)).add(to));
       },
-      'message.received': hear,
-      'mutex.recovered': hear,
-      'mutex.requested': ({ node }) => asked.delete(node),
+      'message.received': handleReceived,
+      'mutex.recovered': handleReceived,
+      'mutex.requested': ({ node }) => requestedFrom.delete(node),
       'mutex.entered': (event) => {
         const holder = holderOf(event.node);
-        if (holder !== undefined) broke(event, `entered, and its own arbiter has granted ${name(holder)}`, suspecting(event.node, holder));
+        if (holder !== undefined)
+          recordViolation(event, `entered although it had sent its own grant to ${name(holder)}`, suspicionCause(event.node, holder));
       },
     },
     verdicts(at) {
-      const says = circle(at);
-      // One that stands since an inquiry or a yielding was lost is undone when it is asked for again.
-      const since = (at - queue() - limit) as TrueTime;
-      if (says !== undefined) findings.violated({ at, since, rests: restsOf(lock).liveness, or: linkFaults(lock, at, ['fifo']), says, proof: [] });
-      return findings.verdicts(at, grants, `grants: ${grants}${findings.unless(', one at a time by each arbiter')}`);
+      const description = findDeadlock(at);
+      // A cycle caused by a lost INQUIRE or YIELD resolves when the message is retransmitted.
+      const since = (at - maxQueueTime() - minDeadlockAge) as TrueTime;
+      if (description !== undefined)
+        findings.violated({ at, since, rests: restsOf(lock).liveness, or: linkFaults(lock, at, ['fifo']), says: description, proof: [] });
+      return findings.verdicts(at, grants, `grants: ${grants}${findings.unless(', one at a time from each arbiter')}`);
     },
   };
 }

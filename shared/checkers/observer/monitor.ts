@@ -1,4 +1,4 @@
-/** What was found out about assumptions, and how often anything happened to the cluster. */
+/** Holds the broken assumptions of a run, and counts the disturbances of the cluster. */
 import type { HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
@@ -7,27 +7,24 @@ import { type Breach, Breaches, forever } from '../breaches.ts';
 import { Cluster } from '../cluster.ts';
 import { Findings } from '../verdict.ts';
 
-/**
- * What an observer is told of the algorithms that it watches: how much they allow for, of what has a limit, and which safeguards they do without.
- * What has no limit here is not watched.
- */
+/** The limits that the observed algorithms tolerate, and their disabled safeguards. A limit that is omitted is not checked. */
 export interface Limits {
-  /** How long after its end a breach can still do harm. */
+  /** How long after its end a broken assumption can still cause a violation. */
   readonly aftermath: Duration;
   readonly longestDelay?: Duration | undefined;
-  /** Of which kinds messages are waited for. */
+  /** Selects the message kinds to which the maximum delay applies. */
   readonly isAwaited?: ((kind: string) => boolean) | undefined;
   readonly leastDelay?: Duration | undefined;
-  /** By how much a delay may have been misread, as sender and receiver have different hosts. */
+  /** The possible error of a measured delay, if sender and receiver are on different hosts. */
   readonly apart?: ((from: NodeId, to: NodeId) => Duration) | undefined;
-  /** Messages for which no session makes up: what is lost is lost for good, and nothing keeps their order. */
+  /** Selects the message kinds that are sent without a session, so that they are neither retransmitted nor ordered. */
   readonly unaided?: ((kind: string) => boolean) | undefined;
   readonly drift?: Ppm | undefined;
-  /** Who has crashed and is back is suspected falsely until it is heard. For an election that is how it begins, and no trouble. */
+  /** Counts a restarted node as falsely suspected until its peers trust it again. Elections leave this unset, because for them it is normal. */
   readonly untilHeard?: true;
-  /** For how long a coordinator waits after it has sent the grant of a lease. */
+  /** How long a coordinator waits after it has sent a lease grant. */
   readonly lease?: Duration | undefined;
-  /** Safeguards that are switched off, and how that is said. */
+  /** The assumptions whose safeguards are disabled, each with its description. */
   readonly without?: Readonly<Partial<Record<Assumption, string>>> | undefined;
 }
 
@@ -35,45 +32,52 @@ export class Monitor {
   readonly cluster = new Cluster();
   readonly limits: Limits;
   readonly breaches: Breaches;
-  /** How often anything happened to the cluster, and when it did last. */
+  /** The number of disturbances so far: starts, stops, losses, suspicions, leader changes and other faults. */
   disturbances = 0;
   disturbed = 0 as TrueTime;
 
   constructor(limits: Limits) {
     this.limits = limits;
     this.breaches = new Breaches(limits.aftermath);
-    for (const [assumption, says] of Object.entries(limits.without ?? {})) this.broke(assumption as Assumption, [], says, 0 as TrueTime, forever);
+    for (const [assumption, description] of Object.entries(limits.without ?? {}))
+      this.broke(assumption as Assumption, [], description, 0 as TrueTime, forever);
   }
 
-  /** For a rule that rests on these. */
-  findings(rule: string, rests: readonly Assumption[]): Findings {
-    return new Findings(rule, rests, this.breaches);
+  /** Creates the findings of an invariant with these assumptions. */
+  findings(invariant: string, assumptions: readonly Assumption[]): Findings {
+    return new Findings(invariant, assumptions, this.breaches);
   }
 
-  /** What somebody else has found out. */
-  broke(assumption: Assumption, of: readonly NodeId[], says: string, from: TrueTime, until: TrueTime = from): void {
-    this.breaches.add({ assumption, of, from, until, says, proof: [] });
+  /** Records a broken assumption that was detected elsewhere, without an event as evidence. */
+  broke(assumption: Assumption, of: readonly NodeId[], description: string, from: TrueTime, until: TrueTime = from): void {
+    this.breaches.add({ assumption, of, from, until, says: description, proof: [] });
   }
 
-  /** An event breaks it at that instant, unless another span is given. */
-  breaks(event: HistoryEvent, assumption: Assumption, of: readonly NodeId[], says: string, span: Partial<Pick<Breach, 'from' | 'until'>> = {}): void {
+  /** Records that the event breaks the assumption: for an instant, unless `span` gives a period. */
+  breaks(
+    event: HistoryEvent,
+    assumption: Assumption,
+    of: readonly NodeId[],
+    description: string,
+    span: Partial<Pick<Breach, 'from' | 'until'>> = {},
+  ): void {
     const { trueUs: at } = event;
     this.disturb(event);
-    this.breaches.add({ assumption, of, from: at, until: at, says, proof: [event], ...span });
+    this.breaches.add({ assumption, of, from: at, until: at, says: description, proof: [event], ...span });
   }
 
-  /** It is broken until that is said to be over. */
-  begins(event: HistoryEvent, assumption: Assumption, of: readonly NodeId[], says: string): void {
-    this.breaks(event, assumption, of, says, { until: forever });
+  /** Records that the assumption is broken from this event until it is explicitly ended. */
+  begins(event: HistoryEvent, assumption: Assumption, of: readonly NodeId[], description: string): void {
+    this.breaks(event, assumption, of, description, { until: forever });
   }
 
-  /** From this event on it is broken, or it is not. */
-  stands(event: HistoryEvent, assumption: Assumption, of: readonly NodeId[], isBroken: boolean, says: string): void {
-    if (isBroken) this.begins(event, assumption, of, says);
+  /** Starts or ends the period in which the assumption is broken. */
+  stands(event: HistoryEvent, assumption: Assumption, of: readonly NodeId[], isBroken: boolean, description: string): void {
+    if (isBroken) this.begins(event, assumption, of, description);
     else this.breaches.end(assumption, of, event.trueUs);
   }
 
-  /** Something happened that breaks nothing by itself. */
+  /** Counts a disturbance, which need not break an assumption. */
   disturb({ trueUs }: HistoryEvent): void {
     this.disturbances += 1;
     this.disturbed = trueUs;

@@ -1,4 +1,4 @@
-/** Processes that come, go and stand still, who suspects whom, and who leads. */
+/** Detects broken assumptions about nodes: starts, crashes, pauses, false suspicions and leader changes. */
 import type { EventOf } from '../../history.ts';
 import { compareTerms, formatTerm, type NodeId, type Term } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
@@ -7,85 +7,91 @@ import type { Fold } from '../rule.ts';
 import type { Cuts } from './cuts.ts';
 import type { Monitor } from './monitor.ts';
 
-export function processes(monitor: Monitor, cuts: Cuts): Fold {
-  const { cluster, limits, breaches } = monitor;
+export function processes(tracker: Monitor, cuts: Cuts): Fold {
+  const { cluster, limits, breaches: brokenAssumptions } = tracker;
   const name = (id: NodeId): string => cluster.name(id);
-  /** The newest leadership that each process has ever accepted. */
+  /** The highest term that each node has ever accepted. */
   const terms = new Map<NodeId, Term>();
 
-  /** A process that comes or goes is no news to itself, but others have to find out. */
-  function leave({ node, trueUs: at }: EventOf<'node.started' | 'node.stopped'>): void {
+  /** A start or stop ends the broken assumptions that involved the node's previous incarnation. */
+  function endIncarnation({ node, trueUs: at }: EventOf<'node.started' | 'node.stopped'>): void {
     for (const peer of cluster.members) {
-      breaches.end('accurate-detector', [node, peer], at);
-      breaches.end('accurate-detector', [peer, node], at);
-      breaches.end('one-coordinator', pair(node, peer), at);
+      brokenAssumptions.end('accurate-detector', [node, peer], at);
+      brokenAssumptions.end('accurate-detector', [peer, node], at);
+      brokenAssumptions.end('one-coordinator', pair(node, peer), at);
     }
-    breaches.end('no-crash', [node], at);
+    brokenAssumptions.end('no-crash', [node], at);
   }
 
-  /** A process that suspected it, and rightly so, is wrong from now on. */
-  function comeBack(event: EventOf<'node.started'>): void {
-    const { node, name: back } = event;
-    monitor.breaks(event, 'no-restart', [node], `${back} started again`);
-    const wrong = limits.untilHeard === true ? cluster.live.filter((id) => cluster.opinionsOf(id).get(node) === 'suspected') : [];
-    for (const peer of wrong) monitor.begins(event, 'accurate-detector', [peer, node], `${name(peer)} suspected ${back}, which lives again`);
+  /** A peer that correctly suspected the node while it was down is wrong from now on. */
+  function handleRestart(event: EventOf<'node.started'>): void {
+    const { node, name: restarted } = event;
+    tracker.breaks(event, 'no-restart', [node], `${restarted} restarted`);
+    const suspecting = limits.untilHeard === true ? cluster.live.filter((id) => cluster.opinionsOf(id).get(node) === 'suspected') : [];
+    for (const peer of suspecting)
+      tracker.begins(event, 'accurate-detector', [peer, node], `${name(peer)} suspected ${restarted}, which has restarted`);
   }
 
-  /** A suspicion of one who lives, and whether it is the network's fault. */
-  function misjudge(event: EventOf<'heartbeat.suspected'>): void {
+  /** Records a false suspicion, and names the cut link that caused it, if any. */
+  function handleFalseSuspicion(event: EventOf<'heartbeat.suspected'>): void {
     const { node, peer, trueUs } = event;
-    const why = cuts.towards(peer, node, trueUs);
-    monitor.begins(event, 'accurate-detector', [node, peer], `${name(node)} suspected ${name(peer)}, which lives${why}`);
+    const cutNote = cuts.towards(peer, node, trueUs);
+    tracker.begins(event, 'accurate-detector', [node, peer], `${name(node)} suspected ${name(peer)}, which is alive${cutNote}`);
   }
 
-  function lead(event: EventOf<'election.elected' | 'election.stepped-down'>, leader: NodeId | undefined): void {
+  function handleLeaderChange(event: EventOf<'election.elected' | 'election.stepped-down'>, leader: NodeId | undefined): void {
     const { node } = event;
-    const across = cuts.around(node, event.trueUs);
-    monitor.breaks(event, 'stable-leader', [node], `${name(node)} ${leader === undefined ? 'stepped down' : `follows ${name(leader)}`}${across}`);
-    // A process keeps the newest term that it accepted through a crash.
+    const cutNote = cuts.around(node, event.trueUs);
+    tracker.breaks(
+      event,
+      'stable-leader',
+      [node],
+      `${name(node)} ${leader === undefined ? 'stepped down' : `accepted ${name(leader)} as leader`}${cutNote}`,
+    );
+    // A member must persist its highest term across a crash.
     const newest = cluster.members.has(node) ? terms.get(node) : undefined;
     const isForgotten = newest !== undefined && compareTerms(event.term, newest) < 0;
     if (!isForgotten) terms.set(node, event.term);
-    monitor.stands(event, 'stable-storage', [node], isForgotten, `${name(node)} has forgotten term ${formatTerm(newest ?? event.term)}`);
+    tracker.stands(event, 'stable-storage', [node], isForgotten, `${name(node)} has forgotten term ${formatTerm(newest ?? event.term)}`);
     for (const other of cluster.leaders) {
-      const says = `${name(other)} and ${name(node)} both led${cuts.between(other, node, event.trueUs)}`;
-      if (other !== node) monitor.stands(event, 'one-coordinator', pair(node, other), leader === node, says);
+      const description = `${name(other)} and ${name(node)} were both leader${cuts.between(other, node, event.trueUs)}`;
+      if (other !== node) tracker.stands(event, 'one-coordinator', pair(node, other), leader === node, description);
     }
   }
 
   return {
     each: (event) => {
       const { node, incarnation } = event;
-      // A start that is over says nothing any more.
-      if (incarnation < (cluster.newest.get(node) ?? 0)) monitor.breaks(event, 'unique-ids', [node], `two processes call themselves ${name(node)}`);
+      // An earlier incarnation cannot emit events, so two processes must be using the same id.
+      if (incarnation < (cluster.newest.get(node) ?? 0)) tracker.breaks(event, 'unique-ids', [node], `two processes are running as ${name(node)}`);
     },
     'node.started': (event) => {
       const { node } = event;
-      leave(event);
+      endIncarnation(event);
       if (event.role !== 'member') return;
-      monitor.breaks(event, 'stable-membership', [node], `${event.name} started`);
-      if (cluster.members.has(node)) comeBack(event);
+      tracker.breaks(event, 'stable-membership', [node], `${event.name} started`);
+      if (cluster.members.has(node)) handleRestart(event);
     },
     'node.stopped': (event) => {
       const { node } = event;
-      leave(event);
+      endIncarnation(event);
       if (!cluster.members.has(node)) return;
-      monitor.breaks(event, 'stable-membership', [node], `${name(node)} ${event.how}`);
-      monitor.begins(event, 'no-crash', [node], `${name(node)} is down`);
+      tracker.breaks(event, 'stable-membership', [node], `${name(node)} ${event.how}`);
+      tracker.begins(event, 'no-crash', [node], `${name(node)} is down`);
     },
     'heartbeat.stalled': (event) => {
       const from = (event.trueUs - event.gap) as TrueTime;
-      monitor.breaks(event, 'no-long-pause', [event.node], `${name(event.node)} stood still for ${ms(event.gap)}`, { from });
+      tracker.breaks(event, 'no-long-pause', [event.node], `${name(event.node)} was paused for ${ms(event.gap)}`, { from });
     },
     'heartbeat.suspected': (event) => {
-      if (cluster.up.has(event.peer)) misjudge(event);
-      else monitor.begins(event, 'no-crash', [event.peer], `${name(event.peer)} is down`);
+      if (cluster.up.has(event.peer)) handleFalseSuspicion(event);
+      else tracker.begins(event, 'no-crash', [event.peer], `${name(event.peer)} is down`);
     },
     'heartbeat.trusted': (event) => {
-      breaches.end('accurate-detector', [event.node, event.peer], event.trueUs);
-      monitor.disturb(event);
+      brokenAssumptions.end('accurate-detector', [event.node, event.peer], event.trueUs);
+      tracker.disturb(event);
     },
-    'election.elected': (event) => lead(event, event.leader),
-    'election.stepped-down': (event) => lead(event, undefined),
+    'election.elected': (event) => handleLeaderChange(event, event.leader),
+    'election.stepped-down': (event) => handleLeaderChange(event, undefined),
   };
 }

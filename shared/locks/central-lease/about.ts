@@ -3,7 +3,7 @@ import { type About, calm, coordinated } from '../descriptor.ts';
 import { afterGrace } from '../grace.ts';
 import { ledBy } from '../led.ts';
 import { asItIs } from '../options.ts';
-import { centralLease as paper } from './central-lease.ts';
+import { centralLease as algorithm } from './central-lease.ts';
 import { longest } from './words.ts';
 
 export const centralLease = {
@@ -26,7 +26,7 @@ export const centralLease = {
   lock: (options) =>
     ledBy(
       afterGrace(
-        (options.plant ?? asItIs)('central-lease', paper(options)),
+        (options.plant ?? asItIs)('central-lease', algorithm(options)),
         'central-lease.open',
         longest(options),
         ({ kind }) => kind === 'central-lease.request',

@@ -3,7 +3,7 @@ import { type About, calm, coordinated } from '../descriptor.ts';
 import { afterGrace } from '../grace.ts';
 import { ledBy } from '../led.ts';
 import { asItIs } from '../options.ts';
-import { central as paper } from './central.ts';
+import { central as algorithm } from './central.ts';
 
 export const central = {
   name: 'central',
@@ -17,5 +17,5 @@ export const central = {
   liveness: calm,
   cost: coordinated,
   lock: ({ grace, plant = asItIs }) =>
-    ledBy(afterGrace(plant('central', paper), 'central.open', grace, (message) => message.kind === 'central.request' && !message.inside)),
+    ledBy(afterGrace(plant('central', algorithm), 'central.open', grace, (message) => message.kind === 'central.request' && !message.inside)),
 } as const satisfies About;

@@ -1,7 +1,7 @@
 /** Descriptor of Lamport's lock: source, assumptions and message cost. */
 import { type About, calm, exact } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
-import { lamport as paper } from './lamport.ts';
+import { lamport as algorithm } from './lamport.ts';
 
 export const lamport = {
   name: 'lamport',
@@ -16,5 +16,5 @@ export const lamport = {
   liveness: ['no-crash', ...calm],
   cost: (n) => exact(3 * (n - 1)),
   mayPassOver: true,
-  lock: ({ plant = asItIs }) => plant('lamport', paper),
+  lock: ({ plant = asItIs }) => plant('lamport', algorithm),
 } as const satisfies About;

@@ -4,7 +4,7 @@ import type { NodeId } from '../../protocol.ts';
 import { type About, calm } from '../descriptor.ts';
 import { afterGrace } from '../grace.ts';
 import { asItIs } from '../options.ts';
-import { maekawa as paper } from './maekawa.ts';
+import { maekawa as algorithm } from './maekawa.ts';
 import { quorumsOf } from './quorums.ts';
 
 export const maekawa = {
@@ -33,7 +33,7 @@ export const maekawa = {
       return quorumsOf(quorums, members)[members.indexOf(self)] ?? [];
     };
     return afterGrace(
-      plant('maekawa', paper(quorumOf, yields)),
+      plant('maekawa', algorithm(quorumOf, yields)),
       'maekawa.open',
       grace,
       (message) => message.kind === 'maekawa.request' && !message.inside,

@@ -3,7 +3,7 @@ import { type About, calm } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';
 import { oneToken } from '../token/one-token.ts';
-import { raymond as paper } from './raymond.ts';
+import { raymond as algorithm } from './raymond.ts';
 import { distances } from './trees.ts';
 
 export const raymond = {
@@ -25,5 +25,5 @@ export const raymond = {
     const { diameter, mean } = distances(tree, n);
     return { least: 0, most: 2 * diameter, each: false, light: 2 * mean, saturated: (4 * (n - 1)) / n };
   },
-  lock: ({ tree, resend, plant = asItIs }) => oneToken(plant('raymond', paper(tree)), 'raymond.token', resend),
+  lock: ({ tree, resend, plant = asItIs }) => oneToken(plant('raymond', algorithm(tree)), 'raymond.token', resend),
 } as const satisfies About;

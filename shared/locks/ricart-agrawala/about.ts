@@ -1,7 +1,7 @@
 /** Descriptor of Ricart and Agrawala's lock: source, assumptions and message cost. */
 import { type About, calm, exact } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
-import { ricartAgrawala as paper } from './ricart-agrawala.ts';
+import { ricartAgrawala as algorithm } from './ricart-agrawala.ts';
 
 export const ricartAgrawala = {
   name: 'ricart-agrawala',
@@ -16,5 +16,5 @@ export const ricartAgrawala = {
   liveness: ['no-crash', ...calm],
   cost: (n) => exact(2 * (n - 1)),
   mayPassOver: true,
-  lock: ({ plant = asItIs }) => plant('ricart-agrawala', paper),
+  lock: ({ plant = asItIs }) => plant('ricart-agrawala', algorithm),
 } as const satisfies About;

@@ -1,7 +1,7 @@
 /** Descriptor of Carvalho and Roucairol's lock: source, assumptions and message cost. */
 import { type About, calm } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
-import { roucairolCarvalho as paper } from './roucairol-carvalho.ts';
+import { roucairolCarvalho as algorithm } from './roucairol-carvalho.ts';
 
 export const roucairolCarvalho = {
   name: 'roucairol-carvalho',
@@ -16,5 +16,5 @@ export const roucairolCarvalho = {
   // At light load, half of the peers have entered since this node's last entry, on average. At saturation, all of them have.
   cost: (n) => ({ least: 0, most: 2 * (n - 1), each: true, light: n - 1, saturated: 2 * (n - 1) }),
   mayPassOver: true,
-  lock: ({ plant = asItIs }) => plant('roucairol-carvalho', paper),
+  lock: ({ plant = asItIs }) => plant('roucairol-carvalho', algorithm),
 } as const satisfies About;

@@ -3,7 +3,7 @@ import { type About, calm } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';
 import { oneToken } from '../token/one-token.ts';
-import { suzukiKasami as paper } from './suzuki-kasami.ts';
+import { suzukiKasami as algorithm } from './suzuki-kasami.ts';
 
 export const suzukiKasami = {
   name: 'suzuki-kasami',
@@ -19,5 +19,5 @@ export const suzukiKasami = {
   liveness: calm,
   // At light load, one request in n comes from the node that already holds the token.
   cost: (n) => ({ least: 0, most: n === 1 ? 0 : n, each: true, exactly: n === 1 ? [0] : [0, n], light: n - 1, saturated: n === 1 ? 0 : n }),
-  lock: ({ resend, plant = asItIs }) => oneToken(plant('suzuki-kasami', paper), 'suzuki-kasami.token', resend),
+  lock: ({ resend, plant = asItIs }) => oneToken(plant('suzuki-kasami', algorithm), 'suzuki-kasami.token', resend),
 } as const satisfies About;

@@ -3,7 +3,7 @@ import { type About, calm } from '../descriptor.ts';
 import { asItIs } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';
 import { oneToken } from '../token/one-token.ts';
-import { tokenRing as paper } from './token-ring.ts';
+import { tokenRing as algorithm } from './token-ring.ts';
 
 export const tokenRing = {
   name: 'token-ring',
@@ -20,5 +20,5 @@ export const tokenRing = {
   safety: ['accurate-detector', 'one-coordinator'],
   liveness: calm,
   cost: (n) => ({ least: 0, most: Number.POSITIVE_INFINITY, each: false, ...(n === 1 ? {} : { saturated: 1 }) }),
-  lock: ({ idlePause, resend, plant = asItIs }) => oneToken(plant('token-ring', paper(idlePause)), 'token-ring.token', resend),
+  lock: ({ idlePause, resend, plant = asItIs }) => oneToken(plant('token-ring', algorithm(idlePause)), 'token-ring.token', resend),
 } as const satisfies About;

@@ -187,7 +187,7 @@ export function oneToken<S, M extends Message, T extends string>(
     const at = selfOf(s);
     const epoch: Term = { number: (lostEpoch?.number ?? 0) + 1, node: at, incarnation };
     const announcements: Effects = s.runs.others.map((to) => ({ to, message: { kind: 'mutex.renewed', epoch, hop: 0, at } }));
-    const event = { tell: { kind: 'mutex.regenerated', term: epoch, instead: lostEpoch } } as const;
+    const event: Effects[number] = { tell: { kind: 'mutex.regenerated', term: epoch, instead: lostEpoch } };
     return andThen([s, event, ...announcements], (next) => begin(next, epoch, { hop: 0, count: 0, at, ended: false }, context));
   }
 
