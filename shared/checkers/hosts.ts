@@ -17,8 +17,8 @@ interface HostInfo {
 export class Hosts {
   readonly #hosts = new Map<NodeId, HostInfo>();
 
-  place(node: NodeId, place: HostInfo): void {
-    this.#hosts.set(node, place);
+  place(node: NodeId, info: HostInfo): void {
+    this.#hosts.set(node, info);
   }
 
   apart(a: NodeId, b: NodeId): Duration {

@@ -96,7 +96,7 @@ export class MutexJudge {
     if (this.observer.cluster.requested.size === 0) return [];
     const now = Math.max(at ?? this.#now, this.#now) as TrueTime;
     const current = [...this.#permanent.verdicts(now), ...(this.#current?.verdicts(now) ?? [])];
-    return joined(current, [...this.#earlier, ...(this.#previous?.violated(now) ?? [])]);
+    return joined(current, [...this.#earlier, ...(this.#previous?.pastViolations(now) ?? [])]);
   }
 
   /** Creates the checkers for the current lock. Undefined if no lock runs. */
@@ -109,7 +109,7 @@ export class MutexJudge {
   }
 
   #switchLock(at: TrueTime): void {
-    this.#earlier = joined([], [...this.#earlier, ...(this.#previous?.violated(at) ?? [])]);
+    this.#earlier = joined([], [...this.#earlier, ...(this.#previous?.pastViolations(at) ?? [])]);
     this.#previous = this.#current;
     this.#previous?.close(at);
     this.#current = this.#createLockCheckers();

@@ -165,7 +165,7 @@ export class Findings {
   }
 }
 
-/** What follows from a violation, or none, and from what was broken of that on which the rule rests, or nothing. */
+/** The kind of verdict, given whether the invariant was violated and which of its assumptions was broken, if any. */
 export function finding(isViolated: boolean, broken: string | undefined): Finding {
   if (broken === undefined) return isViolated ? 'bug' : 'holds';
   if (observerAssumptions.some((assumption) => assumption === broken)) return 'inconclusive';

@@ -40,12 +40,16 @@ export interface Pending<M> {
 }
 export interface Session<M> {
   readonly peer: NodeId;
+  /** The peer's incarnation. */
   readonly start: Incarnation;
   readonly number: number;
   readonly knew: boolean;
   /** True once the peer has sent a frame in this session. */
   readonly begun: boolean;
-  /** The session with an earlier incarnation of the peer. It is resumed if the later incarnation, known only from other nodes, never answers. */
+  /**
+   * The session with an earlier incarnation of the peer. Its numbering continues if the later incarnation, known only from other nodes, never
+   * answers.
+   */
   readonly before: Pick<Session<M>, 'start' | 'number'> | undefined;
   readonly sent: number;
   readonly pending: readonly Pending<M>[];

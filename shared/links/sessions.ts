@@ -49,7 +49,7 @@ export function sessions<M extends { readonly kind: string }>(protocol: string):
     if (session === undefined || !session.begun) return { sessions: state, effects: [] };
     if (session.pending.length >= (isSuspected ? mostPending : mostAhead)) return end(state, to, now);
     const seq = session.sent + 1;
-    const next = { ...session, sent: seq, pending: [...session.pending, { seq, message, sent: now, times: 1 }], owes: false };
+    const next: Session<M> = { ...session, sent: seq, pending: [...session.pending, { seq, message, sent: now, times: 1 }], owes: false };
     const frame = { ...message, link: buildHeader(state, next, seq) } as Frame<M>;
     return { sessions: replaced(state, next), effects: [{ kind: 'send', to, message: frame }] };
   }
@@ -94,13 +94,13 @@ export function sessions<M extends { readonly kind: string }>(protocol: string):
     const established: Session<M> = session.begun ? session : { ...session, begun: true, pending: [] };
     const sessionStart: readonly News<M>[] = session.begun ? [] : [{ met: classifyStart(session.knew, link.knew) }];
     const afterAck = applyAck(established, link.heard, now);
-    const { session: next, news: notifications } = link.seq === 0 ? { session: afterAck, news: [] } : deliverInOrder(afterAck, link.seq, frame);
+    const { session: next, deliveries } = link.seq === 0 ? { session: afterAck, deliveries: [] } : deliverInOrder(afterAck, link.seq, frame);
     const replies = frame.kind === 'session.hello' ? ([{ kind: 'send', to: from, message: controlFrame(state, next, 'session.ack') }] as const) : [];
     const isNew = link.seq === 0 || (link.seq > afterAck.heard && !afterAck.ahead.has(link.seq));
-    const received = {
+    const received: Received<M> = {
       sessions: replaced(state, next),
       effects: replies,
-      news: sessionStart.length === 0 ? notifications : [...sessionStart, ...notifications],
+      news: sessionStart.length === 0 ? deliveries : [...sessionStart, ...deliveries],
     };
     return isNew ? received : { ...received, refused: 'duplicate' };
   }
@@ -111,8 +111,8 @@ export function sessions<M extends { readonly kind: string }>(protocol: string):
     const peers = state.peers.map((session) => {
       const isDue = (frame: Pending<M>): boolean => (onlyPeer === undefined ? resendTimeOf(session, frame) <= now : onlyPeer === session.peer);
       if (!session.pending.some(isDue)) return session;
-      const pending = session.pending.map((frame) => (isDue(frame) ? { ...frame, sent: now, times: frame.times + 1 } : frame));
-      const next = { ...session, pending, owes: false };
+      const pending = session.pending.map((frame): Pending<M> => (isDue(frame) ? { ...frame, sent: now, times: frame.times + 1 } : frame));
+      const next: Session<M> = { ...session, pending, owes: false };
       for (const { seq, message } of session.pending.filter(isDue)) {
         const retransmission =
           message === undefined ? controlFrame(state, next, 'session.hello') : resentFrame(message, buildHeader(state, next, seq));
@@ -125,7 +125,7 @@ export function sessions<M extends { readonly kind: string }>(protocol: string):
 
   function expire(state: Sessions<M>, timer: SessionTimer, now: MonoTime): Linked<M> {
     if (timer === 'session.resend') return resend({ ...state, resending: undefined }, now);
-    const peers = state.peers.map((session) => (session.owes ? { ...session, owes: false } : session));
+    const peers = state.peers.map((session): Session<M> => (session.owes ? { ...session, owes: false } : session));
     const withAckDue = state.peers.filter(({ owes }) => owes);
     const effects = withAckDue.map((session) => ({ kind: 'send', to: session.peer, message: controlFrame(state, session, 'session.ack') }) as const);
     return { sessions: { ...state, peers, acknowledging: false }, effects };
@@ -133,7 +133,7 @@ export function sessions<M extends { readonly kind: string }>(protocol: string):
 
   function armTimers(state: Sessions<M>, now: MonoTime): Linked<M> {
     const oldest = earliestResendTime(state);
-    // Move the timer forward if a frame is due earlier, so that it does not wait for the long backoff of a silent peer.
+    // Reset the timer if a frame is due before it fires, so that the frame does not wait for the long backoff of a silent peer.
     const first = oldest !== undefined && oldest < (state.resending ?? Number.POSITIVE_INFINITY) ? oldest : undefined;
     const needsAckTimer = !state.acknowledging && state.peers.some((session) => session.owes);
     if (first === undefined && !needsAckTimer) return { sessions: state, effects: [] };
@@ -153,24 +153,29 @@ export function sessions<M extends { readonly kind: string }>(protocol: string):
   }
 }
 
+interface InOrder<M> {
+  readonly session: Session<M>;
+  readonly deliveries: readonly Taken<M>[];
+}
+
 /** Delivers a message if it is next in order, together with the buffered messages that follow it. Otherwise buffers it. */
-function deliverInOrder<M extends { readonly kind: string }>(session: Session<M>, seq: number, frame: Frame<M>) {
-  const withAckDue = { ...session, owes: true };
-  if (seq <= session.heard || seq > session.heard + mostAhead || session.ahead.has(seq)) return { session: withAckDue, news: [] };
+function deliverInOrder<M extends { readonly kind: string }>(session: Session<M>, seq: number, frame: Frame<M>): InOrder<M> {
+  const withAckDue: Session<M> = { ...session, owes: true };
+  if (seq <= session.heard || seq > session.heard + mostAhead || session.ahead.has(seq)) return { session: withAckDue, deliveries: [] };
   const resent = frame.kind === 'session.resent';
   const message = resent ? (frame as { readonly message: M }).message : stripHeader<M>(frame);
   const isInOrder = seq === session.heard + 1;
   const next: Taken<M> = { message, late: resent || !isInOrder, resent };
-  if (isInOrder && session.ahead.size === 0) return { session: { ...withAckDue, heard: seq }, news: [next] };
+  if (isInOrder && session.ahead.size === 0) return { session: { ...withAckDue, heard: seq }, deliveries: [next] };
   const outOfOrder = new Map(session.ahead).set(seq, next);
-  const notifications: Taken<M>[] = [];
+  const deliveries: Taken<M>[] = [];
   let { heard: receivedUpTo } = session;
   for (let after = outOfOrder.get(receivedUpTo + 1); after !== undefined; after = outOfOrder.get(receivedUpTo + 1)) {
     receivedUpTo += 1;
     outOfOrder.delete(receivedUpTo);
-    notifications.push(after);
+    deliveries.push(after);
   }
-  return { session: { ...withAckDue, heard: receivedUpTo, ahead: outOfOrder }, news: notifications };
+  return { session: { ...withAckDue, heard: receivedUpTo, ahead: outOfOrder }, deliveries };
 }
 
 function stripHeader<M>(frame: object): M {

@@ -124,7 +124,7 @@ export function linkedLock(config: MutexConfig): LinkedLock {
     let result: LockTurn<S> = unchanged(state);
     for (const item of notifications) {
       result = then(result, (next) => {
-        if ('met' in item) return applyMove(next, lock.met(next.lock, from, item.met, contextOf(next, now)), now);
+        if (!('message' in item)) return applyMove(next, lock.met(next.lock, from, item.met, contextOf(next, now)), now);
         const { message, late, resent } = item;
         const recovered: LockTurn<S>['effects'] = resent ? [{ kind: 'emit', event: { kind: 'mutex.recovered', from, message } }] : [];
         const received = applyMove(next, lock.receive(next.lock, from, message, contextOf(next, now, late)), now);

@@ -37,7 +37,8 @@ export function costs(run: LockRun, tokens: Tokens | undefined) {
       const limits = formatRange(least, most);
       const isOutside = !each && (mean < least || mean > most * requestsPerEntry);
       const description = `the mean message cost is ${round(mean)}, expected ${limits}`;
-      const expected = `${descriptor.topology === 'tree' ? `${tree} tree, ` : ''}expected ${exactly?.join(' or ') ?? limits} ${each ? 'each' : 'on average'}`;
+      const range = Number.isFinite(most) ? `expected ${exactly?.join(' or ') ?? limits} ${each ? 'each' : 'on average'}` : 'no upper limit';
+      const expected = `${descriptor.topology === 'tree' ? `${tree} tree, ` : ''}${range}`;
       const skippedNote = skipped === 0 ? '' : `; entries not checked because of a disturbance or missing events: ${skipped}`;
       const summary = `${mean.toFixed(2)} messages per entry (entries: ${entries}, ${expected})${skippedNote}`;
       return [findings.verdict(at, summary, isOutside ? { at, since: at, says: description, proof: [] } : undefined)];

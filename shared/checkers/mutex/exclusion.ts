@@ -81,12 +81,12 @@ export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: 
 
   /** The cause if a token was regenerated while the old one still existed and admitted a node. */
   function regenerationCause(a: Section, b: Section): Partial<Cause> {
-    const made = [
-      { made: tokens()?.apart(a.term, b.term), other: b.entered },
-      { made: tokens()?.apart(b.term, a.term), other: a.entered },
-    ].toSorted((x, y) => (x.made?.event.trueUs ?? 0) - (y.made?.event.trueUs ?? 0));
-    const last = made[1];
-    return last?.made === undefined ? {} : hiding(last.made, last.other.node, last.other.trueUs);
+    const forks = [
+      { fork: tokens()?.apart(a.term, b.term), other: b.entered },
+      { fork: tokens()?.apart(b.term, a.term), other: a.entered },
+    ].toSorted((x, y) => (x.fork?.event.trueUs ?? 0) - (y.fork?.event.trueUs ?? 0));
+    const last = forks[1];
+    return last?.fork === undefined ? {} : hiding(last.fork, last.other.node, last.other.trueUs);
   }
 
   /** Whether a new coordinator or arbiter has waited for its grace period. It must always do so: no broken assumption explains an early grant. */
@@ -102,8 +102,8 @@ export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: 
   /** With `onCrash: suspect`, a false suspicion between one of the two nodes and a shared arbiter voids a grant. */
   function suspicionCause(both: readonly Section[], when: Pick<Cause, 'at' | 'since'>): Cause | undefined {
     if (config.onCrash !== 'suspect') return undefined;
-    const causes = sharedArbiters(both).flatMap((arbiter): readonly Cause[] =>
-      both.map(({ entered }) => ({ ...when, of: [arbiter, entered.node], rests: ['accurate-detector'] as const })),
+    const causes = sharedArbiters(both).flatMap((arbiter) =>
+      both.map(({ entered }): Cause => ({ ...when, of: [arbiter, entered.node], rests: ['accurate-detector'] })),
     );
     return causes.find((cause) => brokenAssumptions.before(['accurate-detector'], cause) !== undefined);
   }

@@ -37,6 +37,6 @@ export function lockRules(lock: MutexConfig, observer: Observer, heartbeat: Dura
       run.waiting.clear();
     },
     /** The violations to report after this lock was replaced. */
-    violated: (at: TrueTime) => violated(verdicts(at), lock.algorithm),
+    pastViolations: (at: TrueTime) => violated(verdicts(at), lock.algorithm),
   };
 }

@@ -125,7 +125,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
   function handleRegenerated(event: EventOf<'mutex.regenerated'>): void {
     const { node, term: epoch, instead: replaced, trueUs: since } = event;
     if (locationOf(epoch) !== undefined) recordViolation(event, `created a second token in epoch ${formatTerm(epoch)}`);
-    const origin = { event, trusted: new Set([...cluster.opinionsOf(node)].flatMap(([id, opinion]) => (opinion === 'trusted' ? [id] : []))) };
+    const origin = { event, trusted: new Set([...cluster.opinionsOf(node)].flatMap(([id, status]) => (status === 'trusted' ? [id] : []))) };
     const last = newest();
     // If the replaced token is later than any in the history, it was created unobserved, and its holder is unknown.
     const isLast = last !== undefined && (replaced === null || compareTerms(replaced, last.epoch) <= 0);

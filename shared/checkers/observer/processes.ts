@@ -25,11 +25,11 @@ export function processes(tracker: Monitor, cuts: Cuts): Fold {
 
   /** A peer that correctly suspected the node while it was down is wrong from now on. */
   function handleRestart(event: EventOf<'node.started'>): void {
-    const { node, name: restarted } = event;
-    tracker.breaks(event, 'no-restart', [node], `${restarted} restarted`);
+    const { node, name: nodeName } = event;
+    tracker.breaks(event, 'no-restart', [node], `${nodeName} restarted`);
     const suspecting = limits.untilHeard === true ? cluster.live.filter((id) => cluster.opinionsOf(id).get(node) === 'suspected') : [];
     for (const peer of suspecting)
-      tracker.begins(event, 'accurate-detector', [peer, node], `${name(peer)} suspected ${restarted}, which has restarted`);
+      tracker.begins(event, 'accurate-detector', [peer, node], `${name(peer)} suspected ${nodeName}, which has restarted`);
   }
 
   /** Records a false suspicion, and names the cut link that caused it, if any. */

@@ -19,7 +19,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
     name: 'waits-for-nobody',
     does: 'enters when its own request is first in its queue, without waiting for acknowledgements',
     rule: 'mutex.exclusion',
-    plant: ({ awaits }) => ({ awaits: (s, context) => awaits({ ...s, acks: new Set(s.others) }, context) }),
+    plant: ({ awaits: waitingFor }) => ({ awaits: (s, context) => waitingFor({ ...s, acks: new Set(s.others) }, context) }),
   },
   {
     name: 'keeps-what-is-released',

@@ -39,6 +39,6 @@ export const mutants: readonly Mutant<State, Message>[] = [
     name: 'does-without-one',
     does: 'enters when one grant is missing',
     rule: 'mutex.votes',
-    plant: ({ awaits }) => ({ awaits: (s, context) => awaits(s, context).slice(1) }),
+    plant: ({ awaits: waitingFor }) => ({ awaits: (s, context) => waitingFor(s, context).slice(1) }),
   },
 ];

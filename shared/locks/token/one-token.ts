@@ -132,11 +132,11 @@ export function oneToken<S, M extends Message, T extends string>(
 
   /** Restarts the lock in a later epoch. The token may have arrived before the announcement of its epoch. */
   function begin(s: State, epoch: Term, location: TokenLocation, context: Context): Next {
-    const epochState = epochs.begin(s.runs, epoch, location.at ?? epoch.node, context);
-    if (epochState[0] === s.runs) return [s];
+    const move = epochs.begin(s.runs, epoch, location.at ?? epoch.node, context);
+    if (move[0] === s.runs) return [s];
     const earlyToken = findEarlyTransfer(s, epoch);
     const next: State = { ...s, runs: { ...s.runs, epoch }, place: location };
-    return applyMove(earlyToken === undefined ? next : recordArrival(next, earlyToken.message), epochState);
+    return applyMove(earlyToken === undefined ? next : recordArrival(next, earlyToken.message), move);
   }
 
   /** A node that follows a later leader does not answer an earlier one, which might otherwise regenerate the token. */
