@@ -1,8 +1,9 @@
 /**
- * Judges the elections of a run, simulated or real, also where they are held in another way from some moment on: safety always,
- * agreement once everything has been quiet for a while. Events must come in the order of true time.
+ * Checks the elections of a simulated or real run: safety at all times, and agreement once the cluster has been quiet for a while. Events must arrive
+ * in the order of true time.
  *
- * Terms are kept in order whatever election is held. What else was found of an earlier one stays: the gravest decides.
+ * The algorithm may be switched during the run. The term invariants span all algorithms. Violations under an earlier algorithm are retained, and the
+ * worst verdict wins.
  */
 
 import { timeout } from '../detector/heartbeat.ts';
@@ -26,15 +27,15 @@ import { joined, type Verdict, violated } from './verdict.ts';
 export class ElectionJudge {
   readonly observer: Observer;
   readonly #terms: Rule;
-  readonly #held: ReturnType<typeof elections> | undefined;
+  readonly #elections: ReturnType<typeof elections> | undefined;
   readonly #configured: ElectionConfig;
   readonly #unrecorded: readonly Breach[];
-  readonly #shaped: ShapedLinks;
-  /** How elections are held, and the rules of that. */
+  readonly #linkFaults: ShapedLinks;
+  /** The current election configuration and its invariants. */
   #config: ElectionConfig;
-  #rules: Rules;
-  #tell: Hears;
-  #earlier: readonly Verdict[] = [];
+  #invariants: Rules;
+  #dispatch: Hears;
+  #earlierVerdicts: readonly Verdict[] = [];
   #wasSwitched = false;
   #now = 0 as TrueTime;
 
@@ -42,81 +43,81 @@ export class ElectionJudge {
   constructor(config: ElectionConfig = electionDefaults, setting?: Setting, unrecorded: readonly Breach[] = []) {
     this.#unrecorded = unrecorded;
     this.observer = new Observer({
-      // An election that took as long as it may is over.
+      // A fault's effects end after the longest time that an election may take.
       aftermath: (settleOf(config, 0) - 1) as Duration,
       longestDelay: half(config.answerWithin),
-      // That heartbeats are late shows in suspicions.
+      // Late heartbeats show up as suspicions instead.
       isAwaited: isElectionKind,
       drift: config.leaseRho,
     });
     for (const id of setting?.members ?? []) this.observer.cluster.members.add(id);
-    this.#shaped = new ShapedLinks(config.detector, (id) => this.observer.cluster.name(id));
+    this.#linkFaults = new ShapedLinks(config.detector, (id) => this.observer.cluster.name(id));
     this.#terms = terms(this.observer);
-    this.#held = setting && elections(this.observer, setting, () => this.#config);
+    this.#elections = setting && elections(this.observer, setting, () => this.#config);
     this.#configured = config;
     this.#config = config;
-    [this.#rules, this.#tell] = this.#rulesOf(config);
+    [this.#invariants, this.#dispatch] = this.#invariantsOf(config);
   }
 
   observe(event: HistoryEvent): void {
     this.#now = event.trueUs;
-    // A process that starts, or is told of a change, follows nobody yet by what runs from now on: that is no fault of what ran until now.
-    // Before the first change a start changes nothing, and verdicts, which compare every two members, are not asked for.
+    // A node that has just started or switched has no leader yet under the new algorithm. That must not count against the old one, so take the
+    // verdicts first. Before the first switch a start changes nothing, so skip the verdicts, which compare all pairs of members.
     this.#wasSwitched ||= event.kind === 'node.switched';
     const found =
-      event.kind === 'node.switched' || (event.kind === 'node.started' && this.#wasSwitched) ? this.#rules.verdicts(event.trueUs) : undefined;
-    this.#shaped.observe(event);
-    this.#tell(event);
-    if (found !== undefined) this.#exchange(this.observer.cluster.electing(this.#configured), found);
+      event.kind === 'node.switched' || (event.kind === 'node.started' && this.#wasSwitched) ? this.#invariants.verdicts(event.trueUs) : undefined;
+    this.#linkFaults.observe(event);
+    this.#dispatch(event);
+    if (found !== undefined) this.#switchTo(this.observer.cluster.electing(this.#configured), found);
   }
 
-  /** As of `at`, where nothing has happened since the last event. */
+  /** The verdicts at time `at`, assuming that nothing has happened since the last event. */
   verdicts(at?: TrueTime): readonly Verdict[] {
     const now = Math.max(at ?? this.#now, this.#now) as TrueTime;
-    return joined([...this.#terms.verdicts(now), ...this.#rules.verdicts(now)], this.#earlier);
+    return joined([...this.#terms.verdicts(now), ...this.#invariants.verdicts(now)], this.#earlierVerdicts);
   }
 
-  /** The last election that is over, as of `at`. */
+  /** The last election that has finished by `at`. */
   last(at: TrueTime): Held | undefined {
-    return this.#held?.last(at);
+    return this.#elections?.last(at);
   }
 
-  #rulesOf(config: ElectionConfig): readonly [Rules, Hears] {
+  #invariantsOf(config: ElectionConfig): readonly [Rules, Hears] {
     const { observer } = this;
     const settle = (): Duration => settleOf(config, observer.cluster.members.size);
     const { anyLeads, safety } = aboutElection(config.algorithm, config.mode);
-    // Where processes wait before they stand, nobody leads meanwhile, and two no longer than it takes to tell one of them to quit.
+    // With a random wait before each candidacy, there is no leader during the wait. Two leaders last only until one receives QUIT.
     const overlap = anyLeads === true ? () => settleOf(config, 0) : settle;
-    const rules = together([
+    const invariants = together([
       config.mode === 'safe' ? oneLease(observer, safety) : oneLeader(observer, safety, overlap),
       agreement(config, observer, () => minus(settle(), settleOf(config, 0))),
       rings(observer),
-      suspicions(observer, config.detector, this.#unrecorded, this.#shaped),
+      suspicions(observer, config.detector, this.#unrecorded, this.#linkFaults),
     ]);
-    const held = this.#held === undefined ? [] : [this.#held.on];
-    return [rules, telling([...observer.folds, this.#terms.on, ...held, ...rules.folds, observer.cluster.on])];
+    const tracker = this.#elections === undefined ? [] : [this.#elections.on];
+    return [invariants, telling([...observer.folds, this.#terms.on, ...tracker, ...invariants.folds, observer.cluster.on])];
   }
 
-  /** A process that hears of a later change runs what that says; all do before long. */
-  #exchange(config: ElectionConfig, found: readonly Verdict[]): void {
+  /** Changes the invariants when a node adopts a newer setup. The other nodes follow soon. */
+  #switchTo(config: ElectionConfig, found: readonly Verdict[]): void {
     const { algorithm: before, mode: earlier } = this.#config;
     if (config.algorithm === before && config.mode === earlier) return;
-    this.#earlier = joined([], [...this.#earlier, ...violated(found, earlier === 'safe' ? `${before}, safe` : before)]);
+    this.#earlierVerdicts = joined([], [...this.#earlierVerdicts, ...violated(found, earlier === 'safe' ? `${before}, safe` : before)]);
     this.#config = config;
-    [this.#rules, this.#tell] = this.#rulesOf(config);
+    [this.#invariants, this.#dispatch] = this.#invariantsOf(config);
   }
 }
 
-/** The one election of a run in which nobody calls unless told to. */
+/** The single election of a run in which elections start only on command. */
 export function called(history: readonly HistoryEvent[], config: ElectionConfig, equalDelays: boolean): Held | undefined {
-  const judge = new ElectionJudge(config, { equalDelays, quiet: forever as number as Duration });
-  for (const event of history) judge.observe(event);
-  return judge.last(forever);
+  const checker = new ElectionJudge(config, { equalDelays, quiet: forever as number as Duration });
+  for (const event of history) checker.observe(event);
+  return checker.last(forever);
 }
 
 /**
- * How long an election takes to settle among so many: detection, where there is any, the election itself twice over, and in
- * the safe variant until old grants have run out.
+ * How long an election takes to settle among `members` nodes: failure detection (if automatic), the election twice, and in the safe variant the
+ * expiry of old grants.
  */
 export function settleOf(config: ElectionConfig, members: number): Duration {
   const { algorithm, mode, begins, detector, coordinatorWithin, answerWithin, listen, lease } = config;

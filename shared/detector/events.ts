@@ -1,19 +1,18 @@
 /**
- * What elections say of themselves, whatever the algorithm: the same words for all of them, so that one checker, one
- * transcript and one page serve all. `election.elected` is what every election ends in, and the only thing that the
- * rest of a node hears of it.
+ * The events that all election algorithms emit, so that one checker, one transcript and one web UI serve them all. Every election ends in
+ * `election.elected`, from which the other parts of a node learn the leader.
  */
 import type { NodeId, Term } from '../protocol.ts';
 import type { Duration } from '../time.ts';
 
-/** This process follows `leader` from now on; itself where it won. */
+/** This node now follows `leader`, which is the node itself if it won. */
 export interface Elected {
   readonly kind: 'election.elected';
   readonly leader: NodeId;
   readonly term: Term;
 }
 
-/** A device, which votes on nothing, remembers `term` no more: it is a term that nobody knows who could be asked. */
+/** A device has forgotten `term`, because no member that answers knows it any more. */
 export interface Forgotten {
   readonly kind: 'election.forgotten';
   readonly term: Term;
@@ -27,18 +26,18 @@ export const objectingTo = (leader: NodeId): string => `${leader} leads, which i
 
 export type ElectionEvent =
   | Elected
-  /** This process calls for an election, or is drawn into one by another's call. */
+  /** This node starts an election, or joins one that another node started. */
   | { readonly kind: 'election.started'; readonly number: number; readonly why: string }
-  /** This process led, and does not any more. */
+  /** This node is no longer the leader. */
   | { readonly kind: 'election.stepped-down'; readonly term: Term; readonly why: string }
-  /** A claim or command of a leadership older than the newest that this process has heard of. */
+  /** This node rejected a claim or command whose term is older than the newest that it has seen. */
   | { readonly kind: 'election.stale'; readonly from: NodeId; readonly message: string; readonly term: Term }
-  /** A ring's frame went to the successor after `past`, who could not be reached. */
+  /** A ring message skipped the unreachable node `past`. */
   | { readonly kind: 'election.skipped'; readonly past: NodeId }
-  /** A ring's frame that nobody takes off the ring any more: its sender crashed. */
+  /** A ring message was dropped, because the node that should have removed it from the ring has crashed. */
   | { readonly kind: 'election.orphan'; readonly hops: number }
-  /** This process promised `term` to follow nobody else for a while. */
+  /** This node voted for `term`, and will vote for no other node until the grant expires. */
   | { readonly kind: 'election.granted'; readonly term: Term }
   | { readonly kind: 'election.refused'; readonly term: Term; readonly why: string }
-  /** A majority lets the leader of `term`, this process, act for so long from now. */
+  /** This node, the leader of `term`, holds a lease from a majority for `lasts` from now. */
   | { readonly kind: 'election.lease'; readonly term: Term; readonly lasts: Duration };

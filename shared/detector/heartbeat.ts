@@ -1,14 +1,13 @@
 /**
- * Who is alive, as one process can tell: every process sends a heartbeat, and a peer that misses three is suspected, or more
- * where its beats are often late (`arrivals.ts`).
+ * The heartbeat failure detector. Every node sends heartbeats, and suspects a peer that misses three in a row, or more if the peer's heartbeats are
+ * often late (`shared/detector/arrivals.ts`).
  *
- * A suspicion may be wrong, since a slow process looks like a crashed one. So it is said as what it is, and taken back
- * at the next sign of life; the silence before that makes the next time-out longer (Chandra and Toueg 1996, JACM 43(2):
- * eventually no live process is suspected). A closed connection that cannot be opened again is only a hint that speeds this
- * up; a paused process closes nothing. A peer that was not heard yet may not have started, and is waited for.
+ * A suspicion may be wrong, because a slow node looks like a crashed one. The next heartbeat withdraws it, and the long interval increases the
+ * timeout (Chandra and Toueg 1996, JACM 43(2): eventually no live node is suspected). A connection that cannot be reopened only speeds up detection;
+ * a paused node closes no connections. A peer that has sent nothing yet may not have started, so it gets the maximum timeout.
  *
- * A process that stood still itself has heard from nobody, through no fault of theirs. It must notice that before it
- * judges or does anything: see `gapOf` and `stalls.ts`.
+ * A node that was itself paused has received nothing, although its peers may be up. It must detect the pause before it does anything else: see
+ * `detectStall` and `shared/detector/stalls.ts`.
  */
 import { type Incarnation, type Member, type NodeId, type Protocol, peers, type Reading, type Step, type Term, unreachable } from '../protocol.ts';
 import { type Duration, elapsed, later, longest, type MonoTime, microseconds, milliseconds, shortest, sum } from '../time.ts';
@@ -17,15 +16,15 @@ import type { Beat } from './messages.ts';
 import { catchUp, punctual } from './stalls.ts';
 
 export interface DetectorConfig {
-  /** From one heartbeat to the next. */
+  /** The interval between heartbeats. */
   readonly every: Duration;
-  /** How many in a row may be missed by a peer whose beats are punctual. */
+  /** How many heartbeats in a row a peer may miss, if its heartbeats are regular. */
   readonly missed: number;
 }
 
 export const detectorDefaults: DetectorConfig = { every: milliseconds(250), missed: 3 };
 
-/** Silence longer than this is suspect: the last beat that was waited for is given half an interval. */
+/** The minimum silence before a peer is suspected. The last heartbeat may be half an interval late. */
 export const timeout = ({ every, missed }: DetectorConfig): Duration => microseconds((missed + 0.5) * every);
 
 export interface Detector {
@@ -43,11 +42,11 @@ export type DetectorEvent =
 
 export interface Watched {
   readonly peer: NodeId;
-  /** Which start of the peer was heard last; none before the first sign of life. */
+  /** The peer's last known incarnation, or `undefined` before its first message. */
   readonly incarnation: Incarnation | undefined;
-  /** That start was named in an announcement, which others may have passed on, and has not spoken itself. */
+  /** Whether that incarnation is known only from an announcement, which another node may have forwarded. */
   readonly named: boolean;
-  /** Its last sign of life, and its last beat: an announcement is the one and not the other. */
+  /** The time of the peer's last heartbeat or announcement. The next field counts heartbeats only. */
   readonly heard: MonoTime;
   readonly beat: MonoTime;
   readonly suspected: boolean;
@@ -56,23 +55,23 @@ export interface Watched {
 
 export interface DetectorState {
   readonly member: Member;
-  /** Everybody else. There are few, so that a list is searched and copied faster than a map, which each heartbeat does. */
+  /** All other members. There are few, so a list is faster than a map to search and to copy, which every heartbeat does. */
   readonly peers: readonly Watched[];
   readonly leader: NodeId | null;
   readonly term: Term | null;
-  /** When this process last knew itself to be awake. */
+  /** The last time at which this node is known to have been running. */
   readonly awake: MonoTime;
-  /** Its last check came late, and the next one, after what had arrived meanwhile, is the one that counts. */
+  /** Set if the last check fired late. The check is repeated after the messages that arrived meanwhile have been handled. */
   readonly catchingUp: boolean;
 }
 
-/** Nobody is given more intervals than these. */
-const mostMissed = 12;
-export const longestTimeout = ({ every }: DetectorConfig): Duration => (mostMissed * every) as Duration;
+/** The maximum timeout, in heartbeat intervals. */
+const maxMissed = 12;
+export const longestTimeout = ({ every }: DetectorConfig): Duration => (maxMissed * every) as Duration;
 
-export const watchedBy = ({ peers: all }: DetectorState, peer: NodeId): Watched | undefined => all.find((watched) => watched.peer === peer);
+export const watchedBy = ({ peers: all }: DetectorState, peer: NodeId): Watched | undefined => all.find((record) => record.peer === peer);
 
-/** How long this process stood still, if that was long enough for others to suspect it; asked before any other input. */
+/** How long this node was paused, if that was long enough for others to suspect it. Call this before handling any input. */
 export function gapOf(config: DetectorConfig, state: DetectorState, now: Reading): Duration | undefined {
   const gap = elapsed(state.awake, now.mono);
   return gap > timeout(config) ? gap : undefined;
@@ -93,21 +92,21 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
         arrivals,
       }));
       const state: DetectorState = { member, peers: all, leader: null, term: null, awake: now.mono, catchingUp: false };
-      return awaiting({ state, effects: [{ kind: 'set-timer', timer: 'heartbeat.beat', after: every }] }, now);
+      return scheduleCheck({ state, effects: [{ kind: 'set-timer', timer: 'heartbeat.beat', after: every }] }, now);
     },
 
     step(state, input, now) {
       switch (input.kind) {
         case 'message':
-          return hear(state, input.from, input.message, now);
+          return handleHeartbeat(state, input.from, input.message, now);
         case 'timer':
-          return input.timer === 'heartbeat.beat' ? beat({ ...state, awake: now.mono }, now) : check(state, now);
+          return input.timer === 'heartbeat.beat' ? sendHeartbeats({ ...state, awake: now.mono }, now) : check(state, now);
         case 'unreachable':
           return suspect(state, input.peer, 'unreachable', now);
         case 'stalled':
-          return awaiting(forgive(state, input.gap, now), now);
+          return scheduleCheck(handleStall(state, input.gap, now), now);
         case 'leader':
-          return follow({ ...state, leader: input.leader, term: input.term }, input.leader, input.term, now);
+          return handleLeader({ ...state, leader: input.leader, term: input.term }, input.leader, input.term, now);
         case 'deposed':
           return { state: { ...state, leader: null }, effects: [] };
         case 'trusted':
@@ -122,7 +121,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
     },
   };
 
-  function beat(state: DetectorState, now: Reading): Step<Detector> {
+  function sendHeartbeats(state: DetectorState, now: Reading): Step<Detector> {
     const { leader, term } = state;
     const message: Beat = { kind: 'heartbeat.beat', incarnation: state.member.incarnation, leader, term, sent: now.mono };
     return {
@@ -134,30 +133,36 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
     };
   }
 
-  /** An announcement is a sign of life, and whom this process follows is watched from now on: it may crash before its next beat is heard. */
-  function follow(state: DetectorState, leader: NodeId, { incarnation }: Term, now: Reading): Step<Detector> {
-    const watched = watchedBy(state, leader);
-    if (watched?.suspected === true) return hear(state, leader, { incarnation }, now, watched.named || watched.incarnation !== incarnation);
-    return { state: watched === undefined ? state : watching(state, { ...watched, heard: now.mono }), effects: [] };
+  /** An announcement counts as a sign of life. The new leader is monitored from now on, because it may crash before its next heartbeat. */
+  function handleLeader(state: DetectorState, leader: NodeId, { incarnation }: Term, now: Reading): Step<Detector> {
+    const record = watchedBy(state, leader);
+    if (record?.suspected === true) return handleHeartbeat(state, leader, { incarnation }, now, record.named || record.incarnation !== incarnation);
+    return { state: record === undefined ? state : updatePeer(state, { ...record, heard: now.mono }), effects: [] };
   }
 
-  function hear(state: DetectorState, from: NodeId, { incarnation }: Pick<Beat, 'incarnation'>, now: Reading, named = false): Step<Detector> {
+  function handleHeartbeat(
+    state: DetectorState,
+    from: NodeId,
+    { incarnation }: Pick<Beat, 'incarnation'>,
+    now: Reading,
+    named = false,
+  ): Step<Detector> {
     const before = watchedBy(state, from);
-    // An earlier start is over, unless this process follows it, or a later one was only named: that may have been made up, or numbered by a
-    // clock that was set back.
+    // Ignore an earlier incarnation, unless this node follows it or the later one is known only from an announcement. An announced incarnation may be
+    // false, or numbered by a clock that was set back.
     const isFollowed = from === state.leader && incarnation === state.term?.incarnation;
     if (before === undefined || ((before.incarnation ?? 0) > incarnation && !isFollowed && !before.named)) return { state, effects: [] };
-    const anew = before.incarnation !== incarnation;
-    // A silence that was suspect may have been a pause: it counts as one beat more than was allowed.
-    const interval = shortest(elapsed(before.beat, now.mono), sum(allowed(before), every));
-    const arrivals = anew ? unheard(every) : arrived(before.arrivals, interval);
-    const joined = before.incarnation === undefined ? assembling(state, now) : state;
-    const next = watching(joined, { peer: from, incarnation, named, heard: now.mono, beat: now.mono, suspected: false, arrivals });
-    if (!anew && !before.suspected) return { state: next, effects: [] };
-    return awaiting({ state: next, effects: [{ kind: 'emit', event: { kind: 'heartbeat.trusted', peer: from, start: incarnation } }] }, now);
+    const isNewIncarnation = before.incarnation !== incarnation;
+    // A long silence may have been a pause, so it counts as at most the timeout plus one interval.
+    const interval = shortest(elapsed(before.beat, now.mono), sum(timeoutOf(before), every));
+    const arrivals = isNewIncarnation ? unheard(every) : arrived(before.arrivals, interval);
+    const joined = before.incarnation === undefined ? extendStartupWait(state, now) : state;
+    const next = updatePeer(joined, { peer: from, incarnation, named, heard: now.mono, beat: now.mono, suspected: false, arrivals });
+    if (!isNewIncarnation && !before.suspected) return { state: next, effects: [] };
+    return scheduleCheck({ state: next, effects: [{ kind: 'emit', event: { kind: 'heartbeat.trusted', peer: from, start: incarnation } }] }, now);
   }
 
-  /** Suspects everyone who has been silent for too long, unless what they said may have arrived while this process stood still. */
+  /** Suspects every peer whose deadline has passed. If this check is late, it first waits for messages that arrived during the pause. */
   function check(state: DetectorState, now: Reading): Step<Detector> {
     const due = firstDue(state);
     if (due === undefined) return { state, effects: [] };
@@ -165,68 +170,68 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
       return { state: { ...state, catchingUp: true }, effects: [{ kind: 'set-timer', timer: 'heartbeat.check', after: catchUp }] };
     }
     const checked = state.peers.reduce<Step<Detector>>(
-      (step, watched) => {
-        if (watched.suspected || deadline(watched) > now.mono) return step;
-        const { state: next, effects } = suspect(step.state, watched.peer, 'missed', now);
+      (step, record) => {
+        if (record.suspected || deadline(record) > now.mono) return step;
+        const { state: next, effects } = suspect(step.state, record.peer, 'missed', now);
         return { state: next, effects: [...step.effects, ...effects] };
       },
       { state: { ...state, catchingUp: false }, effects: [] },
     );
-    return awaiting(checked, now);
+    return scheduleCheck(checked, now);
   }
 
   function suspect(state: DetectorState, peer: NodeId, why: 'missed' | 'unreachable', now: Reading): Step<Detector> {
-    const watched = watchedBy(state, peer);
-    if (watched === undefined || watched.suspected) return { state, effects: [] };
+    const record = watchedBy(state, peer);
+    if (record === undefined || record.suspected) return { state, effects: [] };
     return {
-      state: watching(state, { ...watched, suspected: true }),
-      effects: [{ kind: 'emit', event: { kind: 'heartbeat.suspected', peer, silent: elapsed(watched.heard, now.mono), why } }],
+      state: updatePeer(state, { ...record, suspected: true }),
+      effects: [{ kind: 'emit', event: { kind: 'heartbeat.suspected', peer, silent: elapsed(record.heard, now.mono), why } }],
     };
   }
 
-  function forgive(state: DetectorState, gap: Duration, now: Reading): Step<Detector> {
-    // Its next beat says whom it follows, which may have changed meanwhile.
+  function handleStall(state: DetectorState, gap: Duration, now: Reading): Step<Detector> {
+    // Delay the next heartbeat: it names the leader, which may have changed during the pause.
     const effects = [
       { kind: 'emit', event: { kind: 'heartbeat.stalled', gap } },
       { kind: 'set-timer', timer: 'heartbeat.beat', after: sum(catchUp, catchUp) },
     ] as const;
-    const forgiven = state.peers.map((watched) => ({ ...watched, heard: now.mono, beat: now.mono }));
-    return { state: { ...state, peers: forgiven, awake: now.mono }, effects };
+    const reset = state.peers.map((record) => ({ ...record, heard: now.mono, beat: now.mono }));
+    return { state: { ...state, peers: reset, awake: now.mono }, effects };
   }
 
-  /** A peer that was not heard yet may not have started, and is given as long as anybody. */
-  function allowed({ incarnation, arrivals }: Watched): Duration {
-    const most = longestTimeout(config);
-    return incarnation === undefined ? most : adaptiveTimeout(arrivals, timeout(config), most);
+  /** The timeout for a peer. One that has sent nothing yet may not have started, so it gets the maximum. */
+  function timeoutOf({ incarnation, arrivals }: Watched): Duration {
+    const max = longestTimeout(config);
+    return incarnation === undefined ? max : adaptiveTimeout(arrivals, timeout(config), max);
   }
 
-  function deadline(watched: Watched): MonoTime {
-    return later(watched.heard, allowed(watched));
+  function deadline(record: Watched): MonoTime {
+    return later(record.heard, timeoutOf(record));
   }
 
-  /** When the first of those who are not suspected is due. */
+  /** The earliest deadline among the peers that are not suspected. */
   function firstDue(state: DetectorState): MonoTime | undefined {
     let first: MonoTime | undefined;
-    for (const watched of state.peers) if (!watched.suspected) first = Math.min(deadline(watched), first ?? Number.POSITIVE_INFINITY) as MonoTime;
+    for (const record of state.peers) if (!record.suspected) first = Math.min(deadline(record), first ?? Number.POSITIVE_INFINITY) as MonoTime;
     return first;
   }
 
-  /** The next check. Beats only ever put it off. */
-  function awaiting({ state, effects }: Step<Detector>, now: Reading): Step<Detector> {
+  /** Schedules the next check. A heartbeat only ever moves a deadline later. */
+  function scheduleCheck({ state, effects }: Step<Detector>, now: Reading): Step<Detector> {
     const due = firstDue(state);
     if (due === undefined) return { state, effects };
     return { state, effects: [...effects, { kind: 'set-timer', timer: 'heartbeat.check', after: longest(microseconds(1), elapsed(now.mono, due)) }] };
   }
 }
 
-/** Where one has just joined, the others who are missing may be starting as well. */
-const assembling = (state: DetectorState, now: Reading): DetectorState => ({
+/** Restarts the timeout of all peers that have sent nothing yet. A node has just joined, so they may be starting too. */
+const extendStartupWait = (state: DetectorState, now: Reading): DetectorState => ({
   ...state,
-  peers: state.peers.map((watched) => (watched.incarnation === undefined ? { ...watched, heard: now.mono } : watched)),
+  peers: state.peers.map((record) => (record.incarnation === undefined ? { ...record, heard: now.mono } : record)),
 });
 
-/** This is known of a peer instead of what was known before. */
-function watching(state: DetectorState, watched: Watched): DetectorState {
-  const at = state.peers.findIndex(({ peer }) => peer === watched.peer);
-  return { ...state, peers: state.peers.with(at, watched) };
+/** Replaces the record of one peer. */
+function updatePeer(state: DetectorState, record: Watched): DetectorState {
+  const at = state.peers.findIndex(({ peer }) => peer === record.peer);
+  return { ...state, peers: state.peers.with(at, record) };
 }

@@ -1,13 +1,13 @@
-/** What keeps a cluster together: heartbeats, and what answers them. */
+/** The schemas of heartbeats and their acknowledgements. */
 import { id, type MessageOf, mono, nullable, own, term } from '../model/schema.ts';
 
 export const beats = {
   /**
-   * Whom the sender follows, itself where it leads, and the newest leadership that it accepted. `sent`: when, on the sender's own counter,
-   * which means nothing to others, who may send it back.
+   * `leader` is the node that the sender follows, possibly itself, and `term` is the newest term that it has accepted. `sent` is the send time on the
+   * sender's monotonic clock; other nodes may only echo it.
    */
   'heartbeat.beat': { incarnation: own, leader: nullable(id), term: nullable(term), sent: mono },
-  /** A voter's renewed grant to the leader whose beat was sent then. */
+  /** A voter renews its grant to the leader. `sent` echoes the leader's heartbeat. */
   'heartbeat.ack': { term, sent: mono },
 };
 type Message = MessageOf<typeof beats>;

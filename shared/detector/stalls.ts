@@ -1,11 +1,10 @@
 /**
- * A process that stood still has heard from nobody, through no fault of theirs. Whatever was sent to it meanwhile has arrived
- * and waits, and a timer that was due meanwhile may fire before that is taken. So a timer that judges others by their silence,
- * and comes late, is set once more for a moment.
+ * Constants for timers that fire late. While a node is paused, its messages queue up, and an overdue timer may fire before they are handled. So a
+ * late timer that would treat silence as a failure is set again for a short time.
  */
 import { milliseconds } from '../time.ts';
 
-/** A timer that comes later than this was held up by the process itself. */
+/** A timer that fires later than this was delayed by a pause of the node itself. */
 export const punctual = milliseconds(20);
-/** Enough to take what has arrived. */
+/** Long enough to handle the queued messages. */
 export const catchUp = milliseconds(10);

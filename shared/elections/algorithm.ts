@@ -1,8 +1,8 @@
 /**
- * What an algorithm of election is: a page with the steps of its paper, each of them from a state to the next and to what is to be done.
+ * The interface of an election algorithm: pure functions from a state to the next state and a list of actions.
  *
- * A page knows neither clocks nor disks nor leases. Who leads, by what this process has heard, and who is suspected, is a view that it
- * reads; what it has found out it says by `elects`, `wins` and `claims`, and `variant.ts` draws the conclusions.
+ * An algorithm does not deal with clocks, disks or leases. It reads the current leader and the suspected nodes from a view, and reports its result
+ * with the actions `elects`, `wins` and `claims`. `shared/elections/variant.ts` applies them.
  */
 
 import type { ElectionEvent } from '../detector/events.ts';
@@ -10,14 +10,14 @@ import type { Leadership } from '../detector/leadership.ts';
 import type { NodeId, Term } from '../protocol.ts';
 import type { Duration } from '../time.ts';
 
-/** The state, the messages and the timers of one algorithm. */
+/** The state, message and timer types of one algorithm. */
 export interface Words {
   readonly state: unknown;
   readonly message: { readonly kind: string };
   readonly timer: string;
 }
 
-/** Who leads and who is suspected, as this process sees it: nobody but the host of the algorithm changes it. */
+/** The leader and the suspected nodes, as this node sees them. An algorithm only reads the view. */
 export type View = Leadership;
 
 export type Act<W extends Words> =
@@ -25,31 +25,31 @@ export type Act<W extends Words> =
   | { readonly set: W['timer']; readonly after: Duration }
   | { readonly clear: W['timer'] }
   | { readonly says: ElectionEvent }
-  /** This process is the highest that lives, by an election of this number. What follows is decided beside the algorithm. */
+  /** This node has won the election with this number. The variant decides what happens next. */
   | { readonly wins: number }
-  /** The election names the leader of this term: this process follows it from now on, itself included. */
+  /** The election has named the leader of this term, which may be this node. This node now follows that leader. */
   | { readonly elects: Term }
-  /** Another process says, by a message of this kind, that this is the outcome. It may be out of date, or unaware of this process. */
+  /** Another node claims to lead in this term; `by` is the kind of its message. The claim may be stale, or made without knowing of this node. */
   | { readonly claims: Term; readonly by: string }
-  /** Nothing came of the election: this process should call for another, and this is why. */
+  /** The election failed, so this node should start another. The value is the reason. */
   | { readonly calls: string };
 
 export type Move<W extends Words, A = Act<W>> = readonly [W['state'], ...(readonly A[])];
 
 export interface Algorithm<W extends Words, A = Act<W>> {
   readonly initial: W['state'];
-  /** Whether an election is under way in which this process waits for something. */
+  /** Whether this node is waiting for something in a running election. */
   isBusy(state: W['state']): boolean;
-  /** The leader is gone. `chance`: from 0 to 1, drawn for this call. */
-  call(state: W['state'], view: View, why: string, chance: number): Move<W, A>;
+  /** Starts an election. `random` is a random number from 0 to 1, drawn for this call. */
+  call(state: W['state'], view: View, why: string, random: number): Move<W, A>;
   receive(state: W['state'], from: NodeId, message: W['message'], view: View): Move<W, A>;
   expire(state: W['state'], timer: W['timer'], view: View): Move<W, A>;
-  /** Nobody took this message. Only what is forwarded comes back. */
+  /** Handles a message that could not be delivered. Only messages forwarded around a ring are returned to their sender. */
   undelivered?(state: W['state'], to: NodeId, message: W['message'], view: View): Move<W, A>;
-  /** There is a leader, or this process stood still: whatever it waited for, it waits no longer. */
+  /** Ends all waiting, because a leader is known or this node was paused. */
   decided(state: W['state']): Move<W, A>;
-  /** This process leads in `term`, and the others are to know. Needed where the algorithm `wins`. */
+  /** Announces that this node leads in `term`. Required if the algorithm uses the action `wins`. */
   announce?(state: W['state'], term: Term, view: View): Move<W, A>;
-  /** Another leads in a newer term, beside the one whom this process follows. Without this the newer one is followed. */
+  /** Handles a second leader with a newer term than this node's leader. Without this method, the node follows the newer leader. */
   rival?(state: W['state'], view: View): Move<W, A>;
 }

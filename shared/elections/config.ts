@@ -1,11 +1,11 @@
-/** What is configured of an election: which one, whether it is the textbook's or the safe one, and its options. */
+/** The configuration of an election: the algorithm, the mode (classic or safe) and the options. */
 import { type Duration, microseconds, seconds } from '../time.ts';
 import type { Algorithm } from './index.ts';
 import { type ElectionOptions, optionDefaults } from './options.ts';
 
 export type { Algorithm } from './index.ts';
 
-/** `safe` needs a majority, and lets the winner act only while a majority lets it. Bully has it, the rings do not. */
+/** In `safe` mode the winner needs the votes of a majority, and acts only while it holds a lease from a majority. Only Bully has this mode. */
 export type Mode = 'classic' | 'safe';
 
 export interface ElectionConfig extends ElectionOptions {
@@ -15,25 +15,25 @@ export interface ElectionConfig extends ElectionOptions {
 
 export const electionDefaults: ElectionConfig = { ...optionDefaults, algorithm: 'bully', mode: 'classic' };
 
-/** How long an answer is worth waiting for: two ways, and a quarter more. */
+/** The timeout for an answer, given the one-way delay: a round trip plus 25%. */
 export const answeredWithin = (delay: Duration): Duration => microseconds(2.5 * delay);
 
 /**
- * With time-outs that are long enough where a message takes up to `delay`, in the same proportion; none gets shorter. Four messages go to
- * and fro until a lease is renewed for the first time: the call for votes, the votes, the announcement, and the beats of those who follow.
+ * Scales the timeouts, all by the same factor, for a one-way delay of up to `delay`. No timeout gets shorter. The lease grows by two round trips,
+ * because four messages precede its first renewal: the proposal, the votes, the announcement and the followers' heartbeats.
  */
 export function allowingFor(delay: Duration, config: ElectionConfig): ElectionConfig {
-  const times = Math.max(1, answeredWithin(delay) / config.answerWithin);
-  if (times === 1) return config;
+  const factor = Math.max(1, answeredWithin(delay) / config.answerWithin);
+  if (factor === 1) return config;
   return {
     ...config,
-    answerWithin: microseconds(times * config.answerWithin),
-    coordinatorWithin: microseconds(times * config.coordinatorWithin),
+    answerWithin: microseconds(factor * config.answerWithin),
+    coordinatorWithin: microseconds(factor * config.coordinatorWithin),
     lease: microseconds(config.lease + 2 * answeredWithin(delay)),
   };
 }
 
-/** No elections: the highest leads for ever, and nobody looks after anybody. For clocks alone: a lock needs to hear who lives. */
+/** No elections and in effect no heartbeats: the highest node leads for ever. Use it for clocks only, because a lock needs failure detection. */
 export const appointed: ElectionConfig = { ...electionDefaults, begins: 'when-told', detector: { every: seconds(1_000_000), missed: 3 } };
-/** No elections before somebody calls one. */
+/** An election starts only on command. */
 export const unasked: ElectionConfig = { ...electionDefaults, begins: 'when-told' };

@@ -1,8 +1,8 @@
 /**
- * What an election costs in closed form, by kind of message.
+ * Types and helpers for the formulas that give an election's message cost, by message kind.
  *
- * Counted are messages from one process to another, where they are handed to the link. The forms hold without loss, with time-outs long
- * enough, and for initiators that call at the same time.
+ * A message is counted when a node hands it to the link to another node. The formulas assume no loss, sufficient timeouts, and initiators that start
+ * at the same time.
  */
 export interface Circumstances {
   readonly ids: readonly number[];
@@ -10,21 +10,21 @@ export interface Circumstances {
   readonly ring?: readonly number[] | undefined;
   readonly down: readonly number[];
   readonly initiators: readonly number[];
-  /** Of those who are down, whom somebody suspects already: a ring passes over these without a message. */
+  /** The crashed nodes that some node already suspects. A ring skips them without sending a message. */
   readonly suspected?: readonly number[];
-  /** Every message takes equally long. */
+  /** Whether all messages have the same delay. */
   readonly equalDelays: boolean;
-  /** Unless this is false. Where some call later, others may have heard of the outcome by then, and are not drawn in. */
+  /** Whether all initiators start at the same time; true by default. If not, some nodes may learn the result before they join the election. */
   readonly together?: boolean;
-  /** The leader lives, holds a lease, and has only said so again. */
+  /** Whether a live leader with a lease only confirmed its term. */
   readonly confirmed?: boolean;
 }
 
-/** Who lives, in ascending order, and the lowest of those who call; there is one at least. */
+/** The live nodes in ascending order, and the lowest initiator (`first`). There is at least one initiator. */
 export interface Callers {
   readonly alive: readonly number[];
   readonly first: number;
-  /** How many call. */
+  /** The number of initiators. */
   readonly initiators: number;
 }
 
@@ -36,14 +36,14 @@ export interface Expected {
   readonly attempted: Limits;
   readonly delivered: Limits;
 }
-/** By kind of message; nothing for a kind that is not sent. */
+/** The expected counts by message kind. A kind that is not sent has no entry. */
 export type Theory = Readonly<Partial<Record<string, Expected>>>;
 
 export const exactly = (n: number): Limits => ({ least: n, most: n });
 export const above = (ids: readonly number[], id: number): number => ids.filter((other) => other > id).length;
 export const total = (ns: readonly number[]): number => ns.reduce((a, b) => a + b, 0);
 
-/** On a ring, without a form for how often a forward fails. */
+/** The expected counts of a ring message. Attempts have no upper bound, because no formula gives the number of failed forwards. */
 export const forwarded = (most: number, least: number = most): Expected => ({
   attempted: { least, most: Number.POSITIVE_INFINITY },
   delivered: { least, most },

@@ -1,4 +1,4 @@
-/** When each timer of an election is due. One that comes later than that comes after this process stood still. */
+/** The deadlines of an election's timers. A timer that fires late shows that this node was paused. */
 import { punctual } from '../detector/stalls.ts';
 import type { Effect, Reading, Vocabulary } from '../protocol.ts';
 import { elapsed, later, type MonoTime } from '../time.ts';
@@ -15,5 +15,5 @@ export function isLate<T extends string>(due: Due<T>, timer: T, now: Reading): b
   return at !== undefined && elapsed(at, now.mono) > punctual;
 }
 
-/** It is set once more, and counts whenever it comes then. */
+/** Removes a timer's deadline, so that the timer is not treated as late when it fires again. */
 export const taken = <T extends string>(due: Due<T>, timer: T): Due<T> => new Map([...due].filter(([other]) => other !== timer));

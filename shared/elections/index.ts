@@ -1,4 +1,4 @@
-/** The elections, one a line. Whatever else knows their names, messages, timers and costs has them from here. */
+/** The registry of election algorithms. All other code gets their names, messages, timers and costs from here. */
 import type { KindOf } from '../model/descriptor.ts';
 import type { MessageOf } from '../model/schema.ts';
 import { bully } from './bully/about.ts';
@@ -13,52 +13,52 @@ import type { Variant } from './variant.ts';
 
 const all = [bully, ring, changRoberts, hirschbergSinclair, timed] as const;
 
-type Named = (typeof all)[number];
-type Each = Named | Extract<Named, { readonly safe: unknown }>['safe'];
-type WordsOf<A> = A extends { variant(options: ElectionOptions): Variant<infer W> } ? W : never;
+type ClassicDescriptor = (typeof all)[number];
+type AnyDescriptor = ClassicDescriptor | Extract<ClassicDescriptor, { readonly safe: unknown }>['safe'];
+type TypesOf<A> = A extends { variant(options: ElectionOptions): Variant<infer W> } ? W : never;
 
-export type Algorithm = Named['name'];
-export type ElectionKind = KindOf<Each>;
-/** A compiler error here names a message kind that has no schema in `messages.ts`. */
+export type Algorithm = ClassicDescriptor['name'];
+export type ElectionKind = KindOf<AnyDescriptor>;
+/** A compiler error here names a message kind that has no schema in `shared/elections/messages.ts`. */
 export type ElectionMessage = MessageOf<Pick<typeof electionShapes, ElectionKind>>;
-export type ElectionTimer = WordsOf<Each>['timer'];
-export type Progress = WordsOf<Each>['state'];
+export type ElectionTimer = TypesOf<AnyDescriptor>['timer'];
+export type Progress = TypesOf<AnyDescriptor>['state'];
 
 export const electionNames: readonly Algorithm[] = all.map(({ name }) => name);
-export const elections = Object.fromEntries<About>(all.map((about) => [about.name, about])) as Readonly<Record<Algorithm, About>>;
+export const elections = Object.fromEntries<About>(all.map((descriptor) => [descriptor.name, descriptor])) as Readonly<Record<Algorithm, About>>;
 
-/** The election of this name, classic or safe. Where there is no safe variant, the classic one. */
+/** The descriptor of an algorithm in the given mode. Falls back to the classic variant if there is no safe one. */
 export const aboutElection = (algorithm: Algorithm, mode: 'classic' | 'safe'): AboutVariant =>
   (mode === 'safe' ? elections[algorithm].safe : undefined) ?? elections[algorithm];
 
-/** Whether there is such a variant. */
+/** Whether the algorithm supports this mode. */
 export const isVariant = (algorithm: Algorithm, mode: 'classic' | 'safe'): boolean => mode === 'classic' || elections[algorithm].safe !== undefined;
-/** What is said where there is none. */
-export const whichIsSafe = `only ${all.flatMap((about) => ('safe' in about ? [about.name] : [])).join(' and ')} has a safe variant`;
+/** The error text for an algorithm that has no safe variant. */
+export const whichIsSafe = `only ${all.flatMap((descriptor) => ('safe' in descriptor ? [descriptor.name] : [])).join(' and ')} has a safe variant`;
 
-/** Which messages it is counted by. */
+/** The message kinds that count towards the algorithm's message cost. */
 export const electionKinds = (algorithm: Algorithm, mode: 'classic' | 'safe'): readonly ElectionKind[] =>
   Object.keys(aboutElection(algorithm, mode).purposes) as ElectionKind[];
 
-/** Whose message or timer it is; `undefined` for what belongs to no election. Bully's are those of both its variants. */
+/** The algorithm that owns a message kind or timer, or `undefined` if none does. Both variants of Bully count as `bully`. */
 export const electionOfName = (name: string): Algorithm | undefined => owners.get(name);
 const owners: ReadonlyMap<string, Algorithm> = new Map(
-  all.flatMap((about: About & { readonly name: Algorithm }) =>
-    [about, ...(about.safe === undefined ? [] : [about.safe])].flatMap(({ purposes, timers }) =>
-      [...Object.keys(purposes), ...timers].map((name) => [name, about.name] as const),
+  all.flatMap((descriptor: About & { readonly name: Algorithm }) =>
+    [descriptor, ...(descriptor.safe === undefined ? [] : [descriptor.safe])].flatMap(({ purposes, timers }) =>
+      [...Object.keys(purposes), ...timers].map((name) => [name, descriptor.name] as const),
     ),
   ),
 );
 
-/** Whether a message draws its receiver into an election. */
+/** Whether a message makes its receiver join an election. */
 export const isDrawingIn = (kind: string): boolean => aboutKind(kind)?.drawsIn === kind;
 
-/** Whether a message goes from one process to the next, and comes back to the sender where it cannot be delivered. */
+/** Whether a message is forwarded from node to node, and returned to the sender if it cannot be delivered. */
 export const isPassedOn = (kind: string): boolean => aboutKind(kind)?.forwards === true;
 
-/** The election whose message this is; `undefined` for a message of anything else. */
+/** The descriptor of the election that sends this message kind, or `undefined` if none does. */
 export const aboutKind = (kind: string): About | undefined => elections[owners.get(kind) as Algorithm];
 
-/** Whether a message is one of any election. */
+/** Whether any election sends this message kind. */
 export const isElectionKind = (kind: string): boolean => kinds.has(kind);
 const kinds: ReadonlySet<string> = new Set(electionNames.flatMap((name) => [...electionKinds(name, 'classic'), ...electionKinds(name, 'safe')]));

@@ -1,38 +1,41 @@
 /**
- * How soon a process may call for another election. Calls that follow each other closely are put off, longer each time and by a
- * random part, so that a link that is open in one direction only makes no storm of them.
+ * Exponential backoff with jitter for the elections that one node starts. Without it, a link that works in only one direction would cause an election
+ * storm.
  */
 import type { Reading, Term } from '../protocol.ts';
 import { type Duration, elapsed, type MonoTime, microseconds, none, seconds, shortest } from '../time.ts';
 
-/** Calls of this process that followed each other closely, when the last one was, and why one is put off, if one is. */
+/** The backoff state: how many elections this node started in quick succession, when it started the last, and the postponed one, if any. */
 export interface Calls {
   readonly streak: number;
   readonly last: MonoTime | undefined;
-  readonly putOff: PostponedCall | undefined;
+  readonly putOff: PostponedElection | undefined;
 }
 
-interface PostponedCall {
+interface PostponedElection {
   readonly why: string;
-  /** The term that the process followed when it called. That leader may be down, so following it does not make the call unnecessary. */
+  /** The term that the node followed when it wanted the election. That leader may be down, so following it does not cancel the election. */
   readonly followed: Term | undefined;
 }
 
-/** After so long without a call the next one is the first again. */
-const calm = seconds(10);
-/** Calls that follow each other closely are put off by no more than this. */
+/** The backoff resets after this long without an election. */
+const resetAfter = seconds(10);
+/** The maximum backoff. */
 export const longestDelay = seconds(10);
 
 export const noCalls: Calls = { streak: 0, last: undefined, putOff: undefined };
 
-/** The first two in a row are not put off; then it is twice `unit`, and twice as long each time, of which half is random. */
+/**
+ * The delay before the next election. The first two in a row have none. The third waits twice `unit`, and each later one twice as long as the one
+ * before. Jitter takes off up to half.
+ */
 export function delayOf({ streak, last }: Calls, unit: Duration, now: Reading): Duration {
-  if (last === undefined || elapsed(last, now.mono) >= calm || streak < 2) return none;
+  if (last === undefined || elapsed(last, now.mono) >= resetAfter || streak < 2) return none;
   return microseconds(shortest(longestDelay, (unit * 2 ** (streak - 1)) as Duration) * (1 - now.chance / 2));
 }
 
-/** This process calls now. */
+/** Records that this node starts an election now. */
 export function called({ streak, last }: Calls, now: Reading): Calls {
-  const recent = last !== undefined && elapsed(last, now.mono) < calm + longestDelay;
+  const recent = last !== undefined && elapsed(last, now.mono) < resetAfter + longestDelay;
   return { streak: recent ? streak + 1 : 1, last: now.mono, putOff: undefined };
 }

@@ -1,22 +1,22 @@
 /**
- * A planted bug: a page of which one method is replaced, each by one that somebody has written. Whole clusters run it, and a checker must
- * name it: one that never failed has proven nothing.
+ * A mutant is an algorithm with a deliberate, realistic bug in one method. Whole clusters run it, and a checker must report the bug. This shows that
+ * the checker can fail.
  */
 import type { Algorithm, Words } from './algorithm.ts';
 import type { ElectionOptions } from './options.ts';
 
 export interface Mutant<P = Algorithm<Words>> {
   readonly name: string;
-  /** What it does wrong. */
+  /** A description of the bug. */
   readonly says: string;
-  /** The rule that must find a bug. */
+  /** The invariant that must report the bug. */
   readonly rule: string;
-  readonly plant: (page: P) => P;
-  /** Where it shows, if not among ten of whom the highest has crashed and the fifth notices it. */
+  readonly plant: (algorithm: P) => P;
+  /** The cluster that shows the bug. By default: ten nodes, the highest has crashed, and the fifth starts the election. */
   readonly where?: Occasion;
 }
 
-/** Members 1 to `nodes`, and who calls for an election. */
+/** A cluster with members 1 to `nodes`, and the nodes that start an election. */
 export interface Occasion {
   readonly nodes?: number;
   readonly down?: readonly number[];

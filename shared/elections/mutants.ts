@@ -1,4 +1,4 @@
-/** The planted bugs of all elections, by the election. Those of the safe variant need clusters of their own, and stand apart. */
+/** The mutants of all elections, by algorithm. Those of the safe variant need special clusters and are not listed here. */
 import { mutants as bully } from './bully/mutants.ts';
 import { mutants as changRoberts } from './chang-roberts/mutants.ts';
 import { mutants as hirschbergSinclair } from './hirschberg-sinclair/mutants.ts';
@@ -7,7 +7,7 @@ import type { Mutant } from './mutant.ts';
 import { mutants as ring } from './ring/mutants.ts';
 import { mutants as timed } from './timed/mutants.ts';
 
-type AnyMutant = Omit<Mutant, 'plant'> & { plant(paper: never): object };
+type AnyMutant = Omit<Mutant, 'plant'> & { plant(algorithm: never): object };
 
 export const electionMutants: Readonly<Record<Algorithm, readonly AnyMutant[]>> = {
   bully,

@@ -1,28 +1,28 @@
 /**
- * A ring of processes, as elections travel it. A paper says only what goes on and which way; here it is passed to the next live process.
+ * Routing for ring elections. An algorithm chooses only the message and the direction; this module sends it to the next live node.
  *
- * A process that is suspected is left out. One that cannot be reached, which shows only when a message to it comes back, is passed over with the
- * message as it is, so that whatever that has gathered goes on. On a ring of one everything comes home at once. What has gone round twice
- * is dropped: the process that should have taken it off the ring has crashed.
+ * A suspected node is skipped. An unreachable node is skipped when the message is returned as undelivered; the message continues unchanged and loses
+ * nothing that it has collected. On a ring of one node, a message returns at once. A message that has completed two laps is dropped, because the node
+ * that should have removed it has crashed.
  */
 import type { NodeId } from '../protocol.ts';
 import type { Act, Algorithm, Move, View, Words } from './algorithm.ts';
 
-/** In the direction of travel, or against it. */
-type Way = 1 | -1;
+/** The direction around the ring: 1 is forwards, -1 is backwards. */
+type Direction = 1 | -1;
 
-interface RingWords extends Words {
-  readonly message: { readonly kind: string; readonly hops: number; readonly way?: Way };
+interface RingTypes extends Words {
+  readonly message: { readonly kind: string; readonly hops: number; readonly way?: Direction };
 }
-/** On to the next process. */
-export type RingAct<W extends RingWords> = Act<W> | { readonly passes: W['message'] };
-export type RingMove<W extends RingWords> = Move<W, RingAct<W>>;
-export type RingAlgorithm<W extends RingWords> = Algorithm<W, RingAct<W>>;
+/** `passes` forwards a message to the next node. */
+export type RingAct<W extends RingTypes> = Act<W> | { readonly passes: W['message'] };
+export type RingMove<W extends RingTypes> = Move<W, RingAct<W>>;
+export type RingAlgorithm<W extends RingTypes> = Algorithm<W, RingAct<W>>;
 
-/** `order`: ids in the order of travel; ascending where none is given. */
-export function onRing<W extends RingWords>(order: readonly NodeId[] | undefined, paper: RingAlgorithm<W>): Algorithm<W> {
-  /** The process that comes after `past`; `undefined` where only this process is left. */
-  function nextOf({ member, suspects }: View, past: NodeId, way: Way): NodeId | undefined {
+/** `order` lists the ids in ring order. The default is ascending. */
+export function onRing<W extends RingTypes>(order: readonly NodeId[] | undefined, algorithm: RingAlgorithm<W>): Algorithm<W> {
+  /** The first unsuspected node after `past`, or `undefined` if only this node is left. */
+  function nextOf({ member, suspects }: View, past: NodeId, way: Direction): NodeId | undefined {
     const ring = order ?? member.members;
     const from = ring.indexOf(past);
     for (let step = 1; step <= ring.length; step++) {
@@ -33,19 +33,19 @@ export function onRing<W extends RingWords>(order: readonly NodeId[] | undefined
     return undefined;
   }
 
-  function pass(state: W['state'], message: W['message'], view: View, past: NodeId = view.member.self): Move<W> {
+  function forward(state: W['state'], message: W['message'], view: View, past: NodeId = view.member.self): Move<W> {
     if (message.hops >= 2 * view.member.members.length) return [state, { says: { kind: 'election.orphan', hops: message.hops } }];
     const to = nextOf(view, past, message.way ?? 1);
     return to === undefined ? arrive(state, view.member.self, message, view) : [state, { to, message }];
   }
 
   const arrive = (state: W['state'], from: NodeId, message: W['message'], view: View): Move<W> =>
-    passed(paper.receive(state, from, { ...message, hops: message.hops + 1 }, view), view);
+    routeActions(algorithm.receive(state, from, { ...message, hops: message.hops + 1 }, view), view);
 
-  function passed([state, ...acts]: RingMove<W>, view: View): Move<W> {
+  function routeActions([state, ...acts]: RingMove<W>, view: View): Move<W> {
     return acts.reduce<Move<W>>(
       ([before, ...done], act) => {
-        const [after, ...more]: Move<W> = 'passes' in act ? pass(before, act.passes, view) : [before, act];
+        const [after, ...more]: Move<W> = 'passes' in act ? forward(before, act.passes, view) : [before, act];
         return [after, ...done, ...more];
       },
       [state],
@@ -53,15 +53,15 @@ export function onRing<W extends RingWords>(order: readonly NodeId[] | undefined
   }
 
   return {
-    initial: paper.initial,
-    isBusy: (state) => paper.isBusy(state),
-    call: (state, view, why, chance) => passed(paper.call(state, view, why, chance), view),
+    initial: algorithm.initial,
+    isBusy: (state) => algorithm.isBusy(state),
+    call: (state, view, why, random) => routeActions(algorithm.call(state, view, why, random), view),
     receive: arrive,
-    expire: (state, timer, view) => passed(paper.expire(state, timer, view), view),
+    expire: (state, timer, view) => routeActions(algorithm.expire(state, timer, view), view),
     undelivered(state, to, message, view) {
-      const [next, ...acts] = pass(state, message, view, to);
+      const [next, ...acts] = forward(state, message, view, to);
       return [next, { says: { kind: 'election.skipped', past: to } }, ...acts];
     },
-    decided: (state) => paper.decided(state) as Move<W>,
+    decided: (state) => algorithm.decided(state) as Move<W>,
   };
 }

@@ -1,34 +1,34 @@
-/** What every election is told, whichever it is: its time-outs, and when it begins. */
+/** The options that all election algorithms share: timeouts, and when an election starts. */
 import { type DetectorConfig, detectorDefaults } from '../detector/heartbeat.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Duration, milliseconds, type Ppm, ppm, seconds } from '../time.ts';
 
 export interface ElectionOptions {
   /**
-   * `when-told`: the highest leads from the start, without an election, and only a command calls for one, as on the lab
-   * sheet, where one process notices the crash. In the safe variant nobody leads without votes.
+   * `by-itself` (auto): nodes start elections when needed. `when-told` (manual): the highest node leads from the start, and only a command starts an
+   * election, as on the lab sheet, where one node detects the crash. In the safe variant a leader always needs votes.
    */
   readonly begins: 'by-itself' | 'when-told';
   readonly detector: DetectorConfig;
-  /** How long a process that starts, or that stood still, listens for a leader before it calls for an election. */
+  /** How long a node listens for a leader after a start or a pause, before it starts an election. */
   readonly listen: Duration;
-  /** T_ok: longer than a message there and back. */
+  /** T_ok. Must be longer than a round trip. */
   readonly answerWithin: Duration;
-  /** T_coord, counted from the call: longer than T_ok and a message there and back. */
+  /** T_coord, counted from the start of the election. Must be longer than T_ok plus a round trip. */
   readonly coordinatorWithin: Duration;
-  /** For how long a voter of the safe variant lets the leader act, and how much of it the leader does not use. */
+  /** Safe variant: the length of a voter's grant. The leader gives up its lease `leaseMargin` early. */
   readonly lease: Duration;
   readonly leaseMargin: Duration;
-  /** The drift that leases allow for: larger than that of the clocks' bounds, since a false lease is worse. */
+  /** The drift bound for leases. It is larger than the one for clock error bounds, because an invalid lease does more harm. */
   readonly leaseRho: Ppm;
-  /** The order in which a ring is travelled; ascending ids where none is named. */
+  /** The ring order. The default is ascending ids. */
   readonly ring?: readonly NodeId[];
-  /** Replaces a method of the algorithm's page: a planted bug (`mutant.ts`). */
-  readonly plant?: (page: never) => unknown;
+  /** Turns the algorithm into a mutant (`shared/elections/mutant.ts`). */
+  readonly plant?: (algorithm: never) => unknown;
 }
 
-/** The page as it is, or with what is planted in it. */
-export const planted = <P>({ plant }: ElectionOptions, page: P): P => (plant === undefined ? page : (plant(page as never) as P));
+/** Applies the configured mutant, if any, to the algorithm. */
+export const planted = <P>({ plant }: ElectionOptions, algorithm: P): P => (plant === undefined ? algorithm : (plant(algorithm as never) as P));
 
 export const optionDefaults: ElectionOptions = {
   begins: 'by-itself',

@@ -1,8 +1,8 @@
 /**
- * What comes of an election, apart from the way it is held: the classic variant, in which the winner leads. The safe one is in
- * `safe-bully/`.
+ * A variant applies the actions of an election algorithm and decides what a win means. In the classic variant, defined here, the winner becomes
+ * leader at once. The safe variant is in `shared/elections/safe-bully/`.
  *
- * Here the acts of an algorithm are carried out. What it says of leaders goes through the one gate for that (`detector/leadership.ts`).
+ * Every change of leader goes through `shared/detector/leadership.ts`.
  */
 
 import type { ElectionEvent } from '../detector/events.ts';
@@ -18,7 +18,7 @@ interface Effects<W extends Words> extends Words {
   readonly event: ElectionEvent;
 }
 
-/** Who leads, and how far this process is with the election that may change it. */
+/** The current leadership, and the algorithm's state (`progress`). */
 export interface Context<W extends Words> {
   readonly leadership: Leadership;
   readonly progress: W['state'];
@@ -26,11 +26,14 @@ export interface Context<W extends Words> {
 
 export interface Turn<W extends Words> extends Context<W> {
   readonly effects: readonly Effect<Effects<W>>[];
-  /** Why this process should call for another election; none where it need not. */
+  /** The reason to start another election, if one is needed. */
   readonly call?: string;
 }
 
-/** Methods, so that a variant that knows only its own words stands for any: messages and timers reach it by its descriptor. */
+/**
+ * The members are methods so that a variant of one algorithm is assignable to the type of any. Its descriptor ensures that it gets only its own
+ * messages and timers.
+ */
 export interface Variant<W extends Words> {
   start(now: Reading, stored: PersistentState | undefined): W['state'];
   isBusy(progress: W['state']): boolean;
@@ -39,50 +42,50 @@ export interface Variant<W extends Words> {
   expire(context: Context<W>, timer: W['timer'], now: Reading): Turn<W>;
   undelivered(context: Context<W>, to: NodeId, message: W['message']): Turn<W>;
   decided(context: Context<W>): Turn<W>;
-  /** Another leads in a newer term as well; where nothing is said of that, the newer one is followed. */
+  /** Handles a second leader with a newer term. Without this method, the node follows the newer leader. */
   rival?(context: Context<W>): Turn<W>;
-  /** A sign of life, beside what it tells of the sender's leader. */
+  /** Handles a heartbeat or its acknowledgement, in addition to the common handling of the sender's leader. */
   heard?(context: Context<W>, from: NodeId, beat: Beat | BeatAck, now: Reading): Turn<W>;
-  /** Whether enough are there to elect anybody; always, where nothing else is said. */
+  /** Whether enough nodes are reachable to elect a leader. Always true without this method. */
   mayElect?(leadership: Leadership): boolean;
-  /** Where this process, which leads, may not act any more: the timer that is to tell it so, and has not fired yet. */
+  /** Returns the lease timer if this leader's lease has expired and the timer has not fired yet. */
   lapsed?(context: Context<W>, now: Reading): W['timer'] | undefined;
-  /** This process stood still, and goes on in its term: what lets it act, and for how long. */
+  /** Reports the remaining lease when this leader resumes its term after a pause. */
   resumed?(context: Context<W>, now: Reading): Turn<W>;
 }
 
 export const still = <W extends Words>(context: Context<W>): Turn<W> => ({ ...context, effects: [] });
 
-/** One thing after another: what `next` makes of where `turn` leads. */
+/** Runs `next` on the result of `turn`, and concatenates their effects. */
 export function andThen<W extends Words>(turn: Turn<W>, next: (context: Context<W>) => Turn<W>): Turn<W> {
   const after = next({ leadership: turn.leadership, progress: turn.progress });
   return { ...turn, ...after, effects: [...turn.effects, ...after.effects] };
 }
 
-/** Where another leader was accepted, whatever this process waited for is over. */
+/** Applies a leadership step. If it accepted a new term, this also ends the running election. */
 export function following<W extends Words>(
   context: Context<W>,
   { leadership, effects, call }: LeadershipStep,
-  decided: (context: Context<W>) => Turn<W>,
+  endElection: (context: Context<W>) => Turn<W>,
 ): Turn<W> {
   const turn: Turn<W> = { ...context, leadership, effects, ...(call === undefined ? {} : { call }) };
-  return leadership.term === context.leadership.term ? turn : andThen(turn, decided);
+  return leadership.term === context.leadership.term ? turn : andThen(turn, endElection);
 }
 
 export const isSame = (a: Term | undefined, b: Term): boolean => a !== undefined && compareTerms(a, b) === 0;
 
-/** Carries out the acts of a move, one after the other; `wins` says what it means to win. */
+/** Applies the actions of a move in order. `wins` handles the action of that name. */
 export function carryOut<W extends Words>(
   algorithm: Algorithm<W>,
   leadership: Leadership,
   [progress, ...acts]: Move<W>,
   wins: (context: Context<W>, number: number) => Turn<W>,
 ): Turn<W> {
-  const decided = (context: Context<W>): Turn<W> => carryOut(algorithm, context.leadership, algorithm.decided(context.progress), wins);
+  const endElection = (context: Context<W>): Turn<W> => carryOut(algorithm, context.leadership, algorithm.decided(context.progress), wins);
   const effects: Turn<W>['effects'][number][] = [];
   let context: Context<W> = { leadership, progress };
   let call: string | undefined;
-  const goOn = (turn: Turn<W>): void => {
+  const append = (turn: Turn<W>): void => {
     effects.push(...turn.effects);
     context = { leadership: turn.leadership, progress: turn.progress };
     call = turn.call ?? call;
@@ -93,40 +96,40 @@ export function carryOut<W extends Words>(
     else if ('clear' in act) effects.push({ kind: 'clear-timer', timer: act.clear });
     else if ('says' in act) effects.push({ kind: 'emit', event: act.says });
     else if ('calls' in act) call = act.calls;
-    else if ('wins' in act) goOn(wins(context, act.wins));
-    else if ('claims' in act) goOn(following(context, claimed(context.leadership, act.claims, act.by), decided));
-    // Another initiator may have told the same outcome already.
+    else if ('wins' in act) append(wins(context, act.wins));
+    else if ('claims' in act) append(following(context, claimed(context.leadership, act.claims, act.by), endElection));
+    // Another initiator may have announced the same result already.
     else if (context.leadership.leader !== act.elects.node || !isSame(context.leadership.term, act.elects))
-      goOn(following(context, accept(context.leadership, act.elects), decided));
+      append(following(context, accept(context.leadership, act.elects), endElection));
   }
   return { ...context, effects, ...(call === undefined ? {} : { call }) };
 }
 
-/** Somebody who answers may have heard of a later term than this process has. */
+/** Raises the highest known term number if the message carries a higher one. */
 export const informed = (leadership: Leadership, message: Words['message']): Leadership =>
   'highest' in message && typeof message.highest === 'number' ? raised(leadership, message.highest) : leadership;
 
-/** The winner leads, and tells the others. */
+/** The classic variant: the winner becomes leader and announces itself. */
 export function classic<W extends Words>(algorithm: Algorithm<W>): Variant<W> {
   const run = (leadership: Leadership, move: Move<W>): Turn<W> => carryOut(algorithm, leadership, move, wins);
-  const decided = ({ leadership, progress }: Context<W>): Turn<W> => run(leadership, algorithm.decided(progress));
+  const endElection = ({ leadership, progress }: Context<W>): Turn<W> => run(leadership, algorithm.decided(progress));
   const rival = algorithm.rival?.bind(algorithm);
   const wins = (context: Context<W>, number: number): Turn<W> => {
     const term = ownTerm(context.leadership, number);
-    const accepted = following(context, accept(context.leadership, term), decided);
+    const accepted = following(context, accept(context.leadership, term), endElection);
     return andThen(accepted, ({ leadership, progress }) => run(leadership, algorithm.announce?.(progress, term, leadership) ?? [progress]));
   };
   return {
     start: () => algorithm.initial,
     isBusy: (progress) => algorithm.isBusy(progress),
-    call: ({ leadership, progress }, why, { chance }) => run(leadership, algorithm.call(progress, leadership, why, chance)),
+    call: ({ leadership, progress }, why, { chance: random }) => run(leadership, algorithm.call(progress, leadership, why, random)),
     receive(context, from, message) {
       const leadership = informed(context.leadership, message);
       return run(leadership, algorithm.receive(context.progress, from, message, leadership));
     },
     expire: ({ leadership, progress }, timer) => run(leadership, algorithm.expire(progress, timer, leadership)),
     undelivered: ({ leadership, progress }, to, message) => run(leadership, algorithm.undelivered?.(progress, to, message, leadership) ?? [progress]),
-    decided,
+    decided: endElection,
     ...(rival && { rival: ({ leadership, progress }) => run(leadership, rival(progress, leadership)) }),
   };
 }

@@ -1,4 +1,4 @@
-/** The words of an election, whichever algorithm it is held by: what a process remembers, hears and says. */
+/** The state, message, timer and event types of the election protocol, for any algorithm. */
 import type { ElectionEvent } from '../detector/events.ts';
 import type { Beat, BeatAck } from '../detector/messages.ts';
 import type { NodeId, Term } from '../protocol.ts';
@@ -7,7 +7,7 @@ import type { ElectionMessage, ElectionTimer, Progress } from './index.ts';
 import type { Calls } from './may-call.ts';
 import type { Context } from './variant.ts';
 
-/** The words of whichever algorithm is configured. */
+/** The types of the configured algorithm. */
 export interface AnyElection {
   readonly state: Progress;
   readonly message: ElectionMessage;
@@ -24,8 +24,8 @@ export interface Election {
 export interface ElectionState extends Context<AnyElection> {
   readonly calls: Calls;
   readonly due: Due<ElectionTimer>;
-  /** The leadership that this process had when it stood still, until it knows whether others have elected somebody meanwhile. */
+  /** The term in which this node led before a pause. Set until it knows whether another leader was elected meanwhile. */
   readonly interrupted: Term | undefined;
-  /** Peers who were neither heard since this process started, nor are suspected: they may be starting as well. */
+  /** Peers that have sent nothing since this node started and are not yet suspected. They may still be starting. */
   readonly awaited: ReadonlySet<NodeId>;
 }

@@ -1,7 +1,7 @@
 /**
- * Every course of an election among a few processes, of which the highest has crashed. Each process that lives may notice that once, and messages
- * arrive in any order between links. A time-out runs out when nothing is on its way, since it is to be longer than that takes; where it may
- * run out earlier, so often, it outruns messages, and plain Bully elects two.
+ * A model of an election among a few nodes, of which the highest has crashed. Each live node may detect the crash once. Links are FIFO, and
+ * deliveries on different links interleave in any order. A timeout normally expires only when no message is in flight. If the bounds allow early
+ * timeouts, a timeout can beat a message, and plain Bully elects two leaders.
  */
 import { leads } from '../detector/leadership.ts';
 import { type Algorithm, electionDefaults, type Mode } from '../elections/config.ts';
@@ -13,26 +13,26 @@ import { endsOf, explore, linkOf, type Model, type OnTheWay, type Reached, remov
 import { type Timeline, timelinesOf } from './replay.ts';
 
 type Timer = { readonly timer: Election['timer']; readonly after: number };
-interface Site {
+interface NodeState {
   readonly state: ElectionState;
   readonly timers: readonly Timer[];
   readonly stored: PersistentState | undefined;
   readonly start: number;
-  /** Whether it has yet to notice that the leader is gone. */
-  readonly mayCall: boolean;
+  /** Whether the node has yet to detect the crash of the leader. */
+  readonly mayStart: boolean;
 }
-interface World {
-  readonly sites: readonly Site[];
+interface ModelState {
+  readonly nodeStates: readonly NodeState[];
   readonly links: OnTheWay<Election['message']>;
   readonly timers: number;
   readonly crashes: number;
   readonly losses: number;
-  /** Time-outs have run out too early, messages were lost or processes crashed: who agrees then is the detector's affair. */
-  readonly isTroubled: boolean;
+  /** Set after an early timeout, a lost message or a crash. Agreement then depends on the failure detector, so it is not checked. */
+  readonly hasFault: boolean;
 }
 
 export interface ElectionBounds {
-  /** With the one that has crashed. */
+  /** The number of nodes, including the crashed one. */
   readonly nodes: number;
   readonly timers: number;
   readonly crashes: number;
@@ -61,89 +61,98 @@ export function searchElection(
   const live = members.slice(0, -1);
   const member = (self: NodeId, start: number) => ({ self, incarnation: incarnation(start), members });
 
-  function fresh(id: NodeId, start: number, stored: PersistentState | undefined): Site {
+  function startNode(id: NodeId, start: number, stored: PersistentState | undefined): NodeState {
     const { state } = protocol.start(member(id, start), now, stored);
-    // Everybody who looks after the leader finds it gone.
+    // Every node's failure detector already suspects the crashed leader.
     const leadership = { ...state.leadership, leader: undefined, suspects: new Set([nodeId(nodes)]) };
-    return { state: { ...state, leadership }, timers: [], stored, start, mayCall: true };
+    return { state: { ...state, leadership }, timers: [], stored, start, mayStart: true };
   }
 
-  const model: Model<World> = {
-    first: { sites: live.map((id) => fresh(id, 1, { term: null })), links: {}, ...bounds, isTroubled: false },
+  const model: Model<ModelState> = {
+    first: { nodeStates: live.map((id) => startNode(id, 1, { term: null })), links: {}, ...bounds, hasFault: false },
 
-    steps(world) {
-      const isQuiet = Object.keys(world.links).length === 0;
-      return [...live.flatMap((id) => ofSite(world, id, isQuiet)), ...arrivals(world)];
+    steps(current) {
+      const isQuiet = Object.keys(current.links).length === 0;
+      return [...live.flatMap((id) => nodeTransitions(current, id, isQuiet)), ...arrivals(current)];
     },
 
-    violated({ sites, isTroubled }, isOver) {
-      const acting = sites.filter(({ state }) => leads(state.leadership) && !protocol.lapsed(state, now));
+    violated({ nodeStates, hasFault }, isFinal) {
+      const acting = nodeStates.filter(({ state }) => leads(state.leadership) && !protocol.lapsed(state, now));
       if (acting.length > 1) return 'election.one-leader';
-      const followed = new Set(sites.map(({ state }) => state.leadership.leader));
-      return isOver && !isTroubled && (followed.size > 1 || followed.has(undefined)) ? 'election.agreement' : undefined;
+      const followed = new Set(nodeStates.map(({ state }) => state.leadership.leader));
+      return isFinal && !hasFault && (followed.size > 1 || followed.has(undefined)) ? 'election.agreement' : undefined;
     },
   };
-  const { way, ...searched } = explore(model, mostStates);
-  const timelines = timelinesOf(way, 'elect', {
+  const { way: path, ...result } = explore(model, mostStates);
+  const timelines = timelinesOf(path, 'elect', {
     kinds: ({ links }) => Object.fromEntries(Object.entries(links).map(([link, messages]) => [link, messages.map(({ kind }) => kind)])),
-    timers: ({ sites }, id) => sites[id - 1]?.timers ?? [],
+    timers: ({ nodeStates }, id) => nodeStates[id - 1]?.timers ?? [],
   });
-  return { ...searched, timelines };
+  return { ...result, timelines };
 
-  function ofSite(world: World, id: NodeId, isQuiet: boolean): readonly Reached<World>[] {
-    const site = world.sites[id - 1] as Site;
-    const soonest = Math.min(...world.sites.flatMap(({ timers }) => timers.map(({ after }) => after)));
-    const calls: readonly Reached<World>[] = site.mayCall
+  function nodeTransitions(current: ModelState, id: NodeId, isQuiet: boolean): readonly Reached<ModelState>[] {
+    const node = current.nodeStates[id - 1] as NodeState;
+    const soonest = Math.min(...current.nodeStates.flatMap(({ timers }) => timers.map(({ after }) => after)));
+    const calls: readonly Reached<ModelState>[] = node.mayStart
       ? [
           [
-            { says: `${id} notices that ${nodes} is gone`, acts: id },
-            take({ ...world, sites: world.sites.with(id - 1, { ...site, mayCall: false }) }, id, call),
+            { says: `${id} detects that ${nodes} is down`, acts: id },
+            applyInput({ ...current, nodeStates: current.nodeStates.with(id - 1, { ...node, mayStart: false }) }, id, electCommand),
           ],
         ]
       : [];
-    const expirations = site.timers.flatMap(({ timer, after }): readonly Reached<World>[] => {
+    const expirations = node.timers.flatMap(({ timer, after }): readonly Reached<ModelState>[] => {
       const early = !isQuiet || after > soonest;
-      if (early && world.timers === 0) return [];
-      const rest = { ...site, timers: site.timers.filter((other) => other.timer !== timer) };
-      const later = { ...world, sites: world.sites.with(id - 1, rest), ...(early && { timers: world.timers - 1, isTroubled: true }) };
-      const says = `${id} has waited long enough (${timer})${early ? ', although something is still on its way' : ''}`;
-      return [[{ says, expires: { node: id, timer } }, take(later, id, { kind: 'timer', timer })]];
+      if (early && current.timers === 0) return [];
+      const rest = { ...node, timers: node.timers.filter((other) => other.timer !== timer) };
+      const later = { ...current, nodeStates: current.nodeStates.with(id - 1, rest), ...(early && { timers: current.timers - 1, hasFault: true }) };
+      const says = `${id} times out (${timer})${early ? ' early, before a pending message or timer' : ''}`;
+      return [[{ says, expires: { node: id, timer } }, applyInput(later, id, { kind: 'timer', timer })]];
     });
-    const restarts: readonly Reached<World>[] =
-      world.crashes > 0 ? [[{ says: `${id} crashes and starts anew`, crashes: id }, restarted(world, id)]] : [];
+    const restarts: readonly Reached<ModelState>[] =
+      current.crashes > 0 ? [[{ says: `${id} crashes and restarts`, crashes: id }, restartNode(current, id)]] : [];
     return [...calls, ...expirations, ...restarts];
   }
 
-  function arrivals(world: World): readonly Reached<World>[] {
-    return Object.entries(world.links).flatMap(([link, [message]]): readonly Reached<World>[] => {
+  function arrivals(current: ModelState): readonly Reached<ModelState>[] {
+    return Object.entries(current.links).flatMap(([link, [message]]): readonly Reached<ModelState>[] => {
       if (message === undefined) return [];
       const [from, to] = endsOf(link).map(nodeId) as [NodeId, NodeId];
-      const rest = { ...world, links: removeMessage(world.links, link, 0) };
+      const rest = { ...current, links: removeMessage(current.links, link, 0) };
       const input: Input<Election> = { kind: 'message', from, message, departed: 0 as RawTime };
-      const arrives: Reached<World> = [{ says: `${to} hears ${message.kind} of ${from}`, arrives: { link, place: 0 } }, take(rest, to, input)];
-      const lost: Reached<World> = [
-        { says: `${message.kind} from ${from} to ${to} is lost`, loses: { link, place: 0 } },
-        { ...rest, losses: world.losses - 1, isTroubled: true },
+      const arrives: Reached<ModelState> = [
+        { says: `${to} receives ${message.kind} from ${from}`, arrives: { link, place: 0 } },
+        applyInput(rest, to, input),
       ];
-      return world.losses > 0 ? [arrives, lost] : [arrives];
+      const lost: Reached<ModelState> = [
+        { says: `${message.kind} from ${from} to ${to} is lost`, loses: { link, place: 0 } },
+        { ...rest, losses: current.losses - 1, hasFault: true },
+      ];
+      return current.losses > 0 ? [arrives, lost] : [arrives];
     });
   }
 
-  /** What was on its way from it or to it is lost; what it has kept is not. */
-  function restarted(world: World, id: NodeId): World {
-    const { stored, start } = world.sites[id - 1] as Site;
-    const links = Object.fromEntries(Object.entries(world.links).filter(([link]) => !endsOf(link).includes(id)));
-    return { ...world, links, sites: world.sites.with(id - 1, fresh(id, start + 1, stored)), crashes: world.crashes - 1, isTroubled: true };
+  /** Restarts a node. Messages in flight to or from it are lost; its persisted state survives. */
+  function restartNode(current: ModelState, id: NodeId): ModelState {
+    const { stored, start } = current.nodeStates[id - 1] as NodeState;
+    const links = Object.fromEntries(Object.entries(current.links).filter(([link]) => !endsOf(link).includes(id)));
+    return {
+      ...current,
+      links,
+      nodeStates: current.nodeStates.with(id - 1, startNode(id, start + 1, stored)),
+      crashes: current.crashes - 1,
+      hasFault: true,
+    };
   }
 
-  function take(world: World, id: NodeId, input: Input<Election>): World {
-    const site = world.sites[id - 1] as Site;
-    return carryOut(world, id, site, protocol.step(site.state, input, now));
+  function applyInput(current: ModelState, id: NodeId, input: Input<Election>): ModelState {
+    const node = current.nodeStates[id - 1] as NodeState;
+    return applyEffects(current, id, node, protocol.step(node.state, input, now));
   }
 
-  function carryOut(world: World, id: NodeId, site: Site, { state, effects }: Step<Election>): World {
-    let after: Site = { ...site, state };
-    let { links } = world;
+  function applyEffects(current: ModelState, id: NodeId, node: NodeState, { state, effects }: Step<Election>): ModelState {
+    let after: NodeState = { ...node, state };
+    let { links } = current;
     const returned: Input<Election>[] = [];
     for (const effect of effects) {
       if (effect.kind === 'persist') after = { ...after, stored: effect.keep };
@@ -159,11 +168,11 @@ export function searchElection(
       if (to !== nodes) links = sent(links, linkOf(id, to), message);
       else if (isPassedOn(message.kind)) returned.push({ kind: 'undelivered', to, message });
     }
-    const next = { ...world, links, sites: world.sites.with(id - 1, after) };
-    return returned.reduce<World>((reached, input) => take(reached, id, input), next);
+    const next = { ...current, links, nodeStates: current.nodeStates.with(id - 1, after) };
+    return returned.reduce<ModelState>((reached, input) => applyInput(reached, id, input), next);
   }
 }
 
-const call: Input<Election> = { kind: 'command', command: { kind: 'election.call' } };
+const electCommand: Input<Election> = { kind: 'command', command: { kind: 'election.call' } };
 
 const byName = (a: Timer, b: Timer): number => (a.timer < b.timer ? -1 : 1);

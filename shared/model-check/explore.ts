@@ -1,93 +1,92 @@
-/**
- * Every way in which a small model can go on. The nearest states are looked at first, so that the first violation is a shortest one.
- */
+/** An explicit-state model checker. The search is breadth-first, so the first counterexample is a shortest one. */
 export interface Model<W> {
   readonly first: W;
-  /** All that can happen next. */
-  steps(world: W): readonly Reached<W>[];
-  /** The rule that is violated here. `isOver`: nothing can happen any more. */
-  violated(world: W, isOver: boolean): string | undefined;
+  /** All transitions that are possible in this state. */
+  steps(state: W): readonly Reached<W>[];
+  /** The invariant that this state violates, if any. `isFinal` means that no transition is possible. */
+  violated(state: W, isFinal: boolean): string | undefined;
 }
 
-/** What happened, in a sentence, and what of it can be made to happen again (`replay.ts`). */
+/** One step of a counterexample: a sentence that describes it, and the data to replay it (`shared/model-check/replay.ts`). */
 export interface Happening {
   readonly says: string;
-  /** A process that does something of its own accord. */
+  /** The node that starts an election or requests the lock. */
   readonly acts?: number;
-  /** The message at this place on this link arrives. */
+  /** The message at this position on this link arrives. */
   readonly arrives?: { readonly link: string; readonly place: number };
-  /** The message at this place on this link is lost. */
+  /** The message at this position on this link is lost. */
   readonly loses?: { readonly link: string; readonly place: number };
-  /** A timer of this process expires. */
+  /** A timer of this node expires. */
   readonly expires?: { readonly node: number; readonly timer: string };
-  /** A process that crashes and restarts. */
+  /** The node that crashes and restarts. */
   readonly crashes?: number;
 }
-export type Reached<W> = readonly [by: Happening, world: W];
+export type Reached<W> = readonly [by: Happening, state: W];
 
 export interface Searched {
   readonly states: number;
-  /** Every state was looked at, or a violation was found before. */
+  /** Whether the search visited every state or stopped at a violation, instead of reaching the state limit. */
   readonly complete: boolean;
   readonly violation: null | { readonly rule: string; readonly steps: readonly string[] };
 }
-/** With the worlds that lead to the violation. */
+/** The result, with the transitions that lead to the violation. */
 export interface Explored<W> extends Searched {
   readonly way: readonly Reached<W>[];
 }
 
-export function explore<W>({ first, steps, violated }: Model<W>, mostStates: number): Explored<W> {
-  const ways = new Map<string, { readonly from: string; readonly by?: Reached<W> }>([[keyOf(first), { from: '' }]]);
-  const over = (complete: boolean): Explored<W> => ({ states: ways.size, complete, violation: null, way: [] });
-  let near: readonly W[] = [first];
-  while (near.length > 0) {
-    const far: W[] = [];
-    for (const world of near) {
-      const next = steps(world);
-      const rule = violated(world, next.length === 0);
-      const name = keyOf(world);
+export function explore<W>({ first, steps, violated }: Model<W>, maxStates: number): Explored<W> {
+  const visited = new Map<string, { readonly from: string; readonly by?: Reached<W> }>([[keyOf(first), { from: '' }]]);
+  const noViolation = (complete: boolean): Explored<W> => ({ states: visited.size, complete, violation: null, way: [] });
+  let frontier: readonly W[] = [first];
+  while (frontier.length > 0) {
+    const nextFrontier: W[] = [];
+    for (const state of frontier) {
+      const next = steps(state);
+      const rule = violated(state, next.length === 0);
+      const key = keyOf(state);
       if (rule !== undefined) {
-        const way = wayTo(name);
-        return { states: ways.size, complete: true, violation: { rule, steps: way.map(([{ says }]) => says) }, way };
+        const way = pathTo(key);
+        return { states: visited.size, complete: true, violation: { rule, steps: way.map(([{ says }]) => says) }, way };
       }
       for (const by of next) {
         const reached = keyOf(by[1]);
-        if (ways.has(reached)) continue;
-        ways.set(reached, { from: name, by });
-        far.push(by[1]);
+        if (visited.has(reached)) continue;
+        visited.set(reached, { from: key, by });
+        nextFrontier.push(by[1]);
       }
-      if (ways.size > mostStates) return over(false);
+      if (visited.size > maxStates) return noViolation(false);
     }
-    near = far;
+    frontier = nextFrontier;
   }
-  return over(true);
+  return noViolation(true);
 
-  function wayTo(world: string): readonly Reached<W>[] {
+  function pathTo(state: string): readonly Reached<W>[] {
     const way: Reached<W>[] = [];
-    for (let at = ways.get(world); at?.by !== undefined; at = ways.get(at.from)) way.unshift(at.by);
+    for (let at = visited.get(state); at?.by !== undefined; at = visited.get(at.from)) way.unshift(at.by);
     return way;
   }
 }
 
-/** The same for the same state, whatever order its sets were filled in. */
-const keyOf = (world: unknown): string =>
-  JSON.stringify(world, (_, value) =>
+/** A canonical key for a state, independent of the insertion order of its sets and maps. */
+const keyOf = (state: unknown): string =>
+  JSON.stringify(state, (_, value) =>
     value instanceof Set ? [...value].sort() : value instanceof Map ? [...value].sort(([a], [b]) => (a < b ? -1 : 1)) : value,
   );
 
-/** What is on its way, by directed link, the oldest first; a link on which nothing is has no entry. */
+/** The messages in flight by directed link, oldest first. An empty link has no entry. */
 export type OnTheWay<M> = Readonly<Record<string, readonly M[]>>;
 
 export const linkOf = (from: number, to: number): string => `${from}>${to}`;
 export const endsOf = (link: string): readonly [from: number, to: number] => link.split('>').map(Number) as [number, number];
 
-export const sent = <M>(links: OnTheWay<M>, link: string, message: M): OnTheWay<M> => sorted({ ...links, [link]: [...(links[link] ?? []), message] });
+export const sent = <M>(links: OnTheWay<M>, link: string, message: M): OnTheWay<M> =>
+  normalise({ ...links, [link]: [...(links[link] ?? []), message] });
 
 export const removeMessage = <M>(links: OnTheWay<M>, link: string, place: number): OnTheWay<M> =>
-  sorted({ ...links, [link]: (links[link] ?? []).toSpliced(place, 1) });
+  normalise({ ...links, [link]: (links[link] ?? []).toSpliced(place, 1) });
 
-/** Two worlds in which the same is on its way are the same. */
-const sorted = <M>(links: OnTheWay<M>): OnTheWay<M> =>
+/** Sorts the links and drops empty ones, so that equal states get equal keys. */
+const normalise = <M>(links: OnTheWay<M>): OnTheWay<M> =>
   Object.fromEntries(
     Object.entries(links)
       .filter(([, messages]) => messages.length > 0)

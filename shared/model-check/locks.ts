@@ -1,7 +1,6 @@
 /**
- * Every interleaving of a small cluster under the paper of a lock: processes that want to enter so often each, over links that keep the
- * order, unless they may not. Somebody asks, a message arrives or is lost, somebody leaves, or crashes and starts anew. Two must never be
- * inside at once, and while somebody wants to enter there must be a way to go on.
+ * A model of a lock algorithm in a small cluster. Each node enters a fixed number of times, and links are FIFO unless reordering is allowed. In one
+ * step a node requests, leaves or restarts, or a message arrives or is lost. The invariants are mutual exclusion and freedom from deadlock.
  */
 import { type MutexAlgorithm, mutexDefaults } from '../locks/config.ts';
 import { locks } from '../locks/index.ts';
@@ -19,16 +18,16 @@ export { quorumsOf };
 interface Message {
   readonly kind: string;
 }
-interface Site {
+interface NodeState {
   readonly state: unknown;
   readonly phase: 'idle' | 'wanted' | 'held';
-  /** How often it still wants to enter, and its Lamport time. */
+  /** The number of requests that the node has yet to make. `clock` is its Lamport time. */
   readonly left: number;
   readonly clock: number;
   readonly timers: readonly Timer[];
 }
-interface World {
-  readonly sites: readonly Site[];
+interface ModelState {
+  readonly nodeStates: readonly NodeState[];
   readonly links: OnTheWay<{ readonly at: number; readonly message: Message }>;
   readonly crashes: number;
   readonly losses: number;
@@ -36,37 +35,37 @@ interface World {
 }
 export interface LockBounds {
   readonly nodes: number;
-  /** How often each enters. */
+  /** The number of entries per node. */
   readonly entries: number;
   readonly crashes: number;
   readonly losses: number;
-  /** How many time-outs run out, each at any moment: a process that is paused, or messages that take too long. */
+  /** How many timeouts may expire, each at any moment. This models paused nodes and slow messages. */
   readonly timers?: number;
   /** Whether a message may overtake others on its link. */
   readonly reorder?: boolean;
-  /** Whether Maekawa's arbiters ask grants back. */
+  /** Whether Maekawa's arbiters recall grants. */
   readonly yields?: boolean;
-  /** Whom each asks under Maekawa's lock. */
+  /** The quorums of Maekawa's lock. */
   readonly quorums?: QuorumChoice;
-  /** How long a process stays inside when a counterexample is played. */
+  /** How long a node stays in the critical section when a counterexample is replayed. */
   readonly hold?: Duration;
   readonly mostStates: number;
 }
 type AnyLock = Lock<unknown, Message>;
 
-/** A token that goes round whether or not anybody wants it rests on a timer, and time does not pass in a search. */
+/** A token ring cannot be model-checked: its idle token moves on a timer, and the model has no time. */
 export const searchable = (name: MutexAlgorithm): boolean => locks[name].topology !== 'ring';
 
-/** Searches the paper of a lock alone: what lies beside it, such as the making of a new token, is not there. */
+/** Model-checks the lock algorithm alone, without the layers around it, such as token regeneration. */
 export function searchLock(name: MutexAlgorithm, bounds: LockBounds, plant: Plant = asItIs): Searched & { readonly timelines: readonly Timeline[] } {
   let found: AnyLock | undefined;
-  const plants: Plant = (of, paper) => {
-    const planted = plant(of, paper);
-    found = planted as AnyLock;
-    return planted;
+  const capture: Plant = (of, algorithm) => {
+    const mutated = plant(of, algorithm);
+    found = mutated as AnyLock;
+    return mutated;
   };
-  locks[name].lock({ ...mutexDefaults, yields: bounds.yields ?? true, quorums: bounds.quorums ?? 'grid', plant: plants });
-  if (found === undefined) throw new Error(`${name} has no paper to search`);
+  locks[name].lock({ ...mutexDefaults, yields: bounds.yields ?? true, quorums: bounds.quorums ?? 'grid', plant: capture });
+  if (found === undefined) throw new Error(`${name} has no algorithm to model-check`);
   return search(found, bounds);
 }
 
@@ -76,125 +75,133 @@ function search(
 ): ReturnType<typeof searchLock> {
   const ids = Array.from({ length: nodes }, (_, i) => nodeId(i + 1));
   /** In a run, leaving is scheduled like a timer. */
-  const section: Timer = { timer: 'leave', after: hold };
+  const leaveTimer: Timer = { timer: 'leave', after: hold };
   const root = ids.at(-1) ?? nodeId(1);
   const others = (id: NodeId): readonly NodeId[] => ids.filter((other) => other !== id);
-  const siteOf = ({ sites }: World, id: NodeId): Site => sites[id - 1] as Site;
-  const fresh = (id: NodeId): Site => ({ state: lock.init(id, others(id), root), phase: 'idle', left: entries, clock: 0, timers: [] });
+  const nodeOf = ({ nodeStates }: ModelState, id: NodeId): NodeState => nodeStates[id - 1] as NodeState;
+  const initialNode = (id: NodeId): NodeState => ({ state: lock.init(id, others(id), root), phase: 'idle', left: entries, clock: 0, timers: [] });
 
-  let first: World = { sites: ids.map(fresh), links: {}, crashes, losses, timers };
-  for (const a of ids) for (const b of others(a)) first = met(first, a, b, 'first');
-  const { way, ...searched } = explore<World>(
+  let first: ModelState = { nodeStates: ids.map(initialNode), links: {}, crashes, losses, timers };
+  for (const a of ids) for (const b of others(a)) first = startSession(first, a, b, 'first');
+  const { way: path, ...result } = explore<ModelState>(
     {
       first,
-      steps: (world) => [...ids.flatMap((id) => ofSite(world, id)), ...arrivals(world)],
-      violated({ sites }, isOver) {
-        if (sites.filter(({ phase }) => phase === 'held').length > 1) return 'mutex.exclusion';
-        return isOver && sites.some(({ phase }) => phase === 'wanted') ? 'mutex.progress' : undefined;
+      steps: (current) => [...ids.flatMap((id) => nodeTransitions(current, id)), ...arrivals(current)],
+      violated({ nodeStates }, isFinal) {
+        if (nodeStates.filter(({ phase }) => phase === 'held').length > 1) return 'mutex.exclusion';
+        return isFinal && nodeStates.some(({ phase }) => phase === 'wanted') ? 'mutex.progress' : undefined;
       },
     },
     mostStates,
   );
-  const timelines = timelinesOf(way, 'enter', {
+  const timelines = timelinesOf(path, 'enter', {
     kinds: ({ links }) => Object.fromEntries(Object.entries(links).map(([link, messages]) => [link, messages.map(({ message }) => message.kind)])),
-    timers: ({ sites }, id) => [...(sites[id - 1]?.timers ?? []), ...(sites[id - 1]?.phase === 'held' ? [section] : [])],
+    timers: ({ nodeStates }, id) => [...(nodeStates[id - 1]?.timers ?? []), ...(nodeStates[id - 1]?.phase === 'held' ? [leaveTimer] : [])],
   });
-  return { ...searched, timelines };
+  return { ...result, timelines };
 
-  function ofSite(world: World, id: NodeId): readonly Reached<World>[] {
-    const site = siteOf(world, id);
-    const { state, phase, left, clock } = site;
-    const restarts: readonly Reached<World>[] =
-      world.crashes > 0 ? [[{ says: `${id} crashes and starts anew`, crashes: id }, restarted(world, id)]] : [];
-    const expirations = world.timers === 0 ? [] : site.timers.map(({ timer }) => expired(world, id, timer));
-    const beside = [...expirations, ...restarts];
+  function nodeTransitions(current: ModelState, id: NodeId): readonly Reached<ModelState>[] {
+    const node = nodeOf(current, id);
+    const { state, phase, left, clock } = node;
+    const restarts: readonly Reached<ModelState>[] =
+      current.crashes > 0 ? [[{ says: `${id} crashes and restarts`, crashes: id }, restartNode(current, id)]] : [];
+    const expirations = current.timers === 0 ? [] : node.timers.map(({ timer }) => expireTimer(current, id, timer));
+    const faults = [...expirations, ...restarts];
     if (phase === 'held')
       return [
         [
-          { says: `${id} leaves`, expires: { node: id, timer: section.timer } },
-          moved(world, id, lock.release(state, here({ ...site, phase: 'idle' })), { phase: 'idle' }),
+          { says: `${id} leaves the critical section`, expires: { node: id, timer: leaveTimer.timer } },
+          applyMove(current, id, lock.release(state, contextOf({ ...node, phase: 'idle' })), { phase: 'idle' }),
         ],
-        ...beside,
+        ...faults,
       ];
-    if (phase === 'wanted') return beside;
+    if (phase === 'wanted') return faults;
     if (left === 0) return expirations;
-    const asking: Site = { ...site, phase: 'wanted', left: left - 1, clock: clock + 1 };
-    return [[{ says: `${id} wants to enter`, acts: id }, moved(world, id, lock.request(state, asking.clock, here(asking)), asking)], ...beside];
-  }
-
-  function expired(world: World, id: NodeId, timer: string): Reached<World> {
-    const site = siteOf(world, id);
-    const rest = { ...site, timers: site.timers.filter((other) => other.timer !== timer) };
-    const move = lock.expire?.(site.state, timer, here(site)) ?? [site.state];
+    const asking: NodeState = { ...node, phase: 'wanted', left: left - 1, clock: clock + 1 };
     return [
-      { says: `the time of ${id} is up (${timer})`, expires: { node: id, timer } },
-      { ...moved(world, id, move, rest), timers: world.timers - 1 },
+      [{ says: `${id} requests the lock`, acts: id }, applyMove(current, id, lock.request(state, asking.clock, contextOf(asking)), asking)],
+      ...faults,
     ];
   }
 
-  function arrivals(world: World): readonly Reached<World>[] {
-    return Object.entries(world.links).flatMap(([link, messages]) =>
-      messages.slice(0, reorder ? messages.length : 1).flatMap(({ at, message }, place): readonly Reached<World>[] => {
+  function expireTimer(current: ModelState, id: NodeId, timer: string): Reached<ModelState> {
+    const node = nodeOf(current, id);
+    const rest = { ...node, timers: node.timers.filter((other) => other.timer !== timer) };
+    const move = lock.expire?.(node.state, timer, contextOf(node)) ?? [node.state];
+    return [
+      { says: `${id} times out (${timer})`, expires: { node: id, timer } },
+      { ...applyMove(current, id, move, rest), timers: current.timers - 1 },
+    ];
+  }
+
+  function arrivals(current: ModelState): readonly Reached<ModelState>[] {
+    return Object.entries(current.links).flatMap(([link, messages]) =>
+      messages.slice(0, reorder ? messages.length : 1).flatMap(({ at, message }, place): readonly Reached<ModelState>[] => {
         const [from, to] = endsOf(link).map(nodeId) as [NodeId, NodeId];
-        const rest = { ...world, links: removeMessage(world.links, link, place) };
-        const site = { ...siteOf(world, to), clock: Math.max(siteOf(world, to).clock, at) + 1 };
+        const rest = { ...current, links: removeMessage(current.links, link, place) };
+        const node = { ...nodeOf(current, to), clock: Math.max(nodeOf(current, to).clock, at) + 1 };
         const overtaken = messages[place - 1]?.message.kind;
-        const says = `${to} hears ${message.kind} of ${from}${overtaken === undefined ? '' : `, which has overtaken ${overtaken}`}`;
-        const arrives: Reached<World> = [
+        const says = `${to} receives ${message.kind} from ${from}${overtaken === undefined ? '' : `, which has overtaken ${overtaken}`}`;
+        const arrives: Reached<ModelState> = [
           { says, arrives: { link, place } },
-          moved(rest, to, lock.receive(site.state, from, message, here(site)), site),
+          applyMove(rest, to, lock.receive(node.state, from, message, contextOf(node)), node),
         ];
-        const lost: Reached<World> = [
+        const lost: Reached<ModelState> = [
           { says: `${message.kind} from ${from} to ${to} is lost`, loses: { link, place } },
-          { ...rest, losses: world.losses - 1 },
+          { ...rest, losses: current.losses - 1 },
         ];
-        return world.losses > 0 ? [arrives, lost] : [arrives];
+        return current.losses > 0 ? [arrives, lost] : [arrives];
       }),
     );
   }
 
-  /** What was on its way from it or to it is void, and both ends of each session are told how the new one begins. */
-  function restarted(world: World, id: NodeId): World {
-    const links = Object.fromEntries(Object.entries(world.links).filter(([link]) => !endsOf(link).includes(id)));
-    const { left, clock } = siteOf(world, id);
-    const anew: World = { ...world, links, crashes: world.crashes - 1, sites: world.sites.with(id - 1, { ...fresh(id), left, clock }) };
-    return others(id).reduce((next, other) => met(met(next, other, id, 'survivor'), id, other, 'newcomer'), anew);
+  /** Restarts a node. Messages in flight to or from it are lost, and both ends of each session start a new one. */
+  function restartNode(current: ModelState, id: NodeId): ModelState {
+    const links = Object.fromEntries(Object.entries(current.links).filter(([link]) => !endsOf(link).includes(id)));
+    const { left, clock } = nodeOf(current, id);
+    const restartedState: ModelState = {
+      ...current,
+      links,
+      crashes: current.crashes - 1,
+      nodeStates: current.nodeStates.with(id - 1, { ...initialNode(id), left, clock }),
+    };
+    return others(id).reduce((next, other) => startSession(startSession(next, other, id, 'survivor'), id, other, 'newcomer'), restartedState);
   }
 
-  function met(world: World, id: NodeId, peer: NodeId, how: Meeting): World {
-    const site = siteOf(world, id);
-    return moved(world, id, lock.met(site.state, peer, how, here(site)), site);
+  function startSession(current: ModelState, id: NodeId, peer: NodeId, how: Meeting): ModelState {
+    const node = nodeOf(current, id);
+    return applyMove(current, id, lock.met(node.state, peer, how, contextOf(node)), node);
   }
 
-  function moved(world: World, id: NodeId, [state, ...effects]: Move<unknown, Message>, change: Partial<Site>): World {
-    let site: Site = { ...siteOf(world, id), ...change, state };
-    let { links } = world;
+  function applyMove(current: ModelState, id: NodeId, [state, ...effects]: Move<unknown, Message>, change: Partial<NodeState>): ModelState {
+    let node: NodeState = { ...nodeOf(current, id), ...change, state };
+    let { links } = current;
     const queue: LockEffect<Message>[] = [...effects];
     for (let effect = queue.shift(); effect !== undefined; effect = queue.shift()) {
       if ('set' in effect || 'clear' in effect) {
         const timer = 'set' in effect ? effect.set : effect.clear;
-        const rest = site.timers.filter((other) => other.timer !== timer);
-        site = {
-          ...site,
+        const rest = node.timers.filter((other) => other.timer !== timer);
+        node = {
+          ...node,
           timers: 'set' in effect ? [...rest, { timer, after: effect.after }].toSorted((a, b) => (a.timer < b.timer ? -1 : 1)) : rest,
         };
       }
       if (!('to' in effect)) continue;
       const { to, message } = effect;
       if (to === id) {
-        const [next, ...more] = lock.receive(site.state, id, message, here(site));
-        site = { ...site, state: next };
+        const [next, ...more] = lock.receive(node.state, id, message, contextOf(node));
+        node = { ...node, state: next };
         queue.unshift(...more);
         continue;
       }
-      site = { ...site, clock: site.clock + 1 };
-      links = sent(links, linkOf(id, to), { at: site.clock, message });
+      node = { ...node, clock: node.clock + 1 };
+      links = sent(links, linkOf(id, to), { at: node.clock, message });
     }
-    if (site.phase === 'wanted' && lock.awaits(site.state, here(site)).length === 0) site = { ...site, phase: 'held' };
-    return { ...world, links, sites: world.sites.with(id - 1, site) };
+    if (node.phase === 'wanted' && lock.awaits(node.state, contextOf(node)).length === 0) node = { ...node, phase: 'held' };
+    return { ...current, links, nodeStates: current.nodeStates.with(id - 1, node) };
   }
 
-  function here({ phase, clock }: Site): Context {
+  function contextOf({ phase, clock }: NodeState): Context {
     const leader = { id: root, term: { number: 1, node: root, incarnation: incarnation(1) } };
     return { phase, request: 1, leader, suspects: new Set(), now: 0 as MonoTime, time: clock, late: false, reaches: () => true };
   }

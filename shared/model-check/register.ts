@@ -1,7 +1,7 @@
 /**
- * Every interleaving of writes to the fenced register. Processes are granted the critical section one after the other, each with a higher
- * token, and may all believe that they are inside: a process that is paused past its lease cannot know. The register may crash and start again from
- * its disk. No update that its writer was told of may be lost, which only the register can see to.
+ * A model of writes to the fenced register. Nodes get the lock one after the other, each with a higher fencing token. All may believe that they hold
+ * it, because a node that is paused past its lease cannot know. The register may crash and restart from its disk. The invariant is that no
+ * acknowledged update is lost, which only the register can ensure.
  */
 import { incarnation, type NodeId, nodeId, type PersistentState, type Reading } from '../protocol.ts';
 import { type Accepted, type LedgerState, ledger, type Refused, type Write } from '../register/fenced-register.ts';
@@ -12,7 +12,7 @@ interface Writer {
   readonly token: number;
   readonly read: number;
 }
-interface World {
+interface ModelState {
   readonly writers: readonly Writer[];
   readonly register: LedgerState;
   readonly stored: PersistentState | undefined;
@@ -33,11 +33,11 @@ const self = nodeId(103);
 export function searchRegister({ nodes, crashes, fencing, mostStates }: RegisterBounds): Explored<unknown> {
   const protocol = ledger({ fencing });
   const ids = Array.from({ length: nodes }, (_, i) => nodeId(i + 1));
-  const started = (stored: PersistentState | undefined): LedgerState =>
+  const startRegister = (stored: PersistentState | undefined): LedgerState =>
     protocol.start({ self, incarnation: incarnation(1), members: ids }, now, stored).state;
-  const first: World = {
+  const first: ModelState = {
     writers: ids.map(() => ({ phase: 'outside', token: 0, read: 0 })),
-    register: started(undefined),
+    register: startRegister(undefined),
     stored: undefined,
     links: {},
     grants: 0,
@@ -46,58 +46,61 @@ export function searchRegister({ nodes, crashes, fencing, mostStates }: Register
   return explore(
     {
       first,
-      steps: (world) => [...ids.flatMap((id) => ofWriter(world, id)), ...arrivals(world), ...restarts(world)],
+      steps: (current) => [...ids.flatMap((id) => writerTransitions(current, id)), ...arrivals(current), ...restarts(current)],
       violated: ({ writers, register }) => (register.value < writers.filter(({ phase }) => phase === 'written').length ? 'ledger.value' : undefined),
     },
     mostStates,
   );
 
-  function ofWriter(world: World, id: NodeId): readonly Reached<World>[] {
-    const writer = world.writers[id - 1] as Writer;
+  function writerTransitions(current: ModelState, id: NodeId): readonly Reached<ModelState>[] {
+    const writer = current.writers[id - 1] as Writer;
     if (writer.phase === 'outside') {
-      const granted = { ...world, grants: world.grants + 1 };
+      const granted = { ...current, grants: current.grants + 1 };
       return [[{ says: `${id} enters with token ${granted.grants}` }, write(granted, id, { ...writer, phase: 'opening', token: granted.grants })]];
     }
-    return writer.phase === 'inside' ? [[{ says: `${id} writes ${writer.read + 1}` }, write(world, id, { ...writer, phase: 'closing' })]] : [];
+    return writer.phase === 'inside' ? [[{ says: `${id} writes ${writer.read + 1}` }, write(current, id, { ...writer, phase: 'closing' })]] : [];
   }
 
-  function write(world: World, id: NodeId, writer: Writer): World {
+  function write(current: ModelState, id: NodeId, writer: Writer): ModelState {
     const part = writer.phase === 'opening' ? 'open' : 'close';
     const token = { term: { number: 1, node: self, incarnation: incarnation(1) }, count: writer.token };
     const message: Write = { kind: 'ledger.write', incarnation: 1, request: 1, part, generation: 0, token, value: writer.read + 1 };
-    return { ...world, writers: world.writers.with(id - 1, writer), links: sent(world.links, linkOf(id, self), message) };
+    return { ...current, writers: current.writers.with(id - 1, writer), links: sent(current.links, linkOf(id, self), message) };
   }
 
-  function arrivals(world: World): readonly Reached<World>[] {
-    return Object.entries(world.links).flatMap(([link, [message]]): readonly Reached<World>[] => {
+  function arrivals(current: ModelState): readonly Reached<ModelState>[] {
+    return Object.entries(current.links).flatMap(([link, [message]]): readonly Reached<ModelState>[] => {
       const [from, to] = endsOf(link);
-      const rest = { ...world, links: removeMessage(world.links, link, 0) };
-      if (message?.kind === 'ledger.write') return [[{ says: `the register hears ${from} (${message.part})` }, taken(rest, nodeId(from), message)]];
-      return message === undefined ? [] : [[{ says: `${to} is told: ${message.kind}` }, receiveAnswer(rest, nodeId(to), message)]];
+      const rest = { ...current, links: removeMessage(current.links, link, 0) };
+      if (message?.kind === 'ledger.write')
+        return [[{ says: `the register receives a write from ${from} (${message.part})` }, receiveWrite(rest, nodeId(from), message)]];
+      return message === undefined ? [] : [[{ says: `${to} receives ${message.kind}` }, receiveAnswer(rest, nodeId(to), message)]];
     });
   }
 
-  function taken(world: World, from: NodeId, message: Write): World {
-    const { state, effects } = protocol.step(world.register, { kind: 'message', from, message, departed: 0 } as never, now);
-    let { stored, links } = world;
+  function receiveWrite(current: ModelState, from: NodeId, message: Write): ModelState {
+    const { state, effects } = protocol.step(current.register, { kind: 'message', from, message, departed: 0 } as never, now);
+    let { stored, links } = current;
     for (const effect of effects) {
       if (effect.kind === 'persist') stored = effect.keep;
       if (effect.kind === 'send') links = sent(links, linkOf(self, effect.to), effect.message as Accepted | Refused);
     }
-    return { ...world, register: state, stored, links };
+    return { ...current, register: state, stored, links };
   }
 
-  function receiveAnswer(world: World, id: NodeId, answer: Accepted | Refused): World {
-    const writer = world.writers[id - 1] as Writer;
+  function receiveAnswer(current: ModelState, id: NodeId, answer: Accepted | Refused): ModelState {
+    const writer = current.writers[id - 1] as Writer;
     const phase = answer.kind === 'ledger.refused' ? 'refused' : answer.part === 'open' ? 'inside' : 'written';
     const read = answer.kind === 'ledger.accepted' && answer.part === 'open' ? answer.value : writer.read;
-    return { ...world, writers: world.writers.with(id - 1, { ...writer, phase, read }) };
+    return { ...current, writers: current.writers.with(id - 1, { ...writer, phase, read }) };
   }
 
-  /** What was on its way to it is lost; what it has kept is not. */
-  function restarts(world: World): readonly Reached<World>[] {
-    if (world.crashes === 0) return [];
-    const links = Object.fromEntries(Object.entries(world.links).filter(([link]) => !link.endsWith(`>${self}`)));
-    return [[{ says: 'the register crashes and starts again' }, { ...world, links, register: started(world.stored), crashes: world.crashes - 1 }]];
+  /** Restarts the register. Messages in flight to it are lost; its persisted state survives. */
+  function restarts(current: ModelState): readonly Reached<ModelState>[] {
+    if (current.crashes === 0) return [];
+    const links = Object.fromEntries(Object.entries(current.links).filter(([link]) => !link.endsWith(`>${self}`)));
+    return [
+      [{ says: 'the register crashes and restarts' }, { ...current, links, register: startRegister(current.stored), crashes: current.crashes - 1 }],
+    ];
   }
 }

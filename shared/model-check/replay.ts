@@ -1,7 +1,8 @@
 /**
  * Turns a counterexample into timelines for a scenario: each command and crash at its own instant, and each message with its own delay or loss.
  *
- * A search runs the algorithm alone, and a scenario runs whole nodes. So a timeline is only a candidate until it has been played (`reproduce.ts`).
+ * The model checker runs the algorithm alone, and a scenario runs whole nodes. So a timeline is only a candidate until it has been run
+ * (`shared/model-check/reproduce.ts`).
  */
 import { deedArguments } from '../faults/deed-text.ts';
 import type { LinkDeed } from '../faults/deeds.ts';
@@ -13,8 +14,8 @@ import { type Inspector, type Trace, type TracedMessage, traceOf } from './trace
 
 export type Timeline = readonly string[];
 
-/** Long enough for the processes of a cluster to have met. */
-const begins = seconds(4);
+/** Late enough for all nodes to have connected. */
+const startTime = seconds(4);
 /** The delay of a message that the counterexample never delivers, and the length of a pause. Longer than any election takes to settle. */
 const never = seconds(5);
 
@@ -26,30 +27,30 @@ function linksOf(link: string) {
 }
 
 /** The candidates, the simplest first. There is none if the timers cannot expire in the order of the counterexample. */
-export function timelinesOf<W>(way: readonly Reached<W>[], command: 'elect' | 'enter', inspector: Inspector<W>): readonly Timeline[] {
-  const trace = traceOf(way, inspector);
-  const inOrder = way.slice(1).map((_, step) => ({ earlier: step, later: step + 1, gap: tick }));
+export function timelinesOf<W>(path: readonly Reached<W>[], command: 'elect' | 'enter', inspector: Inspector<W>): readonly Timeline[] {
+  const trace = traceOf(path, inspector);
+  const inOrder = path.slice(1).map((_, step) => ({ earlier: step, later: step + 1, gap: tick }));
   // Steps of different nodes that do not depend on each other may be swapped.
-  const schedules = [[...trace.constraints, ...inOrder], trace.constraints].map((constraints) => schedule(way.length, constraints, begins));
-  const timelines = schedules.flatMap((times) => (times === undefined ? [] : [timelineOf(way, command, trace, times)]));
-  // A search has no heartbeats. In a run they spread news of a leader, and advance Lamport clocks.
-  const silence = faultLine(begins - tick, { verb: 'lose', links: {}, probability: 1, message: 'heartbeat.beat', lasts: never });
+  const schedules = [[...trace.constraints, ...inOrder], trace.constraints].map((constraints) => schedule(path.length, constraints, startTime));
+  const timelines = schedules.flatMap((times) => (times === undefined ? [] : [timelineOf(path, command, trace, times)]));
+  // The model has no heartbeats. In a run they spread the leader's term and advance Lamport clocks.
+  const silence = faultLine(startTime - tick, { verb: 'lose', links: {}, probability: 1, message: 'heartbeat.beat', lasts: never });
   return [...timelines, ...timelines.map((timeline) => [...timeline, silence])];
 }
 
-function timelineOf<W>(way: readonly Reached<W>[], command: string, { messages, nodes }: Trace, times: readonly Duration[]): Timeline {
-  const timeOf = (step: number): number => times[step] ?? begins;
+function timelineOf<W>(path: readonly Reached<W>[], command: string, { messages, nodes }: Trace, times: readonly Duration[]): Timeline {
+  const timeOf = (step: number): number => times[step] ?? startTime;
   const end = Math.max(...times);
 
-  function fate({ link, kind, nth, sent, outcome }: TracedMessage): string {
+  function faultFor({ link, kind, nth, sent, outcome }: TracedMessage): string {
     const which = { links: linksOf(link), message: kind, nth };
     const delay = typeof outcome === 'number' ? ((timeOf(outcome) - timeOf(sent)) as Duration) : never;
     const fault: LinkDeed<string> =
       outcome === 'lost' ? { verb: 'lose', probability: 1, ...which } : { verb: 'delay', delay: constant(delay), ...which };
-    return faultLine(begins - seconds(1), fault);
+    return faultLine(startTime - seconds(1), fault);
   }
 
-  const commands = way.flatMap(([{ acts, crashes }], step) => [
+  const commands = path.flatMap(([{ acts, crashes }], step) => [
     ...(acts === undefined ? [] : [`${timeOf(step)}us ${command} p${acts}`]),
     ...(crashes === undefined ? [] : ['kill', 'restart'].map((verb) => `${timeOf(step)}us ${verb} p${crashes}`)),
   ]);
@@ -60,5 +61,5 @@ function timelineOf<W>(way: readonly Reached<W>[], command: string, { messages, 
   // Nothing may overtake a message that is still in flight.
   const blocked = new Set(messages.flatMap(({ link, outcome }) => (outcome === 'in-flight' ? [link] : [])));
   const holds = [...blocked].map((link) => faultLine(end, { verb: 'hold', links: linksOf(link), lasts: never }));
-  return [...messages.map(fate), ...commands, ...pauses, ...holds];
+  return [...messages.map(faultFor), ...commands, ...pauses, ...holds];
 }

@@ -1,4 +1,4 @@
-/** Plays the candidate timelines of a counterexample until one violates the same invariant. */
+/** Runs the candidate timelines of a counterexample until one violates the same invariant. */
 import type { Verdict } from '../checkers/verdict.ts';
 import { judge, type Scenario } from '../scenario/scenario.ts';
 import { play } from '../sim/play.ts';
@@ -15,7 +15,8 @@ export interface Reproduction {
 
 /** Returns the first run that violates `rule`, or a sentence that says why there is none. */
 export function reproduce(rule: string, timelines: readonly Timeline[], build: (timeline: Timeline) => Scenario): Reproduction | string {
-  if (timelines.length === 0) return 'the search lets timers expire in any order, and with their real lengths they cannot expire in this one';
+  if (timelines.length === 0)
+    return 'the model checker lets timers expire in any order, and with their real lengths they cannot expire in this order';
   for (const timeline of timelines) {
     const scenario = build(timeline);
     for (let seed = 1; seed <= (scenario.election?.algorithm === 'timed' ? seeds : 1); seed++) {
@@ -24,5 +25,5 @@ export function reproduce(rule: string, timelines: readonly Timeline[], build: (
       if (found === 'expected-violation' || found === 'bug') return { timeline, seed, verdicts };
     }
   }
-  return `the search runs the algorithm alone, and whole nodes, which also detect failures and recover from them, did not violate ${rule} in these steps`;
+  return `the model checker runs the algorithm alone. Whole nodes also detect failures and recover from them, and they did not violate ${rule} in these steps`;
 }

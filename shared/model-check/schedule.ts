@@ -1,7 +1,7 @@
 /**
  * Assigns times to the steps of a counterexample.
  *
- * A search has no time: it lets timers expire in any order. In a run each timer expires after exactly its length. These conditions are
+ * A model has no time: it lets timers expire in any order. In a run each timer expires after exactly its length. These conditions are
  * difference constraints, which the Bellman-Ford algorithm solves.
  */
 import { type Duration, milliseconds } from '../time.ts';
@@ -13,7 +13,7 @@ export interface Constraint {
   readonly gap: number;
 }
 
-/** The least time between two steps that depend on each other. */
+/** The minimum time between two steps that depend on each other. */
 export const tick: Duration = milliseconds(2);
 
 /** The earliest time of each step, none before `start`; `undefined` if the constraints contradict each other. */
@@ -22,9 +22,9 @@ export function schedule(steps: number, constraints: readonly Constraint[], star
   for (let pass = 0; pass <= steps; pass++) {
     let isSettled = true;
     for (const { earlier, later, gap } of constraints) {
-      const least = ((times[earlier] ?? start) + gap) as Duration;
-      if ((times[later] ?? start) >= least) continue;
-      times[later] = least;
+      const earliest = ((times[earlier] ?? start) + gap) as Duration;
+      if ((times[later] ?? start) >= earliest) continue;
+      times[later] = earliest;
       isSettled = false;
     }
     if (isSettled) return times;

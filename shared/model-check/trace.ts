@@ -2,7 +2,7 @@
 import { endsOf, type OnTheWay, type Reached } from './explore.ts';
 import { type Constraint, tick } from './schedule.ts';
 
-/** A timer that is set again must be a new object: its identity tells that it was restarted. */
+/** A timer that is set again must be a new object: its identity shows that it was restarted. */
 export interface Timer {
   readonly timer: string;
   readonly after: number;
@@ -11,14 +11,14 @@ export interface Timer {
 /** How to read the state of a model. */
 export interface Inspector<W> {
   /** The messages in flight, by their kinds. */
-  kinds(world: W): OnTheWay<string>;
-  timers(world: W, node: number): readonly Timer[];
+  kinds(state: W): OnTheWay<string>;
+  timers(state: W, node: number): readonly Timer[];
 }
 
 export interface TracedMessage {
   readonly link: string;
   readonly kind: string;
-  /** Its place among the messages of its kind on its link, from 1. */
+  /** The message's position among those of its kind on its link, from 1. */
   readonly nth: number;
   readonly sent: number;
   /** The step at which it arrives. */
@@ -32,29 +32,29 @@ export interface Trace {
   readonly nodes: ReadonlyMap<number, { readonly last: number; readonly timers: ReadonlyMap<Timer, number> }>;
 }
 
-export function traceOf<W>(way: readonly Reached<W>[], inspector: Inspector<W>): Trace {
+export function traceOf<W>(path: readonly Reached<W>[], inspector: Inspector<W>): Trace {
   const messages: TracedMessage[] = [];
   const constraints: Constraint[] = [];
   const nodes = new Map<number, { last: number; timers: ReadonlyMap<Timer, number> }>();
   const inFlight = (link: string): readonly TracedMessage[] => messages.filter((m) => m.link === link && m.outcome === 'in-flight');
 
   function settle([{ arrives, loses, crashes }]: Reached<W>, step: number): void {
-    const taken = arrives ?? loses;
-    const message = taken && inFlight(taken.link)[taken.place];
+    const removed = arrives ?? loses;
+    const message = removed && inFlight(removed.link)[removed.place];
     if (message !== undefined) message.outcome = arrives === undefined ? 'lost' : step;
     if (message !== undefined && arrives !== undefined) constraints.push({ earlier: message.sent, later: step, gap: tick });
     for (const m of messages) if (m.outcome === 'in-flight' && endsOf(m.link).some((end) => end === crashes)) m.outcome = 'lost';
   }
 
-  function send(world: W, step: number): void {
-    for (const [link, kinds] of Object.entries(inspector.kinds(world)))
+  function send(state: W, step: number): void {
+    for (const [link, kinds] of Object.entries(inspector.kinds(state)))
       for (const kind of kinds.slice(inFlight(link).length)) {
         const nth = messages.filter((m) => m.link === link && m.kind === kind).length + 1;
         messages.push({ link, kind, nth, sent: step, outcome: 'in-flight' });
       }
   }
 
-  function advance(node: number, [{ expires }, world]: Reached<W>, step: number): void {
+  function advance(node: number, [{ expires }, state]: Reached<W>, step: number): void {
     const before = nodes.get(node);
     if (before !== undefined) constraints.push({ earlier: before.last, later: step, gap: tick });
     for (const [{ timer, after }, set] of before?.timers ?? []) {
@@ -62,15 +62,15 @@ export function traceOf<W>(way: readonly Reached<W>[], inspector: Inspector<W>):
       if (isExpiring) constraints.push({ earlier: set, later: step, gap: after });
       constraints.push({ earlier: step, later: set, gap: isExpiring ? -after : tick - after });
     }
-    nodes.set(node, { last: step, timers: new Map(inspector.timers(world, node).map((timer) => [timer, before?.timers.get(timer) ?? step])) });
+    nodes.set(node, { last: step, timers: new Map(inspector.timers(state, node).map((timer) => [timer, before?.timers.get(timer) ?? step])) });
   }
 
-  for (const [step, reached] of way.entries()) {
-    const [{ acts, arrives, expires, crashes }, world] = reached;
-    settle(reached, step);
-    send(world, step);
+  for (const [step, transition] of path.entries()) {
+    const [{ acts, arrives, expires, crashes }, state] = transition;
+    settle(transition, step);
+    send(state, step);
     const node = acts ?? crashes ?? expires?.node ?? (arrives && endsOf(arrives.link)[1]);
-    if (node !== undefined) advance(node, reached, step);
+    if (node !== undefined) advance(node, transition, step);
   }
   return { messages, constraints, nodes };
 }

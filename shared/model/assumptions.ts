@@ -1,38 +1,38 @@
 /**
- * What distributed algorithms assume of links, processes and clocks, as a closed list.
+ * The complete list of assumptions about links, nodes and clocks.
  *
- * Each algorithm says which of these its safety rests on, and which its liveness. An observer of the history finds out where
- * one was broken, for whom and for how long (`checkers/`), and only that excuses what fails. The last ones are no
- * algorithm's: they are what the judge of a history assumes of it.
+ * Each algorithm declares which of them its safety needs and which its liveness needs. The checkers (`shared/checkers/`) find in the history which
+ * assumption was broken, for which nodes and for how long. Only a broken assumption explains a violation. The last entries belong to no algorithm:
+ * the checkers assume them of the history.
  */
 export const assumptions = {
   'no-loss': 'links lose no message',
   'no-duplication': 'links deliver no message twice',
-  fifo: 'what is sent first over a link arrives first',
-  'bounded-delay': 'no message takes longer than time-outs allow for',
-  'least-delay': 'no message takes less time than readings of clocks allow for',
-  'accurate-detector': 'nobody is suspected who lives (strong accuracy, Chandra and Toueg 1996)',
-  'no-long-pause': 'no process stands still for longer than the detector or a lease allows for',
-  'no-crash': 'every process that is needed is up',
-  'no-restart': 'a process that has crashed does not come back',
-  'stable-membership': 'no process comes or goes',
+  fifo: 'each link delivers messages in the order in which they were sent',
+  'bounded-delay': 'no message takes longer than the timeouts allow',
+  'least-delay': 'no message is faster than the minimum delay that clock readings assume',
+  'accurate-detector': 'no live node is suspected (strong accuracy, Chandra and Toueg 1996)',
+  'no-long-pause': 'no node is paused for longer than the failure detector or a lease allows',
+  'no-crash': 'every required node is up',
+  'no-restart': 'a crashed node does not restart',
+  'stable-membership': 'no node joins or leaves',
   'stable-leader': 'the leader stays the same',
-  'one-coordinator': 'one process leads at a time',
-  'stable-storage': 'what a process has written to its disk is there when it starts again',
-  'unique-ids': 'no two processes that run have the same id',
-  'all-permissions': 'nobody enters without the permission of one who lives',
-  'unexpired-lease': 'a process that is inside by a lease renews it or leaves before it ends',
+  'one-coordinator': 'there is one leader at a time',
+  'stable-storage': 'persisted state survives a restart',
+  'unique-ids': 'no two running nodes have the same id',
+  'all-permissions': 'no node enters the critical section without the permission of a live node that it needs',
+  'unexpired-lease': 'a node that holds a lease renews it or leaves the critical section before it expires',
   'bounded-drift': 'no raw clock drifts by more than rho',
-  'steady-rates': 'the rate of a raw clock wanders, and does not jump',
+  'steady-rates': 'the rate of a raw clock changes only gradually',
   'continuous-clocks': 'no raw clock jumps',
-  'honest-clocks': 'every process tells the clock that it has',
-  'agreeing-clocks': 'enough clocks are synchronized and agree for a correction, and it is within the panic limit',
-  fencing: 'the resource refuses tokens that are older than the newest it has seen',
-  inquiry: "Maekawa's arbiters ask a grant back where a better request comes later",
-  'guarded-average': 'the averaging rule leaves out clocks that lie far from the majority',
-  'complete-history': 'every event was told, and in the order of true time',
-  'awake-observer': 'the observer hears of everything in time, and never stands still',
-  'common-time': 'all processes are observed against the same true time',
+  'honest-clocks': 'every node reports its clock truthfully',
+  'agreeing-clocks': 'enough clocks are synchronised and agree on a correction within the panic limit',
+  fencing: 'the resource rejects fencing tokens older than the newest that it has seen',
+  inquiry: "Maekawa's arbiters recall a grant if a request with higher priority arrives",
+  'guarded-average': 'the average excludes clocks that are far from the majority',
+  'complete-history': 'every event was recorded, in the order of true time',
+  'awake-observer': 'the observer receives every event in time and is never paused',
+  'common-time': 'all nodes are observed against the same true time',
 } as const satisfies Readonly<Record<string, string>>;
 
 export type Assumption = keyof typeof assumptions;

@@ -1,41 +1,44 @@
-/** What is said of every algorithm beside its paper. Checkers, routing, metrics and the page read this. */
+/** The metadata that every algorithm declares. Checkers, routing, metrics and the web UI read it. */
 import type { Assumption } from './assumptions.ts';
 
-/** What a kind of message is for. */
+/** The role of a message kind in its algorithm. */
 export type Purpose =
   /** Asks for an answer, a permission or a vote. */
   | 'request'
   /** Answers a request. */
   | 'reply'
-  /** Answers a request with no, or with not yet. */
+  /** Rejects or defers a request. */
   | 'refusal'
-  /** Tells an outcome, and asks for nothing. */
+  /** Announces a result and needs no answer. */
   | 'announcement'
   /** The permission of a coordinator or an arbiter, which is held until it is released. */
   | 'grant'
-  /** A grant that ends by itself. It bears a `count`. */
+  /** A grant that expires. It carries a `count`. */
   | 'lease'
-  /** Asks for the lease of this `count` to last longer. */
+  /** Asks to extend the lease with this `count`. */
   | 'renewal'
-  /** Asks a grant back. */
+  /** Asks the holder to return a grant. */
   | 'inquiry'
-  /** Gives a grant back, or withdraws a request. */
+  /** Returns a grant, or withdraws a request. */
   | 'release'
-  /** Hands the token over. It bears an `epoch` and a `hop`. */
+  /** Passes the token. It carries an `epoch` and a `hop`. */
   | 'token';
 
 export interface Descriptor {
   readonly name: string;
-  /** As a heading. */
+  /** The display name. */
   readonly title: string;
-  /** Authors, year and place. */
+  /** The citation: authors, year and publication. */
   readonly source: string;
   /** The message kinds that the algorithm sends, and the purpose of each. Their schemas are in `messages.ts`, which a descriptor must not import. */
   readonly purposes: Readonly<Record<string, Purpose>>;
-  /** The kinds by which a leader acts on others: they count in its newest term only. */
+  /** The message kinds with which a leader commands other nodes. They are valid only in the newest term. */
   readonly commands?: readonly string[];
   readonly timers: readonly string[];
-  /** What its promises rest on. Only a breach of these excuses a violation; of several, a verdict names the first in this order. */
+  /**
+   * The assumptions that safety and liveness need. Only these can explain a violation. If several are broken, a verdict names the first in this
+   * order.
+   */
   readonly safety: readonly Assumption[];
   readonly liveness: readonly Assumption[];
 }
@@ -43,6 +46,6 @@ export interface Descriptor {
 /** The message kinds of a descriptor, or of a union of descriptors. */
 export type KindOf<D> = D extends { readonly purposes: infer P } ? keyof P : never;
 
-/** The first kind that an algorithm sends for a purpose; `undefined` where it has none. */
+/** The first message kind that an algorithm sends for a purpose, or `undefined` if there is none. */
 export const kindFor = ({ purposes }: Pick<Descriptor, 'purposes'>, purpose: Purpose): string | undefined =>
   Object.keys(purposes).find((kind) => purposes[kind] === purpose);

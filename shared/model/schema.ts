@@ -1,12 +1,12 @@
 /**
- * What the schemas of messages are made of. Numbers are safe integers, and nothing is as long as it likes. The schema comes first, and
- * the type of a message is inferred from it (`MessageOf`).
+ * Building blocks for message schemas. Numbers are safe integers, and every length is bounded. A message's type is inferred from its schema
+ * (`MessageOf`).
  */
 import { z } from 'zod';
 import { type Incarnation, mostMembers, type NodeId, type Term } from '../protocol.ts';
 import type { ClockTime, Duration, MonoTime, Ppm, RawTime } from '../time.ts';
 
-/** Zod would otherwise probe for `eval`, which a page under a content security policy reports. It probes when the first schema is built. */
+/** Zod would otherwise probe for `eval`, which a browser reports under a content security policy. It probes when the first schema is built. */
 z.config({ jitless: true });
 
 /** Narrows a number schema to a branded number. A brand exists only at compile time, so the result is the same schema object. */
@@ -18,27 +18,27 @@ export const count = z.int().min(0);
 export const id = branded<NodeId>(z.int().min(0).max(9999));
 /** Any node of the cluster: a member, a device or the ledger. */
 export const anyone = branded<NodeId>(z.int().min(0).max(9999));
-/** The incarnation of the sender: it speaks for this start of itself, and for no other. */
+/** The sender's own incarnation. A message with any other value is rejected. */
 export const own = branded<Incarnation>(z.int().min(0));
 export const truth = z.boolean();
-/** Several fields in one. */
+/** An object with exactly the given fields. */
 export const record = z.strictObject;
 export const rate = z.number().min(-1_000_000).max(1_000_000);
 export const incarnation = branded<Incarnation>(count);
 export const duration = branded<Duration>(count);
 /** A duration that may be negative: how far one clock is ahead of another. */
 export const offset = branded<Duration>(whole);
-/** What a disciplined clock shows. */
+/** A reading of a disciplined clock. */
 export const clockTime = branded<ClockTime>(whole);
-/** What the raw clock of a node shows: of the sender, where nothing else is said. */
+/** A reading of a raw clock: the sender's, unless stated otherwise. */
 export const rawTime = branded<RawTime>(whole);
 export const ratePpm = branded<Ppm>(rate);
-/** How fast a clock may be slewed at most. */
+/** The maximum slew rate of a clock. */
 export const slewLimit = branded<Ppm>(z.number().min(0).max(1_000_000));
-/** On the counter of its sender. */
+/** A reading of the sender's monotonic clock. */
 export const mono = branded<MonoTime>(whole);
 export const term: z.ZodType<Term> = z.strictObject({ number: count, node: id, incarnation });
-/** A term in which the sender leads: what only its leader may order or grant. */
+/** A term in which the sender leads, for commands and grants that only the leader may send. */
 export const ownTerm: z.ZodType<Term> = z.strictObject({ number: count, node: id, incarnation });
 /**
  * A term that the ledger has persisted. Its node was a member once and may have left the cluster since, so any valid id is accepted.
@@ -46,27 +46,27 @@ export const ownTerm: z.ZodType<Term> = z.strictObject({ number: count, node: id
  */
 export const persistedTerm: z.ZodType<Term> = z.strictObject({ number: count, node: branded<NodeId>(z.int().min(0).max(9999)), incarnation });
 export const nullable = <T extends z.ZodType>(type: T) => z.union([type, z.null()]);
-/** Round a ring: in the direction of travel, or against it. */
+/** The direction around a ring: 1 is forwards, -1 is backwards. */
 export const way = z.union([z.literal(1), z.literal(-1)]);
-/** One of each member at most. */
+/** A list with at most one element per member. */
 export const several = <T extends z.ZodType>(type: T): z.ZodType<readonly z.output<T>[]> => z.array(type).max(mostMembers);
 
-/** A message of this kind, with the number of the sender's setup. Whatever else it bears is refused. */
+/** The schema of one message kind, with the number of the sender's setup. Unknown fields are rejected. */
 export const spoken = <K extends string, S extends z.core.$ZodLooseShape>(kind: K, shape: S) =>
   z.strictObject({ kind: z.literal(kind), setup: count.optional(), ...shape });
 
-/** What the messages of a protocol bear, by kind. */
+/** The fields of a protocol's messages, by kind. */
 export type Shapes<Kind extends string = string> = Readonly<Record<Kind, Readonly<Record<string, z.ZodType>>>>;
 type Inferred<F extends Readonly<Record<string, z.ZodType>>> = { readonly [N in keyof F]: z.infer<F[N]> };
 /** Any message of these kinds. */
 export type MessageOf<S extends Shapes> = { readonly [K in keyof S]: { readonly kind: K } & Inferred<S[K]> }[keyof S];
 
-/** The schemas of all these kinds, as they travel. */
+/** The wire schemas of all the given kinds. */
 export const allSpoken = <S extends Shapes>(shapes: S) =>
   Object.fromEntries(Object.entries(shapes).map(([kind, shape]) => [kind, spoken(kind, shape)])) as {
     readonly [K in keyof S & string]: ReturnType<typeof spoken<K, S[K]>>;
   };
 
-/** The schemas of messages that bear the epoch to which they belong (`locks/epochs.ts`). */
+/** Adds an `epoch` field to each message kind (`shared/locks/epochs.ts`). */
 export const dated = <S extends Shapes>(shapes: S): { readonly [K in keyof S]: S[K] & { readonly epoch: typeof term } } =>
   Object.fromEntries(Object.entries(shapes).map(([kind, fields]) => [kind, { ...fields, epoch: term }])) as never;

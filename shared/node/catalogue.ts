@@ -1,4 +1,4 @@
-/** What the descriptors say of each algorithm, as plain data: a page has no list of its own, and is told this one. */
+/** The descriptors of all algorithms as plain data. The web UI receives this catalogue and has no list of its own. */
 import { clockRules } from '../clocks/index.ts';
 import { total } from '../elections/cost.ts';
 import type { About as Election } from '../elections/descriptor.ts';
@@ -9,19 +9,19 @@ import { mostMembers } from '../protocol.ts';
 
 export interface Entry {
   readonly family: 'clock' | 'election' | 'lock';
-  /** Its first source, by surnames and year: `Ricart and Agrawala 1981`. */
+  /** The first citation, as surnames and year: `Ricart and Agrawala 1981`. */
   readonly paper: string;
-  /** The kinds of its messages, and what each is for. */
+  /** The algorithm's message kinds and the purpose of each. */
   readonly purposes: Lock['purposes'];
   readonly topology?: Lock['topology'];
   readonly anyLeads?: Election['anyLeads'];
   /** Whether an election has a safe variant. */
   readonly safe?: boolean;
-  /** `messages[n - 1]` are delivered among n members in that case. */
+  /** The worst case of an election. `messages[n - 1]` is the number of messages delivered among n members. */
   readonly worst?: Election['worst'] & { readonly messages: readonly number[] };
 }
 
-/** By the algorithm's name. */
+/** The entries by algorithm name. */
 export type Catalogue = Readonly<Record<string, Entry>>;
 
 const entryOf = (family: Entry['family'], { source, purposes, topology }: Pick<Lock, 'source' | 'purposes' | 'topology'>): Entry => ({
@@ -36,17 +36,17 @@ function electionOf({ source, purposes, forwards, anyLeads, safe, worst, cost }:
   const messages = all.map((n) => {
     const ids = all.slice(0, n);
     const initiators = worst.calls === 'all' ? ids : [1];
-    const theory = cost({ ids, down: [], initiators, equalDelays: false }, { alive: ids, first: 1, initiators: initiators.length });
-    return total(Object.values(theory).map((kind) => kind?.delivered.most ?? 0));
+    const expected = cost({ ids, down: [], initiators, equalDelays: false }, { alive: ids, first: 1, initiators: initiators.length });
+    return total(Object.values(expected).map((kind) => kind?.delivered.most ?? 0));
   });
   const entry = entryOf('election', { source, purposes: safe?.purposes ?? purposes });
   return { ...entry, topology: forwards && 'ring', anyLeads, safe: safe !== undefined, worst: { ...worst, messages } };
 }
 
 export const catalogue: Catalogue = Object.fromEntries([
-  ...Object.values(clockRules).map((about) => [about.name, entryOf('clock', about)]),
-  ...Object.values(locks).map((about) => [about.name, entryOf('lock', about)]),
-  ...Object.values(elections).map((about) => [about.name, electionOf(about)]),
+  ...Object.values(clockRules).map((descriptor) => [descriptor.name, entryOf('clock', descriptor)]),
+  ...Object.values(locks).map((descriptor) => [descriptor.name, entryOf('lock', descriptor)]),
+  ...Object.values(elections).map((descriptor) => [descriptor.name, electionOf(descriptor)]),
 ]);
 
 export { fifoLocks, locksOn } from '../locks/index.ts';

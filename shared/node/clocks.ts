@@ -1,4 +1,4 @@
-/** The clock rule that a node runs, as one part: each input goes to the rule whose name it bears. */
+/** The clock part of a node: passes each input to the clock algorithm that is running. */
 import { type Berkeley, berkeley } from '../clocks/berkeley/berkeley.ts';
 import { type Cristian, cristian } from '../clocks/cristian/cristian.ts';
 import type { About } from '../clocks/descriptor.ts';
@@ -15,62 +15,62 @@ export interface ClockTurn {
 
 export interface Clocks {
   start(rule: Clock['rule'], member: Member, now: Reading): ClockTurn;
-  /** Another rule, for a clock that goes on as it is: how often it was corrected counts on. */
+  /** Switches to another algorithm. The clock is not changed, and its count of corrections continues. */
   exchange(clock: Clock, rule: Clock['rule'], member: Member, now: Reading): ClockTurn;
-  /** `undefined` for an input that belongs to another rule than the one that runs. */
+  /** Returns `undefined` if the input belongs to another algorithm than the running one. */
   step(clock: Clock, input: Input<Node>, now: Reading): ClockTurn | undefined;
 }
 
 type Configured = Pick<NodeConfig, 'cristian' | 'berkeley' | 'marzullo'>;
 
-/** The rule as it is, or with a bug. */
-const planted = <R>(plant: ((rule: R) => R) | undefined, rule: R): R => plant?.(rule) ?? rule;
+/** Applies the mutant, if there is one. */
+const applyMutant = <R>(plant: ((rule: R) => R) | undefined, rule: R): R => plant?.(rule) ?? rule;
 
-/** The rules, by the discipline in which they run clocks. */
+/** Returns a cached lookup of the clock algorithms for each discipline. */
 export function timekeeping(config: Configured): (discipline: Discipline) => Clocks {
-  const known = new Map<Discipline, Clocks>();
+  const cache = new Map<Discipline, Clocks>();
   return (discipline) => {
-    const before = known.get(discipline);
-    if (before !== undefined) return before;
-    const rules = clocks({ ...config, cristian: { ...config.cristian, discipline }, berkeley: { ...config.berkeley, discipline } });
-    known.set(discipline, rules);
-    return rules;
+    const cached = cache.get(discipline);
+    if (cached !== undefined) return cached;
+    const algorithms = createClocks({ ...config, cristian: { ...config.cristian, discipline }, berkeley: { ...config.berkeley, discipline } });
+    cache.set(discipline, algorithms);
+    return algorithms;
   };
 }
 
-function clocks({ cristian: ofCristian, berkeley: ofBerkeley, marzullo: ofMarzullo = marzulloDefaults }: Configured): Clocks {
-  const rules = {
-    cristian: planted(ofCristian.plant, cristian(ofCristian)),
-    berkeley: planted(ofBerkeley.plant, berkeley(ofBerkeley)),
-    marzullo: planted(ofMarzullo.plant, marzullo(ofMarzullo)),
+function createClocks({ cristian: cristianConfig, berkeley: berkeleyConfig, marzullo: marzulloConfig = marzulloDefaults }: Configured): Clocks {
+  const algorithms = {
+    cristian: applyMutant(cristianConfig.plant, cristian(cristianConfig)),
+    berkeley: applyMutant(berkeleyConfig.plant, berkeley(berkeleyConfig)),
+    marzullo: applyMutant(marzulloConfig.plant, marzullo(marzulloConfig)),
   };
 
   return {
     start(rule, member, now) {
-      const { state, effects } = rules[rule].start(member, now);
+      const { state, effects } = algorithms[rule].start(member, now);
       return { state: { rule, state } as Clock, effects };
     },
 
     exchange({ state: { sync } }, rule, member, now) {
-      const { state, effects } = rules[rule].start(member, now);
+      const { state, effects } = algorithms[rule].start(member, now);
       return { state: { rule, state: { ...state, sync } } as Clock, effects };
     },
 
     step(clock, input, now) {
       switch (clock.rule) {
         case 'cristian': {
-          if (!isCristians(input)) return undefined;
-          const { state, effects } = rules.cristian.step(clock.state, input, now);
+          if (!isCristianInput(input)) return undefined;
+          const { state, effects } = algorithms.cristian.step(clock.state, input, now);
           return { state: { rule: 'cristian', state }, effects };
         }
         case 'berkeley': {
-          if (!isBerkeleys(input)) return undefined;
-          const { state, effects } = rules.berkeley.step(clock.state, input, now);
+          if (!isBerkeleyInput(input)) return undefined;
+          const { state, effects } = algorithms.berkeley.step(clock.state, input, now);
           return { state: { rule: 'berkeley', state }, effects };
         }
         case 'marzullo': {
-          if (!isMarzullos(input)) return undefined;
-          const { state, effects } = rules.marzullo.step(clock.state, input, now);
+          if (!isMarzulloInput(input)) return undefined;
+          const { state, effects } = algorithms.marzullo.step(clock.state, input, now);
           return { state: { rule: 'marzullo', state }, effects };
         }
       }
@@ -78,11 +78,11 @@ function clocks({ cristian: ofCristian, berkeley: ofBerkeley, marzullo: ofMarzul
   };
 }
 
-/** An input of no rule in particular belongs to each. A client of several servers speaks Cristian's messages. */
-function belongs(input: Input<Node>, rule: Clock['rule']): boolean {
+/** An input that is neither a message nor a timer belongs to every algorithm. The Marzullo client uses Cristian's messages. */
+function belongsTo(input: Input<Node>, rule: Clock['rule']): boolean {
   const { purposes, timers } = clockRules[rule] as About;
   return input.kind === 'message' ? Object.hasOwn(purposes, input.message.kind) : input.kind !== 'timer' || timers.includes(input.timer);
 }
-const isCristians = (input: Input<Node>): input is Input<Cristian> => belongs(input, 'cristian');
-const isBerkeleys = (input: Input<Node>): input is Input<Berkeley> => belongs(input, 'berkeley');
-const isMarzullos = (input: Input<Node>): input is Input<Marzullo> => belongs(input, 'marzullo');
+const isCristianInput = (input: Input<Node>): input is Input<Cristian> => belongsTo(input, 'cristian');
+const isBerkeleyInput = (input: Input<Node>): input is Input<Berkeley> => belongsTo(input, 'berkeley');
+const isMarzulloInput = (input: Input<Node>): input is Input<Marzullo> => belongsTo(input, 'marzullo');

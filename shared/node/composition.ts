@@ -1,4 +1,4 @@
-/** How parts are put together: one after the other in a step, and each hears only what bears its name. */
+/** Helpers that combine the parts of a node. Within one step the parts run one after the other, and each gets only its own inputs. */
 import { type Effect, type Input, inTurn, type NodeId, type Reading, type Turn as TurnOf, unchanged } from '../protocol.ts';
 import type { Node, State } from './words.ts';
 
@@ -12,18 +12,22 @@ export const replying = <S extends State>(state: S, to: NodeId, message: Node['m
   state,
   effects: [{ kind: 'send', to, message }],
 });
-const ignored = <S extends State>(state: S, { message: { kind: message }, from }: Message): Turn<S> =>
+const ignoreMessage = <S extends State>(state: S, { message: { kind: message }, from }: Message): Turn<S> =>
   said(state, { kind: 'node.ignored', message, from });
 
-/** An input for a part that this node does not run. */
+/** Handles an input for a part that this node does not run. A message is recorded as ignored. */
 export const foreign = <S extends State>(state: S, input: Input<Node>): Turn<S> =>
-  input.kind === 'message' ? ignored(state, input) : unchanged(state);
+  input.kind === 'message' ? ignoreMessage(state, input) : unchanged(state);
 
 export const andThen: <S extends State>(turn: Turn<S>, next: (state: S) => Turn<S>) => Turn<S> = inTurn;
 
-/** What one part says, `tell` lets the others hear in the same step. */
-export function relayEvents<S extends State>(first: Turn<S>, now: Reading, tell: (state: S, event: Node['event'], now: Reading) => Turn<S>): Turn<S> {
+/** Passes each event that a part has emitted to `deliver`, so that the other parts see it in the same step. */
+export function relayEvents<S extends State>(
+  first: Turn<S>,
+  now: Reading,
+  deliver: (state: S, event: Node['event'], now: Reading) => Turn<S>,
+): Turn<S> {
   let turn = first;
-  for (const effect of first.effects) if (effect.kind === 'emit') turn = andThen(turn, (next) => tell(next, effect.event, now));
+  for (const effect of first.effects) if (effect.kind === 'emit') turn = andThen(turn, (next) => deliver(next, effect.event, now));
   return turn;
 }

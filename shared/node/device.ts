@@ -1,4 +1,4 @@
-/** A device: a client of the leader's clock, or of all members' clocks. It votes on nothing, and learns by asking who leads. */
+/** A device: a client of the leader's clock, or of all members' clocks. It takes no part in elections, and asks the members for the leader. */
 import { type Discovery, discovery } from '../detector/discovery.ts';
 import { type Input, type Member, type Reading, unchanged } from '../protocol.ts';
 import { timekeeping } from './clocks.ts';
@@ -7,26 +7,26 @@ import { numbered } from './marks.ts';
 import { partOf, switchedPartOf } from './routing.ts';
 import type { Clock, DeviceState, Node, NodeConfig } from './words.ts';
 
-type DeviceTurn = Turn<DeviceState>;
+type DeviceStep = Turn<DeviceState>;
 
 export interface Device {
-  start(member: Member, now: Reading): DeviceTurn;
-  step(state: DeviceState, input: Input<Node>, now: Reading): DeviceTurn;
+  start(member: Member, now: Reading): DeviceStep;
+  step(state: DeviceState, input: Input<Node>, now: Reading): DeviceStep;
 }
 
 export function device(config: NodeConfig): Device {
-  const rule: Clock['rule'] = config.servers === 'all' ? 'marzullo' : 'cristian';
+  const algorithm: Clock['rule'] = config.servers === 'all' ? 'marzullo' : 'cristian';
   const clocks = timekeeping(config);
   const { discipline } = config.cristian;
 
   return {
     start(member, now) {
-      const running = clocks(discipline).start(rule, member, now);
+      const running = clocks(discipline).start(algorithm, member, now);
       const { state, effects } = discovery.start(member, now);
       return relayEvents(
         { state: { role: 'device', clockSince: 0, discipline, discovery: state, clock: running.state }, effects: [...running.effects, ...effects] },
         now,
-        tell,
+        handleEvent,
       );
     },
 
@@ -35,9 +35,9 @@ export function device(config: NodeConfig): Device {
         case 'message':
           return receive(state, input, now);
         case 'timer':
-          return inPart(state, input, input.timer, now);
+          return route(state, input, input.timer, now);
         case 'undelivered':
-          return inPart(state, input, input.message.kind, now);
+          return route(state, input, input.message.kind, now);
         default:
           return unchanged(state);
       }
@@ -45,41 +45,45 @@ export function device(config: NodeConfig): Device {
   };
 
   /**
-   * Answers to what it asked under another number than now come too late. The number is whatever the leader says it is, a
-   * higher or a lower one: members that all start anew begin at nought. Where that itself came late, the leader says so
-   * again when it is asked under a number that is not its own.
+   * Ignores replies that belong to another setup number. The device takes the number from the leader even if it is lower, because it returns to zero
+   * when all members restart. If that message was itself stale, the leader corrects the number on the next request.
    */
-  function receive(state: DeviceState, input: Message, now: Reading): DeviceTurn {
+  function receive(state: DeviceState, input: Message, now: Reading): DeviceStep {
     const { from, message } = input;
     if (message.kind === 'node.switch') {
       if (from !== state.discovery.term?.node) return unchanged(state);
       const next = { ...state, clockSince: message.since.clock };
-      return message.discipline === state.discipline ? unchanged(next) : otherwise(next, message.discipline, now);
+      return message.discipline === state.discipline ? unchanged(next) : switchDiscipline(next, message.discipline, now);
     }
-    const timely = switchedPartOf(message.kind) === undefined || (message.setup ?? 0) === state.clockSince;
-    return timely ? inPart(state, input, message.kind, now) : foreign(state, input);
+    const isCurrent = switchedPartOf(message.kind) === undefined || (message.setup ?? 0) === state.clockSince;
+    return isCurrent ? route(state, input, message.kind, now) : foreign(state, input);
   }
 
-  /** The clock goes on as it is, but for the rate that was found out in another way, and claims nothing until it has read its leader anew. */
-  function otherwise(state: DeviceState, to: DeviceState['discipline'], now: Reading): DeviceTurn {
+  /**
+   * Switches the discipline. The clock continues without the old discipline's rate estimate, and has no error bound until it has read the leader
+   * again.
+   */
+  function switchDiscipline(state: DeviceState, to: DeviceState['discipline'], now: Reading): DeviceStep {
     const { leader, term } = state.clock.state.sync;
-    const { state: started, effects } = clocks(to).exchange(state.clock, rule, state.clock.state.member, now);
-    const turned: DeviceTurn = { state: { ...state, discipline: to, clock: started }, effects };
-    return leader === undefined || term === undefined ? turned : andThen(turned, (next) => inClock(next, { kind: 'leader', leader, term }, now));
+    const { state: started, effects } = clocks(to).exchange(state.clock, algorithm, state.clock.state.member, now);
+    const switched: DeviceStep = { state: { ...state, discipline: to, clock: started }, effects };
+    return leader === undefined || term === undefined
+      ? switched
+      : andThen(switched, (next) => stepClock(next, { kind: 'leader', leader, term }, now));
   }
 
-  /** To the part whose name the input bears. A device answers nobody's requests. */
-  function inPart(state: DeviceState, input: Input<Node>, name: string, now: Reading): DeviceTurn {
-    if (name === 'node.leader' || name === 'node.discover') return inDiscovery(state, input, now);
-    return partOf(name) === 'clock' && !isRequest(input) ? inClock(state, input, now) : foreign(state, input);
+  /** Passes an input to the part that owns `name`. A device answers no requests. */
+  function route(state: DeviceState, input: Input<Node>, name: string, now: Reading): DeviceStep {
+    if (name === 'node.leader' || name === 'node.discover') return stepDiscovery(state, input, now);
+    return partOf(name) === 'clock' && !isRequest(input) ? stepClock(state, input, now) : foreign(state, input);
   }
 
-  function inDiscovery(state: DeviceState, input: Input<Node>, now: Reading): DeviceTurn {
+  function stepDiscovery(state: DeviceState, input: Input<Node>, now: Reading): DeviceStep {
     const { state: next, effects } = discovery.step(state.discovery, input as Input<Discovery>, now);
-    return relayEvents({ state: { ...state, discovery: next }, effects }, now, tell);
+    return relayEvents({ state: { ...state, discovery: next }, effects }, now, handleEvent);
   }
 
-  function inClock(state: DeviceState, input: Input<Node>, now: Reading): DeviceTurn {
+  function stepClock(state: DeviceState, input: Input<Node>, now: Reading): DeviceStep {
     const turn = clocks(state.discipline).step(state.clock, input, now);
     if (turn === undefined) return foreign(state, input);
     const effects = turn.effects.map((e) =>
@@ -88,9 +92,9 @@ export function device(config: NodeConfig): Device {
     return { state: { ...state, clock: turn.state }, effects };
   }
 
-  function tell(state: DeviceState, event: Node['event'], now: Reading): DeviceTurn {
+  function handleEvent(state: DeviceState, event: Node['event'], now: Reading): DeviceStep {
     if (event.kind !== 'election.elected') return unchanged(state);
-    return andThen(unchanged(state), (next) => inClock(next, { kind: 'leader', leader: event.leader, term: event.term }, now));
+    return andThen(unchanged(state), (next) => stepClock(next, { kind: 'leader', leader: event.leader, term: event.term }, now));
   }
 }
 

@@ -1,22 +1,22 @@
-/** What a member adds to all that its parts say: frames tell under which setup they were sent. */
+/** Tags a member's outgoing messages with the number of the setup under which they were sent. */
 import type { Turn } from './composition.ts';
 import { switchedPartOf } from './routing.ts';
 import type { Setup, Since } from './setup.ts';
 import type { MemberState, Node } from './words.ts';
 
-/** The last change that this member has heard of, whether it runs already or is due. */
+/** The newest setup that this member knows, whether running or pending. */
 export const newest = ({ setup, turnover: { due } }: MemberState): Setup => due ?? setup;
 
-/** Frames carry the number of what runs, and heartbeats that of the last change. */
+/** A heartbeat gets the number of the newest setup. Any other message gets the number at which its part last changed. */
 export function sent(turn: Turn<MemberState>): Turn<MemberState> {
   const { state, effects } = turn;
   const { number, term } = newest(state);
   if (number === 0 || effects.length === 0) return turn;
-  const marked = (message: Node['message']): Node['message'] =>
+  const tag = (message: Node['message']): Node['message'] =>
     message.kind === 'heartbeat.beat'
       ? { ...message, setup: number, ...(term === null ? {} : { ordered: term }) }
       : numbered(message, state.setup.since);
-  return { state, effects: effects.map((e) => (e.kind === 'send' ? { ...e, message: marked(e.message) } : e)) };
+  return { state, effects: effects.map((e) => (e.kind === 'send' ? { ...e, message: tag(e.message) } : e)) };
 }
 
 export function numbered(message: Node['message'], since: Since): Node['message'] {

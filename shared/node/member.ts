@@ -1,7 +1,7 @@
 /**
- * A member: each input goes to the part that it is for (`parts.ts`), and all parts but the detector can be exchanged.
+ * A member: routes each input to one of its parts (`shared/node/parts.ts`). All parts except the failure detector can be switched at run time.
  *
- * A process that stood still, or whose lease is over, learns that before it takes the input that is due.
+ * Before it handles an input, a member checks whether it was paused and whether its lease has expired.
  */
 import { answer } from '../clocks/cristian/time-server.ts';
 import { whoLeads } from '../detector/discovery.ts';
@@ -19,119 +19,124 @@ import { isSameClock, isSameLock, type Setup } from './setup.ts';
 import { type Exchangeable, type MemberNode, switchable } from './switch.ts';
 import type { MemberState, Node, NodeConfig } from './words.ts';
 
-type MemberTurn = Turn<MemberState>;
+type MemberStep = Turn<MemberState>;
 
-export const member = (config: NodeConfig): MemberNode => switchable(exchangeable(config));
+export const member = (config: NodeConfig): MemberNode => switchable(createMember(config));
 
-function exchangeable(config: NodeConfig): Exchangeable {
-  const { held, detector, clocks, electing, locking, inDetector, inElection, inClock, inMutex, tellAll } = partsOf(config);
+function createMember(config: NodeConfig): Exchangeable {
+  const { electionConfig, detector, clocks, electionFor, lockFor, stepDetector, stepElection, stepClock, stepMutex, relayAll } = partsOf(config);
 
   return {
     start(self, now, stored) {
-      const setup = configured(config, held);
-      const keeps = clocks(setup.discipline).start(config.clock, self, now);
-      const detects = detector.start(self, now);
-      const elects = electing(setup).start(self, now, stored);
-      const excludes = locking(setup)?.start(self, now);
+      const setup = initialSetup(config, electionConfig);
+      const clockStart = clocks(setup.discipline).start(config.clock, self, now);
+      const detectorStart = detector.start(self, now);
+      const electionPart = electionFor(setup).start(self, now, stored);
+      const lockPart = lockFor(setup)?.start(self, now);
       const state: MemberState = {
         role: 'member',
         setup,
         turnover: { due: undefined, open: true, ready: new Set() },
-        detector: detects.state,
-        election: elects.state,
-        clock: keeps.state,
-        mutex: excludes?.state,
+        detector: detectorStart.state,
+        election: electionPart.state,
+        clock: clockStart.state,
+        mutex: lockPart?.state,
       };
-      return tellAll({ state, effects: [...keeps.effects, ...detects.effects, ...elects.effects, ...(excludes?.effects ?? [])] }, now);
+      return relayAll(
+        { state, effects: [...clockStart.effects, ...detectorStart.effects, ...electionPart.effects, ...(lockPart?.effects ?? [])] },
+        now,
+      );
     },
 
     step(state, input, now) {
-      const woken = awake(state, now);
-      // A timer that was due while the process stood still may have been cleared, or set anew, by what it learned on waking.
-      const overtaken =
-        input.kind === 'timer' && woken.effects.some((e) => (e.kind === 'clear-timer' || e.kind === 'set-timer') && e.timer === input.timer);
-      return overtaken ? woken : andThen(woken, (next) => take(next, input, now));
+      const checked = checkPauseAndLease(state, now);
+      // Handling the pause may have cleared or reset the timer that is firing now.
+      const isObsolete =
+        input.kind === 'timer' && checked.effects.some((e) => (e.kind === 'clear-timer' || e.kind === 'set-timer') && e.timer === input.timer);
+      return isObsolete ? checked : andThen(checked, (next) => dispatch(next, input, now));
     },
 
     exchange(state, setup, now) {
-      const { election: elects, mutex: excludes } = state;
-      const locked = isSameLock(setup, state.setup);
-      const turned = unchanged<MemberState>({ ...state, setup, mutex: locked ? excludes : undefined });
-      const stopped = locked || state.setup.mutex === null ? turned : disarmed(turned.state, lockTimersOf(state.setup.mutex));
+      const { election: electionPart, mutex: lockPart } = state;
+      const keepsLock = isSameLock(setup, state.setup);
+      const switched = unchanged<MemberState>({ ...state, setup, mutex: keepsLock ? lockPart : undefined });
+      const stopped = keepsLock || state.setup.mutex === null ? switched : clearTimers(switched.state, lockTimersOf(state.setup.mutex));
       const reelecting = setup.election !== state.setup.election || setup.mode !== state.setup.mode;
       const elected = reelecting
-        ? andThen(stopped, (next) => andThen(disarmed(next, timersOf(state.setup.election)), (after) => continued(after, elects, now)))
+        ? andThen(stopped, (next) => andThen(clearTimers(next, timersOf(state.setup.election)), (after) => switchElection(after, electionPart, now)))
         : stopped;
       return isSameClock(setup, state.setup)
         ? elected
-        : andThen(elected, (next) => andThen(disarmed(next, timersOf(state.setup.clock)), (after) => otherClock(after, now)));
+        : andThen(elected, (next) => andThen(clearTimers(next, timersOf(state.setup.clock)), (after) => switchClock(after, now)));
     },
 
-    tokens: ({ setup, mutex: excludes }) => (excludes === undefined ? undefined : locking(setup)?.term(excludes)),
-    repeat: repeated,
+    tokens: ({ setup, mutex: lockPart }) => (lockPart === undefined ? undefined : lockFor(setup)?.term(lockPart)),
+    repeat: resendToPeer,
 
     open(state, now) {
-      const lock = locking(state.setup);
+      const lock = lockFor(state.setup);
       if (lock === undefined) return unchanged(state);
       const { leader, term, member: self } = state.election.leadership;
-      const { state: excludes, effects } = lock.start(self, now);
-      const heard = state.detector.peers.flatMap(heardSoFar);
-      const led: readonly Signal[] = leader === undefined || term === undefined ? [] : [{ kind: 'leader', leader, term }];
-      const opened: MemberTurn = { state: { ...state, mutex: excludes }, effects };
-      return [...heard, ...led].reduce((turn, signal) => andThen(turn, (next) => inMutex(next, signal, now)), opened);
+      const { state: lockPart, effects } = lock.start(self, now);
+      const peerSignals = state.detector.peers.flatMap(signalsOf);
+      const leaderSignals: readonly Signal[] = leader === undefined || term === undefined ? [] : [{ kind: 'leader', leader, term }];
+      const opened: MemberStep = { state: { ...state, mutex: lockPart }, effects };
+      return [...peerSignals, ...leaderSignals].reduce((turn, signal) => andThen(turn, (next) => stepMutex(next, signal, now)), opened);
     },
   };
 
-  function repeated(state: MemberState, peer: NodeId, now: Reading): MemberTurn {
+  function resendToPeer(state: MemberState, peer: NodeId, now: Reading): MemberStep {
     const { incarnation, suspected } = watchedBy(state.detector, peer) ?? {};
-    return incarnation === undefined || suspected === true ? unchanged(state) : inMutex(state, { kind: 'trusted', peer, incarnation }, now);
+    return incarnation === undefined || suspected === true ? unchanged(state) : stepMutex(state, { kind: 'trusted', peer, incarnation }, now);
   }
 
-  /** Another algorithm elects from now on; who leads is not changed by that. */
-  function continued(state: MemberState, elects: Election['state'], now: Reading): MemberTurn {
-    const { state: election, effects } = electing(state.setup).succeed(elects, now);
-    return tellAll({ state: { ...state, election }, effects }, now);
+  /** Switches the election algorithm. The leader stays the same. */
+  function switchElection(state: MemberState, electionPart: Election['state'], now: Reading): MemberStep {
+    const { state: election, effects } = electionFor(state.setup).succeed(electionPart, now);
+    return relayAll({ state: { ...state, election }, effects }, now);
   }
 
-  /** Another rule keeps the clock from now on. It claims nothing until its first sample, and the clock goes on where it is. */
-  function otherClock(state: MemberState, now: Reading): MemberTurn {
+  /** Switches the clock algorithm. The clock continues, but has no error bound until the first sample. */
+  function switchClock(state: MemberState, now: Reading): MemberStep {
     const { leader, term, member: self } = state.election.leadership;
     const { state: started, effects } = clocks(state.setup.discipline).exchange(state.clock, state.setup.clock, self, now);
-    const turned: MemberTurn = { state: { ...state, clock: started }, effects };
-    return leader === undefined || term === undefined ? turned : andThen(turned, (next) => inClock(next, { kind: 'leader', leader, term }, now));
+    const switched: MemberStep = { state: { ...state, clock: started }, effects };
+    return leader === undefined || term === undefined
+      ? switched
+      : andThen(switched, (next) => stepClock(next, { kind: 'leader', leader, term }, now));
   }
 
-  /** A process that stood still looks at that first, and one whose lease is over leads no more. */
-  function awake(state: MemberState, now: Reading): MemberTurn {
-    const gap = gapOf(held.detector, state.detector, now);
-    const woken = gap === undefined ? unchanged(state) : stalled(state, gap, now);
-    const { setup, election: elects } = woken.state;
-    const timer = electing(setup).lapsed(elects, now);
-    if (timer === undefined) return woken;
-    return andThen(woken, (next) => inElection(next, { kind: 'timer', timer }, now));
+  /** Handles a pause of this node and then an expired lease, if there is either. */
+  function checkPauseAndLease(state: MemberState, now: Reading): MemberStep {
+    const gap = gapOf(electionConfig.detector, state.detector, now);
+    const checked = gap === undefined ? unchanged(state) : handleStall(state, gap, now);
+    const { setup, election: electionPart } = checked.state;
+    const timer = electionFor(setup).lapsed(electionPart, now);
+    if (timer === undefined) return checked;
+    return andThen(checked, (next) => stepElection(next, { kind: 'timer', timer }, now));
   }
 
-  function stalled(state: MemberState, gap: Duration, now: Reading): MemberTurn {
+  function handleStall(state: MemberState, gap: Duration, now: Reading): MemberStep {
     const signal: Signal = { kind: 'stalled', gap };
     return andThen(
-      andThen(inDetector(state, signal, now), (next) => inElection(next, signal, now)),
-      (next) => inMutex(next, signal, now),
+      andThen(stepDetector(state, signal, now), (next) => stepElection(next, signal, now)),
+      (next) => stepMutex(next, signal, now),
     );
   }
 
-  function take(state: MemberState, input: Input<Node>, now: Reading): MemberTurn {
+  function dispatch(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
     switch (input.kind) {
       case 'message':
         return receive(state, input, now);
       case 'timer':
-        return inPart(state, input, input.timer, now);
+        return route(state, input, input.timer, now);
       case 'undelivered':
-        return inPart(state, input, input.message.kind, now);
+        return route(state, input, input.message.kind, now);
       case 'command':
-        return inPart(state, input, input.command.kind, now);
+        return route(state, input, input.command.kind, now);
       case 'unreachable':
-        return inDetector(state, input, now);
-      // What the parts tell each other comes from no world.
+        return stepDetector(state, input, now);
+      // These signals pass only between parts and never come from the runtime.
       case 'leader':
       case 'deposed':
       case 'trusted':
@@ -143,37 +148,37 @@ function exchangeable(config: NodeConfig): Exchangeable {
     }
   }
 
-  function receive(state: MemberState, input: Message, now: Reading): MemberTurn {
+  function receive(state: MemberState, input: Message, now: Reading): MemberStep {
     const { from, message } = input;
-    if (message.kind === 'heartbeat.beat') return andThen(inDetector(state, input, now), (next) => inElection(next, input, now));
+    if (message.kind === 'heartbeat.beat') return andThen(stepDetector(state, input, now), (next) => stepElection(next, input, now));
     if (message.kind === 'node.leader') return replying(state, from, whoLeads(state.election.leadership));
     const term = isCommand(message.kind) && 'term' in message ? message.term : null;
     if (term !== null && isStale(state.election.leadership, term)) {
       return said(state, { kind: 'election.stale', from, message: message.kind, term });
     }
-    if (message.kind !== 'cristian.request') return inPart(state, input, message.kind, now);
+    if (message.kind !== 'cristian.request') return route(state, input, message.kind, now);
     const reply = answer(state.clock.state.sync, message, input.departed, now, selfSlew(state, now));
     return reply === undefined ? foreign(state, input) : replying(state, from, reply);
   }
 
-  /** To the part whose name the input bears. */
-  function inPart(state: MemberState, input: Input<Node>, name: string, now: Reading): MemberTurn {
+  /** Passes an input to the part that owns `name`. */
+  function route(state: MemberState, input: Input<Node>, name: string, now: Reading): MemberStep {
     const part = partOf(name);
-    if (part === 'clock') return inClock(state, input, now);
-    // A voter's answer to a beat is the election's.
-    if (part === 'detector' && name !== 'heartbeat.ack') return inDetector(state, input, now);
-    if (part === 'detector' || part === 'election') return isOfElection(name, state.setup) ? inElection(state, input, now) : foreign(state, input);
-    return part === 'ledger' || isOfLock(state.setup, input, name) ? inMutex(state, input, now) : foreign(state, input);
+    if (part === 'clock') return stepClock(state, input, now);
+    // A heartbeat acknowledgement renews a lease, so it belongs to the election.
+    if (part === 'detector' && name !== 'heartbeat.ack') return stepDetector(state, input, now);
+    if (part === 'detector' || part === 'election') return isOfElection(name, state.setup) ? stepElection(state, input, now) : foreign(state, input);
+    return part === 'ledger' || isOfLock(state.setup, input, name) ? stepMutex(state, input, now) : foreign(state, input);
   }
 
-  /** How fast the clock rule slews a leader that others follow: Cristian's server slews only while it adopts the group's time. */
+  /** How fast the clock algorithm may slew the leader's own clock. Cristian's server slews only while it adopts the group's time. */
   function selfSlew({ setup, clock }: MemberState, now: Reading): Ppm {
     const slews = clock.rule === 'berkeley' || (clock.rule === 'cristian' && clock.state.adoption !== undefined);
     return slews ? ppm(Math.max(config[setup.clock].policy.leader, now.slewing) + Math.abs(now.frequency)) : ppm(0);
   }
 }
 
-const configured = ({ clock, cristian, berkeley, mutex: excluding }: NodeConfig, { algorithm, mode }: ElectionConfig): Setup => ({
+const initialSetup = ({ clock, cristian, berkeley, mutex: lockConfig }: NodeConfig, { algorithm, mode }: ElectionConfig): Setup => ({
   number: 0,
   since: { election: 0, clock: 0, mutex: 0 },
   term: null,
@@ -181,20 +186,20 @@ const configured = ({ clock, cristian, berkeley, mutex: excluding }: NodeConfig,
   mode,
   clock,
   discipline: { cristian, berkeley }[clock].discipline,
-  mutex: excluding?.algorithm ?? null,
+  mutex: lockConfig?.algorithm ?? null,
 });
 
-/** What the detector has told of a peer, for a part that was not there then. */
-function heardSoFar({ peer, incarnation, suspected }: Watched): readonly Signal[] {
+/** Replays the detector's opinion of a peer for a part that starts later. */
+function signalsOf({ peer, incarnation, suspected }: Watched): readonly Signal[] {
   if (suspected) return [{ kind: 'suspected', peer }];
   return incarnation === undefined ? [] : [{ kind: 'trusted', peer, incarnation }];
 }
 
-/** For the lock that runs, or for the critical section that it guards. */
+/** Whether an input belongs to the running lock or to its critical section. */
 const isOfLock = ({ mutex: algorithm }: Setup, { kind }: Input<Node>, name: string): boolean =>
   algorithm !== null && (kind === 'command' || (kind === 'timer' ? isTimerOf : isSpokenBy)(algorithm, name));
 
-/** A part is switched off, and its timers with it, whether or not they are set. */
-function disarmed(state: MemberState, timers: readonly string[]): MemberTurn {
+/** Clears all timers of a part that stops, whether or not they are set. */
+function clearTimers(state: MemberState, timers: readonly string[]): MemberStep {
   return { state, effects: timers.map((timer) => ({ kind: 'clear-timer', timer: timer as Node['timer'] })) };
 }

@@ -1,9 +1,8 @@
 /**
- * The parts of a member: a failure detector, an election, a clock rule and mutual exclusion, and how what one of them says reaches the others.
+ * The parts of a member (failure detector, election, clock algorithm and lock) and the signals between them.
  *
- * The process that the election names leads the others, and clock and lock hear of it in the same step, so that no input comes in
- * between: a leader serves from the moment that it wins, and serves no longer from the moment that it steps down. The
- * detector tells whom it suspects, and its beats say whom the election named. Nothing else passes between the parts.
+ * The other parts learn of a new leader in the same step as the election, so no input comes in between: a leader serves from the moment it wins until
+ * the moment it steps down. The detector reports suspicions, and its heartbeats name the leader. Nothing else passes between the parts.
  */
 import { type Detector, failureDetector } from '../detector/heartbeat.ts';
 import { appointed, type ElectionConfig, unasked } from '../elections/config.ts';
@@ -16,85 +15,85 @@ import { andThen, foreign, relayEvents, type Turn } from './composition.ts';
 import type { Choice, Setup } from './setup.ts';
 import type { MemberState, Node, NodeConfig } from './words.ts';
 
-type MemberTurn = Turn<MemberState>;
+type MemberStep = Turn<MemberState>;
 
 export function partsOf(config: NodeConfig) {
-  const held: ElectionConfig = config.election ?? (config.mutex === undefined ? appointed : unasked);
-  const excluding = config.mutex ?? mutexDefaults;
-  const detector = failureDetector(held.detector);
+  const electionConfig: ElectionConfig = config.election ?? (config.mutex === undefined ? appointed : unasked);
+  const lockConfig = config.mutex ?? mutexDefaults;
+  const detector = failureDetector(electionConfig.detector);
   const clocks = timekeeping(config);
-  const electing = once((choice: Choice): ElectionProtocol => election({ ...held, algorithm: choice.election, mode: choice.mode }));
-  const locking = once(({ mutex: algorithm, since }: Setup): MutexProtocol | undefined =>
-    algorithm === null ? undefined : mutex({ ...excluding, algorithm, generation: since.mutex }),
+  const electionFor = memoise((choice: Choice): ElectionProtocol => election({ ...electionConfig, algorithm: choice.election, mode: choice.mode }));
+  const lockFor = memoise(({ mutex: algorithm, since }: Setup): MutexProtocol | undefined =>
+    algorithm === null ? undefined : mutex({ ...lockConfig, algorithm, generation: since.mutex }),
   );
 
-  return { held, detector, clocks, electing, locking, inDetector, inElection, inClock, inMutex, tellAll };
+  return { electionConfig, detector, clocks, electionFor, lockFor, stepDetector, stepElection, stepClock, stepMutex, relayAll };
 
-  function inDetector(state: MemberState, input: Input<Node>, now: Reading): MemberTurn {
-    const { state: detects, effects } = detector.step(state.detector, input as Input<Detector>, now);
-    return tellAll({ state: { ...state, detector: detects }, effects }, now);
+  function stepDetector(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
+    const { state: next, effects } = detector.step(state.detector, input as Input<Detector>, now);
+    return relayAll({ state: { ...state, detector: next }, effects }, now);
   }
 
-  function inElection(state: MemberState, input: Input<Node>, now: Reading): MemberTurn {
-    const { state: elects, effects } = electing(state.setup).step(state.election, input as Input<Election>, now);
-    return tellAll({ state: elects === state.election ? state : { ...state, election: elects }, effects }, now);
+  function stepElection(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
+    const { state: next, effects } = electionFor(state.setup).step(state.election, input as Input<Election>, now);
+    return relayAll({ state: next === state.election ? state : { ...state, election: next }, effects }, now);
   }
 
-  function inClock(state: MemberState, input: Input<Node>, now: Reading): MemberTurn {
+  function stepClock(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
     const turn = clocks(state.setup.discipline).step(state.clock, input, now);
     return turn === undefined ? foreign(state, input) : { state: { ...state, clock: turn.state }, effects: turn.effects };
   }
 
-  function inMutex(state: MemberState, input: Input<Node>, now: Reading): MemberTurn {
-    const lock = locking(state.setup);
+  function stepMutex(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
+    const lock = lockFor(state.setup);
     if (lock === undefined || state.mutex === undefined) return foreign(state, input);
-    const { state: excludes, effects } = lock.step(state.mutex, input as Input<Mutex>, now);
-    return { state: excludes === state.mutex ? state : { ...state, mutex: excludes }, effects };
+    const { state: next, effects } = lock.step(state.mutex, input as Input<Mutex>, now);
+    return { state: next === state.mutex ? state : { ...state, mutex: next }, effects };
   }
 
-  function tellAll(turn: MemberTurn, now: Reading): MemberTurn {
-    return relayEvents(turn, now, tell);
+  function relayAll(turn: MemberStep, now: Reading): MemberStep {
+    return relayEvents(turn, now, handleEvent);
   }
 
-  function tell(state: MemberState, event: Node['event'], now: Reading): MemberTurn {
+  function handleEvent(state: MemberState, event: Node['event'], now: Reading): MemberStep {
     switch (event.kind) {
       case 'election.elected':
-        return toFollowers(state, { kind: 'leader', leader: event.leader, term: event.term }, now);
+        return signalLeaderChange(state, { kind: 'leader', leader: event.leader, term: event.term }, now);
       case 'election.stepped-down':
-        return toFollowers(state, { kind: 'deposed' }, now);
+        return signalLeaderChange(state, { kind: 'deposed' }, now);
       case 'heartbeat.trusted':
-        return heardOf(state, { kind: 'trusted', peer: event.peer, incarnation: event.start }, now);
+        return signalPeerChange(state, { kind: 'trusted', peer: event.peer, incarnation: event.start }, now);
       case 'heartbeat.suspected':
-        return heardOf(state, { kind: 'suspected', peer: event.peer }, now);
+        return signalPeerChange(state, { kind: 'suspected', peer: event.peer }, now);
       default:
         return unchanged(state);
     }
   }
 
-  function heardOf(state: MemberState, signal: Signal, now: Reading): MemberTurn {
-    return andThen(inElection(state, signal, now), (next) => inMutex(next, signal, now));
+  function signalPeerChange(state: MemberState, signal: Signal, now: Reading): MemberStep {
+    return andThen(stepElection(state, signal, now), (next) => stepMutex(next, signal, now));
   }
 
-  function toFollowers(state: MemberState, signal: Signal, now: Reading): MemberTurn {
+  function signalLeaderChange(state: MemberState, signal: Signal, now: Reading): MemberStep {
     return andThen(
-      andThen(inDetector(state, signal, now), (next) => inClock(next, signal, now)),
-      (next) => inMutex(next, signal, now),
+      andThen(stepDetector(state, signal, now), (next) => stepClock(next, signal, now)),
+      (next) => stepMutex(next, signal, now),
     );
   }
 }
 
 /**
- * Makes what belongs to a setup once. It is asked for with each input, and what a node runs is one object until it is switched; simulated nodes
- * may share a protocol, and then ask in turn.
+ * Memoises `make` per setup object. It is called for every input, and a node keeps the same setup object until a switch. Simulated nodes may share a
+ * protocol, so several setups can alternate.
  */
-function once<S extends object, P>(make: (setup: S) => P): (setup: S) => P {
-  const all = new WeakMap<S, typeof last>();
+function memoise<S extends object, P>(make: (setup: S) => P): (setup: S) => P {
+  const cache = new WeakMap<S, typeof last>();
   let last: { readonly setup: S; readonly made: P } | undefined;
   return (setup) => {
-    if (last?.setup !== setup) last = all.get(setup);
+    if (last?.setup !== setup) last = cache.get(setup);
     if (last === undefined) {
       last = { setup, made: make(setup) };
-      all.set(setup, last);
+      cache.set(setup, last);
     }
     return last.made;
   };

@@ -1,4 +1,4 @@
-/** The ledger's node: a register, and nothing beside it. It elects nobody, and its clock is corrected by nobody. */
+/** The ledger node. It runs only the register: no election and no clock synchronisation. */
 
 import type { Input, Member, PersistentState, Reading } from '../protocol.ts';
 import { type Ledger, type LedgerConfig, ledger } from '../register/fenced-register.ts';
@@ -12,15 +12,15 @@ export interface Register {
 }
 
 export function register(config: LedgerConfig): Register {
-  const kept = ledger(config);
+  const protocol = ledger(config);
   return {
     start(member, now, stored) {
-      const { state, effects } = kept.start(member, now, stored);
+      const { state, effects } = protocol.start(member, now, stored);
       return { state: { role: 'ledger', ledger: state }, effects };
     },
     step(state, input, now) {
       if (input.kind !== 'message' || partOf(input.message.kind) !== 'ledger') return foreign(state, input);
-      const { state: next, effects } = kept.step(state.ledger, input as Input<Ledger>, now);
+      const { state: next, effects } = protocol.step(state.ledger, input as Input<Ledger>, now);
       return { state: { role: 'ledger', ledger: next }, effects };
     },
   };

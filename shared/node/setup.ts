@@ -1,13 +1,12 @@
 /**
- * What a cluster runs, and how it is told to run something else: the words of switching.
+ * A setup is the set of algorithms that a cluster runs. This file has the types for switching it at run time.
  *
- * Each change has a number, which frames of the parts that it changes carry from then on. A frame of another number was
- * meant for another part than runs now, and is not used.
+ * Each switch has a number, which the messages of the changed parts carry from then on. A message with another number was meant for another algorithm
+ * and is ignored.
  *
- * Two leaders of a partition may each order a change of one number. So all changes are ordered by the term of the leader that
- * ordered them as well, and since no leader gives a number twice, any two are the same or one is the later. A later one
- * replaces all of an earlier one, also where the earlier changed a part that the later did not: what a cluster runs is
- * one leader's order, never a mixture.
+ * During a partition, two leaders may each make a switch with the same number. So switches are ordered by number and then by the leader's term. No
+ * leader uses a number twice, so the order is total. A later switch replaces the whole of an earlier one, including parts that only the earlier one
+ * changed: a cluster never runs a mixture of two leaders' setups.
  */
 import type { Discipline } from '../clocks/disciplines/index.ts';
 import type { Algorithm, Mode } from '../elections/config.ts';
@@ -20,9 +19,9 @@ export interface Choice {
   readonly election: Algorithm;
   readonly mode: Mode;
   readonly clock: ClockRule;
-  /** How clocks are run that are kept by that rule. */
+  /** The discipline that steers the clocks. */
   readonly discipline: Discipline;
-  /** `null` where nobody wants the critical section. */
+  /** `null` if the cluster runs no lock. */
   readonly mutex: MutexAlgorithm | null;
 }
 
@@ -32,42 +31,42 @@ export interface Since {
   readonly mutex: number;
 }
 
-/** Which change it is, of all that were ever ordered. */
+/** Identifies a switch, and orders it among all others. */
 export interface Order {
-  /** Rises with each change; nought for what every node was configured with. */
+  /** Increases with each switch. Zero is the configured setup. */
   readonly number: number;
-  /** In whose leadership it was ordered; `null` for what was configured. */
+  /** The term of the leader that made the switch, or `null` for the configured setup. */
   readonly term: Term | null;
 }
 
 export interface Setup extends Choice, Order {
-  /** With which number each part was last changed. Fencing tokens compare within that of the lock. */
+  /** The number of the switch that last changed each part. The lock's number is the generation of its fencing tokens. */
   readonly since: Since;
 }
 
-/** What is said beside the words of a part; nought and nobody's are left out. */
+/** Setup tags on a message. Zero and `null` are omitted. */
 export interface Marks {
-  /** The number of the change since which the sender runs what it runs; in a heartbeat, of the last that it has heard of. */
+  /** The number of the switch that last changed the sending part. In a heartbeat: the newest switch that the sender knows. */
   readonly setup?: number;
-  /** In whose leadership the last change that the sender has heard of was ordered: in heartbeats. */
+  /** Heartbeats only: the term of the newest switch that the sender knows. */
   readonly ordered?: Term;
 }
 
-/** From the leader, or from a member that notices that another has missed it. */
+/** Sent by the leader, or by any member that sees that another node has missed the switch. */
 export interface Switch extends Setup {
   readonly kind: 'node.switch';
-  /** Everybody has left the old lock, and the new one may be used. */
+  /** Whether all members have left the old lock, so that the new one may be used. */
   readonly opens: boolean;
 }
 
-/** To the leader: this member has switched, and is not inside the old critical section any more. */
+/** Reports to the leader that this member has switched and has left the old critical section. */
 export interface Switched extends Order {
   readonly kind: 'node.switched';
-  /** It has been told already that the new lock may be used. */
+  /** Whether the member already knows that the new lock may be used. */
   readonly open: boolean;
 }
 
-/** To the leader: the ledger refuses what the lock that runs gives, since it has seen a later token. */
+/** Reports to the leader that the ledger rejects the running lock's tokens, because it has seen a newer one. */
 export interface Outrun {
   readonly kind: 'node.outrun';
   readonly generation: number;
@@ -77,28 +76,28 @@ export interface Outrun {
 export interface Switching {
   readonly message: Switch | Switched | Outrun;
   readonly timer: 'node.switch';
-  /** What is not named stays as it is. */
+  /** Parts that are not named stay unchanged. */
   readonly command: { readonly kind: 'node.switch' } & Partial<Choice>;
   readonly event: SwitchEvent;
 }
 
 export type SwitchEvent =
   | ({ readonly kind: 'node.switched'; readonly number: number; readonly generation: number } & Choice)
-  /** Everybody has left the old lock. */
+  /** All members have left the old lock. */
   | { readonly kind: 'node.opened'; readonly number: number }
   | { readonly kind: 'node.unswitched'; readonly why: string };
 
-/** Where a member stands with the newest change. */
+/** A member's progress in the newest switch. */
 export interface Turnover {
-  /** To be done once the critical section is left. */
+  /** The setup to adopt when this member leaves the critical section. */
   readonly due: Setup | undefined;
-  /** The lock may be used. */
+  /** Whether the lock may be used. */
   readonly open: boolean;
-  /** The leader hears of these that they have switched. */
+  /** On the leader: the members that have reported their switch. */
   readonly ready: ReadonlySet<NodeId>;
 }
 
-/** Positive where `a` is the later order. */
+/** Positive if `a` is the later switch. */
 export const compareOrders = (a: Order, b: Order): number =>
   a.number - b.number || (a.term === null || b.term === null ? Number(a.term !== null) - Number(b.term !== null) : compareTerms(a.term, b.term));
 
@@ -107,13 +106,13 @@ export const choiceOf = ({ election, mode, clock, discipline, mutex }: Choice): 
 export const isSameChoice = (a: Choice, b: Choice): boolean =>
   a.election === b.election && a.mode === b.mode && a.clock === b.clock && a.discipline === b.discipline && a.mutex === b.mutex;
 
-/** Two leaders of a partition may have changed the lock under one number, each to another. */
+/** The number alone is not enough: during a partition, two leaders may have chosen different locks under the same number. */
 export const isSameLock = (a: Setup, b: Setup): boolean => a.mutex === b.mutex && a.since.mutex === b.since.mutex;
 
-/** Whether clocks are kept in the same way. */
+/** Whether the clock algorithm and the discipline are the same. */
 export const isSameClock = (a: Choice, b: Choice): boolean => a.clock === b.clock && a.discipline === b.discipline;
 
-/** Since which change each part runs, where `to` is the change of this number. */
+/** The switch that last changed each part, after switch `number` has changed `from` to `to`. */
 export const sinceWhen = (from: Setup, to: Choice, number: number): Since => ({
   election: to.election === from.election && to.mode === from.mode ? from.since.election : number,
   clock: isSameClock(to, from) ? from.since.clock : number,

@@ -1,16 +1,13 @@
 /**
- * Switching at run time: the election, the clock rule or the lock of a running cluster is changed by a command.
+ * Switches the election, the clock algorithm or the lock of a running cluster.
  *
- * The leader gives the change a number and tells everyone; each member stops the old part and starts the new one, under
- * the number that its frames carry from then on. A lock is changed in two steps, since under two locks at once two could
- * be inside: each member leaves the critical section and says so, and only when all have, apart from those who are
- * suspected, is the new lock used.
+ * The leader numbers the switch and broadcasts it. Each member stops the old part and starts the new one, whose messages carry that number. A lock is
+ * switched in two phases, because two locks at once would break mutual exclusion. First each member leaves the critical section and reports that. The
+ * new lock opens when all unsuspected members have reported.
  *
- * Every heartbeat says which change its sender has last heard of, and a member that hears that this is an earlier one than its
- * own tells it, whether it leads or not: the frames of elections may be among those that the two do not understand of
- * each other. Any two changes are ordered, and no member goes back to an earlier one, so that all come to run the latest
- * that any of them knows, as long as heartbeats and what answers them arrive now and then. Only the earlier one is told,
- * and only while it is: no answer calls for another.
+ * Every heartbeat names the newest switch that its sender knows. Any member, leader or not, sends its setup to a peer that is behind, because the two
+ * may not understand each other's election messages. Switches are totally ordered and no member goes back, so all converge on the latest one if some
+ * heartbeats and replies arrive. Only the member that is behind gets a reply, so replies cannot loop.
  */
 import { isVariant, whichIsSafe } from '../elections/index.ts';
 import { including } from '../model/sets.ts';
@@ -45,24 +42,24 @@ import {
 } from './setup.ts';
 import type { MemberState, Node } from './words.ts';
 
-type MemberTurn = Turn<MemberState>;
+type MemberStep = Turn<MemberState>;
 const remindAfter = milliseconds(250);
 
 export interface MemberNode {
-  start(member: Member, now: Reading, stored?: PersistentState): MemberTurn;
-  step(state: MemberState, input: Input<Node>, now: Reading): MemberTurn;
+  start(member: Member, now: Reading, stored?: PersistentState): MemberStep;
+  step(state: MemberState, input: Input<Node>, now: Reading): MemberStep;
 }
 
-/** What a member is made of, and how its parts are exchanged. */
+/** A member whose parts can be replaced. */
 export interface Exchangeable extends MemberNode {
-  /** Runs what `setup` says from now on, but no lock yet where that is changed. */
-  exchange(state: MemberState, setup: Setup, now: Reading): MemberTurn;
+  /** Starts to run `setup`. If the lock changes, the new one is not started yet. */
+  exchange(state: MemberState, setup: Setup, now: Reading): MemberStep;
   /** Starts the lock. */
-  open(state: MemberState, now: Reading): MemberTurn;
-  /** Of which term the fencing tokens are that the lock gives, as far as this member knows. */
+  open(state: MemberState, now: Reading): MemberStep;
+  /** The term of the fencing tokens that the lock issues, as far as this member knows. */
   tokens(state: MemberState): Term | undefined;
-  /** Says again to the lock of a peer what may be lost. */
-  repeat(state: MemberState, peer: NodeId, now: Reading): MemberTurn;
+  /** Makes the lock resend to a peer the messages that may have been lost. */
+  repeat(state: MemberState, peer: NodeId, now: Reading): MemberStep;
 }
 
 export function switchable(inner: Exchangeable): MemberNode {
@@ -70,103 +67,103 @@ export function switchable(inner: Exchangeable): MemberNode {
     start: (member, now, stored) => sent(inner.start(member, now, stored)),
 
     step(state, input, now) {
-      const turn = take(state, input, now);
+      const turn = dispatch(state, input, now);
       const { due } = turn.state.turnover;
       return due === undefined || isInside(turn.state) ? turn : andThen(turn, (next) => adopt(next, due, now));
     },
   };
 
-  function take(state: MemberState, input: Input<Node>, now: Reading): MemberTurn {
-    if (input.kind === 'command' && input.command.kind === 'node.switch') return order(state, input.command, now);
-    if (input.kind === 'timer' && input.timer === 'node.switch') return remind(state, now);
+  function dispatch(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
+    if (input.kind === 'command' && input.command.kind === 'node.switch') return handleCommand(state, input.command, now);
+    if (input.kind === 'timer' && input.timer === 'node.switch') return sendReminders(state, now);
     if (input.kind !== 'message') return run(state, input, now);
     const { from, message } = input;
     if (message.kind === 'node.switch') return receiveSwitch(state, from, message, now);
-    if (message.kind === 'node.switched') return ready(state, from, message, now);
-    if (message.kind === 'node.outrun') return outrun(state, message, now);
-    if (message.kind === 'ledger.refused') return andThen(run(state, input, now), (next) => outrun(next, message, now));
-    if (message.kind === 'heartbeat.beat') return andThen(run(state, input, now), (next) => heard(next, from, message));
+    if (message.kind === 'node.switched') return handleReport(state, from, message, now);
+    if (message.kind === 'node.outrun') return handleNewerToken(state, message, now);
+    if (message.kind === 'ledger.refused') return andThen(run(state, input, now), (next) => handleNewerToken(next, message, now));
+    if (message.kind === 'heartbeat.beat') return andThen(run(state, input, now), (next) => updateIfBehind(next, from, message));
     const part = switchedPartOf(message.kind);
-    if (part !== undefined && (message.setup ?? 0) !== state.setup.since[part]) return mistimed(state, input);
+    if (part !== undefined && (message.setup ?? 0) !== state.setup.since[part]) return handleOtherSetup(state, input);
     return andThen(part === 'mutex' && isClosed(state) ? open(state, now) : unchanged(state), (next) => run(next, input, now));
   }
 
-  /** What the parts that run now make of an input. */
-  function run(state: MemberState, input: Input<Node>, now: Reading): MemberTurn {
+  /** Passes an input to the running parts. */
+  function run(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
     return sent(inner.step(state, input, now));
   }
 
-  /** A member that has not heard of the last change is told, and told again until its heartbeat shows that it has. */
-  function heard(state: MemberState, from: NodeId, { setup: number = 0, ordered }: Marks): MemberTurn {
+  /** Sends the newest setup to a peer whose heartbeat shows that it is behind. */
+  function updateIfBehind(state: MemberState, from: NodeId, { setup: number = 0, ordered }: Marks): MemberStep {
     const { due, open: isOpen } = state.turnover;
     const behind = compareOrders({ number, term: ordered ?? null }, newest(state)) < 0;
     return behind ? replying(state, from, { kind: 'node.switch', ...newest(state), opens: isOpen && due === undefined }) : unchanged(state);
   }
 
   /**
-   * Meant for other parts than run here. The sender is told at once what does: a member that knows better makes nothing
-   * of that, and a device has no heartbeat by which to show what it has missed.
+   * Handles a message from another setup by replying with the running one. A member with a newer setup ignores the reply. A device needs it, because
+   * it sends no heartbeats that would show that it is behind.
    */
-  function mistimed(state: MemberState, { from, message }: Message): MemberTurn {
+  function handleOtherSetup(state: MemberState, { from, message }: Message): MemberStep {
     const ignored = said<MemberState>(state, { kind: 'node.ignored', message: message.kind, from });
-    return andThen(ignored, (next) => replying(next, from, running(next)));
+    return andThen(ignored, (next) => replying(next, from, switchMessageOf(next)));
   }
 
-  function order(state: MemberState, asked: Partial<Choice>, now: Reading): MemberTurn {
+  function handleCommand(state: MemberState, asked: Partial<Choice>, now: Reading): MemberStep {
     const { setup, election, turnover } = state;
     const { leader, term, member } = election.leadership;
     const choice = choiceOf({ ...setup, ...asked });
-    const no = (why: string): MemberTurn => said(state, { kind: 'node.unswitched', why });
-    if (leader !== member.self || term === undefined) return no('only the leader switches');
-    if (turnover.due !== undefined || !turnover.open) return no('the last change is not finished');
-    if (!isVariant(choice.election, choice.mode)) return no(whichIsSafe);
-    if (isSameChoice(choice, setup)) return no('that is what runs already');
+    const refuse = (why: string): MemberStep => said(state, { kind: 'node.unswitched', why });
+    if (leader !== member.self || term === undefined) return refuse('only the leader can switch algorithms');
+    if (turnover.due !== undefined || !turnover.open) return refuse('the previous switch has not finished');
+    if (!isVariant(choice.election, choice.mode)) return refuse(whichIsSafe);
+    if (isSameChoice(choice, setup)) return refuse('the cluster already runs these algorithms');
     const number = setup.number + 1;
-    return change(state, { ...choice, number, since: sinceWhen(setup, choice, number), term }, now);
+    return startSwitch(state, { ...choice, number, since: sinceWhen(setup, choice, number), term }, now);
   }
 
-  function change(state: MemberState, next: Setup, now: Reading): MemberTurn {
-    // Where the lock is changed, everyone is asked as soon as this process itself is not inside any more.
+  function startSwitch(state: MemberState, next: Setup, now: Reading): MemberStep {
+    // If the lock changes and this node is outside the critical section, `sendReminders` broadcasts the switch instead.
     const opens = isSameLock(next, state.setup);
-    const effects = opens || isInside(state) ? everyone(state, { kind: 'node.switch', ...next, opens }) : [];
-    return andThen({ state, effects }, (after) => begin(after, next, now));
+    const effects = opens || isInside(state) ? broadcast(state, { kind: 'node.switch', ...next, opens }) : [];
+    return andThen({ state, effects }, (after) => adoptWhenOutside(after, next, now));
   }
 
   /**
-   * The ledger has seen a later token than this lock gives: its members have lost their memory, or one has made it up, or only those knew of
-   * it who have crashed. The leader starts the lock anew, with a generation above. Those who are not heard may be served by another leader,
-   * whose tokens are the later ones: of two leaders that both reach the ledger, only one hears a majority.
+   * Handles a ledger that has seen a newer token than this lock issues: the members have lost their state, a token was forged, or the only nodes that
+   * knew it have crashed. The leader restarts the lock with a higher generation. It does so only if it trusts a majority, because another leader may
+   * serve the missing nodes with newer tokens, and only one of two leaders can have a majority.
    */
-  function outrun(
+  function handleNewerToken(
     state: MemberState,
     { generation, highest }: Pick<Outrun, 'generation'> & { readonly highest: FencingToken | null },
     now: Reading,
-  ): MemberTurn {
+  ): MemberStep {
     const { setup, turnover, election } = state;
     const { leader, term, member, suspects } = election.leadership;
-    const given = inner.tokens(state);
-    if (highest === null || leader === undefined || term === undefined || given === undefined) return unchanged(state);
-    if ((generation - setup.since.mutex || compareTerms(highest.term, given)) <= 0) return unchanged(state);
+    const issuedTerm = inner.tokens(state);
+    if (highest === null || leader === undefined || term === undefined || issuedTerm === undefined) return unchanged(state);
+    if ((generation - setup.since.mutex || compareTerms(highest.term, issuedTerm)) <= 0) return unchanged(state);
     if (leader !== member.self) return replying(state, leader, { kind: 'node.outrun', generation, highest });
-    const unheard = suspects.union(election.awaited);
-    if (2 * unheard.size >= member.members.length || turnover.due !== undefined || !turnover.open) return unchanged(state);
+    const missing = suspects.union(election.awaited);
+    if (2 * missing.size >= member.members.length || turnover.due !== undefined || !turnover.open) return unchanged(state);
     const number = Math.max(setup.number, generation) + 1;
-    return change(state, { ...setup, number, since: { ...setup.since, mutex: number }, term }, now);
+    return startSwitch(state, { ...setup, number, since: { ...setup.since, mutex: number }, term }, now);
   }
 
-  /** At once, or once the critical section is left. */
-  function begin(state: MemberState, setup: Setup, now: Reading): MemberTurn {
+  /** Adopts the setup now, or when this member leaves the critical section. */
+  function adoptWhenOutside(state: MemberState, setup: Setup, now: Reading): MemberStep {
     const due = isInside(state) && !isSameLock(setup, state.setup);
     return due ? unchanged({ ...state, turnover: { ...state.turnover, due: setup } }) : adopt(state, setup, now);
   }
 
-  function adopt(state: MemberState, setup: Setup, now: Reading): MemberTurn {
+  function adopt(state: MemberState, setup: Setup, now: Reading): MemberStep {
     const open = isSameLock(setup, state.setup) && state.turnover.open;
     const turnover = { due: undefined, open, ready: new Set<NodeId>() };
     const { number, since } = setup;
     const event = { kind: 'node.switched', number, generation: since.mutex, ...choiceOf(setup) } as const;
-    const exchanged = andThen(said<MemberState>({ ...state, turnover }, event), (next) => sent(inner.exchange(next, setup, now)));
-    return open ? exchanged : andThen(exchanged, (next) => remind(next, now));
+    const switched = andThen(said<MemberState>({ ...state, turnover }, event), (next) => sent(inner.exchange(next, setup, now)));
+    return open ? switched : andThen(switched, (next) => sendReminders(next, now));
   }
 
   function receiveSwitch(
@@ -174,67 +171,67 @@ export function switchable(inner: Exchangeable): MemberNode {
     from: NodeId,
     { kind: _, opens, setup: __, ...setup }: Node['message'] & Switch,
     now: Reading,
-  ): MemberTurn {
+  ): MemberStep {
     const order = compareOrders(setup, newest(state));
     if (order < 0) return unchanged(state);
-    const begun = order > 0 ? begin(state, setup, now) : unchanged(state);
+    const begun = order > 0 ? adoptWhenOutside(state, setup, now) : unchanged(state);
     return andThen(begun, (next) => {
       if (next.turnover.due !== undefined) return unchanged(next);
-      if (opens && !next.turnover.open) return order > 0 ? late(next, now) : open(next, now);
-      return opens ? unchanged(next) : replying(next, from, report(next));
+      if (opens && !next.turnover.open) return order > 0 ? openLate(next, now) : open(next, now);
+      return opens ? unchanged(next) : replying(next, from, reportOf(next));
     });
   }
 
-  /** A member has left the old lock. Once all have, or are suspected, the new one is used. */
-  function ready(state: MemberState, from: NodeId, { open: isOpen, ...order }: Switched, now: Reading): MemberTurn {
+  /** Handles a member's report that it has left the old lock. The new lock opens when all unsuspected members have reported. */
+  function handleReport(state: MemberState, from: NodeId, { open: isOpen, ...order }: Switched, now: Reading): MemberStep {
     const { setup, turnover } = state;
-    // A leader that has started since does not know yet what is waited for, and gets to know it by its heartbeat.
+    // A leader that has restarted does not know this switch yet. It learns it from the reply to its heartbeat.
     if (compareOrders(order, setup) !== 0 || turnover.due !== undefined) return unchanged(state);
-    if (turnover.open) return isOpen ? sent(inner.repeat(state, from, now)) : replying(state, from, running(state));
+    if (turnover.open) return isOpen ? sent(inner.repeat(state, from, now)) : replying(state, from, switchMessageOf(state));
     const next = { ...state, turnover: { ...turnover, ready: including(turnover.ready, from) } };
-    return isOpen ? open(next, now) : complete(next, now);
+    return isOpen ? open(next, now) : openIfAllReported(next, now);
   }
 
-  function complete(state: MemberState, now: Reading): MemberTurn {
+  function openIfAllReported(state: MemberState, now: Reading): MemberStep {
     const { member, suspects } = state.election.leadership;
     const missing = member.members.filter((id) => id !== member.self && !suspects.has(id) && !state.turnover.ready.has(id));
     if (!isLeading(state) || missing.length > 0) return unchanged(state);
     const opened = open(state, now);
-    return { state: opened.state, effects: [...opened.effects, ...everyone(state, { kind: 'node.switch', ...state.setup, opens: true })] };
+    return { state: opened.state, effects: [...opened.effects, ...broadcast(state, { kind: 'node.switch', ...state.setup, opens: true })] };
   }
 
-  /** The lock is closed: the leader asks who has not said that it has left the old one, the others say it again. */
-  function remind(state: MemberState, now: Reading): MemberTurn {
+  /** While the lock is closed, the leader resends the switch to members that have not reported, and the others resend their report. */
+  function sendReminders(state: MemberState, now: Reading): MemberStep {
     const { turnover, setup, election } = state;
     if (!isClosed(state)) return unchanged(state);
     const { leader, member } = election.leadership;
     const again = { kind: 'set-timer', timer: 'node.switch', after: remindAfter } as const;
     if (leader !== member.self) {
-      return { state, effects: leader === undefined ? [again] : [{ kind: 'send', to: leader, message: report(state) }, again] };
+      return { state, effects: leader === undefined ? [again] : [{ kind: 'send', to: leader, message: reportOf(state) }, again] };
     }
-    const asked = everyone(state, { kind: 'node.switch', ...setup, opens: false }).filter((e) => e.kind === 'send' && !turnover.ready.has(e.to));
-    return andThen({ state, effects: [...asked, again] }, (next) => complete(next, now));
+    const asked = broadcast(state, { kind: 'node.switch', ...setup, opens: false }).filter((e) => e.kind === 'send' && !turnover.ready.has(e.to));
+    return andThen({ state, effects: [...asked, again] }, (next) => openIfAllReported(next, now));
   }
 
-  /** The others use the new lock already, and what they have said to this member is lost. */
-  function late(state: MemberState, now: Reading): MemberTurn {
+  /** Opens a lock that the others already use. Their messages to this member were lost, so its report makes them resend. */
+  function openLate(state: MemberState, now: Reading): MemberStep {
     const opened = open(state, now);
-    return { state: opened.state, effects: [...opened.effects, ...everyone(opened.state, report(opened.state))] };
+    return { state: opened.state, effects: [...opened.effects, ...broadcast(opened.state, reportOf(opened.state))] };
   }
 
-  function open(state: MemberState, now: Reading): MemberTurn {
+  function open(state: MemberState, now: Reading): MemberStep {
     const opened = said<MemberState>({ ...state, turnover: { ...state.turnover, open: true } }, { kind: 'node.opened', number: state.setup.number });
     return andThen(opened, (next) => sent(inner.open(next, now)));
   }
 }
 
 const isInside = ({ mutex }: MemberState): boolean => mutex?.contender.phase === 'held';
-/** The new lock may not be used yet, as far as this member knows. A member that uses it has been told otherwise. */
+/** Whether the new lock may not be used yet, as far as this member knows. A message of the new lock shows that it is open. */
 const isClosed = ({ turnover: { open, due } }: MemberState): boolean => !open && due === undefined;
 const isLeading = ({ election: { leadership } }: MemberState): boolean => leadership.leader === leadership.member.self;
-const report = ({ setup: { number, term }, turnover: { open } }: MemberState): Switched => ({ kind: 'node.switched', number, term, open });
+const reportOf = ({ setup: { number, term }, turnover: { open } }: MemberState): Switched => ({ kind: 'node.switched', number, term, open });
 
-const running = ({ setup, turnover: { open: opens } }: MemberState): Switch => ({ kind: 'node.switch', ...setup, opens });
+const switchMessageOf = ({ setup, turnover: { open: opens } }: MemberState): Switch => ({ kind: 'node.switch', ...setup, opens });
 
-const everyone = ({ election: { leadership } }: MemberState, message: Switch | Switched): readonly Effect<Node>[] =>
+const broadcast = ({ election: { leadership } }: MemberState, message: Switch | Switched): readonly Effect<Node>[] =>
   leadership.member.members.filter((id) => id !== leadership.member.self).map((to) => ({ kind: 'send', to, message }));

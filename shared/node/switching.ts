@@ -1,4 +1,4 @@
-/** What a running cluster can be switched to, and how that is said: `election=ring clock=cristian`. What is not named stays as it is. */
+/** The choices for a switch, and the syntax of its arguments: `election=ring clock=cristian`. Parts that are not named stay unchanged. */
 import { disciplineNames } from '../clocks/disciplines/index.ts';
 import { electionNames, isVariant, whichIsSafe } from '../elections/index.ts';
 import { lockNames } from '../locks/index.ts';
@@ -8,7 +8,7 @@ import type { Node } from './words.ts';
 
 export { isVariant, whichIsSafe };
 
-/** What there is to choose from. */
+/** The valid values of each part. */
 export const choices = {
   election: electionNames,
   mode: ['classic', 'safe'],
@@ -17,7 +17,7 @@ export const choices = {
   mutex: lockNames,
 } as const;
 
-/** `off` for no lock is said otherwise on the wire. */
+/** The values that a user may type. `mutex=off` is `null` on the wire. */
 export const switchable: Readonly<Record<keyof Choice, readonly string[]>> = { ...choices, mutex: [...choices.mutex, 'off'] };
 
 type ParsedSwitch =
@@ -27,11 +27,11 @@ type ParsedSwitch =
 /** Parses arguments such as `election=ring`, in any letter case. */
 export function parseSwitch(args: readonly string[]): ParsedSwitch {
   const parts = Object.keys(switchable) as (keyof typeof switchable)[];
-  const known = parts.flatMap((part) => switchable[part].map((name) => ({ said: `${part}=${name}`, part, name: name === 'off' ? null : name })));
-  const asked = args.flatMap((arg) => known.filter(({ said }) => said === foldName(arg)));
+  const known = parts.flatMap((part) => switchable[part].map((name) => ({ text: `${part}=${name}`, part, name: name === 'off' ? null : name })));
+  const asked = args.flatMap((arg) => known.filter(({ text }) => text === foldName(arg)));
   if (args.length === 0 || asked.length < args.length || new Set(asked.map(({ part }) => part)).size < asked.length) {
     const allowed = parts.map((p) => `${p}=${switchable[p].join('|')}`).join(', ');
-    return { ok: false, error: `switch needs what to run instead: ${allowed}, each once; found ${args.join(' ') || 'nothing'}` };
+    return { ok: false, error: `switch needs one or more of these, each at most once: ${allowed}; found ${args.join(' ') || 'nothing'}` };
   }
   const choice = Object.fromEntries(asked.map(({ part, name }) => [part, name])) as Partial<Choice>;
   const { election, mode } = choice;

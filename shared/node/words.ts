@@ -1,4 +1,4 @@
-/** The words of a whole node: what is configured of it, what travels, what happens, and what it remembers in each of its roles. */
+/** The types of a whole node: its configuration, messages and events, and its state in each role. */
 import type { Berkeley, Config as BerkeleyConfig } from '../clocks/berkeley/berkeley.ts';
 import type { Cristian, Config as CristianConfig } from '../clocks/cristian/cristian.ts';
 import type { Discipline } from '../clocks/disciplines/index.ts';
@@ -17,16 +17,16 @@ export type Role = 'member' | 'device' | 'ledger';
 
 export interface NodeConfig {
   readonly role: Role;
-  /** Without it there are no elections, and the highest member leads for ever. */
+  /** If absent, there are no elections and the highest member leads for ever. */
   readonly election?: ElectionConfig;
-  /** The members' clock rule. */
+  /** The members' clock algorithm. */
   readonly clock: ClockRule;
-  /** Whom a device asks: the leader by Cristian's algorithm, or all members, of whom Marzullo's selects. */
+  /** The time servers of a device: the leader (Cristian's algorithm) or all members (Marzullo's algorithm). */
   readonly servers?: 'leader' | 'all';
   readonly cristian: CristianConfig;
   readonly berkeley: BerkeleyConfig;
   readonly marzullo?: MarzulloConfig;
-  /** Without it nobody wants the critical section. */
+  /** If absent, the node runs no lock. */
   readonly mutex?: MutexConfig;
   readonly ledger?: LedgerConfig;
 }
@@ -41,14 +41,14 @@ export interface Node {
   readonly event: Part['event'] | Switching['event'] | Ignored;
 }
 
-/** A frame for a part that this node does not run, or not any more. */
+/** This node ignored a message for a part that it does not run. */
 export interface Ignored {
   readonly kind: 'node.ignored';
   readonly message: string;
   readonly from: NodeId;
 }
 
-/** Detector, election and clock rule; and exclusion, where it is configured. */
+/** The state of a member: failure detector, election, clock algorithm, and the lock if one is configured. */
 export interface MemberState {
   readonly role: 'member';
   readonly setup: Setup;
@@ -59,12 +59,12 @@ export interface MemberState {
   readonly mutex: Mutex['state'] | undefined;
 }
 
-/** A client of the leader's clock, which learns by asking who leads. */
+/** The state of a device: a clock client that asks the members for the leader. */
 export interface DeviceState {
   readonly role: 'device';
-  /** With which number the leader's clock rule was last changed, as far as this device was told. */
+  /** The number of the switch that last changed the leader's clock algorithm, as far as this device knows. */
   readonly clockSince: number;
-  /** How the leader's cluster runs its clocks, and this device its own. */
+  /** The discipline of the cluster, which this device also uses. */
   readonly discipline: Discipline;
   readonly discovery: Discovery['state'];
   readonly clock: Clock;

@@ -1,12 +1,12 @@
-/** What clocks and their synchronisation tell, as it is recorded. */
+/** The schemas of the events of clocks and clock synchronisation. */
 import { z } from 'zod';
 import { averages } from '../clocks/agreement.ts';
 import { anyone, count, id, rate, whole } from '../model/schema.ts';
 import { mostMembers } from '../protocol.ts';
 import { eventSchema, text } from './event-schema.ts';
 
-/** Since the last line was laid: as many as are kept at most. */
-const mostExchanges = 256;
+/** The maximum number of exchanges that a node retains between two fits. */
+const maxExchanges = 256;
 const how = z.enum(['step', 'slew']);
 const ids = z.array(id).max(mostMembers);
 const status = z.enum(['unknown', 'synchronized', 'free-running', 'disrupted']);
@@ -21,7 +21,7 @@ export const clockEvents = {
     rate,
     margin: whole,
     exchanges: count,
-    heard: z.array(z.strictObject({ at: whole, high: whole, low: whole })).max(mostExchanges),
+    heard: z.array(z.strictObject({ at: whole, high: whole, low: whole })).max(maxExchanges),
   }),
   'cristian.sampled': eventSchema('cristian.sampled', { of: id, server: whole, roundTrip: whole }),
   'cristian.read': eventSchema('cristian.read', { of: id, by: whole, how, error: whole, roundTrip: whole, samples: count, attempts: count }),

@@ -1,4 +1,4 @@
-/** The messages of clock synchronisation, as they travel. */
+/** The wire schemas of the clock synchronisation messages. */
 import { clockShapes } from '../clocks/messages.ts';
 import { allSpoken } from '../model/schema.ts';
 

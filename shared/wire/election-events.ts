@@ -1,4 +1,4 @@
-/** What elections and the failure detector tell, as it is recorded. */
+/** The schemas of the events of elections and the failure detector. */
 import { z } from 'zod';
 import { anyone, count, id, term, whole } from '../model/schema.ts';
 import { eventSchema, kindName, text } from './event-schema.ts';

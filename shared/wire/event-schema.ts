@@ -1,12 +1,12 @@
-/** What the schemas of events are made of, beside the words that events share with messages. */
+/** Building blocks for event schemas, in addition to those shared with messages (`shared/model/schema.ts`). */
 import { z } from 'zod';
 import { anyone, count, term, whole } from '../model/schema.ts';
 
-/** By node, how many of its events are known. */
+/** A vector clock: the number of known events of each node. */
 export const vector = z.record(z.string().regex(/^\d{1,4}$/), count);
-/** What people read: a reason, a name. */
+/** Text for a human reader, such as a reason or a name. */
 export const text = z.string().max(256);
-/** The name of a kind of message, which another version may have and this one not. */
+/** A message kind. It is any string, because another version may have kinds that this one lacks. */
 export const kindName = z.string().max(64);
 /** A term as `formatTerm` writes it. */
 export const termText = z.string().regex(/^\d{1,16}\.\d{1,4}\.\d{1,16}$/);
@@ -23,6 +23,6 @@ const header = {
   hybrid: z.object({ l: whole, c: count }),
 };
 
-/** An event of this kind. What a later version tells beside it is left out. */
+/** The schema of one event kind. Extra fields from a later version are dropped. */
 export const eventSchema = <K extends string, S extends z.core.$ZodLooseShape>(kind: K, shape: S) =>
   z.object({ ...header, kind: z.literal(kind), ...shape });

@@ -1,8 +1,7 @@
 /**
- * Every event that a node tells, one schema a kind: what is judged, drawn and kept of a history has passed here.
+ * One schema for each kind of event that a node reports. Every event is validated here before it is checked, displayed or stored.
  *
- * A program with a bug, or of another version, leaves fields out, and a checker that reads a field which is not there fails, or
- * finds somebody guilty.
+ * A buggy program or another version may omit fields. A checker that read a missing field would crash or report a false violation.
  */
 import { z } from 'zod';
 import type { Happening, Header, HistoryEvent } from '../history.ts';
@@ -21,31 +20,36 @@ const event = z.discriminatedUnion('kind', [first as NonNullable<typeof first>, 
 
 export type EventRead = { readonly ok: true; readonly event: HistoryEvent } | { readonly ok: false; readonly kind: string; readonly why: string };
 
-/** Who tells, and when. */
+/** The node that reports an event, and the time of the report. */
 export interface Telling {
   readonly node: number;
   readonly cluster: Roles;
   readonly wallUs: number;
-  /** Whether its build speaks a newer wire version than this one: what it says more is left out. */
+  /** Whether the node uses a newer wire version than this build. If so, unknown fields are dropped. */
   readonly isNewer: boolean;
 }
 
-/** One event as `node` of `cluster` tells it of itself when the wall clock shows `wallUs`. */
+/** Validates an event that `node` reports about itself. `wallUs` is the current wall-clock time. */
 export function readEvent(value: unknown, { node, cluster, wallUs, isNewer }: Telling): EventRead {
-  const read = eventOf(value, isNewer);
+  const read = parseEvent(value, isNewer);
   if (!read.ok) return read;
   const { kind, node: of } = read.event;
-  const far = beyond(read.event, furthest(wallUs));
-  const why = of !== node ? `tells of ${of}` : far !== undefined ? `nobody has counted to ${far}` : stranger(events[kind], read.event, cluster);
+  const tooLarge = beyond(read.event, furthest(wallUs));
+  const why =
+    of !== node
+      ? `the event belongs to node ${of}`
+      : tooLarge !== undefined
+        ? `the number ${tooLarge} is implausibly large`
+        : stranger(events[kind], read.event, cluster);
   return why === undefined ? read : { ok: false, kind, why };
 }
 
-/** Checks the shape of an event alone. */
-function eventOf(value: unknown, isNewer = false): EventRead {
+/** Validates only the shape of an event. */
+function parseEvent(value: unknown, isNewer = false): EventRead {
   const parsed = event.safeParse(value);
   if (parsed.success) return { ok: true, event: parsed.data as HistoryEvent };
   const known = isNewer ? knownPart(value, parsed.error.issues) : undefined;
-  if (known !== undefined) return eventOf(known.value);
+  if (known !== undefined) return parseEvent(known.value);
   const [issue] = parsed.error.issues;
   const { kind } = (value ?? {}) as { readonly kind?: unknown };
   return {

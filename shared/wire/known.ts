@@ -1,7 +1,7 @@
-/** What a newer version says beside what this one knows: it is left out, and the rest is taken as if it had never been there. */
+/** Forward compatibility: drops the fields that a newer version has added, so that the rest of the value can be used. */
 import type { z } from 'zod';
 
-/** The value without the fields of which `issues` say that nobody knows them, and how many those are; `undefined` where anything else is wrong. */
+/** Returns the value without the unknown fields that `issues` reports, and their number (`left`). Returns `undefined` if there is any other issue. */
 export function knownPart(value: unknown, issues: readonly z.core.$ZodIssue[]): { readonly value: unknown; readonly left: number } | undefined {
   const fields = unknownFields(issues);
   if (fields === undefined || fields.length === 0) return undefined;
@@ -22,7 +22,7 @@ function unknownFields(issues: readonly z.core.$ZodIssue[]): readonly Fields[] |
   const found = issues.map((issue) => {
     if (issue.code === 'unrecognized_keys') return [{ path: issue.path, keys: issue.keys }];
     if (issue.code !== 'invalid_union') return undefined;
-    // Of several shapes, the one that fits but for that.
+    // Of a union's options, take the one that fails only because of unknown fields.
     const inner = issue.errors.map(unknownFields).find((fields) => fields !== undefined && fields.length > 0);
     return inner?.map(({ path, keys }) => ({ path: [...issue.path, ...path], keys }));
   });

@@ -1,4 +1,4 @@
-/** Every message between nodes, as it travels: one schema a kind, held against the types of the protocols. */
+/** The wire schemas of all messages between nodes: one for each kind, checked against the protocols' types at compile time. */
 import { z } from 'zod';
 import type { Node } from '../node/words.ts';
 import { clockMessages } from './clock.ts';

@@ -1,4 +1,4 @@
-/** What happens around critical sections and at the ledger, as it is recorded. */
+/** The schemas of the events of mutual exclusion and the ledger. */
 import { z } from 'zod';
 import { anyone, count, id, nullable, term, whole } from '../model/schema.ts';
 import { mostMembers } from '../protocol.ts';

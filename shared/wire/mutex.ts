@@ -1,4 +1,4 @@
-/** The messages of mutual exclusion and of the ledger, as they travel: those of the locks follow from what is said of each. */
+/** The wire schemas of the messages of mutual exclusion and the ledger. Those of the locks are derived from each lock's message fields. */
 import { z } from 'zod';
 import { header, sessionMessages } from '../links/messages.ts';
 import type { LockMessage } from '../locks/index.ts';
@@ -12,7 +12,7 @@ export const highestToken = z.strictObject({ term: persistedTerm, count });
 
 type Linked<S extends Shapes> = { readonly [K in keyof S]: S[K] & { link: z.ZodOptional<typeof header> } };
 
-/** Any message of a lock, as it is sent again. */
+/** Any lock message, in the form in which it is resent. */
 const [first, ...others] = Object.entries(lockMessages).map(([kind, fields]) => z.strictObject({ kind: z.literal(kind), ...fields }));
 export const lockMessage = z.discriminatedUnion('kind', [first as NonNullable<typeof first>, ...others]) as z.ZodType<LockMessage>;
 const linked = Object.fromEntries(Object.entries(lockMessages).map(([kind, fields]) => [kind, { ...fields, link: header.optional() }]));

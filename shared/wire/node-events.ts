@@ -1,4 +1,4 @@
-/** What a node tells of itself, and what its world observes: starts and ends, the lines of its clock, the fate of messages. */
+/** The schemas of the events of a node and its runtime: starts and stops, clock segments, and the outcome of each message. */
 import { z } from 'zod';
 import { linkVerbs } from '../faults/deeds.ts';
 import { anyone, count, id, nullable, rate, whole } from '../model/schema.ts';
@@ -7,7 +7,7 @@ import { mostMembers } from '../protocol.ts';
 import { eventSchema, kindName, termText, text } from './event-schema.ts';
 import { message } from './messages.ts';
 
-/** Where a clock is, and what its node claims of it. */
+/** A clock segment: the clock's error and rate, and the error bound that its node reports. */
 export const clockLine = {
   errorUs: whole,
   ratePpm: rate,
@@ -26,7 +26,7 @@ export const clockLine = {
   term: nullable(termText),
 };
 
-/** What a member runs. */
+/** The algorithms that a member runs. */
 export const setup = {
   election: z.enum(choices.election),
   mode: z.enum(choices.mode),

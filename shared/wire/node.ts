@@ -1,4 +1,4 @@
-/** The messages of a whole node: who leads, and what the cluster runs. */
+/** The wire schemas of the messages for leader discovery and for switching algorithms. */
 import { z } from 'zod';
 import { count, nullable, spoken, term } from '../model/schema.ts';
 import { choices, isVariant, whichIsSafe } from '../node/switching.ts';
@@ -6,7 +6,7 @@ import { highestToken } from './mutex.ts';
 
 const algorithms = z.enum(choices.election);
 const modes = z.enum(choices.mode);
-const rules = z.enum(choices.clock);
+const clockAlgorithms = z.enum(choices.clock);
 const disciplines = z.enum(choices.discipline);
 const locks = z.enum(choices.mutex);
 
@@ -18,13 +18,16 @@ export const nodeMessages = {
     term: nullable(term),
     election: algorithms,
     mode: modes,
-    clock: rules,
+    clock: clockAlgorithms,
     discipline: disciplines,
     mutex: nullable(locks),
     opens: z.boolean(),
   })
     .refine(({ election, mode }) => isVariant(election, mode), whichIsSafe)
-    .refine(({ number, since }) => Math.max(since.election, since.clock, since.mutex) <= number, 'a part was changed after the last change'),
+    .refine(
+      ({ number, since }) => Math.max(since.election, since.clock, since.mutex) <= number,
+      'a number in `since` is higher than the number of the switch',
+    ),
   'node.outrun': spoken('node.outrun', { generation: count, highest: highestToken }),
   'node.switched': spoken('node.switched', { number: count, term: nullable(term), open: z.boolean() }),
 };

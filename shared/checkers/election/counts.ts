@@ -1,4 +1,4 @@
-/** What an election costs, in the closed form of its algorithm, beside what it did cost. */
+/** Compares the measured message cost of an election with its algorithm's formula. */
 import type { Algorithm, Mode } from '../../elections/config.ts';
 import { type Expected, type Limits, type Circumstances as OfElection, type Theory, total } from '../../elections/cost.ts';
 import { aboutElection } from '../../elections/index.ts';
@@ -12,20 +12,24 @@ export interface Circumstances extends OfElection {
   readonly mode: Mode;
 }
 
-export function theory(c: Circumstances): Theory {
-  const alive = c.ids.filter((id) => !c.down.includes(id));
-  const initiators = c.initiators.filter((id) => alive.includes(id));
+export function theory(conditions: Circumstances): Theory {
+  const alive = conditions.ids.filter((id) => !conditions.down.includes(id));
+  const initiators = conditions.initiators.filter((id) => alive.includes(id));
   if (initiators.length === 0) return {};
-  return aboutElection(c.algorithm, c.mode).cost(c, { alive, first: Math.min(...initiators), initiators: initiators.length });
+  return aboutElection(conditions.algorithm, conditions.mode).cost(conditions, {
+    alive,
+    first: Math.min(...initiators),
+    initiators: initiators.length,
+  });
 }
 
-/** What all kinds together cost, delivered. */
+/** The expected number of delivered messages of all kinds together. */
 export function delivered(expected: Theory): Limits {
   const all = Object.values(expected).flatMap((kind) => kind?.delivered ?? []);
   return { least: total(all.map(({ least }) => least)), most: total(all.map(({ most }) => most)) };
 }
 
-/** Measured beside expected, over `runs` runs. `why` says what did not hold of what the forms take for granted, and `broken` which assumption that is. */
+/** Compares measured and expected counts over `runs` runs. `why` explains why the formulas do not apply, and `broken` names the broken assumption. */
 export function judgeCounts(
   expected: Theory,
   measured: Readonly<Record<string, MessageCount>>,
@@ -35,14 +39,16 @@ export function judgeCounts(
 ): Verdict {
   const kinds = Object.entries(expected) as [string, Expected][];
   const wrong = kinds.flatMap(([kind, limits]) =>
-    (['attempted', 'delivered'] as const).flatMap((fate) => outside(`${kind} ${fate}`, measured[kind]?.[fate] ?? 0, limits[fate], runs)),
+    (['attempted', 'delivered'] as const).flatMap((outcome) =>
+      describeMismatch(`${kind} ${outcome}`, measured[kind]?.[outcome] ?? 0, limits[outcome], runs),
+    ),
   );
   const sum = total(kinds.map(([kind]) => measured[kind]?.delivered ?? 0));
   const detail = [`${sum} delivered, expected ${formatLimits(delivered(expected), runs)}`, ...wrong, ...(why === undefined ? [] : [why])];
   return { rule: 'election.counts', verdict: finding(wrong.length > 0, broken), detail: detail.join('; ') };
 }
 
-const outside = (what: string, n: number, limits: Limits, runs: number): readonly string[] =>
+const describeMismatch = (what: string, n: number, limits: Limits, runs: number): readonly string[] =>
   n >= limits.least * runs && n <= limits.most * runs ? [] : [`${what}: ${n}, expected ${formatLimits(limits, runs)}`];
 
 const formatLimits = ({ least, most }: Limits, runs: number): string =>

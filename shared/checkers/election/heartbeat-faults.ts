@@ -15,7 +15,7 @@ interface Entry {
   readonly at: Duration;
   readonly verb: string;
 }
-type Deed = Entry & Fault<string>;
+type TimedFault = Entry & Fault<string>;
 
 /** The fields of a scenario that are read here. */
 interface Scenario {
@@ -29,7 +29,7 @@ interface Scenario {
 /** These end a pause, because they resume the process or end it. */
 const pauseEnders: readonly string[] = ['resume', 'kill', 'crash', 'wipe', 'stop', 'restart'];
 
-const affectsHeartbeats = (entry: Entry): entry is Deed => isLinkVerb(entry.verb) || ['pause', 'stall', ...pauseEnders].includes(entry.verb);
+const affectsHeartbeats = (entry: Entry): entry is TimedFault => isLinkVerb(entry.verb) || ['pause', 'stall', ...pauseEnders].includes(entry.verb);
 
 /** `start` is the true time at which the timeline starts. */
 export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, start: TrueTime): readonly Breach[] {
@@ -39,7 +39,7 @@ export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, st
   const idOf = (name: string): NodeId => ids.get(name) as NodeId;
   const members = nodes.filter(({ role }) => role === 'member');
 
-  function spanOf(at: Duration, lasts: Duration | undefined, end?: Deed): Pick<Breach, 'from' | 'until'> {
+  function spanOf(at: Duration, lasts: Duration | undefined, end?: TimedFault): Pick<Breach, 'from' | 'until'> {
     const from = later(start, at);
     return {
       from,
@@ -47,7 +47,7 @@ export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, st
     };
   }
 
-  function ofRule(rule: Rule, span: Pick<Breach, 'from' | 'until'>): readonly Breach[] {
+  function brokenByRule(rule: Rule, span: Pick<Breach, 'from' | 'until'>): readonly Breach[] {
     const assumption = brokenBy(rule, detector);
     if (assumption === undefined) return [];
     const does = assumption === 'no-loss' ? 'loses' : 'delays';
@@ -60,17 +60,17 @@ export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, st
     );
   }
 
-  const ofLinkFault = (deed: LinkDeed<string>, at: Duration, heal?: Deed): readonly Breach[] =>
-    rulesOfDeed(renamed(deed, idOf)).flatMap((rule) => ofRule(rule, spanOf(at, 'lasts' in deed ? deed.lasts : undefined, heal)));
+  const brokenByLinkFault = (fault: LinkDeed<string>, at: Duration, heal?: TimedFault): readonly Breach[] =>
+    rulesOfDeed(renamed(fault, idOf)).flatMap((rule) => brokenByRule(rule, spanOf(at, 'lasts' in fault ? fault.lasts : undefined, heal)));
 
-  function ofDeed(deed: Deed, i: number): readonly Breach[] {
-    const next = (isEnd: (other: Deed) => boolean): Deed | undefined => timeline.find((other, j) => j > i && isEnd(other));
-    if (isLinkDeed<string>(deed)) {
+  function brokenByFault(fault: TimedFault, i: number): readonly Breach[] {
+    const next = (isEnd: (other: TimedFault) => boolean): TimedFault | undefined => timeline.find((other, j) => j > i && isEnd(other));
+    if (isLinkDeed<string>(fault)) {
       const heal = next(({ verb }) => verb === 'heal');
-      return ofLinkFault(deed, deed.at, heal);
+      return brokenByLinkFault(fault, fault.at, heal);
     }
-    if (deed.verb !== 'pause' && deed.verb !== 'stall') return [];
-    const { node, verb, at, lasts } = deed;
+    if (fault.verb !== 'pause' && fault.verb !== 'stall') return [];
+    const { node, verb, at, lasts } = fault;
     const end = next(
       (other) => 'node' in other && other.node === node && pauseEnders.includes(other.verb) && (other.verb !== 'resume' || verb === 'pause'),
     );
@@ -79,14 +79,14 @@ export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, st
 
   const always = spanOf(none, undefined);
   return [
-    ...ofRule({ does: 'lose', probability: loss }, always),
-    ...(delay === null ? [] : ofRule({ does: 'delay', delay }, always)),
-    ...links.flatMap((deed) => ofLinkFault(deed, none)),
-    ...timeline.flatMap(ofDeed),
+    ...brokenByRule({ does: 'lose', probability: loss }, always),
+    ...(delay === null ? [] : brokenByRule({ does: 'delay', delay }, always)),
+    ...links.flatMap((fault) => brokenByLinkFault(fault, none)),
+    ...timeline.flatMap(brokenByFault),
   ];
 }
 
-/** A rule for one numbered message affects one heartbeat at most, which the detector allows for. */
+/** A link rule for one numbered message affects one heartbeat at most, which the detector allows for. */
 export function brokenBy(rule: Rule, detector: DetectorConfig): Assumption | undefined {
   if (rule.nth !== undefined || (rule.message ?? 'heartbeat.beat') !== 'heartbeat.beat') return undefined;
   switch (rule.does) {

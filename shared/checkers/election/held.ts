@@ -1,9 +1,9 @@
 /**
- * What elections cost, as their history tells it: who had crashed, who called, and what became of each message. From that
- * the closed forms say what it should have cost.
+ * Finds the elections in a history: the crashed nodes, the initiators and the outcome of each message. The formulas give the expected message cost
+ * from these.
  *
- * An election begins with the first call and is over when nothing of it has been seen for longer than any of its own
- * time-outs. The forms know of no faults and of one election at a time: where that was not so, it is said why.
+ * An election begins with the first `election.started`, and ends after a silence longer than any of its timeouts. The formulas assume no faults and
+ * one election at a time. If that did not hold, the verdict gives the reason.
  */
 
 import { objectingTo } from '../../detector/events.ts';
@@ -24,12 +24,12 @@ export interface Held {
   readonly mode: Mode;
   readonly members: readonly NodeId[];
   readonly crashed: readonly NodeId[];
-  /** Who called of its own accord, or was told to; others were drawn in. */
+  /** The nodes that started the election, automatically or on command. Other nodes only joined it. */
   readonly initiators: readonly NodeId[];
-  /** The newest leadership that any of those who took part had accepted when it was over; `null` where the process that was named does not lead. */
+  /** The newest term that any participant had accepted at the end, or `null` if the elected node is not leading. */
   readonly term: Term | null;
   readonly began: TrueTime;
-  /** Until the last process followed somebody anew; until the last message where nobody did. */
+  /** The time until the last node accepted a leader, or until the last message if none did. */
   readonly lasted: Duration;
   readonly messages: Readonly<Record<string, MessageCount>>;
   readonly expected: Theory;
@@ -38,145 +38,144 @@ export interface Held {
 
 export interface Setting {
   readonly equalDelays: boolean;
-  /** Who is configured; where that is not said, every member that ever started. */
+  /** The configured members. The default is every member that ever started. */
   readonly members?: readonly NodeId[];
   /** The silence after which an election is over. */
   readonly quiet?: Duration;
 }
 
-/** The forms are for processes that were there from the beginning, and for links that keep what time-outs promise. */
-const rests: readonly Assumption[] = ['complete-history', 'no-long-pause', 'no-loss', 'bounded-delay', 'stable-membership'];
+/** The formulas assume that all nodes were up from the start, and that links deliver within the timeouts. */
+const formulaAssumptions: readonly Assumption[] = ['complete-history', 'no-long-pause', 'no-loss', 'bounded-delay', 'stable-membership'];
 
-/** An election that is being held. */
-interface Course {
-  /** How it is held. */
+/** An election in progress. */
+interface RunningElection {
   readonly config: ElectionConfig;
   readonly began: TrueTime;
-  /** Who was down then. */
+  /** The nodes that were down when the election began. */
   readonly down: readonly NodeId[];
-  /** A process that lived then, and that another took for crashed: a ring leaves it out. */
+  /** A live node that another node suspected when the election began. A ring skips it. */
   readonly skipped: NodeId | undefined;
   last: TrueTime;
   followed: TrueTime | undefined;
-  /** Somebody followed a leadership that had not been there before. */
-  isAnew: boolean;
-  /** Somebody higher objected to the outcome, as soon as it was there. */
-  isObjected: boolean;
-  /** Who called, in which election, and whether it was drawn in by others. */
-  readonly calls: { readonly node: NodeId; readonly number: number; readonly isDrawn: boolean }[];
-  /** Who took part, whether or not its start was told. */
+  /** Whether some node accepted a new term. */
+  hasNewTerm: boolean;
+  /** Whether a higher node challenged the winner straight away. */
+  isChallenged: boolean;
+  /** Each start of an election: the node, the election number, and whether it only joined another node's election. */
+  readonly starts: { readonly node: NodeId; readonly number: number; readonly hasJoined: boolean }[];
+  /** The participants, including those whose start is not in the history. */
   readonly present: Set<NodeId>;
   readonly messages: Map<string, MessageCount>;
-  /** How many more were sent to processes that lived than have arrived; below nought where links doubled some. */
+  /** Messages sent to live nodes minus those that have arrived. Negative if links duplicated some. */
   outstanding: number;
 }
 
-/** Where elections are held in another way from some moment on, `configOf` says so. */
+/** `configOf` returns the current configuration, which a switch may change. */
 export function elections({ cluster, breaches, limits }: Observer, { equalDelays, quiet }: Setting, configOf: () => ElectionConfig) {
-  /** When each was last asked to take part in an election: a process that calls in that very step was drawn in. */
-  const asked = new Map<NodeId, TrueTime>();
+  /** When each node last received a message that makes it join an election. A node that starts one in that same step is not an initiator. */
+  const invitedAt = new Map<NodeId, TrueTime>();
   let newest: Term | null = null;
-  let course: Course | undefined;
-  let over: Held | undefined;
+  let running: RunningElection | undefined;
+  let finished: Held | undefined;
 
-  /** The last election that is over, as of `at`. */
+  /** The last election that has finished by `at`. */
   function last(at: TrueTime): Held | undefined {
-    if (course !== undefined && elapsed(course.last, at) >= (quiet ?? silence(course.config)) && !awaitsDetector(course, at)) {
-      over = close(course);
-      course = undefined;
+    if (running !== undefined && elapsed(running.last, at) >= (quiet ?? silenceLimit(running.config)) && !awaitsDetector(running, at)) {
+      finished = summarise(running);
+      running = undefined;
     }
-    // One that is held while that changes is neither one nor the other.
-    if (course?.config !== configOf()) course = undefined;
-    return over;
+    // Discard an election that spans a switch: neither algorithm's formula applies.
+    if (running?.config !== configOf()) running = undefined;
+    return finished;
   }
 
-  /** Nobody leads yet, and the process that is to win may still wait for its detector to suspect those above it. */
-  function awaitsDetector({ config, down, followed, last: since }: Course, at: TrueTime): boolean {
+  /** Whether there is no leader yet, and the future winner may still be waiting for its detector to suspect the higher nodes. */
+  function awaitsDetector({ config, down, followed, last: since }: RunningElection, at: TrueTime): boolean {
     const isOpen = config.begins === 'by-itself' && down.length > 0 && followed === undefined && cluster.leaders.length === 0;
     return isOpen && elapsed(since, at) < longestTimeout(config.detector);
   }
 
-  /** Longer than anybody waits within an election without sending anything. */
-  function silence({ algorithm, mode, answerWithin, coordinatorWithin, lease, detector }: ElectionConfig): Duration {
+  /** Longer than any node stays silent during an election. */
+  function silenceLimit({ algorithm, mode, answerWithin, coordinatorWithin, lease, detector }: ElectionConfig): Duration {
     const laps = Math.max(0, aboutElection(algorithm, mode).laps - 1);
     const grants = mode === 'safe' ? Math.max(lease, 2 * timeout(detector)) : 0;
     return (answerWithin + coordinatorWithin + laps * cluster.members.size * answerWithin + grants) as Duration;
   }
 
-  function call({ node, trueUs: at, number, why }: EventOf<'election.started'>): void {
-    course ??= {
+  function recordStart({ node, trueUs: at, number, why }: EventOf<'election.started'>): void {
+    running ??= {
       config: configOf(),
       began: at,
       down: cluster.down,
       skipped: cluster.misjudged,
       last: at,
       followed: undefined,
-      isAnew: false,
-      isObjected: false,
-      calls: [],
+      hasNewTerm: false,
+      isChallenged: false,
+      starts: [],
       present: new Set(),
       messages: new Map(),
       outstanding: 0,
     };
-    course.last = at;
-    course.present.add(node);
-    course.calls.push({ node, number, isDrawn: asked.get(node) === at });
-    course.isObjected ||= course.followed !== undefined && newest !== null && why === objectingTo(newest.node);
+    running.last = at;
+    running.present.add(node);
+    running.starts.push({ node, number, hasJoined: invitedAt.get(node) === at });
+    running.isChallenged ||= running.followed !== undefined && newest !== null && why === objectingTo(newest.node);
   }
 
-  function follow({ node, term, trueUs: at }: EventOf<'election.elected'>): void {
+  function recordElected({ node, term, trueUs: at }: EventOf<'election.elected'>): void {
     if (!cluster.members.has(node)) return;
     const isNew = term.number !== newest?.number || term.node !== newest.node;
     if (newest === null || compareTerms(term, newest) > 0) newest = term;
-    if (course !== undefined) Object.assign(course, { isAnew: course.isAnew || isNew, followed: at, last: at });
+    if (running !== undefined) Object.assign(running, { hasNewTerm: running.hasNewTerm || isNew, followed: at, last: at });
   }
 
   const count =
-    (fate: keyof MessageCount) =>
+    (outcome: keyof MessageCount) =>
     (event: EventOf<'message.sent' | 'message.received' | 'message.dropped' | 'message.unanswered'>): void => {
       const { node, trueUs } = event;
       const { kind } = event.message;
-      if (course === undefined || !isElectionKind(kind)) return;
-      if (!course.down.includes('to' in event ? event.to : node)) course.outstanding += fate === 'attempted' ? 1 : -1;
-      course.last = trueUs;
-      if (fate === 'attempted') course.present.add(node);
-      if (fate === 'delivered' && isDrawingIn(kind)) asked.set(node, trueUs);
-      const before = course.messages.get(kind) ?? nothing;
-      course.messages.set(kind, { ...before, [fate]: before[fate] + 1 });
+      if (running === undefined || !isElectionKind(kind)) return;
+      if (!running.down.includes('to' in event ? event.to : node)) running.outstanding += outcome === 'attempted' ? 1 : -1;
+      running.last = trueUs;
+      if (outcome === 'attempted') running.present.add(node);
+      if (outcome === 'delivered' && isDrawingIn(kind)) invitedAt.set(node, trueUs);
+      const before = running.messages.get(kind) ?? zeroCounts;
+      running.messages.set(kind, { ...before, [outcome]: before[outcome] + 1 });
     };
 
-  /** Why the forms do not apply, if they do not, and which assumption was broken, if it was that. */
-  function exempt(held: Course): readonly [why?: string, broken?: Assumption] {
-    const { config, began, down, skipped, isObjected, calls, present, messages, outstanding } = held;
+  /** Why the formulas do not apply, if they do not, and the broken assumption, if that is the reason. */
+  function findExemption(election: RunningElection): readonly [why?: string, broken?: Assumption] {
+    const { config, began, down, skipped, isChallenged, starts, present, messages, outstanding } = election;
     const { algorithm, mode } = config;
-    const about = aboutElection(algorithm, mode);
-    const purposes = [...messages.keys()].map((kind) => about.purposes[kind]);
-    if (purposes.includes(undefined)) return ['not everybody elected in the same way'];
-    // What was over when it began has done it no harm.
-    const when = { since: later(began, limits.aftermath), at: held.last };
-    // A ring leaves out whom it suspects, and a voter does not renew its lease.
-    const broken = breaches.before(about.forwards || mode === 'safe' ? ['accurate-detector', ...rests] : rests, when);
+    const descriptor = aboutElection(algorithm, mode);
+    const purposes = [...messages.keys()].map((kind) => descriptor.purposes[kind]);
+    if (purposes.includes(undefined)) return ['the nodes ran different election algorithms'];
+    // A fault that ended before the election began did not affect it.
+    const when = { since: later(began, limits.aftermath), at: election.last };
+    // False suspicions matter here: a ring skips a suspected node, and a voter does not renew a suspected leader's lease.
+    const broken = breaches.before(descriptor.forwards || mode === 'safe' ? ['accurate-detector', ...formulaAssumptions] : formulaAssumptions, when);
     if (broken !== undefined) return [broken.says, broken.assumption];
-    const unknown = down.find((id) => present.has(id)) ?? (about.forwards && skipped);
-    if (unknown !== undefined) return [`${cluster.name(unknown)} was not known to live`];
-    // A delay is known only when the message arrives, and a pause when it is over: that may be after the election.
-    if (outstanding !== 0) return [outstanding > 0 ? 'messages are still on their way' : 'messages arrived twice'];
-    // Where nothing was disturbed, an outcome that another election follows was wrong.
-    if (isObjected) return [];
-    if (calls.some(({ number }) => number !== calls[0]?.number)) return ['elections overlapped'];
-    const initiators = calls.flatMap(({ node, isDrawn }) => (isDrawn ? [] : [node]));
-    if (initiators.length > new Set(initiators).size) return ['somebody called more than once'];
+    const unknown = down.find((id) => present.has(id)) ?? (descriptor.forwards && skipped);
+    if (unknown !== undefined) return [`${cluster.name(unknown)} was up, but was believed to be down`];
+    // A delay is known only when the message arrives, and a pause only when it ends. Either may be after the election.
+    if (outstanding !== 0) return [outstanding > 0 ? 'messages are still in flight' : 'messages arrived twice'];
+    // Without a fault, a challenged winner means that the result was wrong, so the formulas still apply.
+    if (isChallenged) return [];
+    if (starts.some(({ number }) => number !== starts[0]?.number)) return ['elections overlapped'];
+    const initiators = starts.flatMap(({ node, hasJoined }) => (hasJoined ? [] : [node]));
+    if (initiators.length > new Set(initiators).size) return ['a node started more than one election'];
     return mode === 'safe' && purposes.includes('refusal') ? ['votes were refused'] : [];
   }
 
-  function close(held: Course): Held {
-    const { config, began, followed = held.last, calls, present } = held;
+  function summarise(election: RunningElection): Held {
+    const { config, began, followed = election.last, starts, present } = election;
     const { algorithm, mode } = config;
     const { ids: members, live, leaders } = cluster;
-    const crashed = members.filter((id) => held.down.includes(id) && !present.has(id));
-    const calling = calls.some(({ isDrawn }) => !isDrawn) ? calls.filter(({ isDrawn }) => !isDrawn) : calls;
-    const initiators = members.filter((id) => calling.some(({ node }) => node === id));
-    const messages = Object.fromEntries(electionKinds(algorithm, mode).map((kind) => [kind, held.messages.get(kind) ?? nothing]));
+    const crashed = members.filter((id) => election.down.includes(id) && !present.has(id));
+    const initiating = starts.some(({ hasJoined }) => !hasJoined) ? starts.filter(({ hasJoined }) => !hasJoined) : starts;
+    const initiators = members.filter((id) => initiating.some(({ node }) => node === id));
+    const messages = Object.fromEntries(electionKinds(algorithm, mode).map((kind) => [kind, election.messages.get(kind) ?? zeroCounts]));
     const followedBy = [...present].flatMap((id) => cluster.follows.get(id) ?? []);
     const terms = followedBy.flatMap(({ leader, term }) => (leaders.includes(leader) ? [term] : []));
     const expected = theory({
@@ -189,17 +188,17 @@ export function elections({ cluster, breaches, limits }: Observer, { equalDelays
       suspected: crashed.filter((id) => live.some((by) => cluster.opinionsOf(by).get(id) === 'suspected')),
       equalDelays,
       together: initiators.length === 1,
-      confirmed: !held.isAnew,
+      confirmed: !election.hasNewTerm,
     });
-    const verdict = judgeCounts(expected, messages, 1, ...exempt(held));
+    const verdict = judgeCounts(expected, messages, 1, ...findExemption(election));
     const term = terms.toSorted(compareTerms).at(-1) ?? null;
     return { algorithm, mode, members, crashed, initiators, term, began, lasted: elapsed(began, followed), messages, expected, verdict };
   }
 
   const on: Fold = {
     each: ({ trueUs }) => last(trueUs),
-    'election.started': call,
-    'election.elected': follow,
+    'election.started': recordStart,
+    'election.elected': recordElected,
     'message.sent': count('attempted'),
     'message.received': count('delivered'),
     'message.dropped': count('dropped'),
@@ -208,4 +207,4 @@ export function elections({ cluster, breaches, limits }: Observer, { equalDelays
   return { on, last };
 }
 
-const nothing: MessageCount = { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };
+const zeroCounts: MessageCount = { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };

@@ -1,6 +1,6 @@
 /**
- * At no instant do two processes hold a majority's lease, and nobody acts as a leader without one. The safe variant promises that
- * always; leases allow for some drift only.
+ * One lease: two nodes never hold a lease from a majority at the same time, and no node acts as leader without one. The safe variant guarantees this
+ * under any fault, as long as clock drift is bounded.
  */
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';

@@ -1,6 +1,6 @@
 /**
- * What rings promise: an election has one outcome, the highest of those who took part, and no frame goes round for ever.
- * The frames are counted where they arrive, not believed.
+ * The invariants of ring elections: an election has one winner, the highest participant, and no message circulates for ever. Hops are counted from
+ * the deliveries in the history, not taken from the messages.
  */
 
 import { aboutKind } from '../../elections/index.ts';
@@ -10,12 +10,12 @@ import { formatTerm, type NodeId, type Term } from '../../protocol.ts';
 import type { Observer } from '../observer.ts';
 import type { Rule } from '../rule.ts';
 
-/** What is passed on from one process to the next, by what stays the same of it from hop to hop. */
-interface Frame {
+/** The fields that identify a ring message and stay the same from hop to hop. */
+interface RingMessage {
   readonly kind: string;
   readonly initiator?: NodeId;
   readonly candidate?: NodeId;
-  /** Each start of a process counts from the beginning, and what an earlier one sent may still be on its way. */
+  /** Each incarnation counts from the beginning, and a message of an earlier one may still be in flight. */
   readonly incarnation?: number;
   readonly incarnations?: readonly number[];
   readonly attempt?: number;
@@ -25,30 +25,31 @@ interface Frame {
   readonly term?: Term;
 }
 
-/** More frames than this are not on their way at once. */
-const mostOnTheirWay = 4_096;
+/** An upper bound on the ring messages in flight at once. */
+const maxInFlight = 4_096;
 
 export function rings(observer: Observer): Rule {
   const { cluster } = observer;
   const winner = observer.findings('ring.winner', []);
-  const far = observer.findings('ring.hops', []);
+  const hopLimit = observer.findings('ring.hops', []);
   const outcomes = new Map<string, NodeId>();
-  /** How far each frame had come at each process; a frame that was doubled goes on as several, none of them further for it. */
+  /** The hop count of each message at each node. Copies of a duplicated message are counted separately. */
   const hopsAt = new Map<string, Map<NodeId, number>>();
-  /** The same by the Lamport time of each sending. */
+  /** The hop count of each send, by node and Lamport time. */
   const sent = new Map<string, number>();
   let farthest = 0;
-  const most = (): number => 2 * cluster.members.size;
+  const maxHops = (): number => 2 * cluster.members.size;
 
-  function close(event: HistoryEvent, frame: Frame, { number, node: leader }: Term): void {
-    const election = `${nameOf(frame)}/${number}`;
-    // Who had the list in hand: what the list itself says is not believed.
-    const hands = hopsAt.get(nameOf({ ...frame, kind: siblingOf(frame, 'request') }))?.keys() ?? [];
-    const highest = Math.max(frame.initiator ?? 0, ...hands) as NodeId;
+  function checkWinner(event: HistoryEvent, ringMessage: RingMessage, { number, node: leader }: Term): void {
+    const election = `${keyOf(ringMessage)}/${number}`;
+    // The participants are the nodes that received the list. The list's own content is not trusted.
+    const participants = hopsAt.get(keyOf({ ...ringMessage, kind: siblingOf(ringMessage, 'request') }))?.keys() ?? [];
+    const highest = Math.max(ringMessage.initiator ?? 0, ...participants) as NodeId;
     const before = outcomes.get(election);
     if (before !== undefined && before !== leader)
       winner.broke(event, `one election was won by ${cluster.name(before)} and by ${cluster.name(leader)}`);
-    if (leader !== highest) winner.broke(event, `an election was won by ${cluster.name(leader)}, and ${cluster.name(highest)} took part`);
+    if (leader !== highest)
+      winner.broke(event, `an election was won by ${cluster.name(leader)}, but the highest participant was ${cluster.name(highest)}`);
     outcomes.set(election, leader);
   }
 
@@ -57,44 +58,44 @@ export function rings(observer: Observer): Rule {
       'message.sent': (event) => {
         const { node, lamport, message } = event;
         if (!('hops' in message)) return;
-        const frame: Frame = message;
-        const name = nameOf(frame);
-        if ('list' in message && 'term' in message) close(event, frame, message.term);
-        // It begins to travel, and with a probe the reply that it asks for.
-        if (ownerOf(frame) === node) {
-          hopsAt.set(name, new Map());
-          if ('way' in message && purposeOf(frame) === 'request')
-            hopsAt.set(nameOf({ ...frame, kind: siblingOf(frame, 'reply'), way: -message.way }), new Map());
+        const ringMessage: RingMessage = message;
+        const key = keyOf(ringMessage);
+        if ('list' in message && 'term' in message) checkWinner(event, ringMessage, message.term);
+        // The message starts here. A probe also resets the count of its reply.
+        if (ownerOf(ringMessage) === node) {
+          hopsAt.set(key, new Map());
+          if ('way' in message && purposeOf(ringMessage) === 'request')
+            hopsAt.set(keyOf({ ...ringMessage, kind: siblingOf(ringMessage, 'reply'), way: -message.way }), new Map());
         }
-        sent.set(`${node}/${lamport}`, hopsAt.get(name)?.get(node) ?? 0);
+        sent.set(`${node}/${lamport}`, hopsAt.get(key)?.get(node) ?? 0);
         const [oldest] = sent.keys();
-        if (sent.size > mostOnTheirWay && oldest !== undefined) sent.delete(oldest);
+        if (sent.size > maxInFlight && oldest !== undefined) sent.delete(oldest);
       },
       'message.received': (event) => {
         if (!('hops' in event.message)) return;
-        const name = nameOf(event.message);
+        const key = keyOf(event.message);
         const hops = (sent.get(`${event.from}/${event.sentLamport}`) ?? 0) + 1;
-        hopsAt.set(name, (hopsAt.get(name) ?? new Map()).set(event.node, hops));
+        hopsAt.set(key, (hopsAt.get(key) ?? new Map()).set(event.node, hops));
         farthest = Math.max(farthest, hops);
-        if (hops > most()) far.broke(event, `${event.message.kind} went on for more than ${most()} hops`);
+        if (hops > maxHops()) hopLimit.broke(event, `${event.message.kind} travelled more than ${maxHops()} hops`);
       },
     },
     verdicts(at) {
       if (hopsAt.size === 0) return [];
       return [
-        ...winner.verdicts(at, outcomes.size, `lists closed: ${outcomes.size}${winner.unless(', each won by its highest')}`),
-        far.verdict(at, `hops of the farthest frame: ${farthest} of ${most()} allowed`),
+        ...winner.verdicts(at, outcomes.size, `completed laps: ${outcomes.size}${winner.unless(', each won by the highest participant')}`),
+        hopLimit.verdict(at, `most hops of one message: ${farthest} of ${maxHops()} allowed`),
       ];
     },
   };
 }
 
-const nameOf = ({ kind, initiator, candidate, incarnation, incarnations, attempt, number, phase, way, term }: Frame): string =>
+const keyOf = ({ kind, initiator, candidate, incarnation, incarnations, attempt, number, phase, way, term }: RingMessage): string =>
   [kind, initiator ?? candidate ?? (term && formatTerm(term)), incarnation ?? incarnations?.[0], attempt ?? number, phase, way].join('/');
 
-const purposeOf = ({ kind }: Frame): Purpose | undefined => aboutKind(kind)?.purposes[kind];
-/** The kind that the same election sends for another purpose. */
-const siblingOf = ({ kind }: Frame, purpose: Purpose): string => kindFor(aboutKind(kind) ?? { purposes: {} }, purpose) ?? '';
+const purposeOf = ({ kind }: RingMessage): Purpose | undefined => aboutKind(kind)?.purposes[kind];
+/** The message kind that the same algorithm sends for another purpose. */
+const siblingOf = ({ kind }: RingMessage, purpose: Purpose): string => kindFor(aboutKind(kind) ?? { purposes: {} }, purpose) ?? '';
 
-const ownerOf = (frame: Frame): NodeId | undefined =>
-  purposeOf(frame) === 'reply' ? undefined : (frame.initiator ?? frame.candidate ?? frame.term?.node);
+const ownerOf = (ringMessage: RingMessage): NodeId | undefined =>
+  purposeOf(ringMessage) === 'reply' ? undefined : (ringMessage.initiator ?? ringMessage.candidate ?? ringMessage.term?.node);

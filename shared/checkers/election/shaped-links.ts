@@ -19,7 +19,7 @@ export class ShapedLinks {
   readonly #detector: DetectorConfig;
   readonly #name: (id: NodeId) => string;
   /** `of` is the sender and the receiver, or the sender alone for all of its links. */
-  #breaches: readonly Breach[] = [];
+  #broken: readonly Breach[] = [];
 
   constructor(detector: DetectorConfig, name: (id: NodeId) => string) {
     this.#detector = detector;
@@ -36,7 +36,7 @@ export class ShapedLinks {
 
   /** A fault that affected the heartbeats from `sender` to `receiver` at some time between `since` and `at`. */
   find(sender: NodeId, receiver: NodeId, since: TrueTime, at: TrueTime): Breach | undefined {
-    return this.#breaches.find(({ of: [a, b = receiver], from, until }) => a === sender && b === receiver && from <= at && until >= since);
+    return this.#broken.find(({ of: [a, b = receiver], from, until }) => a === sender && b === receiver && from <= at && until >= since);
   }
 
   #begin(event: EventOf<'link.shaped'>): void {
@@ -49,15 +49,15 @@ export class ShapedLinks {
       to.length === 0
         ? [{ ...fault, of: [node], says: `every link from ${this.#name(node)} ${effect}` }]
         : to.map((id) => ({ ...fault, of: [node, id], says: `the link from ${this.#name(node)} to ${this.#name(id)} ${effect}` }));
-    this.#breaches = [...this.#breaches.filter(({ until }) => later(until, retained) >= from), ...added];
+    this.#broken = [...this.#broken.filter(({ until }) => later(until, retained) >= from), ...added];
   }
 
   #end(sender: NodeId, at: TrueTime): void {
-    this.#breaches = this.#breaches.map((breach) => (breach.of[0] === sender && breach.until > at ? { ...breach, until: at } : breach));
+    this.#broken = this.#broken.map((broken) => (broken.of[0] === sender && broken.until > at ? { ...broken, until: at } : broken));
   }
 }
 
-/** `how` holds the fault's values, then the kind of message and `number N`, if they were given (`shapedBy`). */
+/** `how` holds the fault's values, then the message kind and `number N`, if they were given. */
 function assumptionBrokenBy({ verb, how }: EventOf<'link.shaped'>, detector: DetectorConfig): Assumption | undefined {
   if (verb === 'partition') return 'no-loss';
   const args = how

@@ -1,7 +1,7 @@
 /**
- * Leaderships are never confused: each term has one leader, no process goes back to an older term, and none obeys a
- * command of an older term than the newest that it accepted. Three-part terms make sure of that, whatever fails; so
- * these rules rest on nothing, and a violation is a bug.
+ * The invariants of terms: each term has one leader, no node goes back to an older term, and no node obeys a command older than the newest term that
+ * it has accepted. A term consists of number, node and incarnation, which guarantees all three under any fault. So these invariants have no
+ * assumptions, and a violation is a bug.
  */
 
 import { clockRules } from '../../clocks/index.ts';
@@ -21,72 +21,72 @@ export function terms(observer: Observer): Rule {
   const noStaleCommand = observer.findings('election.no-stale-command', []);
   const leaders = new Map<string, Elected>();
   const accepted = new Map<NodeId, Accepted>();
-  /** The last command that reached a node: a leader that corrects its own clock obeys nobody. */
+  /** The last command that each node received. A leader that corrects its own clock is not obeying a command. */
   const commanded = new Map<NodeId, { readonly term: Term; readonly event: HistoryEvent }>();
   let [elected, obeyed] = [0, 0];
 
-  /** Nobody but the node itself is concerned. */
-  const after = (event: HistoryEvent, ...before: readonly HistoryEvent[]) => ({ of: [event.node], proof: [...before, event] });
+  /** The evidence for a violation that concerns only the event's node. */
+  const evidence = (event: HistoryEvent, ...before: readonly HistoryEvent[]) => ({ of: [event.node], proof: [...before, event] });
   const forget = ({ node }: HistoryEvent): void => {
     accepted.delete(node);
     commanded.delete(node);
   };
 
-  function lead(event: Elected): void {
+  function checkOneLeader(event: Elected): void {
     const term = formatTerm(event.term);
     const before = leaders.get(term);
     const name = (e: Elected): string => `${cluster.name(e.node)}/${e.incarnation}`;
     if (before !== undefined && name(before) !== name(event))
-      onePerTerm.broke(event, `term ${term} was led by ${name(before)} and by ${name(event)}`, after(event, before));
+      onePerTerm.broke(event, `term ${term} was led by ${name(before)} and by ${name(event)}`, evidence(event, before));
     leaders.set(term, event);
   }
 
-  function accept(event: Accepted): void {
+  function checkTermOrder(event: Accepted): void {
     const before = accepted.get(event.node);
     accepted.set(event.node, event);
     if (before === undefined || compareTerms(event.term, before.term) >= 0) return;
     const says = `${cluster.name(event.node)} accepted term ${formatTerm(event.term)} after ${formatTerm(before.term)}`;
-    order.broke(event, says, after(event, before));
+    order.broke(event, says, evidence(event, before));
   }
 
-  function obey(event: HistoryEvent): void {
+  function checkCommand(event: HistoryEvent): void {
     const command = commanded.get(event.node);
     const newest = accepted.get(event.node);
     if (command?.event.trueUs !== event.trueUs || newest === undefined) return;
     obeyed += 1;
     if (compareTerms(command.term, newest.term) >= 0) return;
     const says = `${cluster.name(event.node)} obeyed term ${formatTerm(command.term)} after accepting ${formatTerm(newest.term)}`;
-    noStaleCommand.broke(event, says, after(event, newest, command.event));
+    noStaleCommand.broke(event, says, evidence(event, newest, command.event));
   }
 
   return {
     on: {
       'node.started': forget,
-      // A device remembers a term no more that nobody knows who could be asked, as the members have lost their disks.
+      // A device forgets its term if the members have lost their disks.
       'election.forgotten': forget,
       'election.elected': (event) => {
         elected += 1;
-        if (event.leader === event.node) lead(event);
-        accept(event);
+        if (event.leader === event.node) checkOneLeader(event);
+        checkTermOrder(event);
       },
-      'election.granted': accept,
+      'election.granted': checkTermOrder,
       'message.received': (event) => {
         const term = commandOf(event.message);
         if (term !== undefined) commanded.set(event.node, { term, event });
       },
-      'berkeley.adjusted': obey,
-      'cristian.read': obey,
+      'berkeley.adjusted': checkCommand,
+      'cristian.read': checkCommand,
     },
     verdicts: (at) => [
-      ...onePerTerm.verdicts(at, leaders.size, `terms led: ${leaders.size}${onePerTerm.unless(', one leader each')}`),
-      ...order.verdicts(at, elected, `leaderships accepted: ${elected}${order.unless(', none older than the last')}`),
-      ...noStaleCommand.verdicts(at, obeyed, `commands obeyed: ${obeyed}${noStaleCommand.unless(', none of an older term')}`),
+      ...onePerTerm.verdicts(at, leaders.size, `terms: ${leaders.size}${onePerTerm.unless(', one leader each')}`),
+      ...order.verdicts(at, elected, `terms accepted: ${elected}${order.unless(', none older than the previous one')}`),
+      ...noStaleCommand.verdicts(at, obeyed, `commands obeyed: ${obeyed}${noStaleCommand.unless(', none from an older term')}`),
     ],
   };
 }
 
-const commands = Object.values({ ...clockRules, ...elections }).flatMap((about) => about.commands ?? []);
-/** The term in whose name a leader acts on others. A process that says that its clock may not be followed acts on nobody. */
+const commands = Object.values({ ...clockRules, ...elections }).flatMap((descriptor) => descriptor.commands ?? []);
+/** The term of a leader's command, or `undefined` for any other message. A reply from an unsynchronised clock is not a command. */
 export function commandOf(message: EventOf<'message.sent'>['message']): Term | undefined {
   const isCommand = commands.includes(message.kind) && !('synchronized' in message && !message.synchronized);
   return isCommand && 'term' in message ? (message.term ?? undefined) : undefined;

@@ -1,9 +1,9 @@
-/** Bully: whose it is, what it rests on, and what it costs. */
+/** The descriptor of the Bully algorithm: source, assumptions and message cost. */
 import { type About, synchronous } from '../descriptor.ts';
 import { planted } from '../options.ts';
 import { safeBully } from '../safe-bully/about.ts';
 import { classic } from '../variant.ts';
-import { bully as paper } from './bully.ts';
+import { bully as createAlgorithm } from './bully.ts';
 import { cost, timeOuts, timesOf } from './cost.ts';
 import { purposes } from './purposes.ts';
 
@@ -21,6 +21,6 @@ export const bully = {
   worst: { calls: 'lowest', form: 'n² − 1' },
   timeOuts,
   laps: 0,
-  variant: (options) => classic(planted(options, paper(timesOf(options)))),
+  variant: (options) => classic(planted(options, createAlgorithm(timesOf(options)))),
   safe: safeBully,
 } as const satisfies About;

@@ -1,8 +1,8 @@
 /**
- * Bully (Garcia-Molina 1982, IEEE ToC C-31(1):48-59, in Tanenbaum's form, whose steps are cited): the highest live process leads.
+ * The Bully algorithm (Garcia-Molina 1982, IEEE ToC C-31(1):48-59): the highest live node leads. Step numbers are Tanenbaum's.
  *
- * Elections are numbered, and a process takes part in one of each number at most, and in none whose outcome it knows. A mere flag would
- * not do: an announcement can overtake a call, which would then start everything anew.
+ * Elections are numbered. A node joins each election at most once, and never one whose result it knows. A flag would not be enough: COORDINATOR can
+ * overtake an ELECTION message, which would then restart the election.
  */
 import { compareTerms } from '../../protocol.ts';
 import type { Act, Algorithm, Move, View } from '../algorithm.ts';
@@ -14,42 +14,42 @@ export interface Bully {
   readonly timer: 'bully.answer' | 'bully.coordinator';
 }
 export interface State {
-  /** The highest number of an election that this process took part in. */
+  /** The number of the latest election that this node took part in. */
   readonly number: number;
   readonly phase: 'idle' | 'asking' | 'answered' | 'announced';
 }
 
-const decided = (s: State): Move<Bully> => [{ ...s, phase: 'idle' }, { clear: 'bully.answer' }, { clear: 'bully.coordinator' }];
+const endElection = (s: State): Move<Bully> => [{ ...s, phase: 'idle' }, { clear: 'bully.answer' }, { clear: 'bully.coordinator' }];
 
 export function bully({ answerWithin, coordinatorWithin, detects }: TimeOuts): Algorithm<Bully> {
-  /** Step 1: ELECTION to all with higher ids. */
-  function take(number: number, view: View, why: string): Move<Bully> {
-    const above = view.member.members.filter((id) => id > view.member.self);
+  /** Step 1: send ELECTION to all nodes with higher ids. */
+  function start(number: number, view: View, why: string): Move<Bully> {
+    const higher = view.member.members.filter((id) => id > view.member.self);
     const started: Act<Bully> = { says: { kind: 'election.started', number, why } };
-    if (above.length === 0) return [{ number, phase: 'idle' }, started, { wins: number }];
+    if (higher.length === 0) return [{ number, phase: 'idle' }, started, { wins: number }];
     const message = { kind: 'bully.election', number } as const;
-    const asked = above.map((to): Act<Bully> => ({ to, message }));
-    const waits: Act<Bully> = { set: 'bully.answer', after: answerWithin };
-    return [{ number, phase: 'asking' }, started, ...asked, waits, { set: 'bully.coordinator', after: coordinatorWithin }];
+    const requests = higher.map((to): Act<Bully> => ({ to, message }));
+    const setTimer: Act<Bully> = { set: 'bully.answer', after: answerWithin };
+    return [{ number, phase: 'asking' }, started, ...requests, setTimer, { set: 'bully.coordinator', after: coordinatorWithin }];
   }
 
   return {
     initial: { number: 0, phase: 'idle' },
     isBusy: ({ phase }) => phase === 'asking' || phase === 'answered',
-    call: (s, view, why) => take(Math.max(view.highest, s.number) + 1, view, why),
+    call: (s, view, why) => start(Math.max(view.highest, s.number) + 1, view, why),
 
     receive(s, from, message, view) {
       const { leader, term, highest } = view;
       const isKnown = message.kind === 'bully.coordinator' && leader !== undefined && term !== undefined && compareTerms(term, message.term) === 0;
-      if (message.kind === 'bully.coordinator') return isKnown ? decided(s) : [s, { claims: message.term, by: message.kind }];
-      // Step 3: somebody above answers, and takes over.
+      if (message.kind === 'bully.coordinator') return isKnown ? endElection(s) : [s, { claims: message.term, by: message.kind }];
+      // Step 3: a higher node answers and takes over.
       if (message.kind === 'bully.ok')
         return s.phase === 'asking' && message.number === s.number ? [{ ...s, phase: 'answered' }, { clear: 'bully.answer' }] : [s];
-      // A process that gets ELECTION from below answers OK, and holds an election unless it has.
+      // A node that receives ELECTION from a lower node answers OK, and starts its own election unless it has done so already.
       const ok: Act<Bully> = { to: from, message: { kind: 'bully.ok', number: message.number, highest } };
       if (message.number <= s.number || (term !== undefined && term.number >= message.number)) return [s, ok];
       if (s.phase === 'announced' && term !== undefined) return [s, ok, { to: from, message: { kind: 'bully.coordinator', term } }];
-      const [next, ...acts] = take(message.number, view, `${from} asked`);
+      const [next, ...acts] = start(message.number, view, `${from} asked`);
       return [next, ok, ...acts];
     },
 
@@ -59,19 +59,19 @@ export function bully({ answerWithin, coordinatorWithin, detects }: TimeOuts): A
         return isWaiting ? [{ ...s, phase: 'idle' }, { calls: 'nobody announced itself' }] : [s];
       }
       if (s.phase !== 'asking') return [s.phase === 'announced' ? { ...s, phase: 'idle' } : s];
-      // Who is heard is slow, and not gone (Stoller 1997: a failure detector in place of the time-out).
+      // A node that still sends heartbeats is slow, not down (Stoller 1997: a failure detector replaces the timeout).
       if (detects && member.members.some((id) => id > member.self && !suspects.has(id))) return [s, { set: timer, after: answerWithin }];
-      // Step 2: nobody answers, and this process wins.
+      // Step 2: no node answered, so this node wins.
       return [{ ...s, phase: 'idle' }, { wins: s.number }];
     },
 
-    decided,
+    decided: endElection,
 
-    /** COORDINATOR to all who are configured, whether they live or not. A call that is on its way meanwhile is answered by it. */
+    /** Sends COORDINATOR to all members, up or down. Until T_ok expires, an ELECTION still in flight is answered with COORDINATOR. */
     announce(s, term, { member }) {
       const others = member.members.filter((id) => id !== member.self);
-      const told = others.map((to): Act<Bully> => ({ to, message: { kind: 'bully.coordinator', term } }));
-      return [{ ...s, phase: 'announced' }, ...told, { set: 'bully.answer', after: answerWithin }];
+      const sends = others.map((to): Act<Bully> => ({ to, message: { kind: 'bully.coordinator', term } }));
+      return [{ ...s, phase: 'announced' }, ...sends, { set: 'bully.answer', after: answerWithin }];
     },
   };
 }

@@ -1,27 +1,28 @@
-/** What Bully costs in closed form, and how long it has to wait. */
+/** The message cost of the Bully algorithm, and its timeouts. */
 import { above, type Callers, type Circumstances, exactly, type Limits, type Theory, total } from '../cost.ts';
 import type { TimeOut } from '../descriptor.ts';
 import type { ElectionOptions } from '../options.ts';
 import type { TimeOuts } from './messages.ts';
 
 /**
- * Every process from the first initiator up calls once: each asks all above it, and each of them that lives answers. Where delays differ, a
- * highest process that lives may spread its result before every call has arrived: the forms are then an upper limit.
+ * Every live node from the lowest initiator upwards sends ELECTION once to all higher nodes, and each live one answers. With unequal delays, a live
+ * highest node may announce itself before every ELECTION has arrived; the formulas are then upper bounds. `silent` is a leader that only confirms its
+ * term and sends no ELECTION.
  */
 export function cost({ ids, equalDelays, together = true }: Circumstances, { alive, first }: Callers, silent?: number): Theory {
   const callers = alive.filter((id) => id >= first && id !== silent);
-  const asked = total(callers.map((id) => above(ids, id)));
-  const answering = total(callers.map((id) => above(alive, id)));
-  const highestLives = Math.max(...ids) === Math.max(...alive);
-  const call = (n: number): Limits => (together && (equalDelays || !highestLives) ? exactly(n) : { least: 0, most: n });
+  const requests = total(callers.map((id) => above(ids, id)));
+  const answers = total(callers.map((id) => above(alive, id)));
+  const isHighestUp = Math.max(...ids) === Math.max(...alive);
+  const limitsOf = (n: number): Limits => (together && (equalDelays || !isHighestUp) ? exactly(n) : { least: 0, most: n });
   return {
-    'bully.election': { attempted: call(asked), delivered: call(answering) },
-    'bully.ok': { attempted: call(answering), delivered: call(answering) },
-    // A leader that lives and says so again tells nobody but those who ask.
+    'bully.election': { attempted: limitsOf(requests), delivered: limitsOf(answers) },
+    'bully.ok': { attempted: limitsOf(answers), delivered: limitsOf(answers) },
+    // A live leader that confirms its term sends COORDINATOR only to the nodes that sent ELECTION.
     'bully.coordinator':
       silent === undefined
         ? { attempted: exactly(ids.length - 1), delivered: exactly(alive.length - 1) }
-        : { attempted: call(callers.length), delivered: call(callers.length) },
+        : { attempted: limitsOf(callers.length), delivered: limitsOf(callers.length) },
   };
 }
 
@@ -32,9 +33,9 @@ export const timesOf = ({ answerWithin, coordinatorWithin, begins }: ElectionOpt
 });
 
 export const timeOuts: readonly TimeOut[] = [
-  { says: 'T_ok is longer than a message there and back', of: ({ answerWithin }) => answerWithin, longerThan: (delay) => 2 * delay },
+  { says: 'T_ok is longer than a round trip', of: ({ answerWithin }) => answerWithin, longerThan: (delay) => 2 * delay },
   {
-    says: 'T_coord is longer than T_ok, and a message there and back',
+    says: 'T_coord is longer than T_ok plus a round trip',
     of: ({ coordinatorWithin }) => coordinatorWithin,
     longerThan: (delay, { answerWithin }) => answerWithin + 2 * delay,
   },

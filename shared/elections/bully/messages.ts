@@ -1,20 +1,20 @@
-/** What is said in Bully, and how long is waited for it. */
+/** The messages and timeouts of the Bully algorithm. */
 import { count, type MessageOf, ownTerm } from '../../model/schema.ts';
 import type { Duration } from '../../time.ts';
 
 export const messages = {
   'bully.election': { number: count },
-  /** `highest`: the highest number of a term that the answerer was told of, for a caller who has missed some. */
+  /** `highest` is the highest term number that the sender knows. It updates an initiator that has missed some terms. */
   'bully.ok': { number: count, highest: count },
   'bully.coordinator': { term: ownTerm },
 };
 export type Message = MessageOf<typeof messages>;
 
 export interface TimeOuts {
-  /** Longer than a message there and back. */
+  /** T_ok. Must be longer than a round trip. */
   readonly answerWithin: Duration;
-  /** Longer than that, and another message there and back. */
+  /** T_coord. Must be longer than T_ok plus a round trip. */
   readonly coordinatorWithin: Duration;
-  /** Whether a failure detector looks after everybody; otherwise the time-out alone says who is gone. */
+  /** Whether a failure detector monitors all nodes. If not, the timeout alone decides that a node is down. */
   readonly detects: boolean;
 }

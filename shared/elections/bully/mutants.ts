@@ -1,62 +1,70 @@
-/** Bugs planted into Bully. */
+/** Mutants of the Bully algorithm. */
 import { milliseconds, seconds } from '../../time.ts';
 import type { Algorithm } from '../algorithm.ts';
 import type { Mutant } from '../mutant.ts';
 import type { Bully, State } from './bully.ts';
 
-const isCall = (message: Bully['message']): boolean => message.kind === 'bully.election';
-const forgetful = (s: State): State => ({ ...s, number: 0, phase: 'idle' });
+const isElectionMessage = (message: Bully['message']): boolean => message.kind === 'bully.election';
+const resetState = (s: State): State => ({ ...s, number: 0, phase: 'idle' });
 
 export const mutants: readonly Mutant<Algorithm<Bully>>[] = [
   {
     name: 'bully/unsuppressed',
     says: 'every ELECTION starts another election: 518 messages instead of 80 among nine',
     rule: 'election.counts',
-    plant: (page) => ({
-      ...page,
+    plant: (algorithm) => ({
+      ...algorithm,
       receive: (s, from, message, view) =>
-        page.receive(isCall(message) ? forgetful(s) : s, from, message, isCall(message) ? { ...view, term: undefined } : view),
+        algorithm.receive(
+          isElectionMessage(message) ? resetState(s) : s,
+          from,
+          message,
+          isElectionMessage(message) ? { ...view, term: undefined } : view,
+        ),
     }),
     where: { initiators: [1], options: { answerWithin: milliseconds(100), coordinatorWithin: seconds(1) } },
   },
   {
     name: 'bully/flag-instead-of-number',
-    says: 'only a flag says that an election is under way: the outcome overtakes a call, which starts everything anew',
+    says: 'only a flag marks a running election: COORDINATOR overtakes an ELECTION message, which restarts the election',
     rule: 'election.counts',
-    plant: (page) => ({
-      ...page,
+    plant: (algorithm) => ({
+      ...algorithm,
       receive(s, from, message, view) {
-        const isAnew = isCall(message) && !page.isBusy(s);
-        return page.receive(isAnew ? forgetful(s) : s, from, message, isAnew ? { ...view, term: undefined } : view);
+        const restarts = isElectionMessage(message) && !algorithm.isBusy(s);
+        return algorithm.receive(restarts ? resetState(s) : s, from, message, restarts ? { ...view, term: undefined } : view);
       },
     }),
     where: { down: [9] },
   },
   {
     name: 'bully/asks-nobody',
-    says: 'a process that notices that the leader is gone announces itself at once',
+    says: 'a node that detects the crash of the leader announces itself at once',
     rule: 'election.counts',
-    plant: (page) => ({
-      ...page,
-      call: (s, view, why, chance) => page.call(s, { ...view, member: { ...view.member, members: [view.member.self] } }, why, chance),
+    plant: (algorithm) => ({
+      ...algorithm,
+      call: (s, view, why, random) => algorithm.call(s, { ...view, member: { ...view.member, members: [view.member.self] } }, why, random),
     }),
   },
   {
     name: 'bully/tells-those-above',
-    says: 'the winner announces itself to those above it only',
+    says: 'the winner announces itself only to higher nodes',
     rule: 'election.agreement',
-    plant: (page) => ({
-      ...page,
+    plant: (algorithm) => ({
+      ...algorithm,
       announce(s, term, view) {
         const above = view.member.members.filter((id) => id >= view.member.self);
-        return page.announce?.(s, term, { ...view, member: { ...view.member, members: above } }) ?? [s];
+        return algorithm.announce?.(s, term, { ...view, member: { ...view.member, members: above } }) ?? [s];
       },
     }),
   },
   {
     name: 'bully/ignores-ok',
-    says: 'a process that called announces itself, though somebody above has answered',
+    says: 'an initiator announces itself although a higher node has answered',
     rule: 'election.counts',
-    plant: (page) => ({ ...page, receive: (s, from, message, view) => (message.kind === 'bully.ok' ? [s] : page.receive(s, from, message, view)) }),
+    plant: (algorithm) => ({
+      ...algorithm,
+      receive: (s, from, message, view) => (message.kind === 'bully.ok' ? [s] : algorithm.receive(s, from, message, view)),
+    }),
   },
 ];

@@ -1,10 +1,10 @@
-/** Chang and Roberts' election: whose it is, what it rests on, and what it costs. */
+/** The descriptor of the Chang-Roberts election: source, assumptions and message cost. */
 import type { Duration } from '../../time.ts';
 import { type About, synchronous } from '../descriptor.ts';
 import { onRing } from '../on-ring.ts';
 import { planted } from '../options.ts';
 import { classic } from '../variant.ts';
-import { changRoberts as paper } from './chang-roberts.ts';
+import { changRoberts as createAlgorithm } from './chang-roberts.ts';
 import { cost } from './cost.ts';
 
 export const changRoberts = {
@@ -21,7 +21,7 @@ export const changRoberts = {
   worst: { calls: 'lowest', form: '3n − 1' },
   timeOuts: [
     {
-      says: 'two laps are waited for longer than each message of them may take',
+      says: 'the election timeout is longer than two laps of the ring at the maximum delay',
       of: ({ answerWithin }, members) => 2 * answerWithin * members,
       longerThan: (delay, _options, members) => 2 * delay * members,
     },
@@ -33,7 +33,7 @@ export const changRoberts = {
         options.ring,
         planted(
           options,
-          paper((members) => (2 * options.answerWithin * members) as Duration),
+          createAlgorithm((members) => (2 * options.answerWithin * members) as Duration),
         ),
       ),
     ),

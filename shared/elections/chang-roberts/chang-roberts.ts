@@ -1,9 +1,9 @@
 /**
- * Chang and Roberts 1979 (CACM 22(5):281-283): each candidate's id travels round the ring in one direction, a higher process swallows it
- * and sends its own, and the process that sees its own id come home leads. ELECTED then goes round once.
+ * The ring election of Chang and Roberts 1979 (CACM 22(5):281-283). Each candidate's id travels around the ring in one direction. A higher node
+ * discards it and sends its own id. The node that receives its own id becomes leader, and ELECTED travels around once.
  *
- * On links that deliver in order that is all. Where they do not, an ELECTION that is late could start a finished election anew, so
- * elections are numbered, and a message of one that is decided is swallowed.
+ * That is enough on FIFO links. On other links a late ELECTION could restart a finished election, so elections are numbered and messages of a
+ * finished election are discarded.
  */
 import { ownTerm } from '../../detector/leadership.ts';
 import type { Duration } from '../../time.ts';
@@ -17,22 +17,22 @@ export interface ChangRoberts {
   readonly timer: 'chang-roberts.lap';
 }
 export interface State {
-  /** The highest number of an election that this process takes or took part in. */
+  /** The number of the latest election that this node took part in. */
   readonly number: number;
-  /** Whether its own id is on its way, as far as it knows. */
+  /** Whether this node is waiting for its own id to return. */
   readonly isCandidate: boolean;
 }
 
-/** `lapWithin`: for how long its own id is waited for among so many. */
+/** `lapWithin` returns how long a candidate waits for its own id, given the number of members. */
 export function changRoberts(lapWithin: (members: number) => Duration): RingAlgorithm<ChangRoberts> {
-  function stand(number: number, { member }: View, why: string): RingMove<ChangRoberts> {
+  function becomeCandidate(number: number, { member }: View, why: string): RingMove<ChangRoberts> {
     const { self: candidate, incarnation, members } = member;
     const started = { says: { kind: 'election.started', number, why } } as const;
     const own: Message = { kind: 'chang-roberts.election', candidate, incarnation, number, hops: 0 };
     return [{ number, isCandidate: true }, started, { set: 'chang-roberts.lap', after: lapWithin(members.length) }, { passes: own }];
   }
 
-  /** Its own id came home. */
+  /** Called when this node receives its own id. */
   function win(s: State, number: number, view: View): RingMove<ChangRoberts> {
     const term = ownTerm(view, number);
     return [s, { elects: term }, { passes: { kind: 'chang-roberts.elected', term, hops: 0 } }];
@@ -41,7 +41,7 @@ export function changRoberts(lapWithin: (members: number) => Duration): RingAlgo
   return {
     initial: { number: 0, isCandidate: false },
     isBusy: ({ isCandidate }) => isCandidate,
-    call: (s, view, why) => stand(Math.max(view.highest, s.number) + 1, view, why),
+    call: (s, view, why) => becomeCandidate(Math.max(view.highest, s.number) + 1, view, why),
 
     receive(s, from, message, view) {
       const { self, incarnation } = view.member;
@@ -51,7 +51,7 @@ export function changRoberts(lapWithin: (members: number) => Duration): RingAlgo
       if (view.term !== undefined && view.term.number >= number) return [s];
       if (candidate === self) return message.incarnation === incarnation && s.isCandidate ? win(s, number, view) : [s];
       if (candidate > self) return [{ ...s, number: Math.max(s.number, number) }, { passes: message }];
-      return s.number >= number ? [s] : stand(number, view, `${from} passed on ${candidate}`);
+      return s.number >= number ? [s] : becomeCandidate(number, view, `${from} passed on ${candidate}`);
     },
 
     expire: (s, timer) => (s.isCandidate ? [{ ...s, isCandidate: false }, { clear: timer }, { calls: 'nobody was elected' }] : [s]),

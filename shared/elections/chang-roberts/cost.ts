@@ -16,11 +16,11 @@ export function cost({ ring: order, initiators, together, equalDelays }: Circums
   // The loop also visits the candidates that it adds.
   for (const id of candidates) candidates.add(journeyOf(id, ring).end);
   const hopsOf = (ids: ReadonlySet<number>): number => total([...ids].map((id) => journeyOf(id, ring).hops));
-  const most = hopsOf(candidates);
+  const max = hopsOf(candidates);
   // With unequal delays a higher id can overtake a lower one, and a process that has forwarded the higher id does not become a candidate.
   const canOvertake = order !== undefined && !equalDelays;
-  const least = together === false ? n : canOvertake ? hopsOf(new Set([...starters, highest])) : most;
-  return { 'chang-roberts.election': forwarded(most, least), 'chang-roberts.elected': forwarded(n) };
+  const min = together === false ? n : canOvertake ? hopsOf(new Set([...starters, highest])) : max;
+  return { 'chang-roberts.election': forwarded(max, min), 'chang-roberts.elected': forwarded(n) };
 }
 
 /** The first process after `id` whose id is at least as high, and the hops to it. */

@@ -1,4 +1,4 @@
-/** What goes round in Chang and Roberts' election. */
+/** The messages of the Chang-Roberts election. */
 import { count, id, incarnation, type MessageOf, term } from '../../model/schema.ts';
 
 export const messages = {

@@ -1,11 +1,11 @@
-/** Hirschberg and Sinclair's election: whose it is, what it rests on, and what it costs. */
+/** The descriptor of the Hirschberg-Sinclair election: source, assumptions and message cost. */
 import type { Duration } from '../../time.ts';
 import { forwarded } from '../cost.ts';
 import { type About, synchronous } from '../descriptor.ts';
 import { onRing } from '../on-ring.ts';
 import { planted } from '../options.ts';
 import { classic } from '../variant.ts';
-import { hirschbergSinclair as paper } from './hirschberg-sinclair.ts';
+import { hirschbergSinclair as createAlgorithm } from './hirschberg-sinclair.ts';
 
 export const hirschbergSinclair = {
   name: 'hirschberg-sinclair',
@@ -17,7 +17,7 @@ export const hirschbergSinclair = {
   drawsIn: 'hirschberg-sinclair.probe',
   safety: synchronous,
   liveness: synchronous,
-  /** Both ways and back, from the paper's O(n log n): what is swallowed early costs less. */
+  /** Upper bounds for probes and replies, from the createAlgorithm's O(n log n) analysis. A probe that is discarded early costs less. */
   cost(_circumstances, { alive }) {
     const n = alive.length;
     const half = n === 1 ? 0 : 4 * n * (1 + (32 - Math.clz32(n - 1)));
@@ -31,7 +31,7 @@ export const hirschbergSinclair = {
   worst: { calls: 'all', form: '8n(1 + ⌈log₂ n⌉) + n' },
   timeOuts: [
     {
-      says: 'probes and replies of all phases cover about four laps each way',
+      says: 'the election timeout is longer than the probes and replies of all phases, about four laps each way',
       of: ({ answerWithin }, members) => 8 * answerWithin * members,
       longerThan: (delay, _options, members) => 8 * delay * members,
     },
@@ -43,7 +43,7 @@ export const hirschbergSinclair = {
         options.ring,
         planted(
           options,
-          paper((members) => (8 * options.answerWithin * members) as Duration),
+          createAlgorithm((members) => (8 * options.answerWithin * members) as Duration),
         ),
       ),
     ),

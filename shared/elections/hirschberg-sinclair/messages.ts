@@ -1,10 +1,10 @@
-/** What travels both ways in Hirschberg and Sinclair's election. */
+/** The messages of the Hirschberg-Sinclair election. `way` is the direction around the ring. */
 import { count, id, incarnation, type MessageOf, term, way } from '../../model/schema.ts';
 
 const candidacy = { candidate: id, incarnation, number: count, phase: count, way, hops: count };
 
 export const messages = {
-  /** `left`: how many more processes it is to reach. */
+  /** `left` is the number of nodes that the probe has yet to reach. */
   'hirschberg-sinclair.probe': { ...candidacy, left: count },
   'hirschberg-sinclair.reply': candidacy,
   'hirschberg-sinclair.elected': { term, way, hops: count },

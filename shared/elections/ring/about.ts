@@ -1,11 +1,11 @@
-/** The ring election with a list: whose it is, what it rests on, and what it costs. */
+/** The descriptor of the ring election with a list: source, assumptions and message cost. */
 import type { Duration } from '../../time.ts';
 import { exactly } from '../cost.ts';
 import { type About, synchronous } from '../descriptor.ts';
 import { onRing } from '../on-ring.ts';
 import { planted } from '../options.ts';
 import { classic } from '../variant.ts';
-import { ring as paper } from './ring.ts';
+import { ring as createAlgorithm } from './ring.ts';
 
 export const ring = {
   name: 'ring',
@@ -16,7 +16,7 @@ export const ring = {
   forwards: true,
   safety: synchronous,
   liveness: synchronous,
-  /** Once round for the list and once for the outcome, for each initiator, and past each crashed process on each lap. */
+  /** Each initiator causes one lap of ELECTION and one of COORDINATOR. Each lap also tries every crashed node that is not yet suspected. */
   cost({ down, suspected = [] }, { alive, initiators }) {
     const delivered = alive.length === 1 ? 0 : alive.length * initiators;
     const attempted = { least: delivered + (down.length - suspected.length) * initiators, most: delivered + down.length * initiators };
@@ -26,7 +26,7 @@ export const ring = {
   worst: { calls: 'all', form: '2n²' },
   timeOuts: [
     {
-      says: 'a lap is waited for longer than each message of it may take',
+      says: 'the election timeout is longer than one lap of the ring at the maximum delay',
       of: ({ answerWithin }, members) => answerWithin * members,
       longerThan: (delay, _options, members) => delay * members,
     },
@@ -38,7 +38,7 @@ export const ring = {
         options.ring,
         planted(
           options,
-          paper((members) => (options.answerWithin * members) as Duration),
+          createAlgorithm((members) => (options.answerWithin * members) as Duration),
         ),
       ),
     ),

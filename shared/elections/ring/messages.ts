@@ -1,13 +1,13 @@
-/** What goes round in the ring election with a list. */
+/** The messages of the ring election with a list. */
 import { count, id, incarnation, type MessageOf, several, term } from '../../model/schema.ts';
 
-/** `attempt` counts the elections of this start of the initiator. */
+/** `attempt` counts the elections that this incarnation of the initiator has started. */
 const lap = { initiator: id, attempt: count, list: several(id), hops: count };
 
 export const messages = {
-  /** `incarnations`: of those in the list, in the same order, for a term names the start of the process that leads. */
+  /** `incarnations` belong to the nodes in `list`, in the same order. A term includes its leader's incarnation. */
   'ring.election': { ...lap, number: count, incarnations: several(incarnation) },
-  /** `incarnation`: of the initiator, for each of its starts counts its elections from the beginning. */
+  /** `incarnation` is the initiator's. It is needed because `attempt` starts again in each incarnation. */
   'ring.coordinator': { ...lap, incarnation, term },
 };
 export type Message = MessageOf<typeof messages>;

@@ -1,4 +1,4 @@
-/** Bugs planted into the ring election with a list. */
+/** Mutants of the ring election with a list. */
 import type { NodeId } from '../../protocol.ts';
 import type { Mutant } from '../mutant.ts';
 import type { RingAlgorithm } from '../on-ring.ts';
@@ -9,12 +9,12 @@ const where = { nodes: 8, down: [8], initiators: [5] };
 export const mutants: readonly Mutant<RingAlgorithm<Ring>>[] = [
   {
     name: 'ring/lowest-leads',
-    says: 'the lowest in the list leads',
+    says: 'the lowest node in the list becomes leader',
     rule: 'election.agreement',
-    plant: (page) => ({
-      ...page,
+    plant: (algorithm) => ({
+      ...algorithm,
       receive(s, from, message, view) {
-        const [next, ...acts] = page.receive(s, from, message, view);
+        const [next, ...acts] = algorithm.receive(s, from, message, view);
         if (message.kind !== 'ring.election' || message.initiator !== view.member.self) return [next, ...acts];
         const node = Math.min(...message.list) as NodeId;
         const incarnation = message.incarnations[message.list.indexOf(node)] ?? view.member.incarnation;
@@ -26,23 +26,25 @@ export const mutants: readonly Mutant<RingAlgorithm<Ring>>[] = [
   },
   {
     name: 'ring/appends-nobody',
-    says: 'who gets a list passes it on without itself: the initiator leads, although others are above it',
+    says: 'a node forwards the list without adding itself, so the initiator wins although higher nodes are up',
     rule: 'ring.winner',
-    plant: (page) => ({
-      ...page,
+    plant: (algorithm) => ({
+      ...algorithm,
       receive: (s, from, message, view) =>
-        message.kind === 'ring.election' && message.initiator !== view.member.self ? [s, { passes: message }] : page.receive(s, from, message, view),
+        message.kind === 'ring.election' && message.initiator !== view.member.self
+          ? [s, { passes: message }]
+          : algorithm.receive(s, from, message, view),
     }),
     where,
   },
   {
     name: 'ring/keeps-the-outcome',
-    says: 'who hears of the outcome does not pass it on',
+    says: 'a node that receives COORDINATOR does not forward it',
     rule: 'election.agreement',
-    plant: (page) => ({
-      ...page,
+    plant: (algorithm) => ({
+      ...algorithm,
       receive(s, from, message, view) {
-        const [next, ...acts] = page.receive(s, from, message, view);
+        const [next, ...acts] = algorithm.receive(s, from, message, view);
         return [next, ...(message.kind === 'ring.coordinator' ? acts.filter((act) => !('passes' in act)) : acts)];
       },
     }),

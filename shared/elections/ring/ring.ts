@@ -1,10 +1,9 @@
 /**
- * The ring election with a growing list (Tanenbaum's form, after Le Lann 1977, IFIP 155-160): ELECTION goes once round, each live process
- * appends itself, and back at its initiator the highest in the list is the leader. COORDINATOR tells it to all, and goes round once as
- * well. Several initiators may do so at the same time: each list names the same leader.
+ * The ring election with a list (Tanenbaum's form, after Le Lann 1977, IFIP 155-160). ELECTION travels around the ring once, and each live node
+ * appends its id. The initiator then picks the highest id as leader and sends COORDINATOR around once. Several initiators may run at the same time;
+ * each list names the same leader.
  *
- * The number of the election rises on the way above every term that a participant has heard of, so that the outcome is newer than
- * anything that it replaces.
+ * Each node raises the election number above every term that it knows, so the result is newer than any term that it replaces.
  */
 import { isStale } from '../../detector/leadership.ts';
 import type { NodeId, Term } from '../../protocol.ts';
@@ -20,24 +19,24 @@ export interface Ring {
 }
 export interface State {
   readonly attempt: number;
-  /** The leadership that was known when the list of that attempt set out, while it is on its way. */
+  /** Set while this node's ELECTION is travelling. `since` is the term that the node followed when it sent the message. */
   readonly gathering: { readonly since: Term | undefined } | undefined;
 }
 
-/** The list is back: its highest leads. */
-function close(s: State, { list, incarnations, attempt, number }: Gathering, view: View): RingMove<Ring> {
+/** Called when the list has returned: its highest node becomes leader. */
+function electHighest(s: State, { list, incarnations, attempt, number }: Gathering, view: View): RingMove<Ring> {
   const { self, incarnation } = view.member;
   const node = Math.max(...list) as NodeId;
   const start = incarnations[list.indexOf(node)];
   if (start === undefined) return [s];
   const named: Term = { number, node, incarnation: start };
-  // A leader may have been announced since the list passed those who announced it.
+  // A node may have announced a leader after the list passed it.
   const term = isStale(view, named) ? { ...named, number: view.highest + 1 } : named;
   const outcome: Message = { kind: 'ring.coordinator', initiator: self, incarnation, attempt, term, list, hops: 0 };
   return [{ ...s, gathering: undefined }, { clear: 'ring.lap' }, { elects: term }, { passes: outcome }];
 }
 
-/** `lapWithin`: for how long a list is waited for among so many. */
+/** `lapWithin` returns how long an initiator waits for its list, given the number of members. */
 export const ring = (lapWithin: (members: number) => Duration): RingAlgorithm<Ring> => ({
   initial: { attempt: 0, gathering: undefined },
   isBusy: ({ gathering }) => gathering !== undefined,
@@ -55,18 +54,18 @@ export const ring = (lapWithin: (members: number) => Duration): RingAlgorithm<Ri
     const isOwn = message.initiator === self;
     if (message.kind === 'ring.coordinator') return isOwn ? [s] : [s, { claims: message.term, by: message.kind }, { passes: message }];
     const { attempt, list, incarnations } = message;
-    if (isOwn) return s.gathering !== undefined && attempt === s.attempt && incarnations[0] === incarnation ? close(s, message, view) : [s];
+    if (isOwn) return s.gathering !== undefined && attempt === s.attempt && incarnations[0] === incarnation ? electHighest(s, message, view) : [s];
     if (list.includes(self)) return [s, { passes: message }];
     const number = Math.max(message.number, view.highest + 1);
     return [s, { passes: { ...message, number, list: [...list, self], incarnations: [...incarnations, incarnation] } }];
   },
 
   expire({ attempt, gathering }, timer, { term, leader }) {
-    // Nobody was elected while the list was on its way, also where a leader was announced meanwhile and is lost again.
+    // No leader was elected while the list was travelling, or the elected leader has been lost again.
     const isUnsettled = gathering !== undefined && (gathering.since === term || leader === undefined);
     return [{ attempt, gathering: undefined }, { clear: timer }, ...(isUnsettled ? [{ calls: 'its list did not come back' }] : [])];
   },
 
-  // One's own list comes home all the same: each of several initiators tells the outcome.
+  // An initiator still waits for its own list, because every initiator announces the result.
   decided: (s) => [s],
 });

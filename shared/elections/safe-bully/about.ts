@@ -1,5 +1,5 @@
-/** Bully whose winner needs the votes of a majority: what it rests on, and what it costs. */
-import { bully as paper } from '../bully/bully.ts';
+/** The descriptor of safe Bully, whose winner needs the votes of a majority: source, assumptions and message cost. */
+import { bully as createAlgorithm } from '../bully/bully.ts';
 import { cost, timeOuts, timesOf } from '../bully/cost.ts';
 import { purposes } from '../bully/purposes.ts';
 import { exactly } from '../cost.ts';
@@ -14,7 +14,7 @@ export const safeBully = {
   commands: ['bully.coordinator'],
   timers: ['bully.answer', 'bully.coordinator', 'bully.votes', 'bully.propose', 'bully.lease'],
   drawsIn: 'bully.election',
-  // A lease that is over for its holder is over for no voter earlier.
+  // With bounded drift, no voter's grant expires before the leader's lease does.
   safety: ['bounded-drift'],
   liveness: synchronous,
   cost(circumstances, callers) {
@@ -30,11 +30,11 @@ export const safeBully = {
   timeOuts: [
     ...timeOuts,
     {
-      says: 'a lease outlives the silence after which its holder is suspected',
+      says: 'the lease is longer than the timeout of the failure detector',
       of: ({ lease }) => lease,
       longerThan: (_delay, { detector }) => (detector.missed + 0.5) * detector.every,
     },
   ],
   laps: 0,
-  variant: (options) => planted(options, safe(paper(timesOf(options)), options)),
+  variant: (options) => planted(options, safe(createAlgorithm(timesOf(options)), options)),
 } as const satisfies AboutVariant;

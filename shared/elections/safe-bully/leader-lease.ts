@@ -1,4 +1,4 @@
-/** The leader's lease: it lasts as long as the grants of a majority, which their answers to its heartbeats renew. */
+/** The leader's lease. It lasts as long as the grants of a majority, which voters renew by acknowledging heartbeats. */
 import { leads, stepDown } from '../../detector/leadership.ts';
 import type { BeatAck } from '../../detector/messages.ts';
 import type { NodeId, Reading } from '../../protocol.ts';
@@ -9,7 +9,7 @@ import { idle } from './beneath.ts';
 import { granted, leaseEnd } from './votes.ts';
 import type { Context, Turn } from './words.ts';
 
-/** How long the lease lasts from now, told and timed. */
+/** Emits the remaining duration of the lease and sets the lease timer. */
 export function leased({ leadership, progress: { votes } }: Context, now: Reading): Turn['effects'] {
   const end = leaseEnd(votes, leadership.member.members.length);
   if (votes.asked === undefined || !Number.isFinite(end)) return [];
@@ -20,7 +20,7 @@ export function leased({ leadership, progress: { votes } }: Context, now: Readin
   ];
 }
 
-/** The leader hears that a grant was renewed when its beat, sent at `sent`, arrived. */
+/** Handles a voter's acknowledgement of the heartbeat sent at `sent`. The renewed grant counts from that time. */
 export function renewed(config: ElectionOptions, context: Context, from: NodeId, { term, sent }: BeatAck, now: Reading): Turn {
   const { leadership, progress } = context;
   const { asked } = progress.votes;
@@ -34,7 +34,7 @@ export function renewed(config: ElectionOptions, context: Context, from: NodeId,
 export const isLapsed = ({ leadership, progress }: Context, now: Reading): boolean =>
   leaseEnd(progress.votes, leadership.member.members.length) <= now.mono;
 
-/** A leader whose lease is over steps down, and calls an election. */
+/** If the lease has expired, the leader steps down and starts an election. */
 export function lapse(context: Context, now: Reading): Turn {
   if (!leads(context.leadership) || !isLapsed(context, now)) return still(context);
   return { ...idle(context), ...stepDown(context.leadership, 'its lease ran out'), call: 'its lease ran out' };

@@ -1,10 +1,10 @@
-/** What is said beside Bully's words where a winner asks for votes. */
+/** The voting messages that safe Bully adds to those of plain Bully. */
 import { count, duration, type MessageOf, ownTerm, term } from '../../model/schema.ts';
 
 export const messages = {
   'bully.propose': { term: ownTerm },
   'bully.accept': { term },
-  /** `remaining`: for how long the voter's grant to another still runs. That is a sign of life: the proposer waits. */
+  /** `remaining` is how long the voter's grant to another node is still valid. The candidate waits that long. */
   'bully.refuse': { term, highest: count, remaining: duration },
 };
 export type Vote = MessageOf<typeof messages>;

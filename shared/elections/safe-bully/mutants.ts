@@ -1,4 +1,4 @@
-/** Bugs planted into Bully's votes and leases: what is spoilt is the variant, and not Bully's page. */
+/** Mutants of safe Bully. They change the votes and leases, not the underlying Bully algorithm. */
 import type { Mutant } from '../mutant.ts';
 import type { Variant } from '../variant.ts';
 import type { SafeBully } from './words.ts';
@@ -6,13 +6,13 @@ import type { SafeBully } from './words.ts';
 export const mutants: readonly Mutant<Variant<SafeBully>>[] = [
   {
     name: 'safe-bully/forgets-its-grant',
-    says: 'a voter that starts again does not know whom it let act a moment ago',
+    says: 'a voter forgets its last grant when it restarts',
     rule: 'election.one-lease',
     plant: (variant) => ({ ...variant, start: (now, stored) => variant.start(now, stored && { term: null }) }),
   },
   {
     name: 'safe-bully/votes-for-everybody',
-    says: 'a voter lets each act who asks, although another acts already',
+    says: 'a voter votes for every candidate, even while its grant to another node is valid',
     rule: 'election.one-lease',
     plant: (variant) => ({
       ...variant,
@@ -24,7 +24,7 @@ export const mutants: readonly Mutant<Variant<SafeBully>>[] = [
   },
   {
     name: 'safe-bully/outlives-its-lease',
-    says: 'a leader goes on when its lease has run out',
+    says: 'a leader continues after its lease has expired',
     rule: 'election.one-lease',
     plant: (variant) => ({
       ...variant,

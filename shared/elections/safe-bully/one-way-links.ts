@@ -1,9 +1,9 @@
 /**
- * Elections in safe mode when a high process can send but not receive.
+ * Elections in safe mode when a high node can send but not receive.
  *
- * Its heartbeats arrive, so nobody suspects it, but it cannot collect votes. Two rules keep it from blocking the connected majority: a
- * process that hears no majority does not answer ELECTION, and a caller waits for an OK for one lease at most. Neither affects safety,
- * which depends only on the votes.
+ * Its heartbeats arrive, so it is not suspected, but it cannot collect votes. Two rules keep it from blocking the connected majority: a node that
+ * receives from no majority does not answer ELECTION, and an initiator waits for an OK for at most one lease. Neither rule affects safety, which
+ * depends only on the votes.
  */
 import type { Leadership } from '../../detector/leadership.ts';
 import type { Reading } from '../../protocol.ts';
@@ -17,10 +17,13 @@ type Progress = SafeBully['state'];
 
 export const hearsMajority = ({ member, suspects }: Leadership): boolean => member.members.length - suspects.size >= majority(member.members.length);
 
-/** An OK has arrived, so a higher process can receive. */
+/** Clears `unansweredSince`: an OK has arrived, so a higher node can receive. */
 export const answered = ({ bully, votes }: Progress): Progress => ({ bully, votes });
 
-/** Bully's step when T_ok expires. A lease is longer than the detector's time-out, so a process that has crashed is suspected first. */
+/**
+ * Bully's step when T_ok expires. After one lease without an OK, all peers count as suspected. A lease is longer than the detector's timeout, so a
+ * crashed node is suspected first.
+ */
 export function withoutDeafPeers(
   { lease }: ElectionOptions,
   bully: Algorithm<SafeBully>,

@@ -1,12 +1,12 @@
 /**
- * What a majority lets a leader do, and for how long: votes, grants and the lease of the safe variant (ours, after
- * Stoller's advice of 1997 and the leases of Gray and Cheriton 1989).
+ * Votes, grants and the lease of safe Bully (Lockstep's own variant, after Stoller 1997 and the leases of Gray and Cheriton 1989).
  *
- * A voter lets one candidate at a time act, for the full length of a lease from the moment of its answer. The leader
- * counts the same lease from the moment *before* it asked, makes it shorter by all that two clocks can drift apart, and
- * needs a majority of them. So two leaders can never both hold one. A voter that has lost its memory could have granted
- * anything: it votes again when whatever it granted has run out. Being told the term by others would not be enough, for
- * it does not say which grants of one's own are still running.
+ * A voter grants one candidate at a time the right to act, for a full lease from the moment it answers. The leader counts the same lease from the
+ * moment *before* it asked, subtracts the maximum drift between two clocks, and needs grants from a majority. So two leaders never hold a lease at
+ * the same time.
+ *
+ * A voter that has lost its persisted state may have made any grant, so it votes again only after that grant must have expired. Learning the term
+ * from other nodes is not enough, because the term does not show which of its own grants are still valid.
  */
 
 import { timeout } from '../../detector/heartbeat.ts';
@@ -15,25 +15,25 @@ import { atMost, type Duration, elapsed, later, longest, type MonoTime, minus, n
 import type { ElectionOptions } from '../options.ts';
 
 export interface Votes {
-  /** As a voter: the highest term that was granted, until when that grant keeps others out, and until when it has no vote at all. */
+  /** Voter state: the highest term granted, when that grant expires (`until`), and the time before which this node may not vote (`barred`). */
   readonly granted: Term | undefined;
   readonly until: MonoTime;
   readonly barred: MonoTime;
-  /** As a candidate or leader: the term that votes were asked for and when, and until when each voter lets it act. */
+  /** Candidate or leader state: the proposed term with the time of the proposal, and when each voter's grant expires. */
   readonly asked: { readonly term: Term; readonly at: MonoTime } | undefined;
   readonly grants: ReadonlyMap<NodeId, MonoTime>;
-  /** Until when running grants to others keep a proposal from succeeding. */
+  /** The time until which grants to other nodes block a proposal. */
   readonly wait: MonoTime;
-  /** This process asks for votes in a term of this number, or waits until it may ask (again). */
+  /** Set while this node requests votes for a term with this number, or waits to request them. */
   readonly seeking: { readonly number: number; readonly phase: 'proposing' | 'waiting' } | undefined;
 }
 
 export function initialVotes(config: ElectionOptions, now: Pick<Reading, 'mono'>, stored: PersistentState | undefined): Votes {
-  const remembered = stored?.term ?? undefined;
+  const persisted = stored?.term ?? undefined;
   return {
-    granted: remembered,
-    // When it was granted is not kept, so it may have been a moment before the crash.
-    until: remembered === undefined ? now.mono : later(now.mono, config.lease),
+    granted: persisted,
+    // The time of the grant is not persisted, so assume that it was just before the crash.
+    until: persisted === undefined ? now.mono : later(now.mono, config.lease),
     barred: stored === undefined ? later(now.mono, longest(config.lease, (2 * timeout(config.detector)) as Duration)) : now.mono,
     asked: undefined,
     grants: new Map(),
@@ -42,31 +42,31 @@ export function initialVotes(config: ElectionOptions, now: Pick<Reading, 'mono'>
   };
 }
 
-/** Why a voter says no, and for how long it still will where that has an end. */
+/** Why a voter refuses, and for how much longer. `remaining` is zero if waiting does not help. */
 export interface Refused {
   readonly why: string;
   readonly remaining: Duration;
 }
 
-export const outdated: Refused = { why: 'it has heard of a later term', remaining: none };
+export const outdated: Refused = { why: 'it knows a newer term', remaining: none };
 
-/** Why this voter must refuse `term`; `undefined` where it may accept. */
+/** Why this voter must refuse `term`, or `undefined` if it may accept. */
 export function refusal(v: Votes, term: Term, now: Reading): Refused | undefined {
   if (v.granted !== undefined && compareTerms(term, v.granted) <= 0) return outdated;
-  if (v.barred > now.mono) return { why: 'it has lost its memory, and votes for nobody yet', remaining: elapsed(now.mono, v.barred) };
+  if (v.barred > now.mono) return { why: 'it has no persisted state and may not vote yet', remaining: elapsed(now.mono, v.barred) };
   if (v.granted !== undefined && v.granted.node !== term.node && v.until > now.mono)
     return { why: `its grant to ${v.granted.node} still runs`, remaining: elapsed(now.mono, v.until) };
   return undefined;
 }
 
-/** Lets the leader or candidate of `term` act for one lease from now. A grant to oneself ends with one's leadership. */
+/** Grants the leader or candidate of `term` one lease from now. A node's grant to itself ends when it stops leading. */
 export const grant = (v: Votes, config: ElectionOptions, term: Term, self: NodeId, now: Reading): Votes => ({
   ...v,
   granted: term,
   until: term.node === self ? now.mono : later(now.mono, config.lease),
 });
 
-/** `voter` lets this process act for one lease from when it was asked, at `asked`. */
+/** Records a grant from `voter`. It counts from `asked`, the time of the request, and is shortened for drift and by the margin. */
 export function granted(v: Votes, config: ElectionOptions, voter: NodeId, asked: MonoTime): Votes {
   const usable = minus(minus(config.lease, atMost(config.lease, ppm(2 * config.leaseRho))), config.leaseMargin);
   const until = later(asked, usable);
@@ -76,7 +76,7 @@ export function granted(v: Votes, config: ElectionOptions, voter: NodeId, asked:
 
 export const majority = (size: number): number => Math.floor(size / 2) + 1;
 
-/** Until when a majority of `size` voters, this process among them, lets it act; the beginning of time if none does. */
+/** When the grants from a majority of `size` voters, including this node, expire. Negative infinity if there is no majority. */
 export function leaseEnd({ grants }: Votes, size: number): MonoTime {
   const needed = majority(size) - 1;
   if (needed === 0) return Number.POSITIVE_INFINITY as MonoTime;

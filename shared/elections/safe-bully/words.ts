@@ -1,4 +1,4 @@
-/** What Bully with votes remembers, says and waits for. */
+/** The state, message and timer types of safe Bully. */
 import type { MonoTime } from '../../time.ts';
 import type { Bully, State as BullyState } from '../bully/bully.ts';
 import type { Context as AnyContext, Turn as AnyTurn } from '../variant.ts';
@@ -9,7 +9,7 @@ export interface SafeBully {
   readonly state: {
     readonly bully: BullyState;
     readonly votes: Votes;
-    /** Since when this process has waited in vain for an OK from a higher process that still sends heartbeats. */
+    /** Since when this node has waited for an OK from a higher node that still sends heartbeats. */
     readonly unansweredSince?: MonoTime | undefined;
   };
   readonly message: Bully['message'] | Vote;

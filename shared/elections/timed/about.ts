@@ -1,10 +1,10 @@
-/** The election of timed: whose it is, what it rests on, and what it costs. */
+/** The descriptor of the election of the BSD time daemon, timed: source, assumptions and message cost. */
 import type { Duration } from '../../time.ts';
 import { exactly, type Limits } from '../cost.ts';
 import { type About, synchronous } from '../descriptor.ts';
 import { planted } from '../options.ts';
 import { classic } from '../variant.ts';
-import { timed as paper } from './timed.ts';
+import { timed as createAlgorithm } from './timed.ts';
 
 export const timed = {
   name: 'timed',
@@ -24,37 +24,40 @@ export const timed = {
   anyLeads: true,
   safety: synchronous,
   liveness: synchronous,
-  /** Three for each other process: it stands, they accept, and it says that it leads. A leader that lives tells it to quit. Several may have to stand again. */
+  /**
+   * Three messages per peer: ELECTION, ACCEPT and MASTERUP. A live leader answers QUIT instead. Several candidates may have to retry, so their cost
+   * has no upper bound.
+   */
   cost({ ids, down, confirmed }, { alive, first, initiators }) {
     const top = Math.max(...ids);
-    const isLed = confirmed ?? (!down.includes(top) && first !== top);
-    const of = (n: number): Limits => (initiators === 1 ? exactly(n) : { least: isLed ? 0 : n, most: Number.POSITIVE_INFINITY });
-    const [others, hearing] = [ids.length - 1, alive.length - 1];
+    const hasLeader = confirmed ?? (!down.includes(top) && first !== top);
+    const of = (n: number): Limits => (initiators === 1 ? exactly(n) : { least: hasLeader ? 0 : n, most: Number.POSITIVE_INFINITY });
+    const [others, livePeers] = [ids.length - 1, alive.length - 1];
     const both = (n: number) => ({ attempted: of(n), delivered: of(n) });
     return {
-      'timed.election': { attempted: of(others), delivered: of(hearing) },
-      'timed.accept': both(isLed ? hearing - 1 : hearing),
+      'timed.election': { attempted: of(others), delivered: of(livePeers) },
+      'timed.accept': both(hasLeader ? livePeers - 1 : livePeers),
       'timed.refuse': both(0),
-      'timed.quit': both(isLed ? 1 : 0),
-      'timed.masterup': isLed ? both(0) : { attempted: of(others), delivered: of(hearing) },
+      'timed.quit': both(hasLeader ? 1 : 0),
+      'timed.masterup': hasLeader ? both(0) : { attempted: of(others), delivered: of(livePeers) },
     };
   },
   worst: { calls: 'second', form: '2(n − 1)' },
   timeOuts: [
-    { says: 'T_ok is longer than a message there and back', of: ({ answerWithin }) => answerWithin, longerThan: (delay) => 2 * delay },
+    { says: 'T_ok is longer than a round trip', of: ({ answerWithin }) => answerWithin, longerThan: (delay) => 2 * delay },
     {
-      says: 'T_coord is longer than T_ok, and a message there and back',
+      says: 'T_coord is longer than T_ok plus a round trip',
       of: ({ coordinatorWithin }) => coordinatorWithin,
       longerThan: (delay, { answerWithin }) => answerWithin + 2 * delay,
     },
   ],
-  /** Waits as long as two laps, several times over where two stand at the same time. */
+  /** A node waits for up to the time of two laps, and does so several times if two candidates collide. */
   laps: 8,
   variant: (options) =>
     classic(
       planted(
         options,
-        paper({
+        createAlgorithm({
           answerWithin: options.answerWithin,
           yieldsFor: options.coordinatorWithin,
           standsWithin: (members) => (2 * options.answerWithin * members) as Duration,

@@ -1,6 +1,6 @@
 /**
- * Two lead, once a partition is healed (Time Synchronization Protocol: CONFLICT, RESOLVE, QUIT). A process that hears of a newer leader than its own
- * tells its own. That one asks all who else leads, takes a term above each that answers, and tells it to quit.
+ * Resolves two leaders after a partition has healed (Time Synchronization Protocol). A node that learns of a newer leader sends CONFLICT to its own
+ * leader. That leader broadcasts RESOLVE, takes a term above that of each leader that answers, and sends it QUIT.
  */
 import { isNewer, leads, ownTerm } from '../../detector/leadership.ts';
 import type { NodeId } from '../../protocol.ts';
@@ -12,7 +12,7 @@ import type { State, Timed } from './words.ts';
 export const broadcast = ({ member }: View, message: Message): readonly Act<Timed>[] =>
   member.members.filter((id) => id !== member.self).map((to) => ({ to, message }));
 
-/** There is another leader: an election that is held meanwhile decides it anyway. */
+/** Handles a second leader. Does nothing during an election, which will resolve the conflict anyway. */
 export function rival(s: State, view: View, answerWithin: Duration): Move<Timed> {
   if (view.leader === undefined || s.phase !== 'idle') return [s];
   if (!leads(view)) return [s, { to: view.leader, message: { kind: 'timed.conflict' } }];

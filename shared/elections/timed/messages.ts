@@ -1,17 +1,19 @@
-/** What is said in the election of timed. The names are those of its protocol, where who leads is called master. */
+/** The messages of the timed election. The names come from its protocol, which calls the leader "master". */
 import { count, type MessageOf, ownTerm } from '../../model/schema.ts';
 
-/** `number`: of the candidature that is answered. `highest`: of a term that the answerer was told of, for a candidate who has missed some. */
+/**
+ * `number` identifies the candidacy. `highest` is the highest term number that the sender knows; it updates a candidate that has missed some terms.
+ */
 const answer = { number: count, highest: count };
 
 export const messages = {
   'timed.election': { number: count },
   'timed.accept': answer,
   'timed.refuse': answer,
-  /** The receiver follows the sender, whether it was a candidate or led itself. */
+  /** Makes a candidate or a rival leader follow the sender. */
   'timed.quit': { term: ownTerm },
   'timed.masterup': { term: ownTerm },
-  /** To one's own leader: there is another. */
+  /** Reports a second leader to the sender's own leader. */
   'timed.conflict': {},
   'timed.resolve': {},
   'timed.masterack': { term: ownTerm },

@@ -1,9 +1,9 @@
 /**
- * The election of timed, the time daemon of 4.3BSD (Gusella and Zatti 1986, UCB/CSD-86-275; the messages are those of its Time Synchronization
- * Protocol): the process that stands first leads, unless somebody objects, and goes on leading, one that comes back.
+ * The election of timed, the time daemon of 4.3BSD (Gusella and Zatti 1986, UCB/CSD-86-275). The first candidate wins unless a node refuses it, and
+ * stays leader even if a higher node returns. The messages are those of the Time Synchronization Protocol.
  *
- * There each process has a timer of random length, which the leader sets back. Here a failure detector tells all at about the same time that the
- * leader is gone, and the random part comes afterwards. Whom a leader looks after, it knows by heartbeats, and not by ACCEPT.
+ * In the original, each node has a random timer that the leader resets. Here the failure detector reports the crash to all nodes at about the same
+ * time, and the random wait follows. A leader learns its followers from heartbeats, not from ACCEPT.
  */
 import { isStale, leads } from '../../detector/leadership.ts';
 import type { NodeId } from '../../protocol.ts';
@@ -13,12 +13,12 @@ import { broadcast, resolve, rival } from './conflict.ts';
 import type { State, Timed, TimeOuts } from './words.ts';
 
 export function timed({ answerWithin, yieldsFor, standsWithin }: TimeOuts): Algorithm<Timed> {
-  const over = (s: State, ...acts: readonly Act<Timed>[]): Move<Timed> => [
+  const finish = (s: State, ...acts: readonly Act<Timed>[]): Move<Timed> => [
     { ...s, phase: 'idle', accepted: undefined },
     { clear: 'timed.wait' },
     ...acts,
   ];
-  const yields = (s: State, accepted?: NodeId): Move<Timed> => [
+  const startYielding = (s: State, accepted?: NodeId): Move<Timed> => [
     { ...s, phase: 'yielding', accepted },
     { set: 'timed.wait', after: yieldsFor },
   ];
@@ -27,8 +27,8 @@ export function timed({ answerWithin, yieldsFor, standsWithin }: TimeOuts): Algo
     initial: { phase: 'idle', number: 0, why: '', accepted: undefined },
     isBusy: ({ phase }) => phase !== 'idle',
 
-    call(s, { member }, why, chance) {
-      const after = (chance * standsWithin(member.members.length)) as Duration;
+    call(s, { member }, why, random) {
+      const after = (random * standsWithin(member.members.length)) as Duration;
       return [
         { ...s, phase: 'waiting', why },
         { set: 'timed.wait', after },
@@ -39,19 +39,19 @@ export function timed({ answerWithin, yieldsFor, standsWithin }: TimeOuts): Algo
       const { term, highest } = view;
       switch (message.kind) {
         case 'timed.election': {
-          const [{ number }, isStanding] = [message, s.phase === 'candidate'];
-          if (leads(view) && term !== undefined && !isStanding) return [s, { to: from, message: { kind: 'timed.quit', term } }];
-          // The first candidate is accepted, also where it repeats itself, and no other while that stands.
-          if (isStanding || (s.accepted ?? from) !== from) return [s, { to: from, message: { kind: 'timed.refuse', number, highest } }];
-          const [next, ...acts] = yields(s, from);
+          const [{ number }, isCandidate] = [message, s.phase === 'candidate'];
+          if (leads(view) && term !== undefined && !isCandidate) return [s, { to: from, message: { kind: 'timed.quit', term } }];
+          // Accept the first candidate, also if it repeats its request, and refuse all others meanwhile.
+          if (isCandidate || (s.accepted ?? from) !== from) return [s, { to: from, message: { kind: 'timed.refuse', number, highest } }];
+          const [next, ...acts] = startYielding(s, from);
           return [next, ...acts, { to: from, message: { kind: 'timed.accept', number, highest } }];
         }
-        // Of two who stand at the same time neither leads: each refuses the other, and both try again.
+        // Two simultaneous candidates refuse each other, and both try again.
         case 'timed.refuse':
-          return s.phase === 'candidate' && message.number === s.number ? yields(s) : [s];
+          return s.phase === 'candidate' && message.number === s.number ? startYielding(s) : [s];
         case 'timed.quit':
         case 'timed.masterup':
-          return isStale(view, message.term) ? [s] : over(s, { elects: message.term });
+          return isStale(view, message.term) ? [s] : finish(s, { elects: message.term });
         default:
           return resolve(s, from, message, view, answerWithin);
       }
@@ -67,13 +67,13 @@ export function timed({ answerWithin, yieldsFor, standsWithin }: TimeOuts): Algo
           ...broadcast(view, { kind: 'timed.election', number }),
         ];
       }
-      if (s.phase === 'candidate') return over(s, { wins: Math.max(s.number, view.highest + 1) });
-      // It was refused itself, or nothing came of whom it accepted.
-      const isInVain = s.phase === 'yielding' && (s.accepted === undefined || view.leader === undefined);
-      return isInVain ? over(s, { calls: 'nobody who stood came to lead' }) : over(s);
+      if (s.phase === 'candidate') return finish(s, { wins: Math.max(s.number, view.highest + 1) });
+      // This node was refused, or the candidate that it accepted did not win.
+      const hasFailed = s.phase === 'yielding' && (s.accepted === undefined || view.leader === undefined);
+      return hasFailed ? finish(s, { calls: 'nobody who stood came to lead' }) : finish(s);
     },
 
-    decided: (s) => over(s),
+    decided: (s) => finish(s),
     announce: (s, term, view) => [s, ...broadcast(view, { kind: 'timed.masterup', term })],
     rival: (s, view) => rival(s, view, answerWithin),
   };

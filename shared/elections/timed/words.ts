@@ -1,4 +1,4 @@
-/** What a process remembers of the election of timed, and how long it waits. */
+/** The state and timeouts of the timed election. */
 import type { NodeId } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
 import type { Message } from './messages.ts';
@@ -9,19 +9,21 @@ export interface Timed {
   readonly timer: 'timed.wait';
 }
 export interface State {
-  /** `waiting` until it stands; `yielding`: it waits whether another comes to lead; `resolving`: it leads, and asks who else does. */
+  /**
+   * `waiting`: in the random wait before its candidacy. `yielding`: waits for another node to win. `resolving`: leads, and looks for rival leaders.
+   */
   readonly phase: 'idle' | 'waiting' | 'candidate' | 'yielding' | 'resolving';
-  /** Of its last candidature, and why it stands. */
+  /** The number of this node's last candidacy. `why` is the reason for the election. */
   readonly number: number;
   readonly why: string;
-  /** The candidate that it has accepted, while it yields. */
+  /** The candidate that this node has accepted, while it is `yielding`. */
   readonly accepted: NodeId | undefined;
 }
 export interface TimeOuts {
-  /** Longer than a message there and back. */
+  /** Must be longer than a round trip. */
   readonly answerWithin: Duration;
-  /** How long an acceptance stands: longer than that, and another message there and back. */
+  /** How long an acceptance is valid. Must be longer than `answerWithin` plus a round trip. */
   readonly yieldsFor: Duration;
-  /** The longest that one of so many waits before it stands. */
+  /** The maximum random wait before a candidacy, given the number of members. */
   readonly standsWithin: (members: number) => Duration;
 }
