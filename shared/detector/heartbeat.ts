@@ -45,10 +45,10 @@ export interface Watched {
   /** The peer's last known incarnation, or `undefined` before its first message. */
   readonly incarnation: Incarnation | undefined;
   /** Whether that incarnation is known only from an announcement, which another node may have forwarded. */
-  readonly named: boolean;
-  /** The time of the peer's last heartbeat or announcement. The next field counts heartbeats only. */
-  readonly heard: MonoTime;
-  readonly beat: MonoTime;
+  readonly isOnlyAnnounced: boolean;
+  /** The time of the peer's last heartbeat or announcement. `lastHeartbeat` counts heartbeats only. */
+  readonly lastSeen: MonoTime;
+  readonly lastHeartbeat: MonoTime;
   readonly suspected: boolean;
   readonly arrivals: Arrivals;
 }
@@ -60,7 +60,7 @@ export interface DetectorState {
   readonly leader: NodeId | null;
   readonly term: Term | null;
   /** The last time at which this node is known to have been running. */
-  readonly awake: MonoTime;
+  readonly lastRunning: MonoTime;
   /** Set if the last check fired late. The check is repeated after the messages that arrived meanwhile have been handled. */
   readonly catchingUp: boolean;
 }
@@ -73,7 +73,7 @@ export const watchedBy = ({ peers: all }: DetectorState, peer: NodeId): Watched 
 
 /** How long this node was paused, if that was long enough for others to suspect it. Call this before handling any input. */
 export function gapOf(config: DetectorConfig, state: DetectorState, now: Reading): Duration | undefined {
-  const gap = elapsed(state.awake, now.mono);
+  const gap = elapsed(state.lastRunning, now.mono);
   return gap > timeout(config) ? gap : undefined;
 }
 
@@ -85,13 +85,13 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
       const all = peers(member).map((peer) => ({
         peer,
         incarnation: undefined,
-        named: false,
-        heard: now.mono,
-        beat: now.mono,
+        isOnlyAnnounced: false,
+        lastSeen: now.mono,
+        lastHeartbeat: now.mono,
         suspected: false,
         arrivals,
       }));
-      const state: DetectorState = { member, peers: all, leader: null, term: null, awake: now.mono, catchingUp: false };
+      const state: DetectorState = { member, peers: all, leader: null, term: null, lastRunning: now.mono, catchingUp: false };
       return scheduleCheck({ state, effects: [{ kind: 'set-timer', timer: 'heartbeat.beat', after: every }] }, now);
     },
 
@@ -100,7 +100,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
         case 'message':
           return handleHeartbeat(state, input.from, input.message, now);
         case 'timer':
-          return input.timer === 'heartbeat.beat' ? sendHeartbeats({ ...state, awake: now.mono }, now) : check(state, now);
+          return input.timer === 'heartbeat.beat' ? sendHeartbeats({ ...state, lastRunning: now.mono }, now) : check(state, now);
         case 'unreachable':
           return suspect(state, input.peer, 'unreachable', now);
         case 'stalled':
@@ -136,8 +136,9 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
   /** An announcement counts as a sign of life. The new leader is monitored from now on, because it may crash before its next heartbeat. */
   function handleLeader(state: DetectorState, leader: NodeId, { incarnation }: Term, now: Reading): Step<Detector> {
     const record = watchedBy(state, leader);
-    if (record?.suspected === true) return handleHeartbeat(state, leader, { incarnation }, now, record.named || record.incarnation !== incarnation);
-    return { state: record === undefined ? state : updatePeer(state, { ...record, heard: now.mono }), effects: [] };
+    if (record?.suspected === true)
+      return handleHeartbeat(state, leader, { incarnation }, now, record.isOnlyAnnounced || record.incarnation !== incarnation);
+    return { state: record === undefined ? state : updatePeer(state, { ...record, lastSeen: now.mono }), effects: [] };
   }
 
   function handleHeartbeat(
@@ -145,19 +146,27 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
     from: NodeId,
     { incarnation }: Pick<Beat, 'incarnation'>,
     now: Reading,
-    named = false,
+    isOnlyAnnounced = false,
   ): Step<Detector> {
     const before = watchedBy(state, from);
     // Ignore an earlier incarnation, unless this node follows it or the later one is known only from an announcement. An announced incarnation may be
     // false, or numbered by a clock that was set back.
     const isFollowed = from === state.leader && incarnation === state.term?.incarnation;
-    if (before === undefined || ((before.incarnation ?? 0) > incarnation && !isFollowed && !before.named)) return { state, effects: [] };
+    if (before === undefined || ((before.incarnation ?? 0) > incarnation && !isFollowed && !before.isOnlyAnnounced)) return { state, effects: [] };
     const isNewIncarnation = before.incarnation !== incarnation;
     // A long silence may have been a pause, so it counts as at most the timeout plus one interval.
-    const interval = shortest(elapsed(before.beat, now.mono), sum(timeoutOf(before), every));
+    const interval = shortest(elapsed(before.lastHeartbeat, now.mono), sum(timeoutOf(before), every));
     const arrivals = isNewIncarnation ? unheard(every) : arrived(before.arrivals, interval);
     const joined = before.incarnation === undefined ? extendStartupWait(state, now) : state;
-    const next = updatePeer(joined, { peer: from, incarnation, named, heard: now.mono, beat: now.mono, suspected: false, arrivals });
+    const next = updatePeer(joined, {
+      peer: from,
+      incarnation,
+      isOnlyAnnounced,
+      lastSeen: now.mono,
+      lastHeartbeat: now.mono,
+      suspected: false,
+      arrivals,
+    });
     if (!isNewIncarnation && !before.suspected) return { state: next, effects: [] };
     return scheduleCheck({ state: next, effects: [{ kind: 'emit', event: { kind: 'heartbeat.trusted', peer: from, start: incarnation } }] }, now);
   }
@@ -185,7 +194,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
     if (record === undefined || record.suspected) return { state, effects: [] };
     return {
       state: updatePeer(state, { ...record, suspected: true }),
-      effects: [{ kind: 'emit', event: { kind: 'heartbeat.suspected', peer, silent: elapsed(record.heard, now.mono), why } }],
+      effects: [{ kind: 'emit', event: { kind: 'heartbeat.suspected', peer, silent: elapsed(record.lastSeen, now.mono), why } }],
     };
   }
 
@@ -195,8 +204,8 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
       { kind: 'emit', event: { kind: 'heartbeat.stalled', gap } },
       { kind: 'set-timer', timer: 'heartbeat.beat', after: sum(catchUp, catchUp) },
     ] as const;
-    const reset = state.peers.map((record) => ({ ...record, heard: now.mono, beat: now.mono }));
-    return { state: { ...state, peers: reset, awake: now.mono }, effects };
+    const reset = state.peers.map((record) => ({ ...record, lastSeen: now.mono, lastHeartbeat: now.mono }));
+    return { state: { ...state, peers: reset, lastRunning: now.mono }, effects };
   }
 
   /** The timeout for a peer. One that has sent nothing yet may not have started, so it gets the maximum. */
@@ -206,7 +215,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
   }
 
   function deadline(record: Watched): MonoTime {
-    return later(record.heard, timeoutOf(record));
+    return later(record.lastSeen, timeoutOf(record));
   }
 
   /** The earliest deadline among the peers that are not suspected. */
@@ -227,7 +236,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
 /** Restarts the timeout of all peers that have sent nothing yet. A node has just joined, so they may be starting too. */
 const extendStartupWait = (state: DetectorState, now: Reading): DetectorState => ({
   ...state,
-  peers: state.peers.map((record) => (record.incarnation === undefined ? { ...record, heard: now.mono } : record)),
+  peers: state.peers.map((record) => (record.incarnation === undefined ? { ...record, lastSeen: now.mono } : record)),
 });
 
 /** Replaces the record of one peer. */

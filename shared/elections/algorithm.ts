@@ -20,6 +20,7 @@ export interface Words {
 /** The leader and the suspected nodes, as this node sees them. An algorithm only reads the view. */
 export type View = Leadership;
 
+/** An action of an algorithm: send a message (`to`), set or clear a timer, emit an event (`says`), or report a result. */
 export type Act<W extends Words> =
   | { readonly to: NodeId; readonly message: W['message'] }
   | { readonly set: W['timer']; readonly after: Duration }
@@ -34,6 +35,7 @@ export type Act<W extends Words> =
   /** The election failed, so this node should start another. The value is the reason. */
   | { readonly calls: string };
 
+/** The result of one step: the next state, followed by the actions. */
 export type Move<W extends Words, A = Act<W>> = readonly [W['state'], ...(readonly A[])];
 
 export interface Algorithm<W extends Words, A = Act<W>> {

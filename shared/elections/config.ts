@@ -19,7 +19,7 @@ export const electionDefaults: ElectionConfig = { ...optionDefaults, algorithm: 
 export const answeredWithin = (delay: Duration): Duration => microseconds(2.5 * delay);
 
 /**
- * Scales the timeouts, all by the same factor, for a one-way delay of up to `delay`. No timeout gets shorter. The lease grows by two round trips,
+ * Scales the timeouts, all by the same factor, for a one-way delay of up to `delay`. No timeout gets shorter. The lease grows by two answer timeouts,
  * because four messages precede its first renewal: the proposal, the votes, the announcement and the followers' heartbeats.
  */
 export function allowingFor(delay: Duration, config: ElectionConfig): ElectionConfig {

@@ -19,7 +19,7 @@ export interface About extends Descriptor {
   /** Set if any elected node may stay leader. Otherwise the highest live node eventually leads. */
   readonly anyLeads?: true;
   /** The expected message counts of one election, by kind. */
-  readonly cost: (circumstances: Circumstances, callers: Callers) => Theory;
+  readonly cost: (conditions: Circumstances, participants: Callers) => Theory;
   /**
    * The worst case on an ascending ring: which nodes start the election, and the cost formula for n nodes. `second` is the node just below the
    * leader.

@@ -50,7 +50,7 @@ export type { Election, ElectionState } from './words.ts';
 
 type Turn = TurnOf<AnyElection>;
 
-/** The election protocol. `lapsed` returns the lease timer if this node leads and its lease has expired. */
+/** The election protocol. `expiredLeaseTimer` returns the lease timer if this node leads and its lease has expired. */
 export interface ElectionProtocol extends Protocol<Election> {
   /** Takes over from the state of another algorithm. The leader stays the same. */
   succeed(earlier: ElectionState, now: Reading): Step<Election>;
@@ -156,7 +156,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
         return state.awaited.size > 0 ? listen(state, config.detector.every) : requestElection(state, 'no leader was heard of', now);
       case 'election.retry': {
         const { putOff: postponed } = state.calls;
-        const ready = { ...state, calls: { ...state.calls, putOff: undefined } };
+        const ready: ElectionState = { ...state, calls: { ...state.calls, putOff: undefined } };
         if (postponed === undefined) return { state: ready, effects: [] };
         const isUnchanged = postponed.followed !== undefined && isFollowed(state.leadership, postponed.followed);
         const isDecided = leader !== undefined && !isUnchanged && (descriptor.anyLeads === true || leader >= member.self);
@@ -242,7 +242,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
 
   function startElection(state: ElectionState, why: string, now: Reading): Step<Election> {
     if (variant.isBusy(state.progress)) return { state, effects: [] };
-    const counted = { ...state, calls: called(state.calls, now) };
+    const counted: ElectionState = { ...state, calls: called(state.calls, now) };
     return applyStep(counted, variant.call(counted, why, now), now);
   }
 

@@ -20,7 +20,7 @@ export const assumptions = {
   'one-coordinator': 'there is one leader at a time',
   'stable-storage': 'persisted state survives a restart',
   'unique-ids': 'no two running nodes have the same id',
-  'all-permissions': 'no node enters the critical section without the permission of a live node that it needs',
+  'all-permissions': 'a node enters the critical section only with every permission that it needs from live nodes',
   'unexpired-lease': 'a node that holds a lease renews it or leaves the critical section before it expires',
   'bounded-drift': 'no raw clock drifts by more than rho',
   'steady-rates': 'the rate of a raw clock changes only gradually',

@@ -15,6 +15,7 @@ import { compareTerms, type FencingToken, type NodeId, type Term } from '../prot
 
 export type ClockRule = 'cristian' | 'berkeley';
 
+/** The algorithms that a cluster runs. */
 export interface Choice {
   readonly election: Algorithm;
   readonly mode: Mode;
@@ -25,6 +26,7 @@ export interface Choice {
   readonly mutex: MutexAlgorithm | null;
 }
 
+/** For each part, the number of the switch that last changed it. */
 export interface Since {
   readonly election: number;
   readonly clock: number;

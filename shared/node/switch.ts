@@ -154,7 +154,7 @@ export function switchable(inner: Exchangeable): MemberNode {
   /** Adopts the setup now, or when this member leaves the critical section. */
   function adoptWhenOutside(state: MemberState, setup: Setup, now: Reading): MemberStep {
     const due = isInside(state) && !isSameLock(setup, state.setup);
-    return due ? unchanged({ ...state, turnover: { ...state.turnover, due: setup } }) : adopt(state, setup, now);
+    return due ? unchanged<MemberState>({ ...state, turnover: { ...state.turnover, due: setup } }) : adopt(state, setup, now);
   }
 
   function adopt(state: MemberState, setup: Setup, now: Reading): MemberStep {
@@ -188,7 +188,7 @@ export function switchable(inner: Exchangeable): MemberNode {
     // A leader that has restarted does not know this switch yet. It learns it from the reply to its heartbeat.
     if (compareOrders(order, setup) !== 0 || turnover.due !== undefined) return unchanged(state);
     if (turnover.open) return isOpen ? sent(inner.repeat(state, from, now)) : replying(state, from, switchMessageOf(state));
-    const next = { ...state, turnover: { ...turnover, ready: including(turnover.ready, from) } };
+    const next: MemberState = { ...state, turnover: { ...turnover, ready: including(turnover.ready, from) } };
     return isOpen ? open(next, now) : openIfAllReported(next, now);
   }
 

@@ -1,5 +1,5 @@
 /**
- * Checks that a schema cannot make: whether the sender may send a value, whether the nodes that it names belong to this cluster, and whether its
+ * Validation beyond the schemas: whether the sender may send a value, whether the nodes that it names belong to this cluster, and whether its
  * numbers are plausible. The ledger's highest token is exempt from the membership check, because it outlives the cluster that issued it
  * (`persistedTerm`).
  *

@@ -1,13 +1,13 @@
 /** Compares the measured message cost of an election with its algorithm's formula. */
 import type { Algorithm, Mode } from '../../elections/config.ts';
-import { type Expected, type Limits, type Circumstances as OfElection, type Theory, total } from '../../elections/cost.ts';
+import { type Circumstances as BaseConditions, type Expected, type Limits, type Theory, total } from '../../elections/cost.ts';
 import { aboutElection } from '../../elections/index.ts';
 import type { MessageCount } from '../../history.ts';
 import { finding, type Verdict } from '../verdict.ts';
 
 export type { Limits, Theory } from '../../elections/cost.ts';
 
-export interface Circumstances extends OfElection {
+export interface Circumstances extends BaseConditions {
   readonly algorithm: Algorithm;
   readonly mode: Mode;
 }

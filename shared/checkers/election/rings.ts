@@ -83,7 +83,7 @@ export function rings(observer: Observer): Rule {
     verdicts(at) {
       if (hopsAt.size === 0) return [];
       return [
-        ...winner.verdicts(at, outcomes.size, `completed laps: ${outcomes.size}${winner.unless(', each won by the highest participant')}`),
+        ...winner.verdicts(at, outcomes.size, `ring elections completed: ${outcomes.size}${winner.unless(', each won by the highest participant')}`),
         hopLimit.verdict(at, `most hops of one message: ${farthest} of ${maxHops()} allowed`),
       ];
     },

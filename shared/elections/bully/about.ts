@@ -17,7 +17,7 @@ export const bully = {
   drawsIn: 'bully.election',
   safety: synchronous,
   liveness: synchronous,
-  cost: (circumstances, callers) => cost(circumstances, callers),
+  cost: (conditions, participants) => cost(conditions, participants),
   worst: { calls: 'lowest', form: 'n² − 1' },
   timeOuts,
   laps: 0,

@@ -10,9 +10,9 @@ import type { TimeOuts } from './messages.ts';
  * term and sends no ELECTION.
  */
 export function cost({ ids, equalDelays, together = true }: Circumstances, { alive, first }: Callers, silent?: number): Theory {
-  const callers = alive.filter((id) => id >= first && id !== silent);
-  const requests = total(callers.map((id) => above(ids, id)));
-  const answers = total(callers.map((id) => above(alive, id)));
+  const senders = alive.filter((id) => id >= first && id !== silent);
+  const requests = total(senders.map((id) => above(ids, id)));
+  const answers = total(senders.map((id) => above(alive, id)));
   const isHighestUp = Math.max(...ids) === Math.max(...alive);
   const limitsOf = (n: number): Limits => (together && (equalDelays || !isHighestUp) ? exactly(n) : { least: 0, most: n });
   return {
@@ -22,7 +22,7 @@ export function cost({ ids, equalDelays, together = true }: Circumstances, { ali
     'bully.coordinator':
       silent === undefined
         ? { attempted: exactly(ids.length - 1), delivered: exactly(alive.length - 1) }
-        : { attempted: limitsOf(callers.length), delivered: limitsOf(callers.length) },
+        : { attempted: limitsOf(senders.length), delivered: limitsOf(senders.length) },
   };
 }
 

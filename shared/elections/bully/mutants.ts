@@ -10,7 +10,7 @@ const resetState = (s: State): State => ({ ...s, number: 0, phase: 'idle' });
 export const mutants: readonly Mutant<Algorithm<Bully>>[] = [
   {
     name: 'bully/unsuppressed',
-    says: 'every ELECTION starts another election: 518 messages instead of 80 among nine',
+    says: 'every ELECTION starts another election: 518 messages instead of 80 among nine nodes',
     rule: 'election.counts',
     plant: (algorithm) => ({
       ...algorithm,

@@ -1,8 +1,8 @@
 /**
  * The message count of Chang and Roberts' election on a ring in any order.
  *
- * A candidate's id travels to the next higher process, which drops it and becomes a candidate itself. The highest id travels the whole ring.
- * If all n processes start, that is 2n − 1 messages on an ascending ring and n(n + 1)/2 on a descending one.
+ * A candidate's id travels to the next higher node, which drops it and becomes a candidate itself. The highest id travels the whole ring.
+ * If all n nodes start, that is 2n − 1 messages on an ascending ring and n(n + 1)/2 on a descending one.
  */
 import { type Callers, type Circumstances, forwarded, type Theory, total } from '../cost.ts';
 
@@ -17,13 +17,13 @@ export function cost({ ring: order, initiators, together, equalDelays }: Circums
   for (const id of candidates) candidates.add(journeyOf(id, ring).end);
   const hopsOf = (ids: ReadonlySet<number>): number => total([...ids].map((id) => journeyOf(id, ring).hops));
   const max = hopsOf(candidates);
-  // With unequal delays a higher id can overtake a lower one, and a process that has forwarded the higher id does not become a candidate.
+  // With unequal delays a higher id can overtake a lower one, and a node that has forwarded the higher id does not become a candidate.
   const canOvertake = order !== undefined && !equalDelays;
   const min = together === false ? n : canOvertake ? hopsOf(new Set([...starters, highest])) : max;
   return { 'chang-roberts.election': forwarded(max, min), 'chang-roberts.elected': forwarded(n) };
 }
 
-/** The first process after `id` whose id is at least as high, and the hops to it. */
+/** The first node after `id` whose id is at least as high, and the hops to it. */
 function journeyOf(id: number, ring: readonly number[]): { readonly end: number; readonly hops: number } {
   const start = ring.indexOf(id);
   const ahead = [...ring.slice(start + 1), ...ring.slice(0, start + 1)];

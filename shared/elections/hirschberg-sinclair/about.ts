@@ -17,7 +17,7 @@ export const hirschbergSinclair = {
   drawsIn: 'hirschberg-sinclair.probe',
   safety: synchronous,
   liveness: synchronous,
-  /** Upper bounds for probes and replies, from the createAlgorithm's O(n log n) analysis. A probe that is discarded early costs less. */
+  /** Upper bounds for probes and replies, from the paper's O(n log n) analysis. A probe that is discarded early costs less. */
   cost(_circumstances, { alive }) {
     const n = alive.length;
     const half = n === 1 ? 0 : 4 * n * (1 + (32 - Math.clz32(n - 1)));

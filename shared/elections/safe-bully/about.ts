@@ -17,12 +17,12 @@ export const safeBully = {
   // With bounded drift, no voter's grant expires before the leader's lease does.
   safety: ['bounded-drift'],
   liveness: synchronous,
-  cost(circumstances, callers) {
-    const { ids, confirmed } = circumstances;
-    if (confirmed === true) return cost(circumstances, callers, Math.max(...callers.alive));
-    const votes = exactly(callers.alive.length - 1);
+  cost(conditions, participants) {
+    const { ids, confirmed } = conditions;
+    if (confirmed === true) return cost(conditions, participants, Math.max(...participants.alive));
+    const votes = exactly(participants.alive.length - 1);
     return {
-      ...cost(circumstances, callers),
+      ...cost(conditions, participants),
       'bully.propose': { attempted: exactly(ids.length - 1), delivered: votes },
       'bully.accept': { attempted: votes, delivered: votes },
     };

@@ -2,7 +2,7 @@
  * Elections in safe mode when a high node can send but not receive.
  *
  * Its heartbeats arrive, so it is not suspected, but it cannot collect votes. Two rules keep it from blocking the connected majority: a node that
- * receives from no majority does not answer ELECTION, and an initiator waits for an OK for at most one lease. Neither rule affects safety, which
+ * does not trust a majority does not answer ELECTION, and an initiator waits for an OK for at most one lease. Neither rule affects safety, which
  * depends only on the votes.
  */
 import type { Leadership } from '../../detector/leadership.ts';
