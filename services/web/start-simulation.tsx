@@ -20,7 +20,7 @@ function prefetchViews(): void {
 export function start(app: HTMLElement): void {
   setTimeout(prefetchViews, prefetchDelayMs);
   if (isFront) beginSlowly();
-  void followRun(isFront ? front : cruelties.Calm);
+  void followRun(isFront ? front : cruelties['No faults']);
   if (isFront) {
     const leave = (): void => {
       removeEventListener('hashchange', leave);
