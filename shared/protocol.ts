@@ -70,7 +70,7 @@ export interface ClockReadings {
   /** The frequency correction: how fast the disciplined clock gains on the raw one, not counting slews. */
   readonly frequency: Ppm;
   /** A number drawn uniformly from [0, 1) for this input. It is a protocol's only source of randomness. */
-  readonly chance: number;
+  readonly random: number;
 }
 
 /** All time information that a protocol gets. The runtime reads the clocks, and the driver adds the logical time. */

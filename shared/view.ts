@@ -23,7 +23,7 @@ export function awaitedBy(config: MutexConfig): (state: State) => readonly NodeI
     const algorithm = state.setup.mutex;
     const lock = locks.get(algorithm) ?? mutex({ ...config, algorithm });
     locks.set(algorithm, lock);
-    return lock.awaits(state.mutex);
+    return lock.waitingFor(state.mutex);
   };
 }
 

@@ -57,5 +57,5 @@ export async function expectOpensWhole(path: string) {
   expect(fromNodes.map(nameOf).filter((name) => !shown.has(name))).toEqual([]);
   expect(frames.flatMap((frame) => bugsIn(frame.state?.verdicts ?? []))).toEqual([]);
   expect(JSON.stringify(frames, (_, value) => (Number.isNaN(value) ? 'NaN' : value))).not.toContain('NaN');
-  expect(recording.judge().verdicts.map(({ verdict }) => verdict)).toEqual(verdicts.map(({ verdict }) => verdict));
+  expect(recording.check().verdicts.map(({ verdict }) => verdict)).toEqual(verdicts.map(({ verdict }) => verdict));
 }

@@ -17,7 +17,7 @@ export class Alarms {
   #stopped = false;
 
   /** True if a callback is due but has not run yet. */
-  get late(): boolean {
+  get isLate(): boolean {
     return (this.#queue.next ?? Number.POSITIVE_INFINITY) <= trueNow();
   }
 
@@ -43,7 +43,7 @@ export class Alarms {
   /** Runs the due callbacks. One that becomes due meanwhile waits for the next timer, so that the event loop can read the sockets. */
   #fire(): void {
     const now = trueNow();
-    while (!this.#stopped && (this.#queue.next ?? Number.POSITIVE_INFINITY) <= now) this.#queue.take()?.happen();
+    while (!this.#stopped && (this.#queue.next ?? Number.POSITIVE_INFINITY) <= now) this.#queue.take()?.run();
     this.#arm();
   }
 }

@@ -20,7 +20,7 @@ export interface Meters {
   add(sample: Sample): void;
   set(metric: MetricName, labels: Labels, value: number): void;
   /** Updates the label values after a switch of algorithms or invariants. Lists that are omitted stay unchanged. */
-  run(labels: Partial<OwnLabels>): void;
+  setLabels(labels: Partial<OwnLabels>): void;
   /** The metrics in Prometheus's text format. */
   text(): Promise<string>;
   readonly contentType: string;
@@ -42,7 +42,7 @@ export function meters(exporter: Exporter, own: OwnLabels): Meters {
   return {
     add: ({ metric, labels, value }) => byName.get(metric)?.record(labels, value),
     set: (metric, labels, value) => byName.get(metric)?.record(labels, value),
-    run(labels) {
+    setLabels(labels) {
       labelValues = { ...labelValues, ...labels };
       for (const [name, created] of byName) created.setSeries(combinations(metrics[name].labels, labelValues));
     },

@@ -24,21 +24,21 @@ export interface Surroundings {
   nowUs(): number;
   readonly bootId: string;
   /** Whether true time is taken from the hosts' wall clocks. A cluster on several hosts needs this. */
-  readonly isOfHosts: boolean;
+  readonly usesHostClocks: boolean;
   /** The host's wall clock, in microseconds since 1970. */
   wallUs(): number;
   /** Uniform in [0, 1). */
-  chance(): number;
+  random(): number;
   /** The interval between pings on each connection. */
   readonly pingMs: number;
   warn(fields: Readonly<Record<string, unknown>>, message: string): void;
   debug?(fields: Readonly<Record<string, unknown>>, message: string): void;
   /** Called when a node has connected or reconnected and can receive commands. */
-  joined?(node: Watched): void;
+  onConnected?(node: Watched): void;
 }
 
 export interface Collector {
-  readonly tell: Tell;
+  readonly sendCommand: Tell;
   close(): void;
 }
 
@@ -57,7 +57,7 @@ const maxBacklogChars = 8 * 1024 * 1024;
 const maxCharsPerWatermark = 1024 * 1024;
 
 export function collect(cluster: Cluster, key: Buffer, monitor: ControlRoom, options: Surroundings): Collector {
-  const { nowUs, bootId, isOfHosts: usesHostClocks, wallUs, chance: random, pingMs, warn, debug, joined: onConnected } = options;
+  const { nowUs, bootId, usesHostClocks, wallUs, random, pingMs, warn, debug, onConnected } = options;
   const identity: Identity = { key, cluster: fingerprint(cluster), id: consoleId, incarnation: Math.round(nowUs()) };
   const roles = rolesOf(cluster);
   const backlogPerNode = Math.floor(maxBacklogChars / cluster.length);
@@ -89,7 +89,7 @@ export function collect(cluster: Cluster, key: Buffer, monitor: ControlRoom, opt
     let closeReason: string | undefined;
     shake(socket, dialler(identity, peer.id, 'console'), handleHandshake, answerMs(pingMs));
     socket.on('error', ({ code }: NodeJS.ErrnoException) => {
-      if (!connections.has(node) && code !== undefined && unreachableCodes.has(code)) monitor.lost(node);
+      if (!connections.has(node) && code !== undefined && unreachableCodes.has(code)) monitor.handleDisconnect(node);
     });
     function handleHandshake(outcome: Outcome): void {
       if (!outcome.ok) {
@@ -119,7 +119,7 @@ export function collect(cluster: Cluster, key: Buffer, monitor: ControlRoom, opt
         connections.delete(node);
         if (!isClosed)
           debug?.({ peer: node.name, code }, `lost the connection to ${node.name}: ${plain(closeReason ?? String(reason)) || 'it was closed'}`);
-        monitor.lost(node, false);
+        monitor.handleDisconnect(node, false);
       }
       if (!isClosed) scheduleReconnect(() => dial(peer, node, failures), backoffMs(failures, random, clusterBackoff));
     });
@@ -160,7 +160,7 @@ export function collect(cluster: Cluster, key: Buffer, monitor: ControlRoom, opt
             return;
           }
         } else if (frame.type === 'upto') charsSinceWatermark.delete(node);
-        monitor.hear(node, frame.type === 'hello' ? { ...frame, trueUs: frame.trueUs - aheadUs } : frame, nowUs());
+        monitor.handleFrame(node, frame.type === 'hello' ? { ...frame, trueUs: frame.trueUs - aheadUs } : frame, nowUs());
       }
     });
   }
@@ -190,7 +190,7 @@ export function collect(cluster: Cluster, key: Buffer, monitor: ControlRoom, opt
   }
 
   return {
-    tell: sendCommand,
+    sendCommand,
     close() {
       isClosed = true;
       for (const timer of reconnectTimers) clearTimeout(timer);

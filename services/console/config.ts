@@ -34,7 +34,7 @@ export interface Config {
   readonly listenHost: string;
   readonly consolePort: number;
   readonly metricsPort: number;
-  readonly world: 'processes' | 'docker';
+  readonly runtime: 'processes' | 'docker';
   /** The assumptions under which clocks are checked. */
   readonly clocks: Assumed;
   readonly election: ElectionConfig;
@@ -166,7 +166,7 @@ function buildConfig(values: Values, cluster: Cluster, key: Buffer, links: reado
     listenHost: values.LISTEN_HOST,
     consolePort: values.CONSOLE_PORT,
     metricsPort: values.METRICS_PORT,
-    world: values.RUNTIME,
+    runtime: values.RUNTIME,
     clocks: assumedByNode(member, prometheusWait),
     election,
     heartbeatFaults: heartbeatFaults(network, election.detector, 0 as TrueTime),

@@ -43,7 +43,7 @@ if (!configResult.ok) fail(configResult.errors);
 else await run(configResult.config);
 
 async function run(config: Config): Promise<void> {
-  const { access, cluster, world: runtime } = config;
+  const { access, cluster, runtime } = config;
   reckonBy(config.trueTime);
   const printer = new Printer(1);
   const log = createLog('console', config.logLevel, config.logFormat);
@@ -54,33 +54,33 @@ async function run(config: Config): Promise<void> {
   const collector = collect(cluster, config.key, monitor, {
     nowUs,
     bootId: bootId(),
-    isOfHosts: config.trueTime !== 'counter',
+    usesHostClocks: config.trueTime !== 'counter',
     wallUs: wallNow,
-    chance: Math.random,
+    random: Math.random,
     pingMs: config.pingMs,
     warn: (fields, message) => log.warn(fields, message),
     debug: (fields, message) => log.debug(fields, message),
-    joined: (node) => void links.remind(node),
+    onConnected: (node) => void links.syncNode(node),
   });
-  const links = new LinkFaults(monitor, collector.tell, nowUs);
+  const links = new LinkFaults(monitor, collector.sendCommand, nowUs);
   const launcher = launcherLine(
     () => process.exit(0),
     ({ type: _, verb, node: name, lasts, ...result }) => {
       const node = monitor.nodes.find((one) => one.name === name);
       if (node === undefined) return;
-      monitor.note(node, 'command.result', { verb, args: [name], ...result });
+      monitor.recordNote(node, 'command.result', { verb, args: [name], ...result });
       if (result.ok) remember(monitor, verb, name, lasts === undefined ? null : nowUs() + lasts);
     },
   );
   const agent = new Hands(access, config.pingMs);
   const epoch = nowUs();
-  const processControl = outside(monitor, nowUs, collector.tell, launcher?.act, () => agent.act);
-  const commands = operator(monitor, processControl, collector.tell, (verb, args) => links.perform(verb, args), nowUs);
+  const processControl = outside(monitor, nowUs, collector.sendCommand, launcher?.act, () => agent.act);
+  const commands = operator(monitor, processControl, collector.sendCommand, (verb, args) => links.execute(verb, args), nowUs);
   const port = createHttpPort(createApp(access, monitor, commands));
   const wall = new WallAnchor();
   const live = serveLive({
     access,
-    room: monitor,
+    monitor,
     pingMs: config.pingMs,
     wallUs: () => wall.now(),
     hello: {
@@ -93,7 +93,7 @@ async function run(config: Config): Promise<void> {
       scenarios: playable(cluster),
       structure: structureOf(monitor.lock, membersOf(cluster)),
     },
-    can: commands.ways,
+    can: commands.executors,
   });
   openDoors(port.server, access, { '/live': live, '/agent': agent, '/hands': agent });
   const health = createHealthPort(cluster, monitor, consoleMetrics(monitor, live, { version, url: config.publicUrl }));
@@ -113,12 +113,12 @@ async function run(config: Config): Promise<void> {
   let lastTickUs = nowUs();
   const tickTimer = setInterval(() => {
     const now = nowUs();
-    if (now - lastTickUs > stallThresholdUs) monitor.woke(now - lastTickUs);
+    if (now - lastTickUs > stallThresholdUs) monitor.handleStall(now - lastTickUs);
     lastTickUs = now;
     monitor.tick(now);
     live.tick();
-    logProgress(monitor.picture.state);
-    report?.(monitor.picture.state);
+    logProgress(monitor.snapshot.state);
+    report?.(monitor.snapshot.state);
   }, tickMs);
 
   closeWithGrace({ delay: 3_000, logger: false }, async ({ err, signal }) => {
@@ -128,7 +128,7 @@ async function run(config: Config): Promise<void> {
     collector.close();
     live.close();
     agent.close();
-    for (const { server, cutOff } of [port, health]) {
+    for (const { server, closeConnections: cutOff } of [port, health]) {
       server.close();
       cutOff();
     }

@@ -3,7 +3,7 @@ import { getSystemErrorMap } from 'node:util';
 import { isFailure, type Verdict } from '../../shared/checkers/verdict.ts';
 
 /** `success` means that the command worked and that no invariant failed. */
-export const exitCodes = { held: 0, failed: 1, usage: 2, cannotStart: 78, interrupted: 130 } as const;
+export const exitCodes = { success: 0, failed: 1, usage: 2, cannotStart: 78, interrupted: 130 } as const;
 
 export class Failure extends Error {
   readonly exitCode: number;
@@ -14,7 +14,8 @@ export class Failure extends Error {
   }
 }
 
-export const exitCodeOf = (verdicts: readonly Pick<Verdict, 'verdict'>[]): number => (verdicts.some(isFailure) ? exitCodes.failed : exitCodes.held);
+export const exitCodeOf = (verdicts: readonly Pick<Verdict, 'verdict'>[]): number =>
+  verdicts.some(isFailure) ? exitCodes.failed : exitCodes.success;
 
 export const cannotStart = (message: string): Failure => new Failure(message, exitCodes.cannotStart);
 export const misused = (message: string): Failure => new Failure(message, exitCodes.usage);

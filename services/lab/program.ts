@@ -50,7 +50,7 @@ export async function runLab(argv: readonly string[], { out, err }: Outlets, env
     await program.parseAsync(joinValues(normaliseCommandName(program, argv)), { from: 'user' });
     return undefined;
   } catch (error) {
-    if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.held : exitCodes.usage;
+    if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.success : exitCodes.usage;
     const failure = isOfTheSystem(error) ? new Failure(formatSystemError(error)) : error;
     if (!(failure instanceof Failure)) {
       err(`this is a bug in Lockstep: ${error instanceof Error ? error.stack : String(error)}\n`);

@@ -112,23 +112,23 @@ export function startNode(
   const firstSamples = new FirstSamples({ url: config.waitForPrometheus, cluster, log });
   const superseded = Promise.withResolvers<string>();
   const transport: Transport = new Transport(self, cluster, identity, stream(seed, 'redial', self.id), config.pingMs, {
-    hear(from, frame, arrived) {
+    onFrame(from, frame, arrived) {
       if (frame.type !== 'line') return runtime.receive(from, frame, arrived);
       firstSamples.observePeer(from, frame.line);
-      runtime.heard(from, frame.line);
+      runtime.setPeerSegment(from, frame.line);
     },
-    up(peer, isReconnect) {
+    onConnected(peer, isReconnect) {
       log.debug({ peer: peer.name }, `connected to ${peer.name}`);
       if (isReconnect) meters.add({ metric: 'lockstep_peer_reconnects_total', labels: {}, value: 1 });
-      runtime.connected(peer.id);
+      runtime.handleConnected(peer.id);
     },
-    down(peer, reason) {
+    onDisconnected(peer, reason) {
       log.debug({ peer: peer.name }, `lost the connection to ${peer.name}: ${plain(reason)}`);
-      nodeMetrics.lost(peer);
-      runtime.disconnected(peer.id);
+      nodeMetrics.onDisconnected(peer);
+      runtime.handleDisconnected(peer.id);
     },
-    unreachable: (peer) => runtime.unreachable(peer.id),
-    rejected(peer, reason, detail) {
+    onUnreachable: (peer) => runtime.handleUnreachable(peer.id),
+    onRejected(peer, reason, detail) {
       // A newer version may send many message kinds that this one does not know.
       const level = reason === 'unknown_kind' ? 'debug' : 'warn';
       throttle(`${peer.name} ${reason}`, (repeats) =>
@@ -136,9 +136,9 @@ export function startNode(
       );
       meters.add({ metric: 'lockstep_frames_rejected_total', labels: { reason }, value: 1 });
     },
-    left: (fields) => meters.add({ metric: 'lockstep_frame_fields_ignored_total', labels: {}, value: fields }),
-    refused: (peer, reason, detail) => reportHandshakeFailure(peer?.name ?? 'an unknown peer', reason, detail),
-    superseded(peer) {
+    onIgnoredFields: (fields) => meters.add({ metric: 'lockstep_frame_fields_ignored_total', labels: {}, value: fields }),
+    onHandshakeFailed: (peer, reason, detail) => reportHandshakeFailure(peer?.name ?? 'an unknown peer', reason, detail),
+    onSuperseded(peer) {
       const label = `${self.id} (${self.name})`;
       superseded.resolve(`another process with the id ${label} started later and is connected to ${peer.name}: give each node a unique NODE_ID`);
     },
@@ -160,37 +160,37 @@ export function startNode(
     seed,
     mesh: transport,
     counts,
-    found: restored.stored,
-    keep: (stored) => persistOrExit(() => restored.keep(stored)),
+    stored: restored.stored,
+    persist: (stored) => persistOrExit(() => restored.persist(stored)),
     record,
   });
   /** The reason why the protocol declined the last command. */
   let declineReason: string | undefined;
   const watchers = new Watchers({
-    greeting: () => ({
+    hello: () => ({
       version,
       wire: wireVersions.most,
       bootId: boot,
       name: self.name,
       role: self.role,
       incarnation: restored.incarnation,
-      ...setupOf(runtime.glance()),
-      ...generationOf(runtime.glance()),
+      ...setupOf(runtime.snapshot()),
+      ...generationOf(runtime.snapshot()),
     }),
     history,
-    recorded: () => runtime.recorded(),
+    recordedUpTo: () => runtime.recordedUpTo(),
     host,
     counts: () => counts.all(),
-    awaits: () => mutexTracker.awaits(runtime.glance().state),
+    awaits: () => mutexTracker.awaits(runtime.snapshot().state),
     pingMs: config.pingMs,
-    obey(command, args) {
+    handleCommand(command, args) {
       const parsed = parseNodeCommand(command, args, cluster);
       if (!parsed.ok) return parsed;
-      if (parsed.order.kind === 'process') return prepare(parsed.order, config.stateDir);
-      const error = checkCommand(parsed.order);
+      if (parsed.request.kind === 'process') return prepare(parsed.request, config.stateDir);
+      const error = checkCommand(parsed.request);
       if (error !== undefined) return { ok: false, error };
       declineReason = undefined;
-      runtime.obey(parsed.order);
+      runtime.runCommand(parsed.request);
       return declineReason === undefined ? { ok: true } : { ok: false, error: declineReason };
     },
   });
@@ -205,22 +205,22 @@ export function startNode(
     ntpPort: config.ntpPort,
   };
   const seen = new SeenNonces();
-  const { server, cutOff } = serve(
+  const { server, closeConnections: cutOff } = serve(
     cluster,
     {
       missing,
       state() {
-        const snapshot = runtime.glance();
+        const snapshot = runtime.snapshot();
         return {
           ...shown(snapshot, nameOf),
           ...nodeInfo,
-          ...(self.role === 'member' ? { mutex: mutexTracker.shown(snapshot.state, nameOf) } : {}),
+          ...(self.role === 'member' ? { mutex: mutexTracker.status(snapshot.state, nameOf) } : {}),
           ...registerOf(snapshot.state, config.node.ledger),
           peers: transport.peers.map(({ id, name }) => ({ id, name, up: transport.isUp(id) })),
           messages: counts.all(),
         };
       },
-      metrics: { contentType: meters.contentType, text: () => nodeMetrics.text(runtime.glance(), transport) },
+      metrics: { contentType: meters.contentType, text: () => nodeMetrics.text(runtime.snapshot(), transport) },
     },
     ['/peer', '/history'],
     (path, socket, admit) => {
@@ -243,9 +243,9 @@ export function startNode(
       : new NtpServer({
           host: config.listenHost,
           port: config.ntpPort,
-          glance: (at) => runtime.glance(at),
-          told: (result) => meters.add({ metric: 'lockstep_ntp_requests_total', labels: { result }, value: 1 }),
-          failed: (error) => log.error({ error: error.message }, `NTP socket error: ${error.message}`),
+          snapshot: (at) => runtime.snapshot(at),
+          onResult: (result) => meters.add({ metric: 'lockstep_ntp_requests_total', labels: { result }, value: 1 }),
+          onError: (error) => log.error({ error: error.message }, `NTP socket error: ${error.message}`),
         });
   const unwatch = watchStalls((forUs) => {
     log.warn({ forUs }, `was paused or too busy to run for ${inMilliseconds(forUs)}`);
@@ -270,7 +270,7 @@ export function startNode(
   function missing(): readonly string[] {
     const members = membersOf(cluster);
     const reached = members.filter((id) => id === self.id || transport.isUp(id)).length;
-    const { status } = runtime.glance().line;
+    const { status } = runtime.snapshot().line;
     // The ledger's clock is neither synchronised nor used.
     const isClockReady = self.role === 'ledger' || status === 'synchronized' || status === 'free-running';
     return [
@@ -283,7 +283,7 @@ export function startNode(
   function checkCommand(request: NodeCommand): string | undefined {
     if (request.kind !== 'command' || request.command.kind !== 'mutex.enter') return undefined;
     if (self.role !== 'member') return `${self.name} is a ${self.role}: only members enter the critical section`;
-    const { state } = runtime.glance();
+    const { state } = runtime.snapshot();
     const hasMutex = state.role === 'member' && state.mutex !== undefined;
     return hasMutex ? undefined : 'no mutual exclusion algorithm is running';
   }
@@ -291,7 +291,7 @@ export function startNode(
   /** Persists the frequency correction. It only speeds up the next start, so a failed write is logged and the node continues. */
   const persistFrequency = (): void => {
     try {
-      restored.keepFrequency(runtime.glance().reading.frequency);
+      restored.persistFrequency(runtime.snapshot().reading.frequency);
     } catch (error) {
       if (!(error instanceof StateError)) throw error;
       throttle('drift file', (repeats) => log.warn(repeats, `could not save the clock's drift estimate: ${error.message}`));

@@ -43,8 +43,8 @@ export interface WorldSetup {
   readonly mesh: Mesh;
   readonly counts: Counts;
   /** The state that an earlier incarnation persisted. */
-  readonly found: PersistentState | undefined;
-  readonly keep: (state: PersistentState) => void;
+  readonly stored: PersistentState | undefined;
+  readonly persist: (state: PersistentState) => void;
   readonly record: (event: HistoryEvent) => void;
 }
 
@@ -65,7 +65,7 @@ export class NodeWorld implements Ports {
   readonly #peerSegments = new Map<NodeId, ClockLine>();
   readonly #host: Host;
   readonly #faults = new OwnDeeds({
-    disturb: (fault) => this.#host.disturb(fault),
+    applyClockFault: (fault) => this.#host.applyClockFault(fault),
     lie: (by, to) => this.#lie(by, to),
     at: (due, run) => this.#alarms.at(due, run),
   });
@@ -78,7 +78,7 @@ export class NodeWorld implements Ports {
     this.#links = new Links(seed, rules);
     const { name, role } = self;
     const random = stream(seed, 'chance', self.id);
-    this.#host = new Host({ ...setup, name, role, chance: random, links: this.#links, numbers: { next: 1 }, vectors: true }, this);
+    this.#host = new Host({ ...setup, name, role, random, links: this.#links, numbers: { next: 1 }, vectors: true }, this);
   }
 
   wakeAt(at: TrueTime, wake: () => void): void {
@@ -98,16 +98,16 @@ export class NodeWorld implements Ports {
       const text = encodeWithDeparture(clock.raw(later(trueNow(), minus(none, delay))));
       return mesh.send(to, envelope.corrupted === true ? text.slice(0, text.length / 2) : text);
     };
-    if (at > trueNow() || this.#alarms.late) {
-      this.#alarms.at(at, () => sender.carries(envelope) && sender.handed(envelope, send()));
+    if (at > trueNow() || this.#alarms.isLate) {
+      this.#alarms.at(at, () => sender.isStillInTransit(envelope) && sender.reportDelivery(envelope, send()));
       return;
     }
     const accepted = send();
-    this.#alarms.at(at, () => sender.handed(envelope, accepted));
+    this.#alarms.at(at, () => sender.reportDelivery(envelope, accepted));
   }
 
-  keep(state: PersistentState): void {
-    this.#setup.keep(state);
+  persist(state: PersistentState): void {
+    this.#setup.persist(state);
   }
 
   publish(event: HistoryEvent): void {
@@ -123,42 +123,42 @@ export class NodeWorld implements Ports {
   // Inputs from the mesh and the operator.
 
   receive(from: NodeId, { stamp, message, departed, oracle }: Extract<Frame, { type: 'message' }>, arrived: TrueTime): void {
-    this.#host.receive({ from, message, told: toldOf(message), stamp, departed, sent: oracle.sentUs }, arrived);
+    this.#host.receive({ from, message, recorded: toldOf(message), stamp, departed, sent: oracle.sentUs }, arrived);
   }
 
   /** Sends this node's current clock segment to a peer that has just connected. */
-  connected(to: NodeId): void {
-    this.#setup.mesh.send(to, encode({ type: 'line', line: this.#host.line() }));
+  handleConnected(to: NodeId): void {
+    this.#setup.mesh.send(to, encode({ type: 'line', line: this.#host.segment() }));
   }
 
-  disconnected(from: NodeId): void {
+  handleDisconnected(from: NodeId): void {
     this.#peerSegments.delete(from);
   }
 
   /** The connection to a peer closed, and its host refused a new one. */
-  unreachable(peer: NodeId): void {
+  handleUnreachable(peer: NodeId): void {
     if (this.#setup.member.members.includes(peer)) this.#host.deliver({ kind: 'unreachable', peer });
   }
 
-  heard(from: NodeId, line: ClockLine): void {
+  setPeerSegment(from: NodeId, line: ClockLine): void {
     this.#peerSegments.set(from, line);
   }
 
   /** Runs an operator's command at once. */
-  obey(request: Exclude<NodeCommand, { readonly kind: 'process' }>): void {
+  runCommand(request: Exclude<NodeCommand, { readonly kind: 'process' }>): void {
     switch (request.kind) {
       case 'command':
         this.#host.deliver(request);
         break;
       case 'deed':
-        this.#faults.suffer(request.deed);
+        this.#faults.applyFault(request.fault);
         break;
       case 'crash':
         setTimeout(() => process.kill(process.pid, 'SIGKILL'), answeredMs);
         break;
       case 'links':
-        this.#links.suffer(request.deed, trueNow());
-        this.#host.shape(request.deed);
+        this.#links.applyFault(request.deed, trueNow());
+        this.#host.recordLinkFault(request.deed);
         break;
       case 'commit':
         commit(this.#host, this);
@@ -167,14 +167,14 @@ export class NodeWorld implements Ports {
   }
 
   /** Returns the instant up to which all events have been recorded. */
-  recorded(): TrueTime {
-    return this.#host.line().trueUs;
+  recordedUpTo(): TrueTime {
+    return this.#host.segment().trueUs;
   }
 
-  glance(at: TrueTime = trueNow()): Glance {
+  snapshot(at: TrueTime = trueNow()): Glance {
     const reading = this.#host.reading(at);
     const { state } = this.#host;
-    const line = this.#host.line(at);
+    const line = this.#host.segment(at);
     const { leader, leading } = syncStateOf(state);
     const leaderSegment = leading ? line : leader === undefined ? undefined : this.#peerSegments.get(leader);
     return { reading, line, clock: clockAt(line, leaderSegment, line.trueUs), state };
@@ -190,7 +190,7 @@ export class NodeWorld implements Ports {
   #lie(by: Duration, to: readonly NodeId[] | undefined): void {
     const lie: Lie = { from: this.#setup.self.id, by, ...(to === undefined ? {} : { to }) };
     // A lie of zero removes all lies.
-    this.#links.deceive(by === none ? [] : [...this.#links.lies, lie]);
+    this.#links.setLies(by === none ? [] : [...this.#links.lies, lie]);
     this.#host.record({ kind: 'node.lies', by, to: to ?? [] });
   }
 }

@@ -35,9 +35,9 @@ export interface Restored {
   /** The protocol's persisted state; `undefined` if the file is new or damaged. */
   readonly stored: PersistentState | undefined;
   /** Persists the state before returning. Throws a `StateError` if the write fails. */
-  readonly keep: (stored: PersistentState) => void;
+  readonly persist: (stored: PersistentState) => void;
   /** Persists the frequency correction, like an NTP drift file. Writes only if the value has changed noticeably. */
-  readonly keepFrequency: (frequency: Ppm) => void;
+  readonly persistFrequency: (frequency: Ppm) => void;
   /** What the node found at the start, for the log. */
   readonly found: 'nothing' | 'the same oscillator' | 'another oscillator' | 'an unreadable file';
   /** The path to which a damaged file was moved. */
@@ -74,8 +74,8 @@ export function restore(directory: string, start: Start): Restored {
     incarnation: incarnation(next.incarnation),
     clock: restoreClock(next, start),
     stored: previous === undefined ? undefined : (pickProtocolFields(previous) as PersistentState),
-    keep: (stored) => update(pickProtocolFields(stored as ProtocolFields)),
-    keepFrequency: (frequency) => Math.abs(frequency - latest.frequency) > minFrequencyChange && update({ frequency }),
+    persist: (stored) => update(pickProtocolFields(stored as ProtocolFields)),
+    persistFrequency: (frequency) => Math.abs(frequency - latest.frequency) > minFrequencyChange && update({ frequency }),
     found,
     ...(unreadable === undefined ? {} : { unreadable }),
   };
@@ -100,7 +100,7 @@ function restoreClock(
 ): VirtualClock {
   const wobble = deviation === 0 ? undefined : wander(deviation, stream(seed, 'wander'));
   const clock = new VirtualClock(oscillator(began as TrueTime, offset, drift, wobble));
-  clock.pass(now);
+  clock.advanceTo(now);
   clock.adjust(now, { how: 'slew', by: none, rate: ppm(0), frequency: ppm(frequency) });
   return clock;
 }

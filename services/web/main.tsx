@@ -16,7 +16,7 @@ else {
   keepLive(store, takeToken(), {
     dial: () => packedLine(new URL(new URL('live', location.href).href.replace(/^http/, 'ws'))),
     nowMs: () => performance.now(),
-    chance: Math.random,
+    random: Math.random,
     after: (ms, run) => void setTimeout(run, ms),
   });
   followAddress();

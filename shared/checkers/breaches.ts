@@ -16,7 +16,7 @@ export interface Breach {
   readonly from: TrueTime;
   /** `forever` while the assumption is still broken. */
   readonly until: TrueTime;
-  readonly says: string;
+  readonly description: string;
   readonly proof: readonly HistoryEvent[];
 }
 
@@ -30,7 +30,7 @@ export interface Cause {
   /** At least one node of the broken assumption must be in this list. Defaults to all nodes. */
   readonly about?: readonly NodeId[];
   /** The assumptions that could explain the violation. Defaults to those of the invariant. */
-  readonly rests?: readonly Assumption[];
+  readonly assumptions?: readonly Assumption[];
 }
 
 export const forever = Number.POSITIVE_INFINITY as TrueTime;
@@ -77,7 +77,7 @@ export class Breaches {
   /**
    * Finds a broken assumption that explains the cause. Prefers one that is still broken at `at`, and otherwise follows the order of `assumptions`.
    */
-  before(assumptions: readonly Assumption[], { since, at, of, about }: Cause): Breach | undefined {
+  findExplanation(assumptions: readonly Assumption[], { since, at, of, about }: Cause): Breach | undefined {
     const concerns = (broken: Breach): boolean =>
       broken.of.length === 0 ||
       ((of === undefined || broken.of.every((id) => of.includes(id))) && (about === undefined || broken.of.some((id) => about.includes(id))));
@@ -92,7 +92,7 @@ export class Breaches {
     return ended;
   }
 
-  ever(assumption: Assumption): Breach | undefined {
+  findFirst(assumption: Assumption): Breach | undefined {
     return [...(this.#records.get(assumption)?.values() ?? [])][0]?.[0];
   }
 }

@@ -44,19 +44,19 @@ export class ClockJudge {
     const observer = new Observer({
       aftermath: microseconds(aftermathPeriods * period),
       drift: rho,
-      leastDelay,
-      apart: (from, to) => hosts.apart(from, to),
-      without: unguarded.includes(rule) ? { 'guarded-average': `the averaging rule ${rule} does not reject outliers` } : {},
+      minDelay: leastDelay,
+      timeUncertainty: (from, to) => hosts.uncertaintyBetween(from, to),
+      disabledSafeguards: unguarded.includes(rule) ? { 'guarded-average': `the averaging rule ${rule} does not reject outliers` } : {},
     });
     this.observer = observer;
     this.bound = bounds(observer, hosts);
-    const { lines: segments } = this.bound;
+    const { segments } = this.bound;
     this.#invariants = together([
       monotonic(segments, observer),
       ...(limits === undefined ? [] : [progress(segments, observer, limits)]),
       average(segments, hosts, observer, { configured: rule, gamma }),
     ]);
-    this.#dispatch = telling([...observer.folds, ...this.#invariants.folds, this.bound.on, observer.cluster.on]);
+    this.#dispatch = telling([...observer.handlers, ...this.#invariants.handlers, this.bound.on, observer.cluster.on]);
   }
 
   observe(event: HistoryEvent): void {

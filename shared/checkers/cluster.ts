@@ -24,7 +24,7 @@ export class Cluster {
   readonly newest = new Map<NodeId, number>();
   readonly follows = new Map<NodeId, Elected>();
   /** Every term that has had a leader. */
-  readonly led = new Set<string>();
+  readonly ledTerms = new Set<string>();
   /** Each node's latest request for the critical section, under any lock. */
   readonly requested = new Map<NodeId, EventOf<'mutex.requested'>>();
   readonly inside = new Map<NodeId, EventOf<'mutex.entered'>>();
@@ -53,7 +53,7 @@ export class Cluster {
     },
     'election.elected': (event) => {
       this.follows.set(event.node, event);
-      if (event.leader === event.node) this.led.add(formatTerm(event.term));
+      if (event.leader === event.node) this.ledTerms.add(formatTerm(event.term));
     },
     'election.stepped-down': ({ node }) => this.follows.delete(node),
     'heartbeat.suspected': (event) => {
@@ -80,13 +80,13 @@ export class Cluster {
     return [...this.members].filter((id) => !this.up.has(id));
   }
   /** The latest algorithm switch known to any running node. If there is none, all nodes run their configured algorithms. */
-  get change(): Switched | undefined {
+  get latestSwitch(): Switched | undefined {
     const known = [...this.#switched.values()].filter(({ node, incarnation }) => this.up.get(node) === incarnation);
     return known.toSorted((a, b) => b.number - a.number)[0];
   }
   /** The election configuration in use: `configured`, with the latest switch applied. */
-  electing(configured: ElectionConfig): ElectionConfig {
-    const { election: algorithm = configured.algorithm, mode = configured.mode } = this.change ?? {};
+  electionConfig(configured: ElectionConfig): ElectionConfig {
+    const { election: algorithm = configured.algorithm, mode = configured.mode } = this.latestSwitch ?? {};
     return { ...configured, algorithm, mode };
   }
   /** The nodes that consider themselves leader. */
@@ -96,35 +96,35 @@ export class Cluster {
   /** Whether every running member trusts every other running member. */
   get allTrusted(): boolean {
     const { live } = this;
-    this.#allTrusted ??= live.every((id) => live.every((peer) => peer === id || this.opinionsOf(id).get(peer) === 'trusted'));
+    this.#allTrusted ??= live.every((id) => live.every((peer) => peer === id || this.detectorStateOf(id).get(peer) === 'trusted'));
     return this.#allTrusted;
   }
   /** A node that is up but suspected, such as a restarted node whose first heartbeat has not arrived yet. */
-  get misjudged(): NodeId | undefined {
-    return this.live.flatMap((id) => [...this.opinionsOf(id)]).find(([peer, status]) => status === 'suspected' && this.up.has(peer))?.[0];
+  get falselySuspected(): NodeId | undefined {
+    return this.live.flatMap((id) => [...this.detectorStateOf(id)]).find(([peer, status]) => status === 'suspected' && this.up.has(peer))?.[0];
   }
 
-  opinionsOf(id: NodeId): DetectorState {
+  detectorStateOf(id: NodeId): DetectorState {
     const known = this.#detectors.get(id);
     return known !== undefined && known.start === this.up.get(id) ? known.of : emptyDetectorState;
   }
   /** Sets the name of a node whose start event is missing from an incomplete history. */
-  call(id: NodeId, name: string): void {
+  setName(id: NodeId, name: string): void {
     this.#names.set(id, name);
   }
   name(id: NodeId): string {
     return this.#names.get(id) ?? `node ${id}`;
   }
-  nameLeader({ node, term }: { readonly node: NodeId; readonly term: Term }): string {
+  formatLeader({ node, term }: { readonly node: NodeId; readonly term: Term }): string {
     return `${this.name(node)} (term ${formatTerm(term)})`;
   }
-  named(ids: readonly NodeId[]): string {
+  formatNames(ids: readonly NodeId[]): string {
     return ids.map((id) => this.name(id)).join(', ');
   }
 
   #setPeerStatus({ node, incarnation: start, peer }: EventOf<'heartbeat.suspected' | 'heartbeat.trusted'>, status: 'suspected' | 'trusted'): void {
     this.#allTrusted = undefined;
-    this.#detectors.set(node, { start, of: new Map(this.opinionsOf(node)).set(peer, status) });
+    this.#detectors.set(node, { start, of: new Map(this.detectorStateOf(node)).set(peer, status) });
   }
 
   #clearNode(node: NodeId): void {

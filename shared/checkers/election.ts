@@ -45,7 +45,7 @@ export class ElectionJudge {
     this.observer = new Observer({
       // A fault's effects end after the longest time that an election may take.
       aftermath: (settleOf(config, 0) - 1) as Duration,
-      longestDelay: half(config.answerWithin),
+      maxDelay: half(config.answerWithin),
       // Late heartbeats show up as suspicions instead.
       isAwaited: isElectionKind,
       drift: config.leaseRho,
@@ -68,7 +68,7 @@ export class ElectionJudge {
       event.kind === 'node.switched' || (event.kind === 'node.started' && this.#wasSwitched) ? this.#invariants.verdicts(event.trueUs) : undefined;
     this.#linkFaults.observe(event);
     this.#dispatch(event);
-    if (found !== undefined) this.#switchTo(this.observer.cluster.electing(this.#configured), found);
+    if (found !== undefined) this.#switchTo(this.observer.cluster.electionConfig(this.#configured), found);
   }
 
   /** The verdicts at time `at`, assuming that nothing has happened since the last event. */
@@ -95,7 +95,7 @@ export class ElectionJudge {
       suspicions(observer, config.detector, this.#unrecorded, this.#linkFaults),
     ]);
     const tracker = this.#elections === undefined ? [] : [this.#elections.on];
-    return [invariants, telling([...observer.folds, this.#terms.on, ...tracker, ...invariants.folds, observer.cluster.on])];
+    return [invariants, telling([...observer.handlers, this.#terms.on, ...tracker, ...invariants.handlers, observer.cluster.on])];
   }
 
   /** Changes the invariants when a node adopts a newer setup. The other nodes follow soon. */

@@ -17,11 +17,11 @@ interface HostInfo {
 export class Hosts {
   readonly #hosts = new Map<NodeId, HostInfo>();
 
-  place(node: NodeId, info: HostInfo): void {
+  setHost(node: NodeId, info: HostInfo): void {
     this.#hosts.set(node, info);
   }
 
-  apart(a: NodeId, b: NodeId): Duration {
+  uncertaintyBetween(a: NodeId, b: NodeId): Duration {
     const [one, other] = [this.#hosts.get(a), this.#hosts.get(b)];
     return one === undefined || other === undefined || one.host === other.host ? none : sum(one.within, other.within);
   }
@@ -33,6 +33,6 @@ export const withinHosts = (of: readonly NodeId[], at: TrueTime, uncertainty: Du
   of,
   from: at,
   until: at,
-  says: `the clocks of the hosts may differ by ${Number.isFinite(uncertainty) ? `${(uncertainty / 1e3).toFixed(1)} ms` : 'an unknown amount'}`,
+  description: `the clocks of the hosts may differ by ${Number.isFinite(uncertainty) ? `${(uncertainty / 1e3).toFixed(1)} ms` : 'an unknown amount'}`,
   proof: [],
 });

@@ -49,12 +49,12 @@ export class MutexJudge {
     this.observer = new Observer({
       aftermath: recoveryTime,
       drift: leaseRho,
-      untilHeard: true,
+      countsRestartSuspicion: true,
       lease: minus(lease, atMost(lease, leaseRho)),
-      longestDelay: leaseMargin,
+      maxDelay: leaseMargin,
       isAwaited: isLease,
-      unaided: links === 'fair-loss' ? (kind) => isSpokenBy(this.#activeLocks.checked().mutex ?? algorithm, kind) : undefined,
-      without: {
+      isFairLoss: links === 'fair-loss' ? (kind) => isSpokenBy(this.#activeLocks.checked().mutex ?? algorithm, kind) : undefined,
+      disabledSafeguards: {
         ...(isFenced ? {} : { fencing: 'fencing is off' }),
         ...(yields ? {} : { inquiry: 'the arbiters do not send INQUIRE' }),
       },
@@ -63,9 +63,9 @@ export class MutexJudge {
     this.#exclusion = exclusion(this.#config, this.observer, algorithmOf, () => this.#current?.tokens);
     this.#permanent = together([this.#exclusion, fencing(this.observer), ledgerValue(this.observer, this.#exclusion.causeOf)]);
     this.#current = this.#createLockCheckers();
-    const { folds: handlers, cluster } = this.observer;
+    const { handlers, cluster } = this.observer;
     const currentLockHandlers: Fold = { each: (event) => this.#activeLocks.isRelevant(event) && this.#current?.observe(event) };
-    this.#dispatch = telling([...handlers, ...this.#permanent.folds, currentLockHandlers, cluster.on]);
+    this.#dispatch = telling([...handlers, ...this.#permanent.handlers, currentLockHandlers, cluster.on]);
   }
 
   get entries(): number {
@@ -87,7 +87,7 @@ export class MutexJudge {
     this.#now = event.trueUs;
     if (this.#activeLocks.opens(event)) this.#switchLock(event.trueUs);
     this.#dispatch(event);
-    if (event.kind === 'node.started' && this.observer.cluster.change === undefined && this.#activeLocks.resetToConfigured())
+    if (event.kind === 'node.started' && this.observer.cluster.latestSwitch === undefined && this.#activeLocks.resetToConfigured())
       this.#switchLock(event.trueUs);
   }
 

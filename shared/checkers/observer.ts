@@ -16,5 +16,5 @@ import type { Fold } from './rule.ts';
 export class Observer extends Monitor {
   readonly #cuts = cutsOf(this);
   /** These handlers must receive each event before the cluster does. */
-  readonly folds: readonly Fold[] = [this.#cuts.on, processes(this, this.#cuts), links(this), clocks(this), sections(this, this.#cuts)];
+  readonly handlers: readonly Fold[] = [this.#cuts.on, processes(this, this.#cuts), links(this), clocks(this), sections(this, this.#cuts)];
 }

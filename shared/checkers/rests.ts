@@ -22,7 +22,7 @@ export function restsOf({ algorithm, onCrash }: Pick<MutexConfig, 'algorithm' | 
  * lists the other link faults that the invariant cannot survive. Returns undefined for perfect links, which explain no violation.
  */
 export const linkFaults = ({ links }: Pick<MutexConfig, 'links'>, at: TrueTime, more: readonly Assumption[] = []): Cause | undefined =>
-  links === 'fair-loss' ? { at, since: 0 as TrueTime, rests: [...more, 'no-duplication', 'no-restart'] } : undefined;
+  links === 'fair-loss' ? { at, since: 0 as TrueTime, assumptions: [...more, 'no-duplication', 'no-restart'] } : undefined;
 
 /** The assumptions of a lock switch: the new lock opens only after all nodes have left the old one, except those treated as crashed. */
 export const switching: readonly Assumption[] = ['no-long-pause', 'accurate-detector', 'stable-membership', 'no-loss', 'one-coordinator'];

@@ -18,10 +18,10 @@ export interface Rule {
 
 /** Several checkers combined, in a fixed order. */
 export interface Rules extends Pick<Rule, 'verdicts'> {
-  readonly folds: readonly Fold[];
+  readonly handlers: readonly Fold[];
 }
 export const together = (checkers: readonly Rule[]): Rules => ({
-  folds: checkers.map(({ on }) => on),
+  handlers: checkers.map(({ on }) => on),
   verdicts: (at) => checkers.flatMap((checker) => checker.verdicts(at)),
 });
 

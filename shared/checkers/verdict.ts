@@ -34,7 +34,7 @@ export interface Violation extends Cause {
   readonly or?: Cause | undefined;
   /** If set, the reason why it cannot be decided whether this is a violation. */
   readonly unsure?: Breach;
-  readonly says: string;
+  readonly description: string;
   readonly proof: readonly HistoryEvent[];
 }
 
@@ -88,13 +88,13 @@ export class Findings {
   }
 
   /** Replaces the invariant's assumptions after an algorithm switch. */
-  restOn(assumptions: readonly Assumption[]): void {
+  setAssumptions(assumptions: readonly Assumption[]): void {
     this.#assumptions = assumptions;
   }
 
   /** Records a violation. Returns whether a broken assumption known so far explains it. */
-  violated(violation: Violation): boolean {
-    if (this.#unexplained.some(({ says: description }) => description === violation.says)) return false;
+  record(violation: Violation): boolean {
+    if (this.#unexplained.some(({ description }) => description === violation.description)) return false;
     this.#count += 1;
     const isExplained = this.#tryExplain(violation);
     if (!isExplained && this.#unexplained.length < maxUnexplained) this.#unexplained = [...this.#unexplained, violation];
@@ -102,17 +102,17 @@ export class Findings {
   }
 
   /** Records a violation by one event, either alone or because it follows the event `after`. */
-  broke(
+  recordEvent(
     event: HistoryEvent,
     description: string,
     { after, ...more }: Partial<Violation> & { readonly after?: HistoryEvent | undefined } = {},
   ): boolean {
     const proof = after === undefined ? [event] : [after, event];
-    return this.violated({ at: event.trueUs, since: (after ?? event).trueUs, says: description, proof, ...more });
+    return this.record({ at: event.trueUs, since: (after ?? event).trueUs, description, proof, ...more });
   }
 
   /** Returns the text if there was no violation, and an empty string otherwise. */
-  unless(text: string): string {
+  ifNoViolation(text: string): string {
     return this.#count === 0 ? text : '';
   }
 
@@ -129,9 +129,10 @@ export class Findings {
       .map(({ violation, explanation }) => this.#buildVerdict(summary, violation, explanation))
       .reduce<Verdict | undefined>(graver, undefined);
     const instant = { since: at, at };
-    const risk = this.#brokenAssumptions.before(commonAssumptions, instant) ?? this.#brokenAssumptions.before(this.#assumptions, instant);
+    const risk =
+      this.#brokenAssumptions.findExplanation(commonAssumptions, instant) ?? this.#brokenAssumptions.findExplanation(this.#assumptions, instant);
     // Missing events may hide a violation, however long ago they were lost.
-    return worst ?? this.#buildVerdict(summary, undefined, risk ?? this.#brokenAssumptions.ever('complete-history'));
+    return worst ?? this.#buildVerdict(summary, undefined, risk ?? this.#brokenAssumptions.findFirst('complete-history'));
   }
 
   /** Returns the verdict, or nothing if it would be `holds` without any case checked. `checked` counts the cases, such as entries or terms. */
@@ -143,7 +144,8 @@ export class Findings {
   /** A broken assumption of the invariant is a better explanation than missing or late events, so it is tried before those. */
   #explain({ unsure, or, ...violation }: Violation): Breach | undefined {
     const findBroken = (of?: readonly Assumption[]): Breach | undefined => {
-      const search = (cause: Cause): Breach | undefined => this.#brokenAssumptions.before(of ?? cause.rests ?? this.#assumptions, cause);
+      const search = (cause: Cause): Breach | undefined =>
+        this.#brokenAssumptions.findExplanation(of ?? cause.assumptions ?? this.#assumptions, cause);
       return search(violation) ?? (or && search(or));
     };
     return unsure ?? findBroken(orderingAssumptions) ?? findBroken() ?? findBroken(observerAssumptions);
@@ -159,7 +161,7 @@ export class Findings {
 
   #buildVerdict(summary: string, violation: Violation | undefined, explanation: Breach | undefined): Verdict {
     const proof = [...new Set([...(explanation?.proof ?? []), ...(violation?.proof ?? [])])].toSorted((a, b) => a.trueUs - b.trueUs);
-    const detail = [summary, violation?.says, explanation?.says].filter((text) => text !== undefined && text !== '').join('; ');
+    const detail = [summary, violation?.description, explanation?.description].filter((text) => text !== undefined && text !== '').join('; ');
     const found = { rule: this.#invariant, verdict: finding(violation !== undefined, explanation?.assumption), detail };
     return proof.length === 0 ? found : { ...found, evidence: proof.map(evidenceOf) };
   }

@@ -14,10 +14,10 @@ export interface Oscillator {
   readonly value: RawTime;
   readonly rate: Ppm;
   readonly frozen: boolean;
-  readonly steady: Ppm;
-  readonly wobble: Wobble | undefined;
+  readonly baseRate: Ppm;
+  readonly variation: Wobble | undefined;
   /** The time of the next breakpoint of the variation, if there is one. */
-  readonly bendsAt: TrueTime | undefined;
+  readonly nextBreakpoint: TrueTime | undefined;
 }
 
 /** A recurring change of the clock. It has a breakpoint at intervals of `every`, and a constant rate in between. */
@@ -36,9 +36,9 @@ export function oscillator(at: TrueTime, offset: Duration, drift: Ppm, variation
     value: (at + offset) as RawTime,
     rate: drift,
     frozen: false,
-    steady: drift,
-    wobble: variation,
-    bendsAt: variation === undefined ? undefined : later(at, variation.every),
+    baseRate: drift,
+    variation,
+    nextBreakpoint: variation === undefined ? undefined : later(at, variation.every),
   };
 }
 
@@ -61,16 +61,16 @@ export const rateOf = (o: Oscillator): Ppm => (o.frozen ? ppm(-1_000_000) : o.ra
 /** Applies every breakpoint up to `at`. A runtime that publishes clock segments must advance one breakpoint at a time, in order. */
 export function advance(o: Oscillator, at: TrueTime): Oscillator {
   let next = o;
-  while (next.bendsAt !== undefined && next.bendsAt <= at) next = applyBreakpoint(next, next.bendsAt);
+  while (next.nextBreakpoint !== undefined && next.nextBreakpoint <= at) next = applyBreakpoint(next, next.nextBreakpoint);
   return next;
 }
 
 function applyBreakpoint(o: Oscillator, at: TrueTime): Oscillator {
-  const { wobble: variation } = o;
+  const { variation } = o;
   if (variation === undefined) return o;
-  const next: Oscillator = { ...rebase(o, at), bendsAt: later(at, variation.every) };
+  const next: Oscillator = { ...rebase(o, at), nextBreakpoint: later(at, variation.every) };
   if (variation.kind !== 'strobe') return { ...next, rate: nextRate(o, variation, at) };
-  return { ...next, value: later(next.value, variation.by), wobble: { ...variation, by: negated(variation.by) } };
+  return { ...next, value: later(next.value, variation.by), variation: { ...variation, by: negated(variation.by) } };
 }
 
 function nextRate(o: Oscillator, variation: Exclude<Wobble, { kind: 'strobe' }>, at: TrueTime): Ppm {
@@ -78,7 +78,7 @@ function nextRate(o: Oscillator, variation: Exclude<Wobble, { kind: 'strobe' }>,
     case 'wander':
       return ppm(o.rate + variation.deviation * normal(variation.random));
     case 'periodic':
-      return ppm(o.steady + variation.amplitude * sine(elapsed(variation.from, at) / variation.period));
+      return ppm(o.baseRate + variation.amplitude * sine(elapsed(variation.from, at) / variation.period));
   }
 }
 
@@ -108,7 +108,7 @@ export function afflicted(o: Oscillator, at: TrueTime, fault: ClockFault): Oscil
     case 'step':
       return { ...next, value: later(next.value, fault.by) };
     case 'drift':
-      return { ...next, rate: fault.rate, steady: fault.rate };
+      return { ...next, rate: fault.rate, baseRate: fault.rate };
     case 'freeze':
       return { ...next, frozen: true };
     case 'thaw':
@@ -122,14 +122,14 @@ export function afflicted(o: Oscillator, at: TrueTime, fault: ClockFault): Oscil
     case 'flip':
       return { ...next, value: later(next.value, bitFlipJump(next.value, fault.bit)) };
     case 'steady':
-      return { ...next, rate: next.steady, wobble: undefined, bendsAt: undefined };
+      return { ...next, rate: next.baseRate, variation: undefined, nextBreakpoint: undefined };
   }
 }
 
 /** The jump of a counter when this bit flips. */
 const bitFlipJump = (value: number, bit: number): Duration => (Math.floor(value / 2 ** bit) % 2 === 0 ? 2 ** bit : -(2 ** bit)) as Duration;
 
-const withVariation = (o: Oscillator, variation: Wobble): Oscillator => ({ ...o, wobble: variation, bendsAt: later(o.since, variation.every) });
+const withVariation = (o: Oscillator, variation: Wobble): Oscillator => ({ ...o, variation, nextBreakpoint: later(o.since, variation.every) });
 
 /** The same clock, with its segment starting at `at`. */
 const rebase = (o: Oscillator, at: TrueTime): Oscillator => ({ ...o, since: at, value: read(o, at) });

@@ -11,21 +11,15 @@ export interface Leader {
 export interface Paper<P extends Vocabulary> {
   initial(member: Member): P['state'];
   /** Called when the election has chosen a leader, which may be this node. */
-  led(state: P['state'], leader: Leader, now: Reading): Step<P>;
+  onLeader(state: P['state'], leader: Leader, now: Reading): Step<P>;
   /** Called when this node has stepped down and knows no other leader yet. */
-  deposed?(state: P['state']): Step<P>;
+  onDeposed?(state: P['state']): Step<P>;
   /** `departed` is the sender's raw clock when the message left. */
   receive(state: P['state'], from: NodeId, message: P['message'], departed: RawTime, now: Reading): Step<P>;
   readonly timers: Readonly<Record<P['timer'], (state: P['state'], now: Reading) => Step<P>>>;
 }
 
-export const clockRule = <P extends Vocabulary>({
-  initial,
-  led: onLeader,
-  deposed: onDeposed = unchanged,
-  receive,
-  timers,
-}: Paper<P>): Protocol<P> => ({
+export const clockRule = <P extends Vocabulary>({ initial, onLeader, onDeposed = unchanged, receive, timers }: Paper<P>): Protocol<P> => ({
   start: (member) => unchanged(initial(member)),
   step(state, input, now) {
     if (input.kind === 'message') return receive(state, input.from, input.message, input.departed, now);

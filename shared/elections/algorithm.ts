@@ -43,13 +43,13 @@ export interface Algorithm<W extends Words, A = Act<W>> {
   /** Whether this node is waiting for something in a running election. */
   isBusy(state: W['state']): boolean;
   /** Starts an election. `random` is a random number from 0 to 1, drawn for this call. */
-  call(state: W['state'], view: View, why: string, random: number): Move<W, A>;
+  startElection(state: W['state'], view: View, why: string, random: number): Move<W, A>;
   receive(state: W['state'], from: NodeId, message: W['message'], view: View): Move<W, A>;
   expire(state: W['state'], timer: W['timer'], view: View): Move<W, A>;
   /** Handles a message that could not be delivered. Only messages forwarded around a ring are returned to their sender. */
   undelivered?(state: W['state'], to: NodeId, message: W['message'], view: View): Move<W, A>;
   /** Ends all waiting, because a leader is known or this node was paused. */
-  decided(state: W['state']): Move<W, A>;
+  endElection(state: W['state']): Move<W, A>;
   /** Announces that this node leads in `term`. Required if the algorithm uses the action `wins`. */
   announce?(state: W['state'], term: Term, view: View): Move<W, A>;
   /** Handles a second leader with a newer term than this node's leader. Without this method, the node follows the newer leader. */

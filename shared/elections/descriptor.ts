@@ -15,7 +15,7 @@ export interface About extends Descriptor {
   /** Set if messages are forwarded from node to node, and are returned to the sender if they cannot be delivered. */
   readonly forwards?: true;
   /** The message kind that makes its receiver join the election. Absent if receivers only forward. */
-  readonly drawsIn?: string;
+  readonly joinKind?: string;
   /** Set if any elected node may stay leader. Otherwise the highest live node eventually leads. */
   readonly anyLeads?: true;
   /** The expected message counts of one election, by kind. */
@@ -25,7 +25,7 @@ export interface About extends Descriptor {
    * leader.
    */
   readonly worst: { readonly calls: 'lowest' | 'all' | 'second'; readonly form: string };
-  readonly timeOuts: readonly TimeOut[];
+  readonly timeouts: readonly TimeOut[];
   /** The maximum number of laps around all members until a leader is known, or the equivalent time that nodes wait. */
   readonly laps: number;
   /** Creates the algorithm, wrapped in the variant that applies its result. */
@@ -47,5 +47,9 @@ export interface TimeOut {
 }
 
 /** Returns the descriptions of the timeout conditions that fail if a message takes up to `delay`. */
-export const tooShort = ({ timeOuts }: Pick<About, 'timeOuts'>, options: ElectionOptions, delay: Duration, members: number): readonly string[] =>
-  timeOuts.flatMap(({ says, of, longerThan }) => (of(options, members) > longerThan(delay, options, members) ? [] : [says]));
+export const tooShort = (
+  { timeouts: timeOuts }: Pick<About, 'timeouts'>,
+  options: ElectionOptions,
+  delay: Duration,
+  members: number,
+): readonly string[] => timeOuts.flatMap(({ says, of, longerThan }) => (of(options, members) > longerThan(delay, options, members) ? [] : [says]));

@@ -53,8 +53,8 @@ type Turn = TurnOf<AnyElection>;
 /** The election protocol. `expiredLeaseTimer` returns the lease timer if this node leads and its lease has expired. */
 export interface ElectionProtocol extends Protocol<Election> {
   /** Takes over from the state of another algorithm. The leader stays the same. */
-  succeed(earlier: ElectionState, now: Reading): Step<Election>;
-  lapsed(state: ElectionState, now: Reading): Election['timer'] | undefined;
+  takeOver(earlier: ElectionState, now: Reading): Step<Election>;
+  expiredLeaseTimer(state: ElectionState, now: Reading): Election['timer'] | undefined;
 }
 
 export function election(config: ElectionConfig): ElectionProtocol {
@@ -65,9 +65,9 @@ export function election(config: ElectionConfig): ElectionProtocol {
   const mayElect = (leadership: Leadership): boolean => variant.mayElect?.(leadership) !== false;
 
   return {
-    lapsed: (state, now) => (leads(state.leadership) ? variant.lapsed?.(state, now) : undefined),
+    expiredLeaseTimer: (state, now) => (leads(state.leadership) ? variant.expiredLeaseTimer?.(state, now) : undefined),
 
-    succeed(earlier, now) {
+    takeOver(earlier, now) {
       const state = { ...earlier, progress: variant.start(now, { term: earlier.leadership.term ?? null }), due: new Map() };
       const { leader, member } = earlier.leadership;
       if (!isAutomatic) return { state, effects: [] };
@@ -79,7 +79,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
       const state: ElectionState = {
         leadership: leaderless(member, stored),
         progress: variant.start(now, stored),
-        calls: noCalls,
+        backoff: noCalls,
         due: new Map(),
         interrupted: undefined,
         awaited: new Set(peers(member)),
@@ -123,7 +123,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
     if (message.kind !== 'heartbeat.beat' && message.kind !== 'heartbeat.ack')
       return applyStep(state, variant.receive(state, from, message, now), now);
     const step = message.kind === 'heartbeat.beat' ? handleHeartbeat(state, from, message, now) : { state, effects: [] };
-    const variantStep = variant.heard?.(step.state, from, message, now);
+    const variantStep = variant.handleHeartbeat?.(step.state, from, message, now);
     return variantStep === undefined ? step : inTurn(step, (next) => applyStep(next, variantStep, now));
   }
 
@@ -137,7 +137,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
     if (leader === from && term.node === from) {
       // A stale leader learns of its successor from the other nodes' heartbeats, so its own heartbeats need no refusal.
       if (isStale(leadership, term) || isFollowed(leadership, term)) return { state, effects: [] };
-      return applyStep(state, following(state, claimed(leadership, term, 'heartbeat.beat', descriptor.anyLeads), variant.decided), now);
+      return applyStep(state, following(state, claimed(leadership, term, 'heartbeat.beat', descriptor.anyLeads), variant.endElection), now);
     }
     if (leadership.leader === from) return listen({ ...state, leadership: { ...leadership, leader: undefined } }, listenTimeout());
     // In the safe variant, only votes and announcements raise the highest term seen.
@@ -155,8 +155,8 @@ export function election(config: ElectionConfig): ElectionProtocol {
         if (state.interrupted !== undefined) return resume(state, state.interrupted, now);
         return state.awaited.size > 0 ? listen(state, config.detector.every) : requestElection(state, 'no leader was heard of', now);
       case 'election.retry': {
-        const { putOff: postponed } = state.calls;
-        const ready: ElectionState = { ...state, calls: { ...state.calls, putOff: undefined } };
+        const { postponed } = state.backoff;
+        const ready: ElectionState = { ...state, backoff: { ...state.backoff, postponed: undefined } };
         if (postponed === undefined) return { state: ready, effects: [] };
         const isUnchanged = postponed.followed !== undefined && isFollowed(state.leadership, postponed.followed);
         const isDecided = leader !== undefined && !isUnchanged && (descriptor.anyLeads === true || leader >= member.self);
@@ -201,7 +201,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
   function handleStall(state: ElectionState, gap: Duration, now: Reading): Step<Election> {
     if (!leads(state.leadership)) return { state, effects: [] };
     const { leadership, effects } = stepDown(state.leadership, 'it stood still');
-    const ended = applyStep(state, variant.decided({ leadership, progress: state.progress }), now);
+    const ended = applyStep(state, variant.endElection({ leadership, progress: state.progress }), now);
     const missed = gap > 2 * timeout(config.detector);
     const listening = missed ? listen(ended.state, config.listen) : listen({ ...ended.state, interrupted: state.leadership.term }, catchUp);
     return { state: listening.state, effects: [...effects, ...ended.effects, ...listening.effects] };
@@ -211,11 +211,12 @@ export function election(config: ElectionConfig): ElectionProtocol {
   function resume(before: ElectionState, term: Term, now: Reading): Step<Election> {
     const state = { ...before, interrupted: undefined };
     const { seen } = state.leadership;
-    if (seen === undefined || compareTerms(seen, term) > 0 || variant.lapsed?.(state, now) !== undefined) return listen(state, config.listen);
-    const accepted = following(state, accept(state.leadership, term), variant.decided);
+    if (seen === undefined || compareTerms(seen, term) > 0 || variant.expiredLeaseTimer?.(state, now) !== undefined)
+      return listen(state, config.listen);
+    const accepted = following(state, accept(state.leadership, term), variant.endElection);
     return applyStep(
       state,
-      andThen(accepted, (next) => variant.resumed?.(next, now) ?? still(next)),
+      andThen(accepted, (next) => variant.resume?.(next, now) ?? still(next)),
       now,
     );
   }
@@ -231,19 +232,19 @@ export function election(config: ElectionConfig): ElectionProtocol {
 
   /** Starts an election now, or after a backoff if this node has started several recently. */
   function requestElection(state: ElectionState, why: string, now: Reading): Step<Election> {
-    const { calls } = state;
-    if (variant.isBusy(state.progress) || calls.putOff !== undefined || !mayElect(state.leadership)) return { state, effects: [] };
+    const { backoff: calls } = state;
+    if (variant.isBusy(state.progress) || calls.postponed !== undefined || !mayElect(state.leadership)) return { state, effects: [] };
     const after = delayOf(calls, config.coordinatorWithin, now);
     if (after === 0) return startElection(state, why, now);
     const { leader, term } = state.leadership;
     const postponed = { why, followed: leader === undefined ? undefined : term };
-    return { state: { ...state, calls: { ...calls, putOff: postponed } }, effects: [{ kind: 'set-timer', timer: 'election.retry', after }] };
+    return { state: { ...state, backoff: { ...calls, postponed } }, effects: [{ kind: 'set-timer', timer: 'election.retry', after }] };
   }
 
   function startElection(state: ElectionState, why: string, now: Reading): Step<Election> {
     if (variant.isBusy(state.progress)) return { state, effects: [] };
-    const counted: ElectionState = { ...state, calls: called(state.calls, now) };
-    return applyStep(counted, variant.call(counted, why, now), now);
+    const counted: ElectionState = { ...state, backoff: called(state.backoff, now) };
+    return applyStep(counted, variant.startElection(counted, why, now), now);
   }
 
   function applyStep(state: ElectionState, { leadership, progress, effects, call: why }: Turn, now: Reading): Step<Election> {

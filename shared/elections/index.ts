@@ -51,7 +51,7 @@ const owners: ReadonlyMap<string, Algorithm> = new Map(
 );
 
 /** Whether a message makes its receiver join an election. */
-export const isDrawingIn = (kind: string): boolean => aboutKind(kind)?.drawsIn === kind;
+export const isDrawingIn = (kind: string): boolean => aboutKind(kind)?.joinKind === kind;
 
 /** Whether a message is forwarded from node to node, and returned to the sender if it cannot be delivered. */
 export const isPassedOn = (kind: string): boolean => aboutKind(kind)?.forwards === true;

@@ -9,7 +9,7 @@ import { type Duration, elapsed, type MonoTime, microseconds, none, seconds, sho
 export interface Calls {
   readonly streak: number;
   readonly last: MonoTime | undefined;
-  readonly putOff: PostponedElection | undefined;
+  readonly postponed: PostponedElection | undefined;
 }
 
 interface PostponedElection {
@@ -23,7 +23,7 @@ const resetAfter = seconds(10);
 /** The maximum backoff. */
 export const longestDelay = seconds(10);
 
-export const noCalls: Calls = { streak: 0, last: undefined, putOff: undefined };
+export const noCalls: Calls = { streak: 0, last: undefined, postponed: undefined };
 
 /**
  * The delay before the next election. The first two in a row have none. The third waits twice `unit`, and each later one twice as long as the one
@@ -31,11 +31,11 @@ export const noCalls: Calls = { streak: 0, last: undefined, putOff: undefined };
  */
 export function delayOf({ streak, last }: Calls, unit: Duration, now: Reading): Duration {
   if (last === undefined || elapsed(last, now.mono) >= resetAfter || streak < 2) return none;
-  return microseconds(shortest(longestDelay, (unit * 2 ** (streak - 1)) as Duration) * (1 - now.chance / 2));
+  return microseconds(shortest(longestDelay, (unit * 2 ** (streak - 1)) as Duration) * (1 - now.random / 2));
 }
 
 /** Records that this node starts an election now. */
 export function called({ streak, last }: Calls, now: Reading): Calls {
   const recent = last !== undefined && elapsed(last, now.mono) < resetAfter + longestDelay;
-  return { streak: recent ? streak + 1 : 1, last: now.mono, putOff: undefined };
+  return { streak: recent ? streak + 1 : 1, last: now.mono, postponed: undefined };
 }

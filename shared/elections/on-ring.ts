@@ -55,13 +55,13 @@ export function onRing<W extends RingTypes>(order: readonly NodeId[] | undefined
   return {
     initial: algorithm.initial,
     isBusy: (state) => algorithm.isBusy(state),
-    call: (state, view, why, random) => routeActions(algorithm.call(state, view, why, random), view),
+    startElection: (state, view, why, random) => routeActions(algorithm.startElection(state, view, why, random), view),
     receive: arrive,
     expire: (state, timer, view) => routeActions(algorithm.expire(state, timer, view), view),
     undelivered(state, to, message, view) {
       const [next, ...acts] = forward(state, message, view, to);
       return [next, { says: { kind: 'election.skipped', past: to } }, ...acts];
     },
-    decided: (state) => algorithm.decided(state) as Move<W>,
+    endElection: (state) => algorithm.endElection(state) as Move<W>,
   };
 }

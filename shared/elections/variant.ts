@@ -37,21 +37,21 @@ export interface Turn<W extends Words> extends Context<W> {
 export interface Variant<W extends Words> {
   start(now: Reading, stored: PersistentState | undefined): W['state'];
   isBusy(progress: W['state']): boolean;
-  call(context: Context<W>, why: string, now: Reading): Turn<W>;
+  startElection(context: Context<W>, why: string, now: Reading): Turn<W>;
   receive(context: Context<W>, from: NodeId, message: W['message'], now: Reading): Turn<W>;
   expire(context: Context<W>, timer: W['timer'], now: Reading): Turn<W>;
   undelivered(context: Context<W>, to: NodeId, message: W['message']): Turn<W>;
-  decided(context: Context<W>): Turn<W>;
+  endElection(context: Context<W>): Turn<W>;
   /** Handles a second leader with a newer term. Without this method, the node follows the newer leader. */
   rival?(context: Context<W>): Turn<W>;
   /** Handles a heartbeat or its acknowledgement, in addition to the common handling of the sender's leader. */
-  heard?(context: Context<W>, from: NodeId, beat: Beat | BeatAck, now: Reading): Turn<W>;
+  handleHeartbeat?(context: Context<W>, from: NodeId, beat: Beat | BeatAck, now: Reading): Turn<W>;
   /** Whether enough nodes are reachable to elect a leader. Always true without this method. */
   mayElect?(leadership: Leadership): boolean;
   /** Returns the lease timer if this leader's lease has expired and the timer has not fired yet. */
-  lapsed?(context: Context<W>, now: Reading): W['timer'] | undefined;
+  expiredLeaseTimer?(context: Context<W>, now: Reading): W['timer'] | undefined;
   /** Reports the remaining lease when this leader resumes its term after a pause. */
-  resumed?(context: Context<W>, now: Reading): Turn<W>;
+  resume?(context: Context<W>, now: Reading): Turn<W>;
 }
 
 export const still = <W extends Words>(context: Context<W>): Turn<W> => ({ ...context, effects: [] });
@@ -81,7 +81,7 @@ export function carryOut<W extends Words>(
   [progress, ...acts]: Move<W>,
   wins: (context: Context<W>, number: number) => Turn<W>,
 ): Turn<W> {
-  const endElection = (context: Context<W>): Turn<W> => carryOut(algorithm, context.leadership, algorithm.decided(context.progress), wins);
+  const endElection = (context: Context<W>): Turn<W> => carryOut(algorithm, context.leadership, algorithm.endElection(context.progress), wins);
   const effects: Turn<W>['effects'][number][] = [];
   let context: Context<W> = { leadership, progress };
   let call: string | undefined;
@@ -112,7 +112,7 @@ export const informed = (leadership: Leadership, message: Words['message']): Lea
 /** The classic variant: the winner becomes leader and announces itself. */
 export function classic<W extends Words>(algorithm: Algorithm<W>): Variant<W> {
   const run = (leadership: Leadership, move: Move<W>): Turn<W> => carryOut(algorithm, leadership, move, wins);
-  const endElection = ({ leadership, progress }: Context<W>): Turn<W> => run(leadership, algorithm.decided(progress));
+  const endElection = ({ leadership, progress }: Context<W>): Turn<W> => run(leadership, algorithm.endElection(progress));
   const rival = algorithm.rival?.bind(algorithm);
   const wins = (context: Context<W>, number: number): Turn<W> => {
     const term = ownTerm(context.leadership, number);
@@ -122,14 +122,14 @@ export function classic<W extends Words>(algorithm: Algorithm<W>): Variant<W> {
   return {
     start: () => algorithm.initial,
     isBusy: (progress) => algorithm.isBusy(progress),
-    call: ({ leadership, progress }, why, { chance: random }) => run(leadership, algorithm.call(progress, leadership, why, random)),
+    startElection: ({ leadership, progress }, why, { random }) => run(leadership, algorithm.startElection(progress, leadership, why, random)),
     receive(context, from, message) {
       const leadership = informed(context.leadership, message);
       return run(leadership, algorithm.receive(context.progress, from, message, leadership));
     },
     expire: ({ leadership, progress }, timer) => run(leadership, algorithm.expire(progress, timer, leadership)),
     undelivered: ({ leadership, progress }, to, message) => run(leadership, algorithm.undelivered?.(progress, to, message, leadership) ?? [progress]),
-    decided: endElection,
+    endElection,
     ...(rival && { rival: ({ leadership, progress }) => run(leadership, rival(progress, leadership)) }),
   };
 }

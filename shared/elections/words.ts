@@ -22,7 +22,7 @@ export interface Election {
 }
 
 export interface ElectionState extends Context<AnyElection> {
-  readonly calls: Calls;
+  readonly backoff: Calls;
   readonly due: Due<ElectionTimer>;
   /** The term in which this node led before a pause. Set until it knows whether another leader was elected meanwhile. */
   readonly interrupted: Term | undefined;

@@ -11,7 +11,7 @@ import { type Ends, type LinkDeed, type LinkVerb, longestSpell, type Partition, 
 import { delayExamples, formatDelay, parseDelay } from './delay.ts';
 import type { Matching } from './rules.ts';
 
-export type Parsed<D> = { readonly ok: true; readonly deed: D } | { readonly ok: false; readonly error: string };
+export type Parsed<D> = { readonly ok: true; readonly fault: D } | { readonly ok: false; readonly error: string };
 
 /** Resolves the names in a command. */
 export interface Names {
@@ -65,7 +65,7 @@ export function parseDeed(commandName: LinkVerb, rawArgs: readonly string[], nam
     args.length > argumentCounts[commandName] + (commandsWithoutDuration.includes(commandName) ? 0 : 1)
   )
     return usageError;
-  if (commandName === 'heal') return { ok: true, deed: { verb: commandName } };
+  if (commandName === 'heal') return { ok: true, fault: { verb: commandName } };
 
   const lasts = time === undefined ? undefined : parseDuration(time);
   if (time !== undefined && !isSpell(lasts)) return no(durationError(commandName, time));
@@ -93,7 +93,7 @@ type Timed = Pick<Partition<string>, 'lasts'>;
 function parsePartition(sides: Sides, oneWay: boolean, duration: Timed): Parsed<LinkDeed<string>> | undefined {
   const named = sides.filter((side) => side !== undefined);
   if (named.length !== sides.length || named.length < 2 || (oneWay && named.length > 2)) return undefined;
-  return { ok: true, deed: { verb: 'partition', sides: named, ...(oneWay ? { oneWay } : {}), ...duration } };
+  return { ok: true, fault: { verb: 'partition', sides: named, ...(oneWay ? { oneWay } : {}), ...duration } };
 }
 
 function linksOf(sides: Sides, oneWay: boolean): Ends<string> | undefined {
@@ -111,25 +111,25 @@ function parseShapingFault(
   const common = { links, ...filter };
   switch (commandName) {
     case 'break':
-      return { ok: true, deed: { verb: commandName, links } };
+      return { ok: true, fault: { verb: commandName, links } };
     case 'hold':
-      return filter.lasts === undefined ? no(usage.hold) : { ok: true, deed: { verb: commandName, ...common, lasts: filter.lasts } };
+      return filter.lasts === undefined ? no(usage.hold) : { ok: true, fault: { verb: commandName, ...common, lasts: filter.lasts } };
     case 'delay': {
       const delay = parseDelay(value);
       return delay === undefined
         ? no(`${value} is not a valid delay${causeOf(...value.split(':').slice(1, /^pareto/i.test(value) ? 2 : undefined))}: ${usage.delay}`)
-        : { ok: true, deed: { verb: commandName, ...common, delay } };
+        : { ok: true, fault: { verb: commandName, ...common, delay } };
     }
     case 'burst': {
       const [begins, ends] = [parseProbability(value), parseProbability(second)];
       const invalid = begins === undefined ? value : second;
       if (begins === undefined || ends === undefined) return no(`${invalid} is not a probability from 0 to 1: ${usage.burst}`);
-      return { ok: true, deed: { verb: commandName, ...common, begins, ends } };
+      return { ok: true, fault: { verb: commandName, ...common, begins, ends } };
     }
     default: {
       const probability = parseProbability(value);
       if (probability === undefined) return no(`${value} is not a probability from 0 to 1: ${usage[commandName]}`);
-      return { ok: true, deed: { verb: commandName, ...common, probability } };
+      return { ok: true, fault: { verb: commandName, ...common, probability } };
     }
   }
 }

@@ -46,13 +46,13 @@ export class Links {
   }
 
   /** Replaces the configured rules and reverts all active link faults. */
-  shape(rules: readonly Rule[]): void {
+  setRules(rules: readonly Rule[]): void {
     this.#configured = rules;
     this.#setActiveFaults([]);
   }
 
   /** Applies a fault from `now` on. `shared/faults/overlap.ts` defines how it combines with the active ones. */
-  suffer(fault: LinkDeed<NodeId>, now: TrueTime): void {
+  applyFault(fault: LinkDeed<NodeId>, now: TrueTime): void {
     if (fault.verb === 'heal') {
       this.#setActiveFaults([]);
       return;
@@ -64,7 +64,7 @@ export class Links {
     this.#setActiveFaults(addFault(this.#faults, { ...overlapOf(fault), until: endTime(fault, now), rules: rulesOfDeed(fault, now) }));
   }
 
-  deceive(lies: readonly Lie[]): void {
+  setLies(lies: readonly Lie[]): void {
     this.#lies = lies;
   }
 
@@ -73,7 +73,7 @@ export class Links {
   }
 
   /** The arrival time of each copy of a frame sent at `now`, or the reason for the drop. */
-  fate(packet: Packet, now: TrueTime): Fate {
+  decideOutcome(packet: Packet, now: TrueTime): Fate {
     const outcome = this.#applyRules(packet, now);
     return this.#intervene?.(packet, now, outcome) ?? outcome;
   }
@@ -93,7 +93,7 @@ export class Links {
   }
 
   /** Whether the connection broke after `sent`. If so, the frame was lost with it. */
-  lostTail({ from, to }: Pick<Packet, 'from' | 'to'>, sent: TrueTime): boolean {
+  hasBrokenSince({ from, to }: Pick<Packet, 'from' | 'to'>, sent: TrueTime): boolean {
     return this.#breaks.some(({ ends, at }) => at > sent && ends.some((end) => (end.from?.includes(from) ?? true) && (end.to?.includes(to) ?? true)));
   }
 

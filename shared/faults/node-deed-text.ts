@@ -65,7 +65,7 @@ export function parseNodeDeed<N>(commandName: NodeVerb, rawArgs: readonly string
   const withDuration = (text: string | undefined, action: (duration: { readonly lasts?: Duration }) => NodeDeed<N>): Parsed<NodeDeed<N>> => {
     const lasts = text === undefined ? undefined : parseDuration(text);
     if (text !== undefined && !isSpell(lasts)) return no(durationError(commandName, text));
-    return { ok: true, deed: action(lasts === undefined ? {} : { lasts }) };
+    return { ok: true, fault: action(lasts === undefined ? {} : { lasts }) };
   };
   const clockAction = (fault: ClockFault, lasts?: string): Parsed<NodeDeed<N>> =>
     withDuration(lasts, (duration) => ({ verb: 'clock', node, fault, ...duration }));
@@ -74,7 +74,7 @@ export function parseNodeDeed<N>(commandName: NodeVerb, rawArgs: readonly string
     case 'resume':
     case 'stop':
     case 'crash':
-      return { ok: true, deed: { verb: commandName, node } };
+      return { ok: true, fault: { verb: commandName, node } };
     case 'kill':
     case 'wipe':
     case 'pause':
@@ -83,7 +83,7 @@ export function parseNodeDeed<N>(commandName: NodeVerb, rawArgs: readonly string
       const lasts = first === undefined ? undefined : parseDuration(first);
       return lasts === undefined || lasts <= 0 || lasts > maxStall
         ? argumentError('a duration such as 3s, at most a minute', causeOf(first ?? ''))
-        : { ok: true, deed: { verb: commandName, node, lasts } };
+        : { ok: true, fault: { verb: commandName, node, lasts } };
     }
     case 'slow': {
       const factor = /^\d+(?:\.\d+)?$/.test(first ?? '') ? Number(first) : 0;

@@ -10,7 +10,7 @@ export abstract class Due {
   /** The task that was added next, if it is due at the same instant. Chaining keeps a broadcast from filling the heap. */
   next: Due | undefined = undefined;
 
-  abstract happen(): void;
+  abstract run(): void;
 }
 
 class CallbackTask extends Due {
@@ -21,7 +21,7 @@ class CallbackTask extends Due {
     this.#callback = callback;
   }
 
-  happen(): void {
+  run(): void {
     this.#callback();
   }
 }

@@ -17,11 +17,11 @@ export class Counts {
     return this.#counts;
   }
 
-  attempted(kind: string): void {
+  recordAttempt(kind: string): void {
     this.#countOf(kind).attempted += 1;
   }
 
-  ended(kind: string, outcome: MessageOutcome): void {
+  recordOutcome(kind: string, outcome: MessageOutcome): void {
     this.#countOf(kind)[outcome] += 1;
     this.#onOutcome(kind, outcome);
   }

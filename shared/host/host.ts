@@ -36,13 +36,13 @@ export class Host implements World<Node>, Sender {
   #published: SyncState | undefined;
 
   constructor(setup: HostSetup, ports: Ports) {
-    const { member, protocol, name, role, found: stored, vectors } = setup;
+    const { member, protocol, name, role, stored, vectors } = setup;
     this.#setup = setup;
     this.#ports = ports;
     this.#clocks = new Instruments(setup, ports, (at) => this.#recordSegment(at));
     this.#recorder = new Recorder(setup, this.#clocks, ports);
     this.#driver = new Driver(protocol, member, this, vectors);
-    this.#recorder.record({ kind: 'node.started', name, role }, unstamped(this.#clocks.shown()));
+    this.#recorder.record({ kind: 'node.started', name, role }, unstamped(this.#clocks.clockTime()));
     this.#driver.start(stored);
     this.#publishClockChange();
   }
@@ -63,16 +63,16 @@ export class Host implements World<Node>, Sender {
     const message = links.applyLies(from, to, original);
     const recorded = toldOf(message);
     if (recorded !== null) {
-      counts.attempted(recorded.kind);
-      this.#recorder.sent(to, recorded, stamp);
+      counts.recordAttempt(recorded.kind);
+      this.#recorder.recordSent(to, recorded, stamp);
     }
     const sent = this.#clocks.now;
-    const envelope: Envelope = { from, to, message, told: recorded, stamp, departed: this.#setup.clock.raw(sent), sent, repeated: false };
-    const outcome = links.fate({ from, to, kind: carriedKind(message) }, sent);
+    const envelope: Envelope = { from, to, message, recorded, stamp, departed: this.#setup.clock.raw(sent), sent, repeated: false };
+    const outcome = links.decideOutcome({ from, to, kind: carriedKind(message) }, sent);
     if (typeof outcome === 'string') {
       if (outcome === 'corrupted') this.#ports.transmit({ ...envelope, repeated: true, corrupted: true }, sent, this);
       if (recorded === null) return;
-      counts.ended(recorded.kind, 'dropped');
+      counts.recordOutcome(recorded.kind, 'dropped');
       this.#recordEvent({ kind: 'message.dropped', to, message: recorded, why: outcome });
       return;
     }
@@ -85,7 +85,7 @@ export class Host implements World<Node>, Sender {
     this.#timers.set(timer, token);
     this.#ports.wakeAt(later(this.#clocks.now, microseconds(after / (1 + this.#setup.drift / 1e6))), () =>
       // A timer that expires during a pause can still be cancelled by an input that is queued before it.
-      this.take(() => {
+      this.handleInput(() => {
         if (this.#timers.get(timer) !== token) return;
         this.#timers.delete(timer);
         this.#driver.deliver({ kind: 'timer', timer });
@@ -103,7 +103,7 @@ export class Host implements World<Node>, Sender {
   }
 
   persist(state: PersistentState): void {
-    this.#ports.keep(state);
+    this.#ports.persist(state);
   }
 
   observe(event: Node['event'], stamp: Stamp): void {
@@ -113,29 +113,29 @@ export class Host implements World<Node>, Sender {
   // Methods that the runtime calls.
 
   /** Handles an input at its arrival time `at`, or queues it until the node resumes. */
-  take(input: () => void, at: TrueTime = this.#ports.now()): void {
+  handleInput(input: () => void, at: TrueTime = this.#ports.now()): void {
     if (this.#isStopped) return;
     if (this.#paused) {
       this.#queuedInputs.push(input);
       return;
     }
-    this.#clocks.moveTo(at);
+    this.#clocks.advanceTo(at);
     input();
     this.#publishClockChange();
   }
 
   /** Delivers a command, a failure hint, or one of this node's messages that could not be delivered. */
   deliver(input: Input<Node>): void {
-    this.take(() => this.#driver.deliver(input));
+    this.handleInput(() => this.#driver.deliver(input));
   }
 
   /** Handles a message that arrived at `at`. If the node is paused, the message counts as in transit until the node resumes. */
-  receive({ from, message, told: recorded, stamp, departed, sent }: Arrival, at: TrueTime = this.#ports.now()): void {
+  receive({ from, message, recorded, stamp, departed, sent }: Arrival, at: TrueTime = this.#ports.now()): void {
     const arrived = this.#paused ? undefined : at;
-    this.take(() => {
+    this.handleInput(() => {
       const delayUs = elapsed(sent, arrived ?? this.#clocks.now);
-      const received = this.#driver.receive(stamp, this.#clocks.shown());
-      if (recorded !== null) this.#recorder.received(from, recorded, delayUs, stamp.lamport, received);
+      const received = this.#driver.receive(stamp, this.#clocks.clockTime());
+      if (recorded !== null) this.#recorder.recordReceived(from, recorded, delayUs, stamp.lamport, received);
       this.#driver.deliver({ kind: 'message', from, message, departed });
     }, at);
   }
@@ -144,33 +144,33 @@ export class Host implements World<Node>, Sender {
    * Records whether the receiver accepted a message. The history shows this, but the protocol learns of a failure only for a message that it must
    * forward.
    */
-  handed({ to, message, told: recorded, repeated }: Envelope, accepted: boolean): void {
+  reportDelivery({ to, message, recorded, repeated }: Envelope, accepted: boolean): void {
     if (repeated) return;
-    if (recorded !== null) this.#setup.counts.ended(recorded.kind, accepted ? 'delivered' : 'unanswered');
+    if (recorded !== null) this.#setup.counts.recordOutcome(recorded.kind, accepted ? 'delivered' : 'unanswered');
     if (accepted) return;
     if (recorded !== null) this.record({ kind: 'message.unanswered', to, message: recorded });
     if (isForwarded(message)) this.deliver({ kind: 'undelivered', to, message });
   }
 
-  carries({ from, to, told: recorded, sent, repeated }: Envelope): boolean {
+  isStillInTransit({ from, to, recorded, sent, repeated }: Envelope): boolean {
     const { links, counts } = this.#setup;
-    if (!links.lostTail({ from, to }, sent)) return true;
+    if (!links.hasBrokenSince({ from, to }, sent)) return true;
     if (repeated || recorded === null) return false;
-    counts.ended(recorded.kind, 'dropped');
+    counts.recordOutcome(recorded.kind, 'dropped');
     this.record({ kind: 'message.dropped', to, message: recorded, why: 'lost' });
     return false;
   }
 
   /** Records a link fault in the history. */
-  shape(fault: LinkDeed<NodeId>): void {
+  recordLinkFault(fault: LinkDeed<NodeId>): void {
     const shaped = shapedBy(fault, this.#setup.member.self);
     if (shaped !== undefined) this.record({ kind: 'link.shaped', ...shaped });
   }
 
   /** Applies a fault to the raw clock. Synchronisation never calls this. */
-  disturb(fault: ClockFault): void {
-    this.#clocks.moveTo();
-    this.#clocks.disturb(fault);
+  applyClockFault(fault: ClockFault): void {
+    this.#clocks.advanceTo();
+    this.#clocks.applyFault(fault);
     this.#recordEvent({ kind: 'clock.fault', ...fault });
     this.#adjusted = true;
     this.#publishClockChange();
@@ -178,19 +178,19 @@ export class Host implements World<Node>, Sender {
 
   /** The clock readings at `at`. It can be called between inputs. */
   reading(at?: TrueTime): ClockReadings {
-    this.#clocks.moveTo(at);
+    this.#clocks.advanceTo(at);
     return this.now();
   }
 
   /** The oracle's clock segment at `at`. All earlier events of this node have been recorded when it returns. */
-  line(at?: TrueTime): ClockLine {
-    this.#clocks.moveTo(at);
-    return this.#setup.clock.line(this.#clocks.now, syncStateOf(this.state));
+  segment(at?: TrueTime): ClockLine {
+    this.#clocks.advanceTo(at);
+    return this.#setup.clock.segment(this.#clocks.now, syncStateOf(this.state));
   }
 
   /** Records an event that comes from the runtime, not from the protocol. */
   record(event: Happening): void {
-    this.#clocks.moveTo();
+    this.#clocks.advanceTo();
     this.#recordEvent(event);
   }
 
@@ -201,10 +201,10 @@ export class Host implements World<Node>, Sender {
 
   resume(): void {
     this.#paused = false;
-    for (const input of this.#queuedInputs.splice(0)) this.take(input);
+    for (const input of this.#queuedInputs.splice(0)) this.handleInput(input);
   }
 
-  awake(run: () => void): void {
+  runWhenResumed(run: () => void): void {
     if (this.#paused) this.#queuedInputs.push(run);
     else run();
   }
@@ -224,11 +224,11 @@ export class Host implements World<Node>, Sender {
     this.#adjusted = false;
     this.#published = sync;
     this.#recordSegment(this.#clocks.now);
-    this.#clocks.awaitBend();
+    this.#clocks.scheduleBreakpoint();
   }
 
   #recordSegment(at: TrueTime): void {
-    if (!this.#isStopped) this.#recorder.line(this.#setup.clock.line(at, syncStateOf(this.state)), this.#stampAt(at));
+    if (!this.#isStopped) this.#recorder.recordSegment(this.#setup.clock.segment(at, syncStateOf(this.state)), this.#stampAt(at));
   }
 
   #recordEvent(event: Happening): void {
@@ -236,6 +236,6 @@ export class Host implements World<Node>, Sender {
   }
 
   #stampAt(at: TrueTime): Stamp {
-    return this.#driver.stamp(this.#clocks.shown(at));
+    return this.#driver.stamp(this.#clocks.clockTime(at));
   }
 }

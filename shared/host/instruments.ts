@@ -16,7 +16,7 @@ export interface Clocks {
   readonly clock: VirtualClock;
   readonly drift: Ppm;
   /** The source of the random number that the protocol gets with each reading. */
-  readonly chance: Random;
+  readonly random: Random;
 }
 
 export class Instruments {
@@ -37,7 +37,7 @@ export class Instruments {
     this.#ports = ports;
     this.#onBreakpoint = onBreakpoint;
     this.#now = ports.now();
-    setup.clock.pass(this.#now);
+    setup.clock.advanceTo(this.#now);
   }
 
   get now(): TrueTime {
@@ -46,18 +46,18 @@ export class Instruments {
 
   /** Reads all clocks at the current instant. The monotonic counter has the oscillator's configured drift, but no fault affects it. */
   read(): ClockReadings {
-    const { clock, drift, chance: random } = this.#setup;
+    const { clock, drift, random } = this.#setup;
     return clock.reading(this.#now, microseconds(this.#now * (1 + drift / 1e6)) as number as MonoTime, random());
   }
 
   /** The value of the disciplined clock. */
-  shown(at: TrueTime = this.#now): ClockTime {
-    if (at !== this.#cachedAt) this.#cachedTime = this.#setup.clock.shown(at);
+  clockTime(at: TrueTime = this.#now): ClockTime {
+    if (at !== this.#cachedAt) this.#cachedTime = this.#setup.clock.clockTime(at);
     this.#cachedAt = at;
     return this.#cachedTime;
   }
 
-  moveTo(at: TrueTime = this.#ports.now()): void {
+  advanceTo(at: TrueTime = this.#ports.now()): void {
     if (this.#nextBreakpoint !== undefined && this.#nextBreakpoint < at) this.#passBreakpoints(at);
     if (at > this.#now) this.#now = at;
   }
@@ -67,15 +67,15 @@ export class Instruments {
     this.#cachedAt = Number.NaN;
   }
 
-  disturb(fault: ClockFault): void {
-    this.#setup.clock.disturb(this.#now, fault);
+  applyFault(fault: ClockFault): void {
+    this.#setup.clock.applyFault(this.#now, fault);
     this.#cachedAt = Number.NaN;
   }
 
   /** Schedules a wake-up for the next breakpoint, in place of the previous one. */
-  awaitBend(): void {
+  scheduleBreakpoint(): void {
     const wakeUpNumber = ++this.#wakeUpNumber;
-    this.#nextBreakpoint = this.#setup.clock.nextBend();
+    this.#nextBreakpoint = this.#setup.clock.nextBreakpoint();
     if (this.#nextBreakpoint === undefined) return;
     this.#ports.wakeAt(this.#nextBreakpoint, () => {
       if (this.#wakeUpNumber === wakeUpNumber) this.#passBreakpoints(this.#ports.now());
@@ -90,12 +90,12 @@ export class Instruments {
 
   #passBreakpoints(until: TrueTime): void {
     const { clock } = this.#setup;
-    for (let at = this.#nextBreakpoint; at !== undefined && at <= until; at = clock.nextBend()) {
-      clock.pass(at);
+    for (let at = this.#nextBreakpoint; at !== undefined && at <= until; at = clock.nextBreakpoint()) {
+      clock.advanceTo(at);
       this.#cachedAt = Number.NaN;
       if (at > this.#now) this.#now = at;
       this.#onBreakpoint(at);
     }
-    this.awaitBend();
+    this.scheduleBreakpoint();
   }
 }

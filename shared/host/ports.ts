@@ -24,7 +24,7 @@ export interface Ports {
    */
   transmit(envelope: Envelope, at: TrueTime, sender: Sender): void;
   /** Persists the state before returning, so that no later effect is visible before the state is stored. Throws if the write fails. */
-  keep(state: PersistentState): void;
+  persist(state: PersistentState): void;
   /** Receives every event, in order. It must not call back into the host. */
   publish(event: HistoryEvent): void;
 }
@@ -35,7 +35,7 @@ export interface Envelope {
   readonly to: NodeId;
   readonly message: Node['message'];
   /** The message as the history records it; `null` if it is not recorded. */
-  readonly told: Node['message'] | null;
+  readonly recorded: Node['message'] | null;
   readonly stamp: Stamp;
   /** The sender's raw clock at the send. A runtime in which sending takes time substitutes the actual departure time. */
   readonly departed: RawTime;
@@ -48,14 +48,14 @@ export interface Envelope {
 }
 
 /** The fields of an envelope that the receiver gets. */
-export type Arrival = Pick<Envelope, 'from' | 'message' | 'told' | 'stamp' | 'departed' | 'sent'>;
+export type Arrival = Pick<Envelope, 'from' | 'message' | 'recorded' | 'stamp' | 'departed' | 'sent'>;
 
 /** The callbacks of the host that sent a message. */
 export interface Sender {
   /** Reports whether the receiver accepted the message. */
-  handed(envelope: Envelope, accepted: boolean): void;
+  reportDelivery(envelope: Envelope, accepted: boolean): void;
   /** Called when the message is due to leave the link. Returns false if it was lost because the connection broke. */
-  carries(envelope: Envelope): boolean;
+  isStillInTransit(envelope: Envelope): boolean;
   /** Runs `run` at once, or when the node resumes if it is paused. It is used for work such as sending a delayed message. */
-  awake(run: () => void): void;
+  runWhenResumed(run: () => void): void;
 }

@@ -27,26 +27,26 @@ export class Recorder {
 
   record(event: Happening, { lamport, vector, hybrid }: Stamp, trueUs: TrueTime = this.#clocks.now): void {
     const { seq, node, incarnation } = this.#nextHeader();
-    const clockUs = this.#clocks.shown(trueUs);
+    const clockUs = this.#clocks.clockTime(trueUs);
     this.#ports.publish({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, ...event });
   }
 
   /** Records a clock segment. The event gets the segment's start time. */
-  line(segment: ClockLine, stamp: Stamp): void {
+  recordSegment(segment: ClockLine, stamp: Stamp): void {
     this.record({ kind: 'clock.line', ...segment }, stamp, segment.trueUs);
   }
 
-  sent(to: NodeId, message: Node['message'], { lamport, vector, hybrid }: Stamp): void {
+  recordSent(to: NodeId, message: Node['message'], { lamport, vector, hybrid }: Stamp): void {
     const { seq, node, incarnation } = this.#nextHeader();
     const trueUs = this.#clocks.now;
-    const clockUs = this.#clocks.shown();
+    const clockUs = this.#clocks.clockTime();
     this.#ports.publish({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, kind: 'message.sent', to, message });
   }
 
-  received(from: NodeId, message: Node['message'], delayUs: number, sentLamport: LamportTime, { lamport, vector, hybrid }: Stamp): void {
+  recordReceived(from: NodeId, message: Node['message'], delayUs: number, sentLamport: LamportTime, { lamport, vector, hybrid }: Stamp): void {
     const { seq, node, incarnation } = this.#nextHeader();
     const trueUs = this.#clocks.now;
-    const clockUs = this.#clocks.shown();
+    const clockUs = this.#clocks.clockTime();
     const kind = 'message.received';
     this.#ports.publish({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, kind, from, message, delayUs, sentLamport });
   }

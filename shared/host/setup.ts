@@ -15,7 +15,7 @@ export interface HostSetup extends Clocks {
   /** The counter for event sequence numbers: one per real node, or one for a whole simulated cluster. */
   readonly numbers: { next: number };
   /** The state that an earlier incarnation persisted. */
-  readonly found: PersistentState | undefined;
+  readonly stored: PersistentState | undefined;
   /** Whether to maintain vector clocks for the history. If false, every stamp has an empty one. */
   readonly vectors: boolean;
 }

@@ -36,18 +36,18 @@ export class VirtualClock {
       pending: disciplined.pending(discipline, raw),
       slewing: magnitudeOf(disciplined.slewRate(discipline, raw)),
       frequency: discipline.frequency,
-      chance: random,
+      random,
     };
   }
 
   /** The value of the disciplined clock at `at`. */
-  shown(at: TrueTime): ClockTime {
+  clockTime(at: TrueTime): ClockTime {
     return disciplined.read(this.#discipline, this.#raw(at));
   }
 
   /** The raw clock at `at`, or at its next breakpoint if that is earlier. The result is never more than the real value at `at`. */
   raw(at: TrueTime): RawTime {
-    return this.#raw(Math.min(at, this.#oscillator.bendsAt ?? at) as TrueTime);
+    return this.#raw(Math.min(at, this.#oscillator.nextBreakpoint ?? at) as TrueTime);
   }
 
   adjust(at: TrueTime, adjustment: Adjustment): void {
@@ -55,28 +55,28 @@ export class VirtualClock {
   }
 
   /** Applies a fault to the oscillator. */
-  disturb(at: TrueTime, fault: oscillators.ClockFault): void {
+  applyFault(at: TrueTime, fault: oscillators.ClockFault): void {
     const before = this.#raw(at);
     this.#oscillator = oscillators.afflicted(this.#oscillator, at, fault);
     this.#discipline = disciplined.carried(this.#discipline, before, this.#raw(at));
   }
 
   /** The next instant at which the disciplined clock's rate changes without an input: a breakpoint of the oscillator, or the end of a slew. */
-  nextBend(): TrueTime | undefined {
+  nextBreakpoint(): TrueTime | undefined {
     const slewEndRaw = disciplined.settlesAt(this.#discipline, this.#raw(this.#advancedTo));
     const slewEnd = slewEndRaw === undefined ? undefined : oscillators.reaches(this.#oscillator, slewEndRaw);
-    const breakpoints = [slewEnd, this.#oscillator.bendsAt].filter((at) => at !== undefined && at > this.#advancedTo) as TrueTime[];
+    const breakpoints = [slewEnd, this.#oscillator.nextBreakpoint].filter((at) => at !== undefined && at > this.#advancedTo) as TrueTime[];
     return breakpoints.length === 0 ? undefined : (Math.min(...breakpoints) as TrueTime);
   }
 
   /** Advances the clock past every breakpoint up to `at`. */
-  pass(at: TrueTime): void {
+  advanceTo(at: TrueTime): void {
     this.#oscillator = oscillators.advance(this.#oscillator, at);
     this.#advancedTo = at;
   }
 
   /** Discards the corrections when the process dies. The frequency correction survives, because it is persisted. */
-  forget(): void {
+  resetCorrections(): void {
     const { frequency } = this.#discipline;
     this.#discipline = { ...disciplined.undisciplined, since: this.#raw(this.#advancedTo), frequency };
   }
@@ -84,7 +84,7 @@ export class VirtualClock {
   /**
    * The oracle's clock segment from `at` to the next breakpoint: the clock's true error and rate, and the node's estimated offset and error bound.
    */
-  line(at: TrueTime, sync: SyncState): ClockLine {
+  segment(at: TrueTime, sync: SyncState): ClockLine {
     const { raw, clock, pending } = this.reading(at, 0 as MonoTime, 0);
     const drift = oscillators.rateOf(this.#oscillator);
     const slew = disciplined.slewRate(this.#discipline, raw);

@@ -15,24 +15,24 @@ export const fairLoss = <M extends { readonly kind: string }>(): Links<M> => ({
   send: (state, to, message) => ({ sessions: state, effects: sessionWith(state, to) === undefined ? [] : [{ kind: 'send', to, message }] }),
   receive(state, from, frame) {
     // The sender is configured for perfect links.
-    if (!isPlainMessage(frame)) return { sessions: state, effects: [], news: [], refused: 'outdated' };
+    if (!isPlainMessage(frame)) return { sessions: state, effects: [], notifications: [], refused: 'outdated' };
     const delivery = { message: frame, late: false, resent: false };
-    if (sessionWith(state, from) !== undefined) return { sessions: state, effects: [], news: [delivery] };
-    return { sessions: withPeer(state, from, unknownIncarnation), effects: [], news: [{ met: 'first' }, delivery] };
+    if (sessionWith(state, from) !== undefined) return { sessions: state, effects: [], notifications: [delivery] };
+    return { sessions: withPeer(state, from, unknownIncarnation), effects: [], notifications: [{ sessionStart: 'first' }, delivery] };
   },
-  trusted(state, peer, peerIncarnation) {
+  onTrusted(state, peer, peerIncarnation) {
     const known = sessionWith(state, peer)?.start;
-    if (known !== undefined && known >= peerIncarnation) return { sessions: state, effects: [], news: [] };
+    if (known !== undefined && known >= peerIncarnation) return { sessions: state, effects: [], notifications: [] };
     const sessions = withPeer(state, peer, peerIncarnation);
-    if (known === unknownIncarnation) return { sessions, effects: [], news: [] };
-    return { sessions, effects: [], news: [{ met: known === undefined ? 'first' : 'survivor' }] };
+    if (known === unknownIncarnation) return { sessions, effects: [], notifications: [] };
+    return { sessions, effects: [], notifications: [{ sessionStart: known === undefined ? 'first' : 'survivor' }] };
   },
   end: (state) => ({ sessions: state, effects: [] }),
   expire: (state) => ({ sessions: state, effects: [] }),
-  settle: (state) => ({ sessions: state, effects: [] }),
+  armTimers: (state) => ({ sessions: state, effects: [] }),
 });
 
 const withPeer = <M>(state: Sessions<M>, peer: NodeId, peerIncarnation: Incarnation): Sessions<M> =>
-  replaced(state, { ...opened<M>(peer, peerIncarnation, 0, false), begun: true });
+  replaced(state, { ...opened<M>(peer, peerIncarnation, 0, false), established: true });
 
 const isPlainMessage = <M extends { readonly kind: string }>(frame: Frame<M>): frame is M => frame.link === undefined;

@@ -36,7 +36,7 @@ export interface Pending<M> {
   /** Undefined if the unacknowledged frame is the hello. */
   readonly message: M | undefined;
   readonly sent: MonoTime;
-  readonly times: number;
+  readonly attempts: number;
 }
 export interface Session<M> {
   readonly peer: NodeId;
@@ -45,28 +45,28 @@ export interface Session<M> {
   readonly number: number;
   readonly knew: boolean;
   /** True once the peer has sent a frame in this session. */
-  readonly begun: boolean;
+  readonly established: boolean;
   /**
    * The session with an earlier incarnation of the peer. Its numbering continues if the later incarnation, known only from other nodes, never
    * answers.
    */
-  readonly before: Pick<Session<M>, 'start' | 'number'> | undefined;
+  readonly previous: Pick<Session<M>, 'start' | 'number'> | undefined;
   readonly sent: number;
   readonly pending: readonly Pending<M>[];
-  readonly heard: number;
+  readonly receivedUpTo: number;
   /** Messages that arrived out of order, by sequence number. */
-  readonly ahead: ReadonlyMap<number, Taken<M>>;
+  readonly outOfOrder: ReadonlyMap<number, Taken<M>>;
   /** True if a received message has not been acknowledged yet. */
-  readonly owes: boolean;
+  readonly ackDue: boolean;
   readonly roundTrip: RoundTrip | undefined;
 }
 export interface Sessions<M> {
-  readonly own: Incarnation;
+  readonly incarnation: Incarnation;
   /** One session per peer, in order of first contact. With so few peers, an array is faster to search and copy than a map. */
   readonly peers: readonly Session<M>[];
   /** When the retransmission timer fires, if it is set. */
-  readonly resending: MonoTime | undefined;
-  readonly acknowledging: boolean;
+  readonly resendAt: MonoTime | undefined;
+  readonly ackTimerSet: boolean;
 }
 
 /**
@@ -81,7 +81,7 @@ export interface Taken<M> {
   readonly resent: boolean;
 }
 /** A notification to the protocol: a session has started, or a message is delivered. The session start comes first. */
-export type News<M> = { readonly met: Meeting } | Taken<M>;
+export type News<M> = { readonly sessionStart: Meeting } | Taken<M>;
 
 export type SessionTimer = 'session.resend' | 'session.acknowledge';
 export interface Words<M extends Message> {
@@ -96,7 +96,7 @@ export interface Linked<M extends Message> {
   readonly effects: readonly Effect<Words<M>>[];
 }
 export interface Received<M extends Message> extends Linked<M> {
-  readonly news: readonly News<M>[];
+  readonly notifications: readonly News<M>[];
   /** Why the message was not delivered. */
   readonly refused?: 'duplicate' | 'outdated';
 }
@@ -107,15 +107,15 @@ export interface Links<M extends Message> {
   send(state: Sessions<M>, to: NodeId, message: M, now: MonoTime, isSuspected: boolean): Linked<M>;
   receive(state: Sessions<M>, from: NodeId, frame: Frame<M>, now: MonoTime): Received<M>;
   /** Called when the failure detector trusts this incarnation of the peer, for the first time or again. */
-  trusted(state: Sessions<M>, peer: NodeId, start: Incarnation, now: MonoTime): Received<M>;
+  onTrusted(state: Sessions<M>, peer: NodeId, start: Incarnation, now: MonoTime): Received<M>;
   /** Ends the session because the peer is treated as crashed. If the peer is alive, a new session starts. */
   end(state: Sessions<M>, peer: NodeId, now: MonoTime): Linked<M>;
   expire(state: Sessions<M>, timer: SessionTimer, now: MonoTime): Linked<M>;
   /** Sets the timers that are needed and not yet set. Called at the end of each step. */
-  settle(state: Sessions<M>, now: MonoTime): Linked<M>;
+  armTimers(state: Sessions<M>, now: MonoTime): Linked<M>;
 }
 
-export const noSessions = <M>(own: Incarnation): Sessions<M> => ({ own, peers: [], resending: undefined, acknowledging: false });
+export const noSessions = <M>(own: Incarnation): Sessions<M> => ({ incarnation: own, peers: [], resendAt: undefined, ackTimerSet: false });
 
 export const sessionWith = <M>(state: Sessions<M>, peer: NodeId): Session<M> | undefined => state.peers.find((session) => session.peer === peer);
 
@@ -125,17 +125,17 @@ export function replaced<M>(state: Sessions<M>, session: Session<M>): Sessions<M
   return { ...state, peers: index < 0 ? [...state.peers, session] : state.peers.with(index, session) };
 }
 
-export const opened = <M>(peer: NodeId, start: Incarnation, number: number, knew: boolean, before?: Session<M>['before']): Session<M> => ({
+export const opened = <M>(peer: NodeId, start: Incarnation, number: number, knew: boolean, before?: Session<M>['previous']): Session<M> => ({
   peer,
   start,
   number,
   knew,
-  begun: false,
-  before,
+  established: false,
+  previous: before,
   sent: 0,
   pending: [],
-  heard: 0,
-  ahead: new Map(),
-  owes: false,
+  receivedUpTo: 0,
+  outOfOrder: new Map(),
+  ackDue: false,
   roundTrip: undefined,
 });

@@ -42,14 +42,14 @@ export const mostAhead = 1_024;
 
 /** Creates perfect links for the protocol with the given name. */
 export function sessions<M extends { readonly kind: string }>(protocol: string): Links<M> {
-  return { send, receive, trusted: onTrusted, end, expire, settle: armTimers };
+  return { send, receive, onTrusted, end, expire, armTimers };
 
   function send(state: Sessions<M>, to: NodeId, message: M, now: MonoTime, isSuspected: boolean): Linked<M> {
     const session = sessionWith(state, to);
-    if (session === undefined || !session.begun) return { sessions: state, effects: [] };
+    if (session === undefined || !session.established) return { sessions: state, effects: [] };
     if (session.pending.length >= (isSuspected ? mostPending : mostAhead)) return end(state, to, now);
     const seq = session.sent + 1;
-    const next: Session<M> = { ...session, sent: seq, pending: [...session.pending, { seq, message, sent: now, times: 1 }], owes: false };
+    const next: Session<M> = { ...session, sent: seq, pending: [...session.pending, { seq, message, sent: now, attempts: 1 }], ackDue: false };
     const frame = { ...message, link: buildHeader(state, next, seq) } as Frame<M>;
     return { sessions: replaced(state, next), effects: [{ kind: 'send', to, message: frame }] };
   }
@@ -57,24 +57,24 @@ export function sessions<M extends { readonly kind: string }>(protocol: string):
   function onTrusted(state: Sessions<M>, peer: NodeId, start: Incarnation, now: MonoTime): Received<M> {
     const known = sessionWith(state, peer);
     if (known === undefined || known.start < start) {
-      const before = known?.begun ? { start: known.start, number: known.number } : known?.before;
-      return { ...sendHello(state, opened(peer, start, 0, hasKnown(known), before), now), news: [] };
+      const before = known?.established ? { start: known.start, number: known.number } : known?.previous;
+      return { ...sendHello(state, opened(peer, start, 0, hasKnown(known), before), now), notifications: [] };
     }
     // The later incarnation never answered, and this one is alive. Messages sent in between are lost, so start a new session.
-    if (known.start > start && !known.begun) {
-      const number = known.before?.start === start ? known.before.number + 1 : 0;
-      return { ...sendHello(state, opened(peer, start, number, hasKnown(known)), now), news: [] };
+    if (known.start > start && !known.established) {
+      const number = known.previous?.start === start ? known.previous.number + 1 : 0;
+      return { ...sendHello(state, opened(peer, start, number, hasKnown(known)), now), notifications: [] };
     }
-    return { ...(known.start === start ? resend(state, now, peer) : { sessions: state, effects: [] }), news: [] };
+    return { ...(known.start === start ? resend(state, now, peer) : { sessions: state, effects: [] }), notifications: [] };
   }
 
   function end(state: Sessions<M>, peer: NodeId, now: MonoTime): Linked<M> {
     const session = sessionWith(state, peer);
-    return session?.begun ? sendHello(state, opened(peer, session.start, session.number + 1, true), now) : { sessions: state, effects: [] };
+    return session?.established ? sendHello(state, opened(peer, session.start, session.number + 1, true), now) : { sessions: state, effects: [] };
   }
 
   function sendHello(state: Sessions<M>, session: Session<M>, now: MonoTime): Linked<M> {
-    const withHello: Session<M> = { ...session, pending: [{ seq: 0, message: undefined, sent: now, times: 1 }] };
+    const withHello: Session<M> = { ...session, pending: [{ seq: 0, message: undefined, sent: now, attempts: 1 }] };
     return {
       sessions: replaced(state, withHello),
       effects: [{ kind: 'send', to: session.peer, message: controlFrame(state, withHello, 'session.hello') }],
@@ -84,23 +84,23 @@ export function sessions<M extends { readonly kind: string }>(protocol: string):
   function receive(state: Sessions<M>, from: NodeId, frame: Frame<M>, now: MonoTime): Received<M> {
     const { link } = frame;
     // A message without a header comes from a node that is configured for fair-loss links.
-    if (link === undefined) return { sessions: state, effects: [], news: [], refused: 'outdated' };
+    if (link === undefined) return { sessions: state, effects: [], notifications: [], refused: 'outdated' };
     const known = sessionWith(state, from);
     const order = known === undefined ? 1 : link.start - known.start || link.session - known.number;
-    if (link.to !== state.own || order < 0) return { sessions: state, effects: [], news: [], refused: 'outdated' };
+    if (link.to !== state.incarnation || order < 0) return { sessions: state, effects: [], notifications: [], refused: 'outdated' };
     // A later session means that the peer has restarted, or has treated this node as crashed.
     const session =
       known !== undefined && order === 0 ? known : opened<M>(from, link.start, link.session, known?.start !== link.start && hasKnown(known));
-    const established: Session<M> = session.begun ? session : { ...session, begun: true, pending: [] };
-    const sessionStart: readonly News<M>[] = session.begun ? [] : [{ met: classifyStart(session.knew, link.knew) }];
+    const established: Session<M> = session.established ? session : { ...session, established: true, pending: [] };
+    const sessionStart: readonly News<M>[] = session.established ? [] : [{ sessionStart: classifyStart(session.knew, link.knew) }];
     const afterAck = applyAck(established, link.heard, now);
     const { session: next, deliveries } = link.seq === 0 ? { session: afterAck, deliveries: [] } : deliverInOrder(afterAck, link.seq, frame);
     const replies = frame.kind === 'session.hello' ? ([{ kind: 'send', to: from, message: controlFrame(state, next, 'session.ack') }] as const) : [];
-    const isNew = link.seq === 0 || (link.seq > afterAck.heard && !afterAck.ahead.has(link.seq));
+    const isNew = link.seq === 0 || (link.seq > afterAck.receivedUpTo && !afterAck.outOfOrder.has(link.seq));
     const received: Received<M> = {
       sessions: replaced(state, next),
       effects: replies,
-      news: sessionStart.length === 0 ? deliveries : [...sessionStart, ...deliveries],
+      notifications: sessionStart.length === 0 ? deliveries : [...sessionStart, ...deliveries],
     };
     return isNew ? received : { ...received, refused: 'duplicate' };
   }
@@ -111,8 +111,8 @@ export function sessions<M extends { readonly kind: string }>(protocol: string):
     const peers = state.peers.map((session) => {
       const isDue = (frame: Pending<M>): boolean => (onlyPeer === undefined ? resendTimeOf(session, frame) <= now : onlyPeer === session.peer);
       if (!session.pending.some(isDue)) return session;
-      const pending = session.pending.map((frame): Pending<M> => (isDue(frame) ? { ...frame, sent: now, times: frame.times + 1 } : frame));
-      const next: Session<M> = { ...session, pending, owes: false };
+      const pending = session.pending.map((frame): Pending<M> => (isDue(frame) ? { ...frame, sent: now, attempts: frame.attempts + 1 } : frame));
+      const next: Session<M> = { ...session, pending, ackDue: false };
       for (const { seq, message } of session.pending.filter(isDue)) {
         const retransmission =
           message === undefined ? controlFrame(state, next, 'session.hello') : resentFrame(message, buildHeader(state, next, seq));
@@ -124,21 +124,21 @@ export function sessions<M extends { readonly kind: string }>(protocol: string):
   }
 
   function expire(state: Sessions<M>, timer: SessionTimer, now: MonoTime): Linked<M> {
-    if (timer === 'session.resend') return resend({ ...state, resending: undefined }, now);
-    const peers = state.peers.map((session): Session<M> => (session.owes ? { ...session, owes: false } : session));
-    const withAckDue = state.peers.filter(({ owes }) => owes);
+    if (timer === 'session.resend') return resend({ ...state, resendAt: undefined }, now);
+    const peers = state.peers.map((session): Session<M> => (session.ackDue ? { ...session, ackDue: false } : session));
+    const withAckDue = state.peers.filter(({ ackDue: owes }) => owes);
     const effects = withAckDue.map((session) => ({ kind: 'send', to: session.peer, message: controlFrame(state, session, 'session.ack') }) as const);
-    return { sessions: { ...state, peers, acknowledging: false }, effects };
+    return { sessions: { ...state, peers, ackTimerSet: false }, effects };
   }
 
   function armTimers(state: Sessions<M>, now: MonoTime): Linked<M> {
     const oldest = earliestResendTime(state);
     // Reset the timer if a frame is due before it fires, so that the frame does not wait for the long backoff of a silent peer.
-    const first = oldest !== undefined && oldest < (state.resending ?? Number.POSITIVE_INFINITY) ? oldest : undefined;
-    const needsAckTimer = !state.acknowledging && state.peers.some((session) => session.owes);
+    const first = oldest !== undefined && oldest < (state.resendAt ?? Number.POSITIVE_INFINITY) ? oldest : undefined;
+    const needsAckTimer = !state.ackTimerSet && state.peers.some((session) => session.ackDue);
     if (first === undefined && !needsAckTimer) return { sessions: state, effects: [] };
     return {
-      sessions: { ...state, resending: first ?? state.resending, acknowledging: state.acknowledging || needsAckTimer },
+      sessions: { ...state, resendAt: first ?? state.resendAt, ackTimerSet: state.ackTimerSet || needsAckTimer },
       effects: [
         ...(first === undefined
           ? []
@@ -160,22 +160,23 @@ interface InOrder<M> {
 
 /** Delivers a message if it is next in order, together with the buffered messages that follow it. Otherwise buffers it. */
 function deliverInOrder<M extends { readonly kind: string }>(session: Session<M>, seq: number, frame: Frame<M>): InOrder<M> {
-  const withAckDue: Session<M> = { ...session, owes: true };
-  if (seq <= session.heard || seq > session.heard + mostAhead || session.ahead.has(seq)) return { session: withAckDue, deliveries: [] };
+  const withAckDue: Session<M> = { ...session, ackDue: true };
+  if (seq <= session.receivedUpTo || seq > session.receivedUpTo + mostAhead || session.outOfOrder.has(seq))
+    return { session: withAckDue, deliveries: [] };
   const resent = frame.kind === 'session.resent';
   const message = resent ? (frame as { readonly message: M }).message : stripHeader<M>(frame);
-  const isInOrder = seq === session.heard + 1;
+  const isInOrder = seq === session.receivedUpTo + 1;
   const next: Taken<M> = { message, late: resent || !isInOrder, resent };
-  if (isInOrder && session.ahead.size === 0) return { session: { ...withAckDue, heard: seq }, deliveries: [next] };
-  const outOfOrder = new Map(session.ahead).set(seq, next);
+  if (isInOrder && session.outOfOrder.size === 0) return { session: { ...withAckDue, receivedUpTo: seq }, deliveries: [next] };
+  const outOfOrder = new Map(session.outOfOrder).set(seq, next);
   const deliveries: Taken<M>[] = [];
-  let { heard: receivedUpTo } = session;
+  let { receivedUpTo } = session;
   for (let after = outOfOrder.get(receivedUpTo + 1); after !== undefined; after = outOfOrder.get(receivedUpTo + 1)) {
     receivedUpTo += 1;
     outOfOrder.delete(receivedUpTo);
     deliveries.push(after);
   }
-  return { session: { ...withAckDue, heard: receivedUpTo, ahead: outOfOrder }, deliveries };
+  return { session: { ...withAckDue, receivedUpTo, outOfOrder }, deliveries };
 }
 
 function stripHeader<M>(frame: object): M {
@@ -188,12 +189,12 @@ function applyAck<M>(session: Session<M>, receivedUpTo: number, now: MonoTime): 
   const acked = session.pending.filter(({ seq }) => seq <= receivedUpTo);
   const last = acked.at(-1);
   if (last === undefined) return session;
-  const roundTrip = last.times === 1 ? measured(session.roundTrip, elapsed(last.sent, now)) : session.roundTrip;
+  const roundTrip = last.attempts === 1 ? measured(session.roundTrip, elapsed(last.sent, now)) : session.roundTrip;
   return { ...session, pending: session.pending.slice(acked.length), roundTrip };
 }
 
 /** Exponential backoff: the timeout doubles with each retransmission. */
-function resendTimeOf<M>({ roundTrip }: Session<M>, { sent, times: attempts }: Pending<M>): MonoTime {
+function resendTimeOf<M>({ roundTrip }: Session<M>, { sent, attempts }: Pending<M>): MonoTime {
   const timeout = roundTrip === undefined ? initialTimeout : timeoutOf(roundTrip);
   return later(sent, shortest(microseconds(timeout * 2 ** Math.min(attempts - 1, 10)), longestWait));
 }
@@ -209,15 +210,16 @@ function earliestResendTime<M>({ peers }: Sessions<M>): MonoTime | undefined {
   return first;
 }
 
-const hasKnown = (session: Pick<Session<never>, 'begun' | 'knew'> | undefined): boolean => session !== undefined && (session.begun || session.knew);
+const hasKnown = (session: Pick<Session<never>, 'established' | 'knew'> | undefined): boolean =>
+  session !== undefined && (session.established || session.knew);
 const classifyStart = (knew: boolean, wasKnown: boolean): Meeting => (knew === wasKnown ? 'first' : knew ? 'survivor' : 'newcomer');
 
 const buildHeader = <M>(state: Sessions<M>, session: Session<M>, seq: number): Header => ({
-  start: state.own,
+  start: state.incarnation,
   to: session.start,
   session: session.number,
   knew: session.knew,
   seq,
-  heard: session.heard,
+  heard: session.receivedUpTo,
 });
 const resentFrame = <M extends { readonly kind: string }>(message: M, link: Header): Frame<M> => ({ kind: 'session.resent', link, message });

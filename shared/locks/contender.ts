@@ -33,7 +33,7 @@ export function informed(contender: Contender, signal: Signal): Contender {
 }
 
 /** Draws the time from an exit to the next request (exponential, by inverse transform). Undefined if the node requests only on command. */
-export function pauseOf({ think }: Workload, { chance: random }: Reading): Duration | undefined {
+export function pauseOf({ think }: Workload, { random }: Reading): Duration | undefined {
   if (think === 'off') return undefined;
   return think === 'saturated' ? none : microseconds(-log(1 - random) * think);
 }

@@ -33,7 +33,7 @@ export interface MutexState extends LockState {
 
 /** The mutual exclusion protocol, with two queries: which peers a node is waiting for, and the term of the current fencing tokens. */
 export interface MutexProtocol extends Protocol<Mutex> {
-  awaits(state: MutexState): readonly NodeId[];
+  waitingFor(state: MutexState): readonly NodeId[];
   term(state: MutexState): Term | undefined;
 }
 
@@ -41,23 +41,23 @@ type MutexStep = Step<Mutex>;
 
 export function mutex(config: MutexConfig): MutexProtocol {
   const { workload, resend, generation, algorithm, onCrash } = config;
-  const maySkipSuspects = locks[algorithm].mayPassOver === true && onCrash === 'suspect';
+  const maySkipSuspects = locks[algorithm].maySkipSuspects === true && onCrash === 'suspect';
   const lock: LinkedLock = linkedLock(config);
 
   return {
-    awaits: (state) => (state.contender.phase === 'wanted' ? lock.awaits(state) : []),
+    waitingFor: (state) => (state.contender.phase === 'wanted' ? lock.waitingFor(state) : []),
     term: lock.term,
 
     start(member, now) {
       const contender: Contender = { member, phase: 'idle', request: 0, leader: undefined, suspects: new Set() };
       const state: MutexState = { contender, ...lock.init(member), since: now.mono, section: undefined, blockedOn: [] };
-      const started = lock.ask(state, now, (impl, lockState) => impl.start?.(lockState));
+      const started = lock.run(state, now, (impl, lockState) => impl.start?.(lockState));
       return then(started, (next) => scheduleNextRequest(next, now));
     },
 
     step(state, input, now) {
       const result = then(handleInput(state, input, now), (next) => enterIfAllowed(next, now));
-      return then(then(result, reportBlocked), (next) => lock.settle(next, now));
+      return then(then(result, reportBlocked), (next) => lock.armTimers(next, now));
     },
   };
 
@@ -117,7 +117,7 @@ export function mutex(config: MutexConfig): MutexProtocol {
         { kind: 'emit', event: { kind: 'mutex.requested', request, timestamp: now.lamport } },
       ],
     };
-    return then(requested, (next) => lock.ask(next, now, (impl, lockState, context) => impl.request(lockState, now.lamport, context)));
+    return then(requested, (next) => lock.run(next, now, (impl, lockState, context) => impl.request(lockState, now.lamport, context)));
   }
 
   /**
@@ -129,7 +129,7 @@ export function mutex(config: MutexConfig): MutexProtocol {
     if (phase !== 'wanted') return unchanged(state);
     const allowed = lock.enter(state, now, (id) => maySkipSuspects && suspects.has(id));
     if (allowed === undefined) return unchanged(state);
-    const skipped: MutexStep['effects'] = allowed.without.map((peer) => ({ kind: 'emit', event: { kind: 'mutex.skipped', request, past: peer } }));
+    const skipped: MutexStep['effects'] = allowed.skipped.map((peer) => ({ kind: 'emit', event: { kind: 'mutex.skipped', request, past: peer } }));
     return then({ state: allowed.state, effects: skipped }, (next) => enterSection(next, allowed.token, now));
   }
 
@@ -138,7 +138,7 @@ export function mutex(config: MutexConfig): MutexProtocol {
     const { member, request } = contender;
     const { shortest, longest } = workload;
     const details = { generation, token, incarnation: member.incarnation, request, ledger: config.ledger };
-    const result = enter(details, microseconds(shortest + now.chance * (longest - shortest)), resend);
+    const result = enter(details, microseconds(shortest + now.random * (longest - shortest)), resend);
     const event = { kind: 'mutex.entered', request, generation, token, waited: elapsed(since, now.mono) } as const;
     return {
       state: { ...state, contender: { ...contender, phase: 'held' }, since: now.mono, section: result.section },
@@ -162,7 +162,7 @@ export function mutex(config: MutexConfig): MutexProtocol {
         { kind: 'emit', event: { kind: 'mutex.exited', request: contender.request, held: elapsed(since, now.mono) } },
       ],
     };
-    const released = then(exited, (next) => lock.ask(next, now, (impl, lockState, context) => impl.release(lockState, context)));
+    const released = then(exited, (next) => lock.run(next, now, (impl, lockState, context) => impl.release(lockState, context)));
     return then(released, (next) => scheduleNextRequest(next, now));
   }
 
@@ -175,7 +175,7 @@ export function mutex(config: MutexConfig): MutexProtocol {
   function reportBlocked(state: MutexState): MutexStep {
     const { suspects, request, phase } = state.contender;
     if (state.blockedOn.length === 0 && (phase !== 'wanted' || suspects.size === 0)) return unchanged(state);
-    const on = phase === 'wanted' ? lock.awaits(state).filter((id) => suspects.has(id)) : [];
+    const on = phase === 'wanted' ? lock.waitingFor(state).filter((id) => suspects.has(id)) : [];
     if (on.join() === state.blockedOn.join()) return unchanged(state);
     // `mutex.entered` already shows that the node is no longer blocked.
     const silent = on.length === 0 && phase !== 'wanted';

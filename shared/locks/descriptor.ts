@@ -9,7 +9,7 @@ export interface About extends Descriptor {
   /** The idea of the algorithm in half a sentence, used in scenario titles. */
   readonly idea: string;
   /** What allows a node to enter: the permission of its peers, the grant of a coordinator, or a token. */
-  readonly by: 'permission' | 'coordinator' | 'token';
+  readonly basis: 'permission' | 'coordinator' | 'token';
   /** The communication structure, if the algorithm has a fixed one. */
   readonly topology?: 'ring' | 'tree' | 'quorums';
   /** The message kinds that find and replace a lost token. They do not count towards the message cost. */
@@ -23,7 +23,7 @@ export interface About extends Descriptor {
    */
   readonly fairness?: 'request-order' | 'bounded-bypass';
   /** The lock can skip a suspected peer if `onCrash` is `suspect`. */
-  readonly mayPassOver?: true;
+  readonly maySkipSuspects?: true;
   /** Creates the lock: the published algorithm, wrapped in the code that handles a new coordinator, arbiter or token. */
   lock(options: LockOptions): Lock<unknown, { readonly kind: string }>;
 }

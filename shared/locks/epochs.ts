@@ -28,26 +28,26 @@ export interface EpochLock<S, M, T extends string> extends Lock<Epochs<S, M>, Da
 }
 
 export function inEpochs<S, M extends Message, T extends string = never>(lock: Lock<S, M, T>): EpochLock<S, M, T> {
-  const { expire, crashed: onPeerCrash, judged: onSuspicionChange, enter } = lock;
+  const { expire, onPeerCrash, onSuspicionChange, enter } = lock;
   return {
     init: (self, others) => ({ self, others, epoch: undefined, inner: undefined, early: [] }),
     begin,
     request: (s, time, context) => runInEpoch(s, (inner) => lock.request(inner, time, context)),
     receive,
     release: (s, context) => runInEpoch(s, (inner) => lock.release(inner, context)),
-    awaits: ({ inner, self }, context) =>
-      inner === undefined ? [context.leader?.id ?? self].filter((id) => id !== self) : lock.awaits(inner, context),
-    met: (s, peer, how, context) =>
-      runInEpoch({ ...s, early: s.early.filter(({ from }) => from !== peer) }, (inner) => lock.met(inner, peer, how, context)),
+    waitingFor: ({ inner, self }, context) =>
+      inner === undefined ? [context.leader?.id ?? self].filter((id) => id !== self) : lock.waitingFor(inner, context),
+    onSessionStart: (s, peer, how, context) =>
+      runInEpoch({ ...s, early: s.early.filter(({ from }) => from !== peer) }, (inner) => lock.onSessionStart(inner, peer, how, context)),
     enter(s, context): readonly [Epochs<S, M>, FencingToken | null] | undefined {
       if (s.inner === undefined) return undefined;
-      if (enter === undefined) return lock.awaits(s.inner, context).length === 0 ? [s, null] : undefined;
+      if (enter === undefined) return lock.waitingFor(s.inner, context).length === 0 ? [s, null] : undefined;
       const [inner, token] = enter(s.inner, context) ?? [];
       return token === undefined ? undefined : [{ ...s, inner: inner as S }, token];
     },
     expire: (s, timer, context) => runInEpoch(s, (inner) => expire?.(inner, timer, context) ?? [inner]),
-    crashed: (s, peer, context) => runInEpoch(s, (inner) => onPeerCrash?.(inner, peer, context) ?? [inner]),
-    judged: (s, peer, context) => runInEpoch(s, (inner) => onSuspicionChange?.(inner, peer, context) ?? [inner]),
+    onPeerCrash: (s, peer, context) => runInEpoch(s, (inner) => onPeerCrash?.(inner, peer, context) ?? [inner]),
+    onSuspicionChange: (s, peer, context) => runInEpoch(s, (inner) => onSuspicionChange?.(inner, peer, context) ?? [inner]),
   };
 
   function begin(s: Epochs<S, M>, epoch: Term, root: NodeId, context: Context): Next<S, M, T> {
@@ -61,7 +61,7 @@ export function inEpochs<S, M extends Message, T extends string = never>(lock: L
     apply(runInEpoch(next, (inner) => lock.start?.(inner) ?? [inner]));
     if (context.phase === 'wanted') apply(runInEpoch(next, (inner) => lock.request(inner, context.time, context)));
     // The node entered in an earlier epoch, and must report that to the new coordinator.
-    if (context.phase === 'held') apply(runInEpoch(next, (inner) => lock.met(inner, root, 'survivor', context)));
+    if (context.phase === 'held') apply(runInEpoch(next, (inner) => lock.onSessionStart(inner, root, 'survivor', context)));
     const { early } = next;
     next = { ...next, early: [] };
     for (const { from, message } of early) apply(receive(next, from, message, context));
@@ -71,7 +71,7 @@ export function inEpochs<S, M extends Message, T extends string = never>(lock: L
   function receive(s: Epochs<S, M>, from: NodeId, message: Dated<M>, context: Context): Next<S, M, T> {
     const order = s.epoch === undefined ? 1 : compareTerms(message.epoch, s.epoch);
     if (order > 0) return [{ ...s, early: withNext(s.early, { from, message }, (entry) => entry.from) }];
-    if (order < 0) return [s, { tell: { kind: 'mutex.refused', message: message.kind, from, why: 'stale-term' } }];
+    if (order < 0) return [s, { emit: { kind: 'mutex.refused', message: message.kind, from, why: 'stale-term' } }];
     return runInEpoch(s, (inner) => lock.receive(inner, from, message, context));
   }
 

@@ -21,7 +21,7 @@ export function afterGrace<S, M, T extends string>(
   grace: Duration,
   isRequest: (message: M) => boolean,
 ): Lock<Graced<S, M>, M, T> {
-  const { enter, expire, judged: onSuspicionChange } = lock;
+  const { enter, expire, onSuspicionChange } = lock;
   const withInner = (s: Graced<S, M>, [inner, ...effects]: Move<S, M, T>): Move<Graced<S, M>, M, T> => [{ ...s, inner }, ...effects];
   return {
     init: (self, others, root, previous) => ({ inner: lock.init(self, others, root, previous?.inner), waiting: [] }),
@@ -32,9 +32,9 @@ export function afterGrace<S, M, T extends string>(
         ? [{ ...s, waiting: withNext(s.waiting, { from, message }, (entry) => entry.from) }]
         : withInner(s, lock.receive(s.inner, from, message, context)),
     release: (s, context) => withInner(s, lock.release(s.inner, context)),
-    awaits: (s, context) => lock.awaits(s.inner, context),
-    met: (s, peer, how, context) =>
-      withInner({ ...s, waiting: s.waiting?.filter(({ from }) => from !== peer) }, lock.met(s.inner, peer, how, context)),
+    waitingFor: (s, context) => lock.waitingFor(s.inner, context),
+    onSessionStart: (s, peer, how, context) =>
+      withInner({ ...s, waiting: s.waiting?.filter(({ from }) => from !== peer) }, lock.onSessionStart(s.inner, peer, how, context)),
     expire(s, expired, context) {
       if (expired !== timer) return withInner(s, expire?.(s.inner, expired, context) ?? [s.inner]);
       let { inner } = s;
@@ -51,6 +51,6 @@ export function afterGrace<S, M, T extends string>(
         return token === undefined ? undefined : [{ ...s, inner: inner as S }, token];
       },
     }),
-    ...(onSuspicionChange && { judged: (s, peer, context) => withInner(s, onSuspicionChange(s.inner, peer, context)) }),
+    ...(onSuspicionChange && { onSuspicionChange: (s, peer, context) => withInner(s, onSuspicionChange(s.inner, peer, context)) }),
   };
 }

@@ -26,16 +26,16 @@ type LockInput<M> =
 const peerOf = (input: LockInput<unknown>): NodeId | undefined => ('from' in input ? input.from : 'peer' in input ? input.peer : undefined);
 
 export interface Led<S, M> {
-  readonly runs: Epochs<S, M>;
+  readonly epochState: Epochs<S, M>;
   /** The inputs deferred while this node had no leader. Undefined while it has one. */
-  readonly missed: readonly LockInput<M>[] | undefined;
+  readonly deferred: readonly LockInput<M>[] | undefined;
 }
 
 export function ledBy<S, M extends Message, T extends string>(lock: Lock<S, M, T>): Lock<Led<S, M>, Dated<M>, T> {
   type Next = Move<Led<S, M>, Dated<M>, T>;
   const epochs = inEpochs(lock);
-  const withEpochState = (s: Led<S, M>, [epochState, ...effects]: Move<Epochs<S, M>, Dated<M>, T>): Next => [{ ...s, runs: epochState }, ...effects];
-  const leaderless = ({ runs: epochState }: Led<S, M>): Epochs<S, M> => ({ ...epochState, inner: undefined });
+  const withEpochState = (s: Led<S, M>, [epochState, ...effects]: Move<Epochs<S, M>, Dated<M>, T>): Next => [{ ...s, epochState }, ...effects];
+  const leaderless = ({ epochState }: Led<S, M>): Epochs<S, M> => ({ ...epochState, inner: undefined });
 
   function applyInput(epochState: Epochs<S, M>, input: LockInput<M>, context: Context): Move<Epochs<S, M>, Dated<M>, T> {
     switch (input.kind) {
@@ -46,24 +46,26 @@ export function ledBy<S, M extends Message, T extends string>(lock: Lock<S, M, T
       case 'release':
         return epochs.release(epochState, context);
       case 'session-start':
-        return epochs.met(epochState, input.peer, input.how, context);
+        return epochs.onSessionStart(epochState, input.peer, input.how, context);
       case 'expire':
         return epochs.expire?.(epochState, input.timer as T, context) ?? [epochState];
       default:
-        return (input.kind === 'crashed' ? epochs.crashed : epochs.judged)?.(epochState, input.peer, context) ?? [epochState];
+        return (input.kind === 'crashed' ? epochs.onPeerCrash : epochs.onSuspicionChange)?.(epochState, input.peer, context) ?? [epochState];
     }
   }
 
   const applyOrDefer = (s: Led<S, M>, input: LockInput<M>, context: Context): Next =>
-    s.missed === undefined ? withEpochState(s, applyInput(s.runs, input, context)) : [{ ...s, missed: withNext(s.missed, input, peerOf) }];
+    s.deferred === undefined
+      ? withEpochState(s, applyInput(s.epochState, input, context))
+      : [{ ...s, deferred: withNext(s.deferred, input, peerOf) }];
 
   function onLeaderChange(s: Led<S, M>, context: Context): Next {
     const { leader } = context;
-    if (leader === undefined) return [{ ...s, missed: s.missed ?? [] }];
-    const deferred = s.missed ?? [];
-    const isSameTerm = s.runs.epoch !== undefined && compareTerms(leader.term, s.runs.epoch) === 0;
-    let next: Next = [{ ...s, missed: undefined }];
-    if (!isSameTerm) next = withEpochState({ ...s, missed: undefined }, epochs.begin(s.runs, leader.term, leader.id, context));
+    if (leader === undefined) return [{ ...s, deferred: s.deferred ?? [] }];
+    const deferred = s.deferred ?? [];
+    const isSameTerm = s.epochState.epoch !== undefined && compareTerms(leader.term, s.epochState.epoch) === 0;
+    let next: Next = [{ ...s, deferred: undefined }];
+    if (!isSameTerm) next = withEpochState({ ...s, deferred: undefined }, epochs.begin(s.epochState, leader.term, leader.id, context));
     // If the epoch has ended, replay only the messages, because some may belong to the new epoch.
     for (const input of isSameTerm ? deferred : deferred.filter(({ kind }) => kind === 'receive')) {
       const [before, ...effects] = next;
@@ -75,19 +77,19 @@ export function ledBy<S, M extends Message, T extends string>(lock: Lock<S, M, T
   }
 
   return {
-    init: (self, others, root) => ({ runs: epochs.init(self, others, root), missed: undefined }),
+    init: (self, others, root) => ({ epochState: epochs.init(self, others, root), deferred: undefined }),
     request: (s, time, context) => applyOrDefer(s, { kind: 'request', time }, context),
     receive: (s, from, message, context) => applyOrDefer(s, { kind: 'receive', from, message }, context),
     release: (s, context) => applyOrDefer(s, { kind: 'release' }, context),
-    awaits: (s, context) => epochs.awaits(s.missed === undefined ? s.runs : leaderless(s), context),
-    met: (s, peer, how, context) => applyOrDefer(s, { kind: 'session-start', peer, how }, context),
+    waitingFor: (s, context) => epochs.waitingFor(s.deferred === undefined ? s.epochState : leaderless(s), context),
+    onSessionStart: (s, peer, how, context) => applyOrDefer(s, { kind: 'session-start', peer, how }, context),
     enter(s, context) {
-      const [epochState, token] = (s.missed === undefined ? epochs.enter?.(s.runs, context) : undefined) ?? [];
-      return token === undefined ? undefined : [{ ...s, runs: epochState as Epochs<S, M> }, token];
+      const [epochState, token] = (s.deferred === undefined ? epochs.enter?.(s.epochState, context) : undefined) ?? [];
+      return token === undefined ? undefined : [{ ...s, epochState: epochState as Epochs<S, M> }, token];
     },
     expire: (s, timer, context) => applyOrDefer(s, { kind: 'expire', timer }, context),
-    crashed: (s, peer, context) => applyOrDefer(s, { kind: 'crashed', peer }, context),
-    judged: (s, peer, context) => applyOrDefer(s, { kind: 'suspicion-change', peer }, context),
-    led: onLeaderChange,
+    onPeerCrash: (s, peer, context) => applyOrDefer(s, { kind: 'crashed', peer }, context),
+    onSuspicionChange: (s, peer, context) => applyOrDefer(s, { kind: 'suspicion-change', peer }, context),
+    onLeaderChange,
   };
 }

@@ -48,7 +48,7 @@ export type LockTurn<S> = Turn<S, Effect<LinkedLockTypes>>;
 interface Entry<S> {
   readonly state: S;
   readonly token: FencingToken | null;
-  readonly without: readonly NodeId[];
+  readonly skipped: readonly NodeId[];
 }
 type LockCall = (
   lock: Lock<unknown, LockMessage, LockTimer>,
@@ -59,19 +59,19 @@ type LockCall = (
 export interface LinkedLock {
   init(member: Member): Pick<LockState, 'lock' | 'sessions'>;
   /** Calls a method of the lock and carries out the effects that it returns. */
-  ask<S extends LockState>(state: S, now: Reading, call: LockCall): LockTurn<S>;
+  run<S extends LockState>(state: S, now: Reading, call: LockCall): LockTurn<S>;
   receive<S extends LockState>(state: S, from: NodeId, frame: Frame<LockMessage>, now: Reading): LockTurn<S>;
   expire<S extends LockState>(state: S, timer: LockTimer | SessionTimer, now: Reading): LockTurn<S>;
   /** The caller must already have applied the signal to `state.contender`. */
   signal<S extends LockState>(state: S, signal: Signal, now: Reading): LockTurn<S>;
   /** The peers that a requesting node is waiting for. */
-  awaits(state: LockState): readonly NodeId[];
+  waitingFor(state: LockState): readonly NodeId[];
   /** Enters the critical section if the lock allows it. Returns the fencing token, and the peers that were skipped as `maySkip` permits. */
   enter<S extends LockState>(state: S, now: Reading, maySkip: (id: NodeId) => boolean): Entry<S> | undefined;
   /** The term of the current fencing tokens, as far as this node knows. */
   term(state: LockState): Term | undefined;
   /** Sets the links' timers. Called at the end of each step. */
-  settle<S extends LockState>(state: S, now: Reading): LockTurn<S>;
+  armTimers<S extends LockState>(state: S, now: Reading): LockTurn<S>;
 }
 
 export function linkedLock(config: MutexConfig): LinkedLock {
@@ -84,7 +84,7 @@ export function linkedLock(config: MutexConfig): LinkedLock {
       lock: lock.init(member.self, peers(member), member.members.at(-1) ?? member.self),
       sessions: noSessions(member.incarnation),
     }),
-    ask: (state, now, call) => applyMove(state, call(lock, state.lock, contextOf(state, now)), now),
+    run: (state, now, call) => applyMove(state, call(lock, state.lock, contextOf(state, now)), now),
     receive,
     expire: (state, timer, now) =>
       timer === 'session.resend' || timer === 'session.acknowledge'
@@ -92,17 +92,17 @@ export function linkedLock(config: MutexConfig): LinkedLock {
         : applyMove(state, lock.expire?.(state.lock, timer, contextOf(state, now)), now),
     signal,
     term: ({ contender, lock: lockState }) => (lock.term === undefined ? contender.leader?.term : lock.term(lockState)),
-    awaits: (state) => lock.awaits(state.lock, contextOf(state, { mono: 0 as MonoTime, lamport: 0 })),
+    waitingFor: (state) => lock.waitingFor(state.lock, contextOf(state, { mono: 0 as MonoTime, lamport: 0 })),
     enter(state, now, maySkip) {
       const context = contextOf(state, now);
       if (lock.enter !== undefined) {
         const [lockState, token] = lock.enter(state.lock, context) ?? [];
-        return token === undefined ? undefined : { state: { ...state, lock: lockState }, token, without: [] };
+        return token === undefined ? undefined : { state: { ...state, lock: lockState }, token, skipped: [] };
       }
-      const missing = lock.awaits(state.lock, context);
-      return missing.every(maySkip) ? { state, token: null, without: missing } : undefined;
+      const missing = lock.waitingFor(state.lock, context);
+      return missing.every(maySkip) ? { state, token: null, skipped: missing } : undefined;
     },
-    settle: (state, now) => applyLinkStep(state, links.settle(state.sessions, now.mono)),
+    armTimers: (state, now) => applyLinkStep(state, links.armTimers(state.sessions, now.mono)),
   };
 
   /** One frame may deliver several messages, or none. */
@@ -110,7 +110,7 @@ export function linkedLock(config: MutexConfig): LinkedLock {
     const isOtherProtocol = (frame.kind === 'session.hello' || frame.kind === 'session.ack') && frame.of !== algorithm;
     if (isOtherProtocol) return unchanged(state);
     const received = links.receive(state.sessions, from, frame, now.mono);
-    const { news: notifications, refused } = received;
+    const { notifications, refused } = received;
     const isMessage = 'link' in frame && frame.link !== undefined && frame.link.seq > 0 && frame.kind !== 'session.resent';
     const refusal: LockTurn<S>['effects'] =
       refused === undefined || !isMessage ? [] : [{ kind: 'emit', event: { kind: 'mutex.refused', message: frame.kind, from, why: refused } }];
@@ -124,7 +124,7 @@ export function linkedLock(config: MutexConfig): LinkedLock {
     let result: LockTurn<S> = unchanged(state);
     for (const item of notifications) {
       result = then(result, (next) => {
-        if (!('message' in item)) return applyMove(next, lock.met(next.lock, from, item.met, contextOf(next, now)), now);
+        if (!('message' in item)) return applyMove(next, lock.onSessionStart(next.lock, from, item.sessionStart, contextOf(next, now)), now);
         const { message, late, resent } = item;
         const recovered: LockTurn<S>['effects'] = resent ? [{ kind: 'emit', event: { kind: 'mutex.recovered', from, message } }] : [];
         const received = applyMove(next, lock.receive(next.lock, from, message, contextOf(next, now, late)), now);
@@ -139,15 +139,15 @@ export function linkedLock(config: MutexConfig): LinkedLock {
     switch (input.kind) {
       case 'leader':
       case 'deposed':
-        return applyMove(state, lock.led?.(state.lock, context), now);
+        return applyMove(state, lock.onLeaderChange?.(state.lock, context), now);
       case 'suspected': {
-        const result = applyMove(state, lock.judged?.(state.lock, input.peer, context), now);
+        const result = applyMove(state, lock.onSuspicionChange?.(state.lock, input.peer, context), now);
         return onCrash === 'suspect' ? then(result, (next) => treatAsCrashed(next, input.peer, now)) : result;
       }
       case 'trusted': {
-        const trusted = links.trusted(state.sessions, input.peer, input.incarnation, now.mono);
-        const notified = then(applyLinkStep(state, trusted), (next) => notifyLock(next, input.peer, trusted.news, now));
-        return then(notified, (next) => applyMove(next, lock.judged?.(next.lock, input.peer, contextOf(next, now)), now));
+        const trusted = links.onTrusted(state.sessions, input.peer, input.incarnation, now.mono);
+        const notified = then(applyLinkStep(state, trusted), (next) => notifyLock(next, input.peer, trusted.notifications, now));
+        return then(notified, (next) => applyMove(next, lock.onSuspicionChange?.(next.lock, input.peer, contextOf(next, now)), now));
       }
       default:
         return unchanged(state);
@@ -156,7 +156,7 @@ export function linkedLock(config: MutexConfig): LinkedLock {
 
   /** Treats a suspected peer as crashed. If the peer is alive, a new session starts. */
   function treatAsCrashed<S extends LockState>(state: S, peer: NodeId, now: Reading): LockTurn<S> {
-    const result = applyMove(state, lock.crashed?.(state.lock, peer, contextOf(state, now)), now);
+    const result = applyMove(state, lock.onPeerCrash?.(state.lock, peer, contextOf(state, now)), now);
     return then(result, (next) => applyLinkStep(next, links.end(next.sessions, peer, now.mono)));
   }
 
@@ -169,7 +169,7 @@ export function linkedLock(config: MutexConfig): LinkedLock {
       result = then(result, (next) => {
         if ('set' in effect) return { state: next, effects: [{ kind: 'set-timer', timer: effect.set, after: effect.after }] };
         if ('clear' in effect) return { state: next, effects: [{ kind: 'clear-timer', timer: effect.clear }] };
-        if (!('to' in effect)) return { state: next, effects: [{ kind: 'emit', event: effect.tell }] };
+        if (!('to' in effect)) return { state: next, effects: [{ kind: 'emit', event: effect.emit }] };
         const { to, message } = effect;
         if (to === member.self) return applyMove(next, lock.receive(next.lock, to, message, contextOf(next, now)), now);
         return applyLinkStep(next, links.send(next.sessions, to, message, now.mono, suspects.has(to)));
@@ -185,8 +185,8 @@ function contextOf(
   late = false,
 ): Context {
   const { phase, request, leader, suspects } = contender;
-  const isReachable = (peer: NodeId): boolean => sessionWith(sessionState, peer)?.begun === true && !suspects.has(peer);
-  return { phase, request, leader, suspects, now, time, late, reaches: isReachable };
+  const isReachable = (peer: NodeId): boolean => sessionWith(sessionState, peer)?.established === true && !suspects.has(peer);
+  return { phase, request, leader, suspects, now, time, late, isReachable };
 }
 
 const applyLinkStep = <S extends LockState>(state: S, { sessions: next, effects }: Linked<LockMessage>): LockTurn<S> => ({

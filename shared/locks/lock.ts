@@ -23,7 +23,7 @@ export type LockEffect<M, T extends string = string> =
   | Send<M>
   | { readonly set: T; readonly after: Duration }
   | { readonly clear: T }
-  | { readonly tell: MutexEvent };
+  | { readonly emit: MutexEvent };
 
 /** The result of a step: the next state, followed by the effects. */
 export type Move<S, M, T extends string = string> = readonly [state: S, ...effects: readonly LockEffect<M, T>[]];
@@ -48,7 +48,7 @@ export interface Context {
   /** True if the received message was delayed, for example because a frame was lost and retransmitted. */
   readonly late: boolean;
   /** Whether a message sent to the peer now is expected to arrive: the session is established and the peer is not suspected. */
-  readonly reaches: (peer: NodeId) => boolean;
+  readonly isReachable: (peer: NodeId) => boolean;
 }
 
 /**
@@ -63,9 +63,9 @@ export interface Lock<S, M, T extends string = string> {
   /** The node has exited the critical section. */
   release(state: S, context: Context): Move<S, M, T>;
   /** The peers that this node is waiting for. If the lock has no `enter` method, the node enters when this list is empty. */
-  awaits(state: S, context: Context): readonly NodeId[];
+  waitingFor(state: S, context: Context): readonly NodeId[];
   /** Not in the papers: a session with the peer has started, and all earlier messages to and from it are void. */
-  met(state: S, peer: NodeId, how: Meeting, context: Context): Move<S, M, T>;
+  onSessionStart(state: S, peer: NodeId, how: Meeting, context: Context): Move<S, M, T>;
   /** Enters the critical section and returns the fencing token. Returns undefined if the node may not enter yet. */
   enter?(state: S, context: Context): readonly [state: S, token: FencingToken | null] | undefined;
   /** The term of the current fencing tokens, as far as this node knows. Defaults to the leader's term. */
@@ -74,11 +74,11 @@ export interface Lock<S, M, T extends string = string> {
   start?(state: S): Move<S, M, T>;
   expire?(state: S, timer: T, context: Context): Move<S, M, T>;
   /** The leader has changed. `context.leader` is the new one, if any. */
-  led?(state: S, context: Context): Move<S, M, T>;
+  onLeaderChange?(state: S, context: Context): Move<S, M, T>;
   /** The failure detector has started or stopped suspecting the peer. `context.suspects` shows which. */
-  judged?(state: S, peer: NodeId, context: Context): Move<S, M, T>;
+  onSuspicionChange?(state: S, peer: NodeId, context: Context): Move<S, M, T>;
   /** A suspected peer is treated as crashed. Called only if `onCrash` is `suspect`. */
-  crashed?(state: S, peer: NodeId, context: Context): Move<S, M, T>;
+  onPeerCrash?(state: S, peer: NodeId, context: Context): Move<S, M, T>;
 }
 
 export const nobody: ReadonlySet<NodeId> = new Set();
@@ -87,7 +87,7 @@ export { excluding, including } from '../model/sets.ts';
 /** A deliberate bug for mutation testing. `plant` replaces methods of the algorithm, and the invariant named in `rule` must detect the bug. */
 export interface Mutant<S, M, T extends string = string> {
   readonly name: string;
-  readonly does: string;
+  readonly description: string;
   readonly rule: string;
   /** The setup that exposes the bug. The default is five nodes under saturated load, where a new request can hide a forgotten one. */
   readonly where?: { readonly wants?: 'now-and-then' | 'once'; readonly quorums?: readonly (readonly number[])[] };

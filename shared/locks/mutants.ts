@@ -15,15 +15,15 @@ import { mutants as tokenRing } from './token-ring/mutants.ts';
 type AnyMutant = Omit<Mutant<unknown, unknown>, 'plant'> & { plant(algorithm: never): object };
 
 export const lockMutants: Readonly<Record<MutexAlgorithm, readonly AnyMutant[]>> = {
-  central: central,
+  central,
   'central-lease': centralLease,
   'token-ring': tokenRing,
-  lamport: lamport,
+  lamport,
   'ricart-agrawala': ricartAgrawala,
   'roucairol-carvalho': roucairolCarvalho,
-  maekawa: maekawa,
+  maekawa,
   'suzuki-kasami': suzukiKasami,
-  raymond: raymond,
+  raymond,
 };
 
 /** Returns a hook that applies the mutant to the lock `target` and leaves other locks unchanged. */

@@ -47,7 +47,7 @@ const readings: ClockReadings = {
   pending: none,
   slewing: ppm(0),
   frequency: ppm(0),
-  chance: 0.5,
+  random: 0.5,
 };
 const now: Reading = { ...readings, lamport: 0 };
 
@@ -69,21 +69,21 @@ export function searchElection(
   }
 
   const model: Model<ModelState> = {
-    first: { nodeStates: live.map((id) => startNode(id, 1, { term: null })), links: {}, ...bounds, hasFault: false },
+    initial: { nodeStates: live.map((id) => startNode(id, 1, { term: null })), links: {}, ...bounds, hasFault: false },
 
     steps(current) {
       const isQuiet = Object.keys(current.links).length === 0;
       return [...live.flatMap((id) => nodeTransitions(current, id, isQuiet)), ...arrivals(current)];
     },
 
-    violated({ nodeStates, hasFault }, isFinal) {
-      const acting = nodeStates.filter(({ state }) => leads(state.leadership) && !protocol.lapsed(state, now));
+    findViolation({ nodeStates, hasFault }, isFinal) {
+      const acting = nodeStates.filter(({ state }) => leads(state.leadership) && !protocol.expiredLeaseTimer(state, now));
       if (acting.length > 1) return 'election.one-leader';
       const followed = new Set(nodeStates.map(({ state }) => state.leadership.leader));
       return isFinal && !hasFault && (followed.size > 1 || followed.has(undefined)) ? 'election.agreement' : undefined;
     },
   };
-  const { way: path, ...result } = explore(model, mostStates);
+  const { path, ...result } = explore(model, mostStates);
   const timelines = timelinesOf(path, 'elect', {
     kinds: ({ links }) => Object.fromEntries(Object.entries(links).map(([link, messages]) => [link, messages.map(({ kind }) => kind)])),
     timers: ({ nodeStates }, id) => nodeStates[id - 1]?.timers ?? [],

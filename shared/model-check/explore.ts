@@ -1,10 +1,10 @@
 /** An explicit-state model checker. The search is breadth-first, so the first counterexample is a shortest one. */
 export interface Model<W> {
-  readonly first: W;
+  readonly initial: W;
   /** All transitions that are possible in this state. */
   steps(state: W): readonly Reached<W>[];
   /** The invariant that this state violates, if any. `isFinal` means that no transition is possible. */
-  violated(state: W, isFinal: boolean): string | undefined;
+  findViolation(state: W, isFinal: boolean): string | undefined;
 }
 
 /** One step of a counterexample: a sentence that describes it, and the data to replay it (`shared/model-check/replay.ts`). */
@@ -31,12 +31,12 @@ export interface Searched {
 }
 /** The result, with the transitions that lead to the violation. */
 export interface Explored<W> extends Searched {
-  readonly way: readonly Reached<W>[];
+  readonly path: readonly Reached<W>[];
 }
 
-export function explore<W>({ first, steps, violated }: Model<W>, maxStates: number): Explored<W> {
+export function explore<W>({ initial: first, steps, findViolation: violated }: Model<W>, maxStates: number): Explored<W> {
   const visited = new Map<string, { readonly from: string; readonly by?: Reached<W> }>([[keyOf(first), { from: '' }]]);
-  const noViolation = (complete: boolean): Explored<W> => ({ states: visited.size, complete, violation: null, way: [] });
+  const noViolation = (complete: boolean): Explored<W> => ({ states: visited.size, complete, violation: null, path: [] });
   let frontier: readonly W[] = [first];
   while (frontier.length > 0) {
     const nextFrontier: W[] = [];
@@ -46,7 +46,7 @@ export function explore<W>({ first, steps, violated }: Model<W>, maxStates: numb
       const key = keyOf(state);
       if (rule !== undefined) {
         const way = pathTo(key);
-        return { states: visited.size, complete: true, violation: { rule, steps: way.map(([{ says }]) => says) }, way };
+        return { states: visited.size, complete: true, violation: { rule, steps: way.map(([{ says }]) => says) }, path: way };
       }
       for (const by of next) {
         const reached = keyOf(by[1]);

@@ -83,11 +83,11 @@ function search(
 
   let first: ModelState = { nodeStates: ids.map(initialNode), links: {}, crashes, losses, timers };
   for (const a of ids) for (const b of others(a)) first = startSession(first, a, b, 'first');
-  const { way: path, ...result } = explore<ModelState>(
+  const { path, ...result } = explore<ModelState>(
     {
-      first,
+      initial: first,
       steps: (current) => [...ids.flatMap((id) => nodeTransitions(current, id)), ...arrivals(current)],
-      violated({ nodeStates }, isFinal) {
+      findViolation({ nodeStates }, isFinal) {
         if (nodeStates.filter(({ phase }) => phase === 'held').length > 1) return 'mutex.exclusion';
         return isFinal && nodeStates.some(({ phase }) => phase === 'wanted') ? 'mutex.progress' : undefined;
       },
@@ -170,7 +170,7 @@ function search(
 
   function startSession(current: ModelState, id: NodeId, peer: NodeId, how: Meeting): ModelState {
     const node = nodeOf(current, id);
-    return applyMove(current, id, lock.met(node.state, peer, how, contextOf(node)), node);
+    return applyMove(current, id, lock.onSessionStart(node.state, peer, how, contextOf(node)), node);
   }
 
   function applyMove(current: ModelState, id: NodeId, [state, ...effects]: Move<unknown, Message>, change: Partial<NodeState>): ModelState {
@@ -197,12 +197,12 @@ function search(
       node = { ...node, clock: node.clock + 1 };
       links = sent(links, linkOf(id, to), { at: node.clock, message });
     }
-    if (node.phase === 'wanted' && lock.awaits(node.state, contextOf(node)).length === 0) node = { ...node, phase: 'held' };
+    if (node.phase === 'wanted' && lock.waitingFor(node.state, contextOf(node)).length === 0) node = { ...node, phase: 'held' };
     return { ...current, links, nodeStates: current.nodeStates.with(id - 1, node) };
   }
 
   function contextOf({ phase, clock }: NodeState): Context {
     const leader = { id: root, term: { number: 1, node: root, incarnation: incarnation(1) } };
-    return { phase, request: 1, leader, suspects: new Set(), now: 0 as MonoTime, time: clock, late: false, reaches: () => true };
+    return { phase, request: 1, leader, suspects: new Set(), now: 0 as MonoTime, time: clock, late: false, isReachable: () => true };
   }
 }

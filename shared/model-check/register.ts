@@ -45,9 +45,10 @@ export function searchRegister({ nodes, crashes, fencing, mostStates }: Register
   };
   return explore(
     {
-      first,
+      initial: first,
       steps: (current) => [...ids.flatMap((id) => writerTransitions(current, id)), ...arrivals(current), ...restarts(current)],
-      violated: ({ writers, register }) => (register.value < writers.filter(({ phase }) => phase === 'written').length ? 'ledger.value' : undefined),
+      findViolation: ({ writers, register }) =>
+        register.value < writers.filter(({ phase }) => phase === 'written').length ? 'ledger.value' : undefined,
     },
     mostStates,
   );

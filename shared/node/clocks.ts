@@ -16,7 +16,7 @@ export interface ClockTurn {
 export interface Clocks {
   start(rule: Clock['rule'], member: Member, now: Reading): ClockTurn;
   /** Switches to another algorithm. The clock is not changed, and its count of corrections continues. */
-  exchange(clock: Clock, rule: Clock['rule'], member: Member, now: Reading): ClockTurn;
+  switchAlgorithm(clock: Clock, rule: Clock['rule'], member: Member, now: Reading): ClockTurn;
   /** Returns `undefined` if the input belongs to another algorithm than the running one. */
   step(clock: Clock, input: Input<Node>, now: Reading): ClockTurn | undefined;
 }
@@ -51,7 +51,7 @@ function createClocks({ cristian: cristianConfig, berkeley: berkeleyConfig, marz
       return { state: { rule, state } as Clock, effects };
     },
 
-    exchange({ state: { sync } }, rule, member, now) {
+    switchAlgorithm({ state: { sync } }, rule, member, now) {
       const { state, effects } = algorithms[rule].start(member, now);
       return { state: { rule, state: { ...state, sync } } as Clock, effects };
     },

@@ -65,7 +65,7 @@ export function device(config: NodeConfig): Device {
    */
   function switchDiscipline(state: DeviceState, to: DeviceState['discipline'], now: Reading): DeviceStep {
     const { leader, term } = state.clock.state.sync;
-    const { state: started, effects } = clocks(to).exchange(state.clock, algorithm, state.clock.state.member, now);
+    const { state: started, effects } = clocks(to).switchAlgorithm(state.clock, algorithm, state.clock.state.member, now);
     const switched: DeviceStep = { state: { ...state, discipline: to, clock: started }, effects };
     return leader === undefined || term === undefined
       ? switched

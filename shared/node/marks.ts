@@ -5,7 +5,7 @@ import type { Setup, Since } from './setup.ts';
 import type { MemberState, Node } from './words.ts';
 
 /** The newest setup that this member knows, whether running or pending. */
-export const newest = ({ setup, turnover: { due } }: MemberState): Setup => due ?? setup;
+export const newest = ({ setup, switchProgress: { due } }: MemberState): Setup => due ?? setup;
 
 /** A heartbeat gets the number of the newest setup. Any other message gets the number at which its part last changed. */
 export function sent(turn: Turn<MemberState>): Turn<MemberState> {

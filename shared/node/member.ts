@@ -36,7 +36,7 @@ function createMember(config: NodeConfig): Exchangeable {
       const state: MemberState = {
         role: 'member',
         setup,
-        turnover: { due: undefined, open: true, ready: new Set() },
+        switchProgress: { due: undefined, open: true, ready: new Set() },
         detector: detectorStart.state,
         election: electionPart.state,
         clock: clockStart.state,
@@ -56,7 +56,7 @@ function createMember(config: NodeConfig): Exchangeable {
       return isObsolete ? checked : andThen(checked, (next) => dispatch(next, input, now));
     },
 
-    exchange(state, setup, now) {
+    applySetup(state, setup, now) {
       const { election: electionPart, mutex: lockPart } = state;
       const keepsLock = isSameLock(setup, state.setup);
       const switched = unchanged<MemberState>({ ...state, setup, mutex: keepsLock ? lockPart : undefined });
@@ -70,8 +70,8 @@ function createMember(config: NodeConfig): Exchangeable {
         : andThen(elected, (next) => andThen(clearTimers(next, timersOf(state.setup.clock)), (after) => switchClock(after, now)));
     },
 
-    tokens: ({ setup, mutex: lockPart }) => (lockPart === undefined ? undefined : lockFor(setup)?.term(lockPart)),
-    repeat: resendToPeer,
+    tokenTerm: ({ setup, mutex: lockPart }) => (lockPart === undefined ? undefined : lockFor(setup)?.term(lockPart)),
+    resend: resendToPeer,
 
     open(state, now) {
       const lock = lockFor(state.setup);
@@ -92,14 +92,14 @@ function createMember(config: NodeConfig): Exchangeable {
 
   /** Switches the election algorithm. The leader stays the same. */
   function switchElection(state: MemberState, electionPart: Election['state'], now: Reading): MemberStep {
-    const { state: election, effects } = electionFor(state.setup).succeed(electionPart, now);
+    const { state: election, effects } = electionFor(state.setup).takeOver(electionPart, now);
     return relayAll({ state: { ...state, election }, effects }, now);
   }
 
   /** Switches the clock algorithm. The clock continues, but has no error bound until the first sample. */
   function switchClock(state: MemberState, now: Reading): MemberStep {
     const { leader, term, member: self } = state.election.leadership;
-    const { state: started, effects } = clocks(state.setup.discipline).exchange(state.clock, state.setup.clock, self, now);
+    const { state: started, effects } = clocks(state.setup.discipline).switchAlgorithm(state.clock, state.setup.clock, self, now);
     const switched: MemberStep = { state: { ...state, clock: started }, effects };
     return leader === undefined || term === undefined
       ? switched
@@ -111,7 +111,7 @@ function createMember(config: NodeConfig): Exchangeable {
     const gap = gapOf(electionConfig.detector, state.detector, now);
     const checked = gap === undefined ? unchanged(state) : handleStall(state, gap, now);
     const { setup, election: electionPart } = checked.state;
-    const timer = electionFor(setup).lapsed(electionPart, now);
+    const timer = electionFor(setup).expiredLeaseTimer(electionPart, now);
     if (timer === undefined) return checked;
     return andThen(checked, (next) => stepElection(next, { kind: 'timer', timer }, now));
   }

@@ -53,13 +53,13 @@ export interface MemberNode {
 /** A member whose parts can be replaced. */
 export interface Exchangeable extends MemberNode {
   /** Starts to run `setup`. If the lock changes, the new one is not started yet. */
-  exchange(state: MemberState, setup: Setup, now: Reading): MemberStep;
+  applySetup(state: MemberState, setup: Setup, now: Reading): MemberStep;
   /** Starts the lock. */
   open(state: MemberState, now: Reading): MemberStep;
   /** The term of the fencing tokens that the lock issues, as far as this member knows. */
-  tokens(state: MemberState): Term | undefined;
+  tokenTerm(state: MemberState): Term | undefined;
   /** Makes the lock resend to a peer the messages that may have been lost. */
-  repeat(state: MemberState, peer: NodeId, now: Reading): MemberStep;
+  resend(state: MemberState, peer: NodeId, now: Reading): MemberStep;
 }
 
 export function switchable(inner: Exchangeable): MemberNode {
@@ -68,7 +68,7 @@ export function switchable(inner: Exchangeable): MemberNode {
 
     step(state, input, now) {
       const turn = dispatch(state, input, now);
-      const { due } = turn.state.turnover;
+      const { due } = turn.state.switchProgress;
       return due === undefined || isInside(turn.state) ? turn : andThen(turn, (next) => adopt(next, due, now));
     },
   };
@@ -95,7 +95,7 @@ export function switchable(inner: Exchangeable): MemberNode {
 
   /** Sends the newest setup to a peer whose heartbeat shows that it is behind. */
   function updateIfBehind(state: MemberState, from: NodeId, { setup: number = 0, ordered }: Marks): MemberStep {
-    const { due, open: isOpen } = state.turnover;
+    const { due, open: isOpen } = state.switchProgress;
     const behind = compareOrders({ number, term: ordered ?? null }, newest(state)) < 0;
     return behind ? replying(state, from, { kind: 'node.switch', ...newest(state), opens: isOpen && due === undefined }) : unchanged(state);
   }
@@ -110,7 +110,7 @@ export function switchable(inner: Exchangeable): MemberNode {
   }
 
   function handleCommand(state: MemberState, asked: Partial<Choice>, now: Reading): MemberStep {
-    const { setup, election, turnover } = state;
+    const { setup, election, switchProgress: turnover } = state;
     const { leader, term, member } = election.leadership;
     const choice = choiceOf({ ...setup, ...asked });
     const refuse = (why: string): MemberStep => said(state, { kind: 'node.unswitched', why });
@@ -139,9 +139,9 @@ export function switchable(inner: Exchangeable): MemberNode {
     { generation, highest }: Pick<Outrun, 'generation'> & { readonly highest: FencingToken | null },
     now: Reading,
   ): MemberStep {
-    const { setup, turnover, election } = state;
+    const { setup, switchProgress: turnover, election } = state;
     const { leader, term, member, suspects } = election.leadership;
-    const issuedTerm = inner.tokens(state);
+    const issuedTerm = inner.tokenTerm(state);
     if (highest === null || leader === undefined || term === undefined || issuedTerm === undefined) return unchanged(state);
     if ((generation - setup.since.mutex || compareTerms(highest.term, issuedTerm)) <= 0) return unchanged(state);
     if (leader !== member.self) return replying(state, leader, { kind: 'node.outrun', generation, highest });
@@ -154,15 +154,15 @@ export function switchable(inner: Exchangeable): MemberNode {
   /** Adopts the setup now, or when this member leaves the critical section. */
   function adoptWhenOutside(state: MemberState, setup: Setup, now: Reading): MemberStep {
     const due = isInside(state) && !isSameLock(setup, state.setup);
-    return due ? unchanged<MemberState>({ ...state, turnover: { ...state.turnover, due: setup } }) : adopt(state, setup, now);
+    return due ? unchanged<MemberState>({ ...state, switchProgress: { ...state.switchProgress, due: setup } }) : adopt(state, setup, now);
   }
 
   function adopt(state: MemberState, setup: Setup, now: Reading): MemberStep {
-    const open = isSameLock(setup, state.setup) && state.turnover.open;
+    const open = isSameLock(setup, state.setup) && state.switchProgress.open;
     const turnover = { due: undefined, open, ready: new Set<NodeId>() };
     const { number, since } = setup;
     const event = { kind: 'node.switched', number, generation: since.mutex, ...choiceOf(setup) } as const;
-    const switched = andThen(said<MemberState>({ ...state, turnover }, event), (next) => sent(inner.exchange(next, setup, now)));
+    const switched = andThen(said<MemberState>({ ...state, switchProgress: turnover }, event), (next) => sent(inner.applySetup(next, setup, now)));
     return open ? switched : andThen(switched, (next) => sendReminders(next, now));
   }
 
@@ -176,25 +176,25 @@ export function switchable(inner: Exchangeable): MemberNode {
     if (order < 0) return unchanged(state);
     const begun = order > 0 ? adoptWhenOutside(state, setup, now) : unchanged(state);
     return andThen(begun, (next) => {
-      if (next.turnover.due !== undefined) return unchanged(next);
-      if (opens && !next.turnover.open) return order > 0 ? openLate(next, now) : open(next, now);
+      if (next.switchProgress.due !== undefined) return unchanged(next);
+      if (opens && !next.switchProgress.open) return order > 0 ? openLate(next, now) : open(next, now);
       return opens ? unchanged(next) : replying(next, from, reportOf(next));
     });
   }
 
   /** Handles a member's report that it has left the old lock. The new lock opens when all unsuspected members have reported. */
   function handleReport(state: MemberState, from: NodeId, { open: isOpen, ...order }: Switched, now: Reading): MemberStep {
-    const { setup, turnover } = state;
+    const { setup, switchProgress: turnover } = state;
     // A leader that has restarted does not know this switch yet. It learns it from the reply to its heartbeat.
     if (compareOrders(order, setup) !== 0 || turnover.due !== undefined) return unchanged(state);
-    if (turnover.open) return isOpen ? sent(inner.repeat(state, from, now)) : replying(state, from, switchMessageOf(state));
-    const next: MemberState = { ...state, turnover: { ...turnover, ready: including(turnover.ready, from) } };
+    if (turnover.open) return isOpen ? sent(inner.resend(state, from, now)) : replying(state, from, switchMessageOf(state));
+    const next: MemberState = { ...state, switchProgress: { ...turnover, ready: including(turnover.ready, from) } };
     return isOpen ? open(next, now) : openIfAllReported(next, now);
   }
 
   function openIfAllReported(state: MemberState, now: Reading): MemberStep {
     const { member, suspects } = state.election.leadership;
-    const missing = member.members.filter((id) => id !== member.self && !suspects.has(id) && !state.turnover.ready.has(id));
+    const missing = member.members.filter((id) => id !== member.self && !suspects.has(id) && !state.switchProgress.ready.has(id));
     if (!isLeading(state) || missing.length > 0) return unchanged(state);
     const opened = open(state, now);
     return { state: opened.state, effects: [...opened.effects, ...broadcast(state, { kind: 'node.switch', ...state.setup, opens: true })] };
@@ -202,7 +202,7 @@ export function switchable(inner: Exchangeable): MemberNode {
 
   /** While the lock is closed, the leader resends the switch to members that have not reported, and the others resend their report. */
   function sendReminders(state: MemberState, now: Reading): MemberStep {
-    const { turnover, setup, election } = state;
+    const { switchProgress: turnover, setup, election } = state;
     if (!isClosed(state)) return unchanged(state);
     const { leader, member } = election.leadership;
     const again = { kind: 'set-timer', timer: 'node.switch', after: remindAfter } as const;
@@ -220,18 +220,21 @@ export function switchable(inner: Exchangeable): MemberNode {
   }
 
   function open(state: MemberState, now: Reading): MemberStep {
-    const opened = said<MemberState>({ ...state, turnover: { ...state.turnover, open: true } }, { kind: 'node.opened', number: state.setup.number });
+    const opened = said<MemberState>(
+      { ...state, switchProgress: { ...state.switchProgress, open: true } },
+      { kind: 'node.opened', number: state.setup.number },
+    );
     return andThen(opened, (next) => sent(inner.open(next, now)));
   }
 }
 
 const isInside = ({ mutex }: MemberState): boolean => mutex?.contender.phase === 'held';
 /** Whether the new lock may not be used yet, as far as this member knows. A message of the new lock shows that it is open. */
-const isClosed = ({ turnover: { open, due } }: MemberState): boolean => !open && due === undefined;
+const isClosed = ({ switchProgress: { open, due } }: MemberState): boolean => !open && due === undefined;
 const isLeading = ({ election: { leadership } }: MemberState): boolean => leadership.leader === leadership.member.self;
-const reportOf = ({ setup: { number, term }, turnover: { open } }: MemberState): Switched => ({ kind: 'node.switched', number, term, open });
+const reportOf = ({ setup: { number, term }, switchProgress: { open } }: MemberState): Switched => ({ kind: 'node.switched', number, term, open });
 
-const switchMessageOf = ({ setup, turnover: { open: opens } }: MemberState): Switch => ({ kind: 'node.switch', ...setup, opens });
+const switchMessageOf = ({ setup, switchProgress: { open: opens } }: MemberState): Switch => ({ kind: 'node.switch', ...setup, opens });
 
 const broadcast = ({ election: { leadership } }: MemberState, message: Switch | Switched): readonly Effect<Node>[] =>
   leadership.member.members.filter((id) => id !== leadership.member.self).map((to) => ({ kind: 'send', to, message }));

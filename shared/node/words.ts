@@ -52,7 +52,7 @@ export interface Ignored {
 export interface MemberState {
   readonly role: 'member';
   readonly setup: Setup;
-  readonly turnover: Turnover;
+  readonly switchProgress: Turnover;
   readonly detector: Detector['state'];
   readonly election: Election['state'];
   readonly clock: Clock;

@@ -76,7 +76,7 @@ export type LedgerEvent =
 
 export interface LedgerState extends Register {
   /** Each node's latest write and the reply to it, so that a retransmitted write is not applied twice. */
-  readonly answered: ReadonlyMap<NodeId, { readonly write: Write; readonly answer: Accepted | Refused }>;
+  readonly lastWrites: ReadonlyMap<NodeId, { readonly write: Write; readonly answer: Accepted | Refused }>;
 }
 
 export interface LedgerConfig {
@@ -89,7 +89,7 @@ export function ledger({ fencing }: LedgerConfig): Protocol<Ledger> {
     start(_, __, persisted) {
       const register = persisted?.register ?? { value: 0, generation: 0, highest: null };
       const event = { kind: 'ledger.recovered', stored: persisted?.register !== undefined, ...register } as const;
-      return { state: { ...register, answered: new Map() }, effects: [{ kind: 'emit', event }] };
+      return { state: { ...register, lastWrites: new Map() }, effects: [{ kind: 'emit', event }] };
     },
 
     step(state, input) {
@@ -99,7 +99,7 @@ export function ledger({ fencing }: LedgerConfig): Protocol<Ledger> {
   };
 
   function handleWrite(state: LedgerState, from: NodeId, write: Write): Step<Ledger> {
-    const previous = state.answered.get(from);
+    const previous = state.lastWrites.get(from);
     const order = previous === undefined ? 1 : compareWrites(write, previous.write);
     if (previous !== undefined && order === 0) return { state, effects: [{ kind: 'send', to: from, message: previous.answer }] };
     // A delayed duplicate of an earlier write.
@@ -117,7 +117,7 @@ export function ledger({ fencing }: LedgerConfig): Protocol<Ledger> {
     const keep: PersistentState = { term: null, register };
     const event = { kind: 'ledger.accepted', from, start: incarnation, request, part, token, value, stale } as const;
     return {
-      state: { ...register, answered: new Map(state.answered).set(from, { write, answer }) },
+      state: { ...register, lastWrites: new Map(state.lastWrites).set(from, { write, answer }) },
       // Persist before replying, so that a crash cannot lose an acknowledged write.
       effects: [
         { kind: 'persist', keep },
@@ -132,7 +132,7 @@ export function ledger({ fencing }: LedgerConfig): Protocol<Ledger> {
     const { generation, highest } = state;
     const answer: Refused = { kind: 'ledger.refused', incarnation, request, part, generation, highest };
     return {
-      state: { ...state, answered: new Map(state.answered).set(from, { write, answer }) },
+      state: { ...state, lastWrites: new Map(state.lastWrites).set(from, { write, answer }) },
       effects: [
         { kind: 'emit', event: { kind: 'ledger.refused', from, start: incarnation, request, part, token, highest } },
         { kind: 'send', to: from, message: answer },

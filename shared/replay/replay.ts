@@ -82,8 +82,8 @@ function recordedFaults(
   nodes: RunRecord['config']['nodes'],
 ): Pick<Scenario, 'links' | 'timeline'> {
   return {
-    links: links.map((line) => parseLinkLine(line, { nodes, seed })).flatMap((parsed) => (parsed.ok ? [parsed.deed] : [])),
-    timeline: timeline.map((line) => parseTimelineLine(line, { nodes, seed })).flatMap((parsed) => (parsed.ok ? parsed.deeds : [])),
+    links: links.map((line) => parseLinkLine(line, { nodes, seed })).flatMap((parsed) => (parsed.ok ? [parsed.fault] : [])),
+    timeline: timeline.map((line) => parseTimelineLine(line, { nodes, seed })).flatMap((parsed) => (parsed.ok ? parsed.entries : [])),
   };
 }
 

@@ -6,12 +6,12 @@ import { nameOf, nameWidth, printable, transcript } from './transcript.ts';
 
 export interface Detail {
   /** Whether to include the transcript of all messages and events. */
-  readonly course: boolean;
+  readonly withTranscript: boolean;
   /** Whether to add logical timestamps to each line of the transcript. */
   readonly stamps?: boolean;
 }
 
-export function report(run: Run, result: Judgement, { course, stamps = false }: Detail): readonly string[] {
+export function report(run: Run, result: Judgement, { withTranscript: course, stamps = false }: Detail): readonly string[] {
   const { scenario, history, from, jitter } = run;
   const names = namesOf(scenario);
   const verdicts = result.verdicts.map(({ verdict, rule, detail }) => [verdict, `${rule}: ${detail}`]);

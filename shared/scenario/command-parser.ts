@@ -137,7 +137,7 @@ function parseLinkFault(commandName: LinkVerb, { args: [link, ...values], option
   const ends = link === undefined ? [] : [options.has('one-way') ? link.replace('/', ':') : link];
   const filters = ['message', 'nth'].flatMap((name) => (options.has(name) ? [`${name}=${options.get(name)}`] : []));
   const parsed = parseDeed(commandName, [...ends, ...values, ...filters], namesIn(context));
-  return parsed.ok ? parsed.deed : parsed.error;
+  return parsed.ok ? parsed.fault : parsed.error;
 }
 
 function parseDrop({ args: [message, link = 'all', surplus], options }: SplitWords, context: CommandContext): Result {
@@ -150,7 +150,7 @@ function parseNodeFault(commandName: NodeVerb, [target, ...values]: readonly str
   const node = requireNode(commandName, target, context);
   if (typeof node === 'string') return node;
   const parsed = parseNodeDeed(commandName, values, { node: node.name, known: namesIn(context).node, seed: context.seed });
-  return parsed.ok ? parsed.deed : parsed.error;
+  return parsed.ok ? parsed.fault : parsed.error;
 }
 
 function parseRequest(commandName: 'elect' | 'enter' | 'commit', { args, options }: SplitWords, context: CommandContext): Result {

@@ -189,7 +189,7 @@ export class Judges {
 
   /** The verdicts as of `at`. Clocks are checked at the ends of their segments, and the last segments end at `last`, the end of the history. */
   verdicts(at: TrueTime, last: TrueTime = at): readonly Verdict[] {
-    this.clocks.bound.judge(last);
+    this.clocks.bound.check(last);
     return [...this.clocks.verdicts(at), ...(this.#elections?.verdicts(at) ?? []), ...(this.#mutex?.verdicts(at) ?? [])];
   }
 }
@@ -238,7 +238,7 @@ export function finalClocks(run: Run): ReadonlyMap<NodeId, ClockAt> {
   const end = run.history.at(-1)?.trueUs;
   if (end === undefined) return new Map();
   const { bound } = runCheckers(run).clocks;
-  bound.judge(end);
+  bound.check(end);
   const clocks = run.scenario.nodes.map((n) => [n.id, bound.at(n.id, end)] as const);
   return new Map(clocks.filter((entry): entry is readonly [NodeId, ClockAt] => entry[1] !== undefined));
 }

@@ -14,7 +14,7 @@ export interface TimelineContext extends CommandContext {
   readonly span?: Duration;
 }
 
-export type ParsedLine = { readonly ok: true; readonly deeds: readonly Deed[] } | { readonly ok: false; readonly error: string };
+export type ParsedLine = { readonly ok: true; readonly entries: readonly Deed[] } | { readonly ok: false; readonly error: string };
 
 export const defaultPlanDuration = seconds(60);
 
@@ -28,7 +28,7 @@ export function parseTimelineLine(line: string, context: TimelineContext): Parse
     return no(`a line must begin with a time, as in "3s kill master", found ${first}${cause === undefined ? '' : `: ${cause}`}`);
   }
   const parsed = parseClusterCommand([text.replace(/^\s*(?:npx\s+)?lockstep\s/, '')], context);
-  return parsed.ok ? { ok: true, deeds: scheduleCommand(parsed.command, at, context) } : parsed;
+  return parsed.ok ? { ok: true, entries: scheduleCommand(parsed.command, at, context) } : parsed;
 }
 
 function scheduleCommand(command: ClusterCommand, at: Duration, { nodes, span }: TimelineContext): readonly Deed[] {
@@ -53,6 +53,6 @@ export function parseLinkLine(line: string, context: CommandContext): Parsed<Non
   if (!parsed.ok) return no(parsed.error.replace(/^((?:there is no command|the command is missing).*): use one of .*/s, `$1: ${allowed}`));
   const { command } = parsed;
   if (isLinkDeed<string>(command) && command.verb !== 'heal' && command.verb !== 'break' && command.verb !== 'hold')
-    return { ok: true, deed: command };
+    return { ok: true, fault: command };
   return no(`${command.verb} does not describe a link: ${allowed}`);
 }

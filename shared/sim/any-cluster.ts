@@ -23,9 +23,9 @@ export interface Chosen {
   readonly clock?: ClockRule;
   readonly kinds?: readonly Misfortune[];
   /** The maximum number of faults. */
-  readonly most?: number;
+  readonly maxFaults?: number;
   /** The factor by which periods, timeouts and faults are longer than by default. Link delays do not change. */
-  readonly slower?: number;
+  readonly slowdown?: number;
 }
 
 const randomInteger = (random: Random, min: number, max: number): number => Math.floor(between(random, min, max + 1));
@@ -69,11 +69,11 @@ export function anyCluster(seed: number, options: Chosen = {}): Scenario {
     span: end,
     timeline: nemesis({ seed, nodes: nodes.map(({ name }) => name), from: faultsFrom, until: faultsUntil, kinds: options.kinds }).slice(
       0,
-      options.most,
+      options.maxFaults,
     ),
     expectations: [],
   };
-  return options.slower === undefined ? scenario : slowDown(scenario, options.slower, think);
+  return options.slowdown === undefined ? scenario : slowDown(scenario, options.slowdown, think);
 }
 
 /**

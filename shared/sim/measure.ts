@@ -82,9 +82,9 @@ export function measure(experiment: Experiment): Measured {
   let commits: Committed | undefined;
   for (let run = 0; run < runs; run++) {
     const sim = createSimulator(experiment, Math.floor(seeds() * 0x1_0000_0000), (event) => readings.observe(event));
-    sim.deceive(liesOf(experiment));
+    sim.setLies(liesOf(experiment));
     sim.run(spanOf(experiment));
-    checker.bound.judge(sim.now());
+    checker.bound.check(sim.now());
     for (const [kind, count] of sim.counts) messages[kind] = added(messages[kind] ?? nothing, count);
     spread = Math.max(spread, spreadOf(sim, experiment));
     if (run === runs - 1 && experiment.transactions)

@@ -13,7 +13,7 @@ import type { Simulator } from './simulator.ts';
 
 /** Injects a fault now. The caller must call `expireFaults` at the end of a timed node fault. */
 export function perform(sim: Simulator, fault: Deed<NodeId>): void {
-  if (isLinkDeed(fault)) sim.suffer(fault);
+  if (isLinkDeed(fault)) sim.applyLinkFault(fault);
   else if (isApplicable(sim, fault)) {
     sim.process(fault.node).faults.record(fault, sim.now());
     applyNodeFault(sim, fault);
@@ -96,10 +96,10 @@ function applyNodeFault(sim: Simulator, fault: NodeDeed<NodeId>): void {
       process.slow(fault.factor);
       break;
     case 'clock':
-      process.disturb(fault.fault);
+      process.applyClockFault(fault.fault);
       break;
     case 'lie':
-      sim.lie({ from: fault.node, by: fault.by, ...(fault.to === undefined ? {} : { to: fault.to }) }, fault.by === none);
+      sim.applyLie({ from: fault.node, by: fault.by, ...(fault.to === undefined ? {} : { to: fault.to }) }, fault.by === none);
       break;
   }
 }

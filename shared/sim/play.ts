@@ -45,7 +45,7 @@ const createIdLookup =
 /** Schedules additional timeline entries in a running simulation. Their times must be in the future. */
 export function intrude(sim: Simulator, scenario: Scenario, entries: readonly Deed[]): void {
   const idOf = createIdLookup(scenario);
-  for (const entry of spelledOut(entries)) sim.intrude(later(0 as TrueTime, entry.at), () => executeEntry(sim, idOf, entry));
+  for (const entry of spelledOut(entries)) sim.scheduleFirst(later(0 as TrueTime, entry.at), () => executeEntry(sim, idOf, entry));
 }
 
 function executeEntry(sim: Simulator, idOf: (name: string) => NodeId, entry: Deed | Expiry): void {

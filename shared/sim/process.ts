@@ -132,14 +132,14 @@ export class Process {
         this.#sim.transmit(envelope, at, sender);
         this.#reachFailPoint('after-send');
       },
-      keep: (state) => {
+      persist: (state) => {
         this.#reachFailPoint('before-persist');
         this.#disk = state;
         this.#reachFailPoint('after-persist');
       },
       publish: (event) => this.#sim.publish(event),
     };
-    this.#host = new Host({ ...spec, ...shared, member, clock, chance: this.#random, found: this.#disk }, ports);
+    this.#host = new Host({ ...spec, ...shared, member, clock, random: this.#random, stored: this.#disk }, ports);
   }
 
   /** Makes the process crash when it reaches `point` for the `nth` time from now. The remaining effects of that step are lost. */
@@ -169,11 +169,11 @@ export class Process {
     this.#suspendReasons.clear();
     this.#host?.end(how);
     this.#host = undefined;
-    this.clock.forget();
+    this.clock.resetCorrections();
     this.#slowGeneration += 1;
     this.#stalledUntil = 0;
     const { links } = this.#sim.shared;
-    links.deceive(links.lies.filter(({ from }) => from !== this.spec.id));
+    links.setLies(links.lies.filter(({ from }) => from !== this.spec.id));
     if (this.#isDisturbed) this.#restoreClock();
   }
 
@@ -182,7 +182,7 @@ export class Process {
     const now = this.#sim.now();
     const { frequency } = this.clock.reading(now, 0 as MonoTime, 0);
     this.#clock = this.#configuredClock();
-    this.#clock.pass(now);
+    this.#clock.advanceTo(now);
     this.#clock.adjust(now, { how: 'slew', by: none, rate: ppm(0), frequency });
     this.#isDisturbed = false;
   }
@@ -244,9 +244,9 @@ export class Process {
   }
 
   /** Applies a fault to the raw clock, if the process is up. */
-  disturb(fault: ClockFault): void {
+  applyClockFault(fault: ClockFault): void {
     this.#isDisturbed ||= this.up;
-    this.#host?.disturb(fault);
+    this.#host?.applyClockFault(fault);
   }
 
   /** Delivers an input that is not a message from another process. */

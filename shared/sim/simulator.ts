@@ -76,28 +76,28 @@ export class Simulator implements Surroundings {
   }
 
   /** Replaces the configured link rules and reverts all active link faults. */
-  shape(rules: readonly Rule[]): void {
-    this.#links.shape(rules);
+  setLinkRules(rules: readonly Rule[]): void {
+    this.#links.setRules(rules);
   }
 
   /** Adds a link fault to the active ones. */
-  suffer(fault: LinkDeed<NodeId>): void {
-    this.#links.suffer(fault, this.#now);
-    for (const { host } of this.#processes.values()) host?.shape(fault);
+  applyLinkFault(fault: LinkDeed<NodeId>): void {
+    this.#links.applyFault(fault, this.#now);
+    for (const { host } of this.#processes.values()) host?.recordLinkFault(fault);
   }
 
   /** Replaces the active lies. */
-  deceive(lies: readonly Lie[]): void {
+  setLies(lies: readonly Lie[]): void {
     for (const lie of lies.filter((l) => !this.#links.lies.includes(l)))
       this.process(lie.from).record({ kind: 'node.lies', by: lie.by, to: lie.to ?? [] });
-    this.#links.deceive(lies);
+    this.#links.setLies(lies);
   }
 
   /** Adds a lie. If `endsLies` is true, removes all lies of that node instead. */
-  lie(lie: Lie, endsLies: boolean): void {
+  applyLie(lie: Lie, endsLies: boolean): void {
     const others = this.#links.lies.filter(({ from }) => !endsLies || from !== lie.from);
     if (endsLies) this.process(lie.from).record({ kind: 'node.lies', by: lie.by, to: [] });
-    this.deceive(endsLies ? others : [...others, lie]);
+    this.setLies(endsLies ? others : [...others, lie]);
   }
 
   at(instant: TrueTime, run: () => void): void {
@@ -105,7 +105,7 @@ export class Simulator implements Surroundings {
   }
 
   /** Schedules an external action before all other tasks of that instant, so that the run does not depend on when the action was scheduled. */
-  intrude(instant: TrueTime, run: () => void): void {
+  scheduleFirst(instant: TrueTime, run: () => void): void {
     this.#agenda.first(instant, run);
   }
 
@@ -122,7 +122,7 @@ export class Simulator implements Surroundings {
 
   #runTask(task: Due | undefined): void {
     try {
-      task?.happen();
+      task?.run();
     } catch (error) {
       if (!(error instanceof Failed)) throw error;
       error.process.crash();
@@ -137,7 +137,7 @@ export class Simulator implements Surroundings {
     // The receiver would reject a corrupted frame.
     if (envelope.corrupted === true) return;
     const flight = new MessageInFlight(envelope, sender, this.#processes);
-    if (this.#delayedBySender) this.#agenda.at(at, () => sender.awake(() => flight.happen()));
+    if (this.#delayedBySender) this.#agenda.at(at, () => sender.runWhenResumed(() => flight.run()));
     else this.#agenda.add(at, flight);
   }
 }
@@ -155,10 +155,10 @@ class MessageInFlight extends Due {
     this.#processes = processes;
   }
 
-  happen(): void {
-    if (!this.#sender.carries(this.#envelope)) return;
+  run(): void {
+    if (!this.#sender.isStillInTransit(this.#envelope)) return;
     const receiver = this.#processes.get(this.#envelope.to)?.host;
-    this.#sender.handed(this.#envelope, receiver !== undefined);
+    this.#sender.reportDelivery(this.#envelope, receiver !== undefined);
     receiver?.receive(this.#envelope);
   }
 }

@@ -79,7 +79,7 @@ for (let minute = 0; minute <= minutes; minute += 1) {
     `${room.toFixed(0)} ${roomHeap.toFixed(1)}`.padStart(16),
     `${meanOf(nodes).toFixed(1)} ${Math.max(...nodes).toFixed(1)} ${meanOf(heaps).toFixed(2)}`.padStart(29),
   ];
-  console.log([String(minute).padStart(6), ...row, onDisk(launcher.place.folder).toFixed(2).padStart(8), open].join('  '));
+  console.log([String(minute).padStart(6), ...row, onDisk(launcher.workspace.folder).toFixed(2).padStart(8), open].join('  '));
   least = await held();
   for (const until = performance.now() + 60_000; minute < minutes && performance.now() < until; await pause(scrapeMs)) {
     const now = await held();

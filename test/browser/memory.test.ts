@@ -9,7 +9,7 @@ it('grows by less than 5 MB over 360,000 events, and still shows what was nine m
   await page.locator('.node .crown').waitFor();
   const before = await heapAfter(0, lab, page);
   await heapAfter(215_000, lab, page);
-  const { atUs, state } = lab.room.picture;
+  const { atUs, state } = lab.room.snapshot;
   const grown = (await heapAfter(145_000, lab, page)) - before;
   console.info(`${grown.toFixed(1)} MB more`);
   expect(grown).toBeLessThan(5);

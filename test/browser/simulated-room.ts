@@ -81,11 +81,15 @@ export function simulatedRoom({ members, ...other }: Other = {}): SimulatedRoom 
       const { up, incarnation, state } = sim.process(node.id);
       const said = events.filter((event) => event.node === node.id && event.kind !== 'node.stopped');
       if (up && node.incarnation !== incarnation)
-        room.hear(node, { type: 'hello', bootId: 'b', name: node.name, role: node.role, incarnation, trueUs: nowUs(), ...setupOf(state) }, nowUs());
-      if (said.length > 0) room.hear(node, { type: 'events', events: said }, nowUs());
+        room.handleFrame(
+          node,
+          { type: 'hello', bootId: 'b', name: node.name, role: node.role, incarnation, trueUs: nowUs(), ...setupOf(state) },
+          nowUs(),
+        );
+      if (said.length > 0) room.handleFrame(node, { type: 'events', events: said }, nowUs());
       node.connected = up;
       if (state !== undefined && !still.has(node.id))
-        room.hear(
+        room.handleFrame(
           node,
           { type: 'upto', trueUs: nowUs(), messages: node === room.nodes[0] ? Object.fromEntries(sim.counts) : {}, awaits: awaits(state) },
           nowUs(),
@@ -97,10 +101,10 @@ export function simulatedRoom({ members, ...other }: Other = {}): SimulatedRoom 
   const order: Tell = async ({ id }, verb, args) => {
     const parsed = parseNodeCommand(verb, args, cluster);
     if (!parsed.ok) return parsed;
-    if (parsed.order.kind === 'command') sim.process(id).deliver(parsed.order);
-    else if (parsed.order.kind === 'deed') perform(sim, { ...parsed.order.deed, node: id });
+    if (parsed.request.kind === 'command') sim.process(id).deliver(parsed.request);
+    else if (parsed.request.kind === 'deed') perform(sim, { ...parsed.request.fault, node: id });
     // Each node judges what it sends; the simulator's links judge for all of them.
-    else if (parsed.order.kind === 'links' && id === cluster[0]?.id) perform(sim, parsed.order.deed);
+    else if (parsed.request.kind === 'links' && id === cluster[0]?.id) perform(sim, parsed.request.deed);
     return { ok: true };
   };
   const act: Parameters<typeof outside>[3] = async (verb, name, lasts) => {
@@ -122,7 +126,7 @@ export function simulatedRoom({ members, ...other }: Other = {}): SimulatedRoom 
       room,
       outside(room, nowUs, order, act, () => undefined),
       order,
-      (verb, args) => links.perform(verb, args),
+      (verb, args) => links.execute(verb, args),
       nowUs,
     ),
     hello: {

@@ -30,7 +30,7 @@ export async function startSimulated(other: Other = {}, past = 10): Promise<Simu
   const wallUs = Date.now() * 1_000 - nowUs();
   const access: Access = { hosts: new Set(['127.0.0.1']), origins: new Set(), basePath: '', operatorToken: token, viewerToken: undefined };
   const port = createHttpPort(createApp(access, room, operates));
-  const live = serveLive({ access, room, pingMs: 1_000, wallUs: () => wallUs, hello, can: operates.ways });
+  const live = serveLive({ access, monitor: room, pingMs: 1_000, wallUs: () => wallUs, hello, can: operates.executors });
   openDoors(port.server, access, { '/live': live });
   port.server.listen(0, '127.0.0.1');
   await once(port.server, 'listening');
@@ -53,7 +53,7 @@ export async function startSimulated(other: Other = {}, past = 10): Promise<Simu
       clearInterval(ticking);
       live.close();
       port.server.close();
-      port.cutOff();
+      port.closeConnections();
     },
   };
 }

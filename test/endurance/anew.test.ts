@@ -33,15 +33,15 @@ it.each(['suzuki-kasami', 'ricart-agrawala'] as const)('judges a cluster under %
   const before = await until(launcher.consoleUrl, ({ mutex: lock, leader }) => leader === 'master' && (lock?.entries ?? 0) >= 300);
   expect(before.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
   // The highest is gone for a while, so that there is a past which nobody can tell completely.
-  expect(await launcher.act('kill', 'master')).toEqual({ ok: true });
+  expect(await launcher.control('kill', 'master')).toEqual({ ok: true });
   await until(launcher.consoleUrl, ({ leader }) => leader === 'sols');
-  expect(await launcher.act('restart', 'master')).toEqual({ ok: true });
+  expect(await launcher.control('restart', 'master')).toEqual({ ok: true });
   const entries = (await until(launcher.consoleUrl, ({ leader }) => leader === 'master')).mutex?.entries ?? 0;
   await until(launcher.consoleUrl, ({ mutex: lock }) => (lock?.entries ?? 0) >= entries + 100);
 
   const own = await choosePorts([], { base: 0, console: 0 });
   const env = {
-    ...consoleEnvironment(nodes, { mutex, env: work }, launcher.place),
+    ...consoleEnvironment(nodes, { mutex, env: work }, launcher.workspace),
     CONSOLE_PORT: `${own.console}`,
     METRICS_PORT: `${own.base + 100}`,
   };

@@ -34,20 +34,20 @@ it('the ledger and a candidate keep every rule, wherever around a write they are
     await until(`${what}: entries go on`, (state) => isWhole(state) && (state.mutex?.entries ?? 0) >= (mutex?.entries ?? 0) + 20);
   };
   await goesOn('the beginning');
-  const arm = (name: string, when: string): void => writeFileSync(join(stateDirIn(launcher.place.folder, name), 'die'), when);
+  const arm = (name: string, when: string): void => writeFileSync(join(stateDirIn(launcher.workspace.folder, name), 'die'), when);
   const isDown = async (name: string): Promise<unknown> =>
     until(`${name} is killed`, ({ nodes: seen }) => seen.some((node) => node.name === name && !node.up));
   for (const when of ['before', 'after']) {
     arm('ledger', when);
     await isDown('ledger');
-    expect(await launcher.act('restart', 'ledger')).toEqual({ ok: true });
+    expect(await launcher.control('restart', 'ledger')).toEqual({ ok: true });
     await goesOn(`the ledger, killed ${when} a write`);
 
     // Whoever wants to lead agrees to its own term first, and writes that down.
     arm('mit', when);
-    expect(await launcher.act('kill', 'tapmi')).toEqual({ ok: true });
+    expect(await launcher.control('kill', 'tapmi')).toEqual({ ok: true });
     await isDown('mit');
-    for (const name of ['mit', 'tapmi']) expect(await launcher.act('restart', name)).toEqual({ ok: true });
+    for (const name of ['mit', 'tapmi']) expect(await launcher.control('restart', name)).toEqual({ ok: true });
     await goesOn(`a candidate, killed ${when} a write`);
   }
 });

@@ -49,7 +49,7 @@ export async function besiege({ members, phase, seed, say = () => undefined }: S
   const launcher = await launch({
     nodes: clusterOf(members),
     ports: { base: 0, console: 0 },
-    died: (death) => void deaths.push(death),
+    onUnexpectedExit: (death) => void deaths.push(death),
     env: { MODE: 'classic', LOG_LEVEL: 'warn' },
   });
   try {
@@ -60,20 +60,20 @@ export async function besiege({ members, phase, seed, say = () => undefined }: S
       host: loopback,
       port: portOf(launcher.ports, id),
     }));
-    const key = readFileSync(keyFileIn(launcher.place.folder));
-    const place = { consoleUrl: launcher.consoleUrl, token: launcher.place.token };
+    const key = readFileSync(keyFileIn(launcher.workspace.folder));
+    const place = { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token };
     const state = (): Promise<StateView> => fetchState(place);
     await until(async () => atWork(await state()), recoveryMs);
 
     const strangers = knock(cluster);
-    await launcher.act('kill', device);
+    await launcher.control('kill', device);
     const asDevice = new Intruder(cluster, 101, key, seed);
     await asDevice.start();
     await runPhase(asDevice, phase, 1);
     const bugs = (await state()).verdicts.flatMap(({ rule, verdict, detail }) => (verdict === 'bug' ? [`${rule}: ${detail}`] : []));
     say(`${asDevice.sent} frames as ${device}: ${bugs.join('; ') || 'no bug'}`);
 
-    await launcher.act('kill', member);
+    await launcher.control('kill', member);
     const asMember = new Intruder(cluster, 1, key, seed);
     await asMember.start();
     await runPhase(asMember, phase, 0.5);
@@ -84,7 +84,7 @@ export async function besiege({ members, phase, seed, say = () => undefined }: S
     await Promise.all([asDevice.stop(), asMember.stop()]);
     const knocked = strangers.stop();
 
-    for (const name of [member, device]) await launcher.act('restart', name);
+    for (const name of [member, device]) await launcher.control('restart', name);
     const agreed = await until(async () => agree(await state()), recoveryMs);
     // A member may pass on a change of what all run, and so a false one may make one up. An operator must be able to take it back.
     const setBack = await until(async () => {

@@ -7,6 +7,6 @@ import { play } from '../../shared/sim/play.ts';
 
 it('the textbook average is printed as before, with its logical time', async () => {
   const run = play(scenarios.find(({ name }) => name === 'lab-sheet-average') ?? expect.fail());
-  const printed = report(run, judge(run), { course: true, stamps: true }).join('\n');
+  const printed = report(run, judge(run), { withTranscript: true, stamps: true }).join('\n');
   await expect(`${printed}\n`).toMatchFileSnapshot('logical-time.txt');
 });

@@ -13,7 +13,7 @@ describe.each(scenarios.map((s) => [s.name, s] as const))('%s', (name, scenario)
   const judgement = judge(run);
 
   it('is printed as before', async () => {
-    await expect(`${report(run, judgement, { course: true }).join('\n')}\n`).toMatchFileSnapshot(`${name}.txt`);
+    await expect(`${report(run, judgement, { withTranscript: true }).join('\n')}\n`).toMatchFileSnapshot(`${name}.txt`);
   });
 
   it('ends as it should', () => {

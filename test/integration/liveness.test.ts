@@ -65,9 +65,9 @@ describe('over a line that goes dead', () => {
       collect(parsed.cluster, key, room, {
         nowUs: () => performance.now() * 1_000,
         bootId: 'a host of its own',
-        isOfHosts: false,
+        usesHostClocks: false,
         wallUs: wallNow,
-        chance: () => 0,
+        random: () => 0,
         pingMs: Number(PING_MS),
         warn: () => undefined,
       }),
@@ -96,7 +96,7 @@ describe('over a line that goes dead', () => {
         return socket as unknown as Socket;
       },
       nowMs: () => performance.now() * faster,
-      chance: () => 0,
+      random: () => 0,
       after: (ms, run) => {
         const timer = setTimeout(run, ms / faster);
         ends.push(() => clearTimeout(timer));

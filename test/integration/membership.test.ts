@@ -23,7 +23,7 @@ it('the ledger accepts writes again after a restart with fewer members, and the 
   const env = { MODE: 'classic', MUTEX: 'central-lease', MUTEX_THINK_MS: '300', LOG_LEVEL: 'warn' };
   const launcher = await launch({ nodes, ports: { base: 0, console: 0 }, env });
   onTestFinished(() => launcher.stop());
-  const place = { consoleUrl: launcher.consoleUrl, token: launcher.place.token };
+  const place = { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token };
 
   const state = await until(
     'ten more writes are accepted',

@@ -35,7 +35,7 @@ describe('the clocks of the lab sheet: 3:00 at the coordinator, 2:50 and 3:25', 
 function disturbed(average: Average, offsets: readonly number[]): Cluster {
   const cluster = new Cluster({ rule: 'berkeley', members: [...offsets, 0].map(() => ({})), rules: [], berkeley: { average } });
   cluster.run(seconds(3));
-  for (const [i, ms] of offsets.entries()) cluster.sim.process(nodeId(i + 1)).disturb({ fault: 'step', by: milliseconds(ms) });
+  for (const [i, ms] of offsets.entries()) cluster.sim.process(nodeId(i + 1)).applyClockFault({ fault: 'step', by: milliseconds(ms) });
   return cluster.run(seconds(2));
 }
 const lastMoves = (cluster: Cluster): readonly number[] =>

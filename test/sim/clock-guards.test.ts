@@ -18,7 +18,7 @@ const frequency = (cluster: Cluster, id: NodeId = follower): number => cluster.s
 const claims = (cluster: Cluster): boolean => cluster.clock(follower).boundUs !== null;
 const statuses = (cluster: Cluster): readonly string[] => cluster.events('clock.status', follower).map(({ status }) => status);
 const befalls = (cluster: Cluster, fault: ClockFault): Cluster => {
-  cluster.sim.process(follower).disturb(fault);
+  cluster.sim.process(follower).applyClockFault(fault);
   return cluster;
 };
 
@@ -63,7 +63,7 @@ describe.each(rules)('a clock that is run by %s', (rule) => {
     const tuned = { voidAfter: seconds(30) };
     const cluster = inStep(rule, { cristian: tuned, berkeley: tuned });
     const before = frequency(cluster);
-    cluster.sim.shape([{ does: 'cut' }]);
+    cluster.sim.setLinkRules([{ does: 'cut' }]);
     const bounds = [seconds(1), seconds(10), seconds(10)].map((span) => cluster.run(span).clock(follower).boundUs ?? Number.NaN);
     expect(bounds).toEqual(bounds.toSorted((a, b) => a - b));
     expect(frequency(cluster)).toBeCloseTo(before, 2);

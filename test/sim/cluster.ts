@@ -94,7 +94,7 @@ export class Cluster {
   run(span: Duration, every: Duration = milliseconds(100)): this {
     for (let left = span; left > 0; left = (left - every) as Duration) {
       this.sim.run(Math.min(every, left) as Duration);
-      this.#judge.bound.judge(this.sim.now());
+      this.#judge.bound.check(this.sim.now());
     }
     return this;
   }

@@ -31,7 +31,7 @@ describe('commit wait', () => {
   });
 
   it('is what keeps them in order: without it, a clock that is 50 ms off shows', () => {
-    const off = (sim: Simulator): void => sim.process(nodeId(1)).disturb({ fault: 'step', by: milliseconds(50) });
+    const off = (sim: Simulator): void => sim.process(nodeId(1)).applyClockFault({ fault: 'step', by: milliseconds(50) });
     expect(commits(false, off).inversions).toBeGreaterThan(0);
   });
 });

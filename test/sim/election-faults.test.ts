@@ -82,7 +82,9 @@ describe('a partition of three and seven', () => {
   const split = (mode: Mode): Electorate => {
     const cluster = new Electorate({ size: 10, election: { mode } });
     const sides = [cluster.ids.slice(7), cluster.ids.slice(0, 7)];
-    return cluster.at(seconds(5), () => cluster.sim.shape([...partition(sides), ...links])).at(seconds(15), () => cluster.sim.shape(links));
+    return cluster
+      .at(seconds(5), () => cluster.sim.setLinkRules([...partition(sides), ...links]))
+      .at(seconds(15), () => cluster.sim.setLinkRules(links));
   };
 
   it('has two leaders in the classic variant, which is what the algorithm does', () => {
@@ -112,7 +114,7 @@ describe.each(modes)('%s', (mode) => {
   it('makes no storm of a link that is open in one direction only', () => {
     const cluster = new Electorate({ size: 5, election: { mode } });
     const cut = { from: [cluster.ids[4] as never], to: [cluster.ids[0] as never], does: 'cut' } as const;
-    cluster.at(seconds(5), () => cluster.sim.shape([cut, ...links])).run(seconds(65));
+    cluster.at(seconds(5), () => cluster.sim.setLinkRules([cut, ...links])).run(seconds(65));
     const calls = cluster.events('election.started', 1).filter((e) => e.trueUs > seconds(5));
     expect(calls.length).toBeLessThanOrEqual(15);
     expect(cluster.verdict('election.calm').verdict).toBe('at-risk');
@@ -197,10 +199,10 @@ it('a process whose own call came to nothing, and was put off, does not stay wit
   const [, , , four, five] = cluster.ids as [NodeId, NodeId, NodeId, NodeId, NodeId];
   cluster.run(seconds(8));
   for (let i = 0; i < 4; i += 1) {
-    cluster.sim.shape([...partition([[four], [five]]), ...links]);
+    cluster.sim.setLinkRules([...partition([[four], [five]]), ...links]);
     cluster.call(3);
     cluster.run(milliseconds(600));
-    cluster.sim.shape(links);
+    cluster.sim.setLinkRules(links);
     cluster.run(milliseconds(600));
   }
   cluster.run(seconds(20));

@@ -18,7 +18,7 @@ it.each([
 
 describe.each([1, 2, 3])('safe mode, seed %i', (seed) => {
   const cut = (cluster: Electorate, from: readonly number[], to: readonly number[]): void =>
-    cluster.sim.suffer({ verb: 'partition', sides: [from.map(nodeId), to.map(nodeId)], oneWay: true });
+    cluster.sim.applyLinkFault({ verb: 'partition', sides: [from.map(nodeId), to.map(nodeId)], oneWay: true });
 
   it.each([
     { name: 'the leader receives nothing', from: [1, 2, 3, 4], deaf: [5], successor: 4 },
@@ -36,7 +36,7 @@ describe.each([1, 2, 3])('safe mode, seed %i', (seed) => {
     const elected = cluster.events('election.elected').length;
     expect(cluster.run(seconds(15)).events('election.elected')).toHaveLength(elected);
 
-    cluster.sim.suffer({ verb: 'heal' });
+    cluster.sim.applyLinkFault({ verb: 'heal' });
     cluster.run(seconds(8));
     expect(cluster.ids.map((id) => cluster.follows(id))).toEqual([5, 5, 5, 5, 5]);
     expect(cluster.verdict('election.one-lease').verdict).toBe('holds');

@@ -27,17 +27,17 @@ describe.each(guides)('$title', (guide) => {
     while (!cluster.isOver) for (const frame of cluster.tick()) store.apply(frame, 0);
     const outcome = outcomeOf(cluster);
     const nameOf = (id: number): string => found.scenario.nodes.find((node) => node.id === id)?.name ?? '';
-    const states: readonly StateView[] = store.moments.between(0, outcome.spanUs).map(({ state }) => state);
+    const states: readonly StateView[] = store.snapshots.between(0, outcome.spanUs).map(({ state }) => state);
     const stops = instantsOf(guide, store.events.between(0, Number.POSITIVE_INFINITY), nameOf);
-    expect(stops.map(({ station }) => station.says)).toEqual(guide.stations.map(({ says }) => says));
+    expect(stops.map(({ station }) => station.text)).toEqual(guide.steps.map(({ text: says }) => says));
     // What is written there, in the header and beside the stage, is what the stage shows.
     for (const { atUs, station } of stops)
-      for (const node of store.moments.at(atUs + afterUs)?.state.nodes ?? []) {
+      for (const node of store.snapshots.at(atUs + afterUs)?.state.nodes ?? []) {
         const { is, leads } = standingOf(store.lanes, node.id, atUs + afterUs);
         const written = { up: node.up, leads: isLeading(node), inside: node.mutex?.state === 'held' };
-        expect(written, `${node.name}: ${station.says}`).toEqual({ up: is !== 'down', leads, inside: is === 'inside' });
+        expect(written, `${node.name}: ${station.text}`).toEqual({ up: is !== 'down', leads, inside: is === 'inside' });
       }
-    expect(guide.options).toContain(guide.answer({ outcome, states, told: store.events.between(0, Number.POSITIVE_INFINITY) }).is);
+    expect(guide.options).toContain(guide.answer({ outcome, states, events: store.events.between(0, Number.POSITIVE_INFINITY) }).is);
     expect(outcome.held).toBe(true);
   });
 

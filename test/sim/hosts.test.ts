@@ -30,7 +30,7 @@ const told = (event: HistoryEvent, lie: Duration): HistoryEvent =>
 
 function verdicts(lie: Duration, error: Duration, within: Duration): Readonly<Record<string, Finding>> {
   const judge = new ClockJudge({ rho: ppm(200) });
-  for (const { node } of history) judge.hosts.place(nodeId(node), { host: isThere(node) ? 'there' : 'here', within });
+  for (const { node } of history) judge.hosts.setHost(nodeId(node), { host: isThere(node) ? 'there' : 'here', within });
   const observed = history.map((event) => seen(told(event, lie), error)).toSorted((a, b) => a.trueUs - b.trueUs);
   for (const event of observed) judge.observe(event);
   return Object.fromEntries(judge.verdicts().map(({ rule, verdict }) => [rule, verdict]));

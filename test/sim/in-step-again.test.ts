@@ -36,7 +36,7 @@ describe('a group', () => {
   it.each([150, 600])('that was split into two halves, each with a leader of its own, for %d s', (span) => {
     const cluster = new Electorate({ size: 4, driftOf: (id) => 80 * (id % 2) - 40 });
     cluster.run(seconds(8));
-    cluster.sim.shape([
+    cluster.sim.setLinkRules([
       ...partition([
         [nodeId(1), nodeId(3)],
         [nodeId(2), nodeId(4)],
@@ -45,7 +45,7 @@ describe('a group', () => {
     ]);
     cluster.run(seconds(span));
     expect(cluster.leaders()).toEqual([3, 4]);
-    cluster.sim.shape(links);
+    cluster.sim.setLinkRules(links);
     // A leader that others follow is slewed slowly: by 500 ppm.
     cluster.run(seconds(100));
     expect(cluster.leaders()).toEqual([4]);
@@ -73,6 +73,6 @@ const rounds = (cluster: Electorate, since: number): number =>
 
 /** How far the clocks of `ids` are apart. */
 function spread(cluster: Electorate, ids: readonly number[]): number {
-  const clocks = ids.map((id) => cluster.process(id).clock.shown(cluster.sim.now()));
+  const clocks = ids.map((id) => cluster.process(id).clock.clockTime(cluster.sim.now()));
   return Math.max(...clocks) - Math.min(...clocks);
 }

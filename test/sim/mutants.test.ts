@@ -24,7 +24,7 @@ describe('a plain mean with one wild clock', () => {
   /** How far the coordinator was moved beyond the clocks that are right: the rule that adjustments lie within their range. */
   function beyondCorrect(average: 'mean' | 'gamma' | 'median' | 'trimmed'): Duration {
     const cluster = new Cluster({ rule: 'berkeley', members: ms(0, 0, 0, 0), berkeley: { average } }).run(seconds(3));
-    for (const [i, by] of offsets.entries()) cluster.sim.process(nodeId(i + 1)).disturb({ fault: 'step', by: milliseconds(by) });
+    for (const [i, by] of offsets.entries()) cluster.sim.process(nodeId(i + 1)).applyClockFault({ fault: 'step', by: milliseconds(by) });
     cluster.run(seconds(2));
     const { by } = cluster.events('berkeley.adjusted', cluster.leader).at(-1) ?? { by: 0 };
     const misread = Math.max(...cluster.events('berkeley.sampled').map((e) => e.error));
@@ -64,7 +64,7 @@ type Line = Extract<HistoryEvent, { kind: 'clock.line' }>;
 describe('an assumption that is broken', () => {
   const broken = (of: NodeId, fault: ClockFault): void => {
     const cluster = new Cluster({ rule: 'cristian', members: ms(60, 0), cristian: { period: seconds(5) } }).run(seconds(7));
-    cluster.sim.process(of).disturb(fault);
+    cluster.sim.process(of).applyClockFault(fault);
     cluster.run(seconds(4));
     expect(cluster.finding('clock.bound')).toBe('expected-violation');
     expect(cluster.finding('clock.monotonic')).not.toBe('bug');

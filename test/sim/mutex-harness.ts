@@ -184,13 +184,13 @@ export class Locks {
     return [...this.sites.values()].filter((s) => s.up && s.state.contender.phase === 'wanted').map((s) => s.id);
   }
   awaits(id: number): readonly number[] {
-    return this.#protocol.awaits(this.site(id).state);
+    return this.#protocol.waitingFor(this.site(id).state);
   }
 
   #reading(site: Site): Reading {
     const us = Math.round(this.now * 1_000);
     const readings = { mono: us as MonoTime, raw: us as RawTime, clock: us as ClockTime };
-    return { ...readings, pending: none, slewing: ppm(0), frequency: ppm(0), chance: this.#random(), lamport: site.lamport };
+    return { ...readings, pending: none, slewing: ppm(0), frequency: ppm(0), random: this.#random(), lamport: site.lamport };
   }
 
   #input(site: Site, input: Input<Mutex>): void {

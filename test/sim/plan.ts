@@ -60,8 +60,8 @@ export function play(seed: number, clocksFail = false): Cluster {
     const cut = whole(random, 1, cluster.ids.length - 1);
     const sides = [cluster.ids.slice(0, cut), cluster.ids.slice(cut)];
     const at = within(random, span);
-    cluster.at(at, () => cluster.sim.shape([...partition(sides), ...rules]));
-    cluster.at(sum(at, within(random, seconds(10))), () => cluster.sim.shape(rules));
+    cluster.at(at, () => cluster.sim.setLinkRules([...partition(sides), ...rules]));
+    cluster.at(sum(at, within(random, seconds(10))), () => cluster.sim.setLinkRules(rules));
   }
   return cluster.run(span, milliseconds(250));
 }
@@ -73,7 +73,7 @@ function befall(cluster: Cluster, random: Random): void {
   const at = within(random, span);
   const until = sum(at, within(random, seconds(6)));
   const what = random();
-  if (what < 0.25) cluster.at(at, () => process.disturb({ fault: 'drift', rate: ppm(between(random, -200, 200)) }));
+  if (what < 0.25) cluster.at(at, () => process.applyClockFault({ fault: 'drift', rate: ppm(between(random, -200, 200)) }));
   else if (what < 0.6) {
     cluster.at(at, () => process.crash()).at(until, () => process.start());
   } else {
@@ -87,10 +87,10 @@ function disturb(cluster: Cluster, random: Random): void {
   const at = within(random, span);
   const what = pick(random, ['step', 'freeze', 'wander'] as const);
   const by = milliseconds(between(random, 0.1, 1) * pick(random, [-1_000, -10, -1, 1, 10, 1_000]));
-  if (what === 'step') cluster.at(at, () => process.disturb({ fault: what, by }));
-  else if (what === 'wander') cluster.at(at, () => process.disturb({ fault: what, deviation: ppm(between(random, 0, 3)), seed: at }));
+  if (what === 'step') cluster.at(at, () => process.applyClockFault({ fault: what, by }));
+  else if (what === 'wander') cluster.at(at, () => process.applyClockFault({ fault: what, deviation: ppm(between(random, 0, 3)), seed: at }));
   else {
     const until = sum(at, within(random, seconds(5)));
-    cluster.at(at, () => process.disturb({ fault: what })).at(until, () => process.disturb({ fault: 'thaw' }));
+    cluster.at(at, () => process.applyClockFault({ fault: what })).at(until, () => process.applyClockFault({ fault: 'thaw' }));
   }
 }

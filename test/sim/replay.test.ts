@@ -60,7 +60,7 @@ describe('a history that the web UI saves', () => {
   it('has the verdicts of its run, also for a lock that was switched on', () => {
     const cluster = switched();
     const saved = check(save(cluster, 0, cluster.uptoUs));
-    expect(findings(saved)).toEqual(findings(cluster.judge()));
+    expect(findings(saved)).toEqual(findings(cluster.check()));
     expect(findings(saved)).toEqual(expect.arrayContaining(['mutex.census holds', 'election.one-lease holds']));
   });
 

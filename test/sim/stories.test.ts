@@ -18,17 +18,17 @@ async function told(story: Story): Promise<readonly Reached[]> {
   const { room, operates, advance, nowUs } = simulatedRoom();
   // A fixed span, after which everybody is in step.
   advance(15);
-  const cast = castOf(room.picture.state) ?? expect.fail('nobody leads');
+  const cast = castOf(room.snapshot.state) ?? expect.fail('nobody leads');
   const nameOf = (id: unknown): string => room.nodes.find((node) => node.id === id)?.name ?? '';
   const reached: Reached[] = [];
   let sinceUs = nowUs();
   let seq = room.history.newest;
   const events: ConsoleEvent[] = [];
-  for (const station of story.stations) {
-    if (station.deeds !== undefined) {
-      sinceUs = room.picture.atUs;
-      for (const [i, { verb, args }] of station.deeds(cast, room.picture.state).entries()) {
-        const answer = await operates.perform({ id: `${story.name}${reached.length}.${i}`, verb, args });
+  for (const station of story.steps) {
+    if (station.commands !== undefined) {
+      sinceUs = room.snapshot.atUs;
+      for (const [i, { verb, args }] of station.commands(cast, room.snapshot.state).entries()) {
+        const answer = await operates.execute({ id: `${story.name}${reached.length}.${i}`, verb, args });
         expect(answer, `${verb} ${args.join(' ')}`).toMatchObject({ ok: true });
       }
     }
@@ -39,10 +39,10 @@ async function told(story: Story): Promise<readonly Reached[]> {
         events.push(...shownOf(page.events));
         seq = page.next;
       }
-      const now = { cast, now: room.picture.state, nowUs: room.picture.atUs, nameOf };
-      found = station.reached({ ...now, told: events.filter(({ trueUs }) => trueUs >= sinceUs).sort((a, b) => a.trueUs - b.trueUs) });
+      const now = { cast, now: room.snapshot.state, nowUs: room.snapshot.atUs, nameOf };
+      found = station.findResult({ ...now, events: events.filter(({ trueUs }) => trueUs >= sinceUs).sort((a, b) => a.trueUs - b.trueUs) });
     }
-    expect(found, `“${station.ahead(cast)}” after ${reached.map(({ says }) => says).join(' ')}`).toBeDefined();
+    expect(found, `“${station.preview(cast)}” after ${reached.map(({ text: says }) => says).join(' ')}`).toBeDefined();
     reached.push(found as Reached);
   }
   return reached;
@@ -52,7 +52,7 @@ describe.each(stories)('$title', (story) => {
   it('is reached, station by station', async () => {
     const reached = await told(story);
     if (process.env.TELL !== undefined)
-      console.info([story.title, ...reached.map(({ atUs, says }) => `${(atUs / 1e6).toFixed(3)} ${says}`)].join('\n  '));
-    for (const { says } of reached) expect(says).not.toMatch(/undefined|NaN|node \d|–/);
+      console.info([story.title, ...reached.map(({ atUs, text: says }) => `${(atUs / 1e6).toFixed(3)} ${says}`)].join('\n  '));
+    for (const { text: says } of reached) expect(says).not.toMatch(/undefined|NaN|node \d|–/);
   });
 });

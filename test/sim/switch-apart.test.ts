@@ -13,7 +13,9 @@ const highest = nodeId(5);
 function parted(side: readonly number[], election: { readonly algorithm: Algorithm; readonly mode?: Mode }, seed = 1): Electorate {
   const cluster = new Electorate({ seed, size: 5, election });
   const sides = [side.map(nodeId), cluster.ids.filter((id) => !side.includes(id))];
-  return cluster.at(seconds(5), () => cluster.sim.shape([...partition(sides), ...links])).at(seconds(12), () => cluster.sim.shape(links));
+  return cluster
+    .at(seconds(5), () => cluster.sim.setLinkRules([...partition(sides), ...links]))
+    .at(seconds(12), () => cluster.sim.setLinkRules(links));
 }
 
 const ordering = (cluster: Electorate, at: number, of: number, choice: Partial<Choice>): Electorate =>

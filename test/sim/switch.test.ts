@@ -156,11 +156,11 @@ describe('a lock', () => {
   });
   it('is changed also where the leader dies on the way', () => {
     const cluster = new Cluster();
-    cluster.sim.shape([...partition([[nodeId(5)], [nodeId(1)]]), ...links]);
+    cluster.sim.setLinkRules([...partition([[nodeId(5)], [nodeId(1)]]), ...links]);
     cluster.order({ mutex: 'central-lease' });
     cluster.sim.run(milliseconds(20));
     cluster.sim.process(nodeId(5)).crash();
-    cluster.sim.shape(links);
+    cluster.sim.setLinkRules(links);
     cluster.run(20);
     expect([1, 2, 3, 4].map((id) => cluster.state(id).setup.mutex)).toEqual(Array(4).fill('central-lease'));
     expect(cluster.overlaps()).toBe(0);
@@ -224,9 +224,9 @@ describe('whoever missed a change', () => {
   });
   it('follows the later order, where two leaders of a partition gave different ones', () => {
     const cluster = new Cluster();
-    cluster.sim.shape([...partition([members.slice(0, 3), members.slice(3)]), ...links]);
+    cluster.sim.setLinkRules([...partition([members.slice(0, 3), members.slice(3)]), ...links]);
     cluster.run(5).order({ clock: 'cristian' }).order({ clock: 'berkeley', election: 'ring' }, 3).run(3);
-    cluster.sim.shape(links);
+    cluster.sim.setLinkRules(links);
     cluster.run(15);
     expect(members.map((id) => cluster.state(id).setup)).toEqual(members.map(() => cluster.state(5).setup));
   });

@@ -37,10 +37,10 @@ describe('who leads by the election of timed', () => {
     let conflicts = 0;
     for (const seed of seeds) {
       const running = cluster(seed).run(seconds(8));
-      running.sim.shape([...partition([running.ids.slice(0, 2), running.ids.slice(2)]), ...links]);
+      running.sim.setLinkRules([...partition([running.ids.slice(0, 2), running.ids.slice(2)]), ...links]);
       running.run(seconds(8));
       expect(running.leaders()).toHaveLength(2);
-      running.sim.shape(links);
+      running.sim.setLinkRules(links);
       running.run(seconds(2));
       expect(running.leaders()).toHaveLength(1);
       expect(new Set(running.ids.map((id) => running.follows(id)))).toEqual(new Set(running.leaders()));

@@ -115,7 +115,7 @@ describe('a client that is cut off', () => {
 
   it('claims 6 ms more a minute later, and is right', () => {
     const cluster = lonely().run(seconds(10));
-    cluster.sim.shape(cut);
+    cluster.sim.setLinkRules(cut);
     cluster.run(seconds(1));
     const before = cluster.clock(client).boundUs ?? Number.NaN;
     cluster.run(seconds(60));
@@ -127,7 +127,7 @@ describe('a client that is cut off', () => {
 
   it('runs free after three periods, and claims nothing after the time that is set for it', () => {
     const cluster = lonely().run(seconds(10));
-    cluster.sim.shape(cut);
+    cluster.sim.setLinkRules(cut);
     cluster.run(seconds(120));
     expect(cluster.events('clock.status', client).map((e) => e.status)).toEqual(['synchronized', 'free-running', 'unknown']);
     const [, free, unknown] = cluster.events('clock.status', client);
@@ -138,9 +138,9 @@ describe('a client that is cut off', () => {
 
   it('is synchronized again by the next reading', () => {
     const cluster = lonely().run(seconds(10));
-    cluster.sim.shape(cut);
+    cluster.sim.setLinkRules(cut);
     cluster.run(seconds(20));
-    cluster.sim.shape(delayed(lan));
+    cluster.sim.setLinkRules(delayed(lan));
     cluster.run(seconds(5));
     expect(cluster.events('clock.status', client).map((e) => e.status)).toEqual(['synchronized', 'free-running', 'synchronized']);
   });

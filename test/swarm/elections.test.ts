@@ -37,7 +37,7 @@ function play(seed: number, algorithm: Algorithm, mode: Mode): Electorate {
 /** Some time after the last misfortune everybody runs, and the links lose nothing any more. */
 const mended = (cluster: Electorate, delay: Rule): Electorate =>
   cluster.at(sum(trouble, seconds(5)), () => {
-    cluster.sim.shape([delay]);
+    cluster.sim.setLinkRules([delay]);
     for (const id of cluster.ids) {
       cluster.process(id).resume();
       cluster.process(id).start();
@@ -67,7 +67,7 @@ function misfortune(cluster: Electorate, random: Random, at: Duration, usual: re
       const side = cluster.ids.filter(() => random() < 0.5);
       const rest = cluster.ids.filter((other) => !side.includes(other));
       const cut = random() < 0.3 ? [{ from: side, to: rest, does: 'cut' } as const] : partition([side, rest]);
-      cluster.at(at, () => cluster.sim.shape([...cut, ...usual])).at(over, () => cluster.sim.shape(usual));
+      cluster.at(at, () => cluster.sim.setLinkRules([...cut, ...usual])).at(over, () => cluster.sim.setLinkRules(usual));
       break;
     }
     default:

@@ -119,7 +119,7 @@ const hazards: Readonly<Record<string, Hazard>> = {
     without: deaf,
     hardened: deaf,
     rule: 'election.calm',
-    mutate: remembering((state) => asMember(state, ({ election }) => ({ election: { ...election, calls: { ...election.calls, streak: 0 } } }))),
+    mutate: remembering((state) => asMember(state, ({ election }) => ({ election: { ...election, backoff: { ...election.backoff, streak: 0 } } }))),
     cause: /is cut/,
   },
   'a late write': of('holder-paused-unfenced', 'holder-paused', 'ledger.value', /fencing is off/),
@@ -163,5 +163,5 @@ it.each(Object.entries(hazards))('%s', (_, { without, hardened, rule, mutate, ca
 
 it.each(['node/follows-the-past', 'detector/misses-a-restart', 'node/numbers-terms-anew'])('%s', (name) => {
   const bug = mutants.find((mutant) => mutant.name === name) ?? expect.fail(`no ${name}`);
-  swarm(1, (seed) => expect(trial({ ...bug, sound: { ...bug.sound, seed } })).toMatchObject({ isCaught: true, alarms: [] }));
+  swarm(1, (seed) => expect(trial({ ...bug, baseline: { ...bug.baseline, seed } })).toMatchObject({ isCaught: true, alarms: [] }));
 });

@@ -89,7 +89,7 @@ export class Contended {
   play(): readonly string[] {
     for (let left = 1 + Math.floor(this.#random() * 6); left > 0; left--) this.#misfortune();
     this.#at(healed, () => {
-      this.#sim.shape(links);
+      this.#sim.setLinkRules(links);
       for (const id of [...members, ledger]) this.#process(id).start();
     });
     this.#sim.run(end);
@@ -137,11 +137,11 @@ export class Contended {
     this.#tell(`split ${side.join('+')} off ${when}`);
     this.#at(from, () => {
       this.#cuts += 1;
-      this.#sim.shape([...partition([[...rest, ledger], side]), ...this.#links]);
+      this.#sim.setLinkRules([...partition([[...rest, ledger], side]), ...this.#links]);
     });
     this.#at(over, () => {
       this.#cuts -= 1;
-      if (this.#cuts === 0) this.#sim.shape(this.#links);
+      if (this.#cuts === 0) this.#sim.setLinkRules(this.#links);
     });
   }
 

@@ -78,7 +78,7 @@ export const aims: Readonly<Record<string, Chosen & { readonly timeline?: Scenar
     timeline: [{ at: seconds(10), verb: 'clock', node: 'p1', fault: { fault: 'drift', rate: ppm(20_000) }, lasts: seconds(12) }],
   },
   'a frozen clock is left out': { clock: 'berkeley', kinds: ['clock'] },
-  'a falseticker is readmitted': { clock: 'berkeley', kinds: ['clock'], most: 3 },
+  'a falseticker is readmitted': { clock: 'berkeley', kinds: ['clock'], maxFaults: 3 },
   'an adjustment of an older leader is ignored': { clock: 'berkeley', kinds: ['delay', 'pause', 'crash'] },
   'readings contradict each other': { clock: 'cristian', kinds: ['clock'] },
 };

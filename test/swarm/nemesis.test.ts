@@ -76,9 +76,9 @@ const paces = [
 ];
 
 it.each(paces)('of clusters that live $slower times slower finds no bug either, in hours of their lives', ({ slower, hours }) => {
-  const clusters = Math.ceil((hours * 3_600e6) / anyCluster(1, { slower }).span);
+  const clusters = Math.ceil((hours * 3_600e6) / anyCluster(1, { slowdown: slower }).span);
   const played = swarm(hasBudget ? clusters : 2, (seed) => {
-    const scenario = anyCluster(seed, { slower });
+    const scenario = anyCluster(seed, { slowdown: slower });
     const bugs = bugsIn(scenario);
     if (bugs.size > 0) expect.fail(explained(scenario, bugs));
     return scenario.span;

@@ -69,11 +69,11 @@ class Watch {
 
   judge(at: TrueTime): Verdict | undefined {
     this.#room.tick(at);
-    return this.#room.picture.state.verdicts.find(({ rule }) => rule === 'clock.bound');
+    return this.#room.snapshot.state.verdicts.find(({ rule }) => rule === 'clock.bound');
   }
 
-  #hear(id: NodeId, frame: Parameters<ControlRoom['hear']>[1], at: number): void {
-    for (const watched of this.#room.nodes) if (watched.id === id) this.#room.hear(watched, frame, at);
+  #hear(id: NodeId, frame: Parameters<ControlRoom['handleFrame']>[1], at: number): void {
+    for (const watched of this.#room.nodes) if (watched.id === id) this.#room.handleFrame(watched, frame, at);
   }
 }
 
@@ -126,7 +126,7 @@ function play(seed: number, clock: ClockRule, mode: Mode): Played {
       sim.run(turn);
       watch.upto(id, sim.now());
     }
-    judge.bound.judge(sim.now());
+    judge.bound.check(sim.now());
     live = watch.judge(sim.now());
   }
   return {

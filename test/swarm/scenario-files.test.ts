@@ -23,7 +23,7 @@ it('plays or refuses a random scenario file', () => {
       const scenario = readScenarioFile(path);
       const run = playWithinLimits(scenario, scenario.seed, limits);
       const judgement = judge(run);
-      expect(report(run, judgement, { course: true }).length).toBeGreaterThan(0);
+      expect(report(run, judgement, { withTranscript: true }).length).toBeGreaterThan(0);
       const bugs = judgement.verdicts.filter(({ verdict }) => verdict === 'bug');
       expect(bugs, text).toEqual([]);
       return 'played';

@@ -55,6 +55,6 @@ export class TokenWatch {
 
 /** The token that a process has, of which epoch and at which hop. */
 function heldBy({ contender, lock }: MutexState): { readonly epoch: Term; readonly hop: number } | undefined {
-  const { runs, place } = lock as HandOver<unknown, never>;
+  const { epochState: runs, location: place } = lock as HandOver<unknown, never>;
   return runs.epoch !== undefined && place.at === contender.member.self ? { epoch: runs.epoch, hop: place.hop } : undefined;
 }

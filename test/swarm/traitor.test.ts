@@ -56,7 +56,7 @@ function attack(sim: Simulator, { nodes }: Scenario, seed: number): void {
       const departed = says.number() as RawTime;
       const frame = { type: 'message', seq: 1, stamp, message, departed, oracle: { sentUs: sim.now() } } as const;
       if (id === traitor || implausible(frame, roles, from, wallUs) !== undefined) continue;
-      sim.process(id).host?.receive({ from: traitor, message, told: toldOf(message), stamp, departed, sent: sim.now() });
+      sim.process(id).host?.receive({ from: traitor, message, recorded: toldOf(message), stamp, departed, sent: sim.now() });
     }
     sim.run(milliseconds(5));
   }

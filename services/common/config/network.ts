@@ -26,7 +26,7 @@ function parseLinks(text: string, names: Names): readonly Parsed<LinkDeed<string
 
 /** Node names are not checked here, and malformed entries are skipped: `readConfig` reports both. */
 export function networkOf({ LINK_DELAY, LINKS = '' }: NetworkValues): Network {
-  const links = parseLinks(LINKS, { node: (name) => name }).flatMap((entry) => (entry.ok && entry.deed.verb === 'delay' ? [entry.deed] : []));
+  const links = parseLinks(LINKS, { node: (name) => name }).flatMap((entry) => (entry.ok && entry.fault.verb === 'delay' ? [entry.fault] : []));
   return { delay: LINK_DELAY ?? undefined, links };
 }
 
@@ -35,7 +35,7 @@ export function linkFaultsOf({ LINKS = '' }: NetworkValues, cluster: Cluster): r
   const entries = parseLinks(LINKS, namesIn({ nodes: cluster, messages: messageKinds }));
   const invalid = entries.find((entry) => !entry.ok);
   return invalid === undefined
-    ? entries.flatMap((entry) => (entry.ok && entry.deed.verb !== 'heal' && entry.deed.verb !== 'break' ? [entry.deed] : []))
+    ? entries.flatMap((entry) => (entry.ok && entry.fault.verb !== 'heal' && entry.fault.verb !== 'break' ? [entry.fault] : []))
     : `LINKS=${LINKS} is invalid: ${invalid.error}`;
 }
 

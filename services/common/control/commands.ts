@@ -21,13 +21,13 @@ type NodeNames = readonly { readonly id: number; readonly name: string }[];
 
 /** A fault that a node injects into its own process, for runtimes in which no other program can, such as containers. */
 export interface ProcessDeed {
-  readonly deed: 'kill' | 'pause' | 'restart';
+  readonly action: 'kill' | 'pause' | 'restart';
   /** The time until the node resumes or restarts. */
-  readonly lasts?: Duration | undefined;
+  readonly duration?: Duration | undefined;
 }
 
 export type NodeCommand =
-  | { readonly kind: 'deed'; readonly deed: OwnDeed }
+  | { readonly kind: 'deed'; readonly fault: OwnDeed }
   | { readonly kind: 'command'; readonly command: Node['command'] }
   | { readonly kind: 'commit' }
   /** The process exits at once, as in a power failure. */
@@ -35,7 +35,7 @@ export type NodeCommand =
   | ({ readonly kind: 'process' } & ProcessDeed)
   | { readonly kind: 'links'; readonly deed: LinkDeed<NodeId> };
 
-export type ParsedNodeCommand = { readonly ok: true; readonly order: NodeCommand } | { readonly ok: false; readonly error: string };
+export type ParsedNodeCommand = { readonly ok: true; readonly request: NodeCommand } | { readonly ok: false; readonly error: string };
 
 /** Commands without arguments. */
 const simpleCommands: Readonly<Record<string, NodeCommand>> = {
@@ -57,39 +57,39 @@ export function parseNodeCommand(commandName: string, rawArgs: Arguments, cluste
   if (isLinkVerb(commandName)) return parseLinkCommand(commandName, args, cluster);
   if (commandName === 'switch') {
     const parsed = parseSwitch(args);
-    return parsed.ok ? { ok: true, order: { kind: 'command', command: parsed.command } } : parsed;
+    return parsed.ok ? { ok: true, request: { kind: 'command', command: parsed.command } } : parsed;
   }
   const simple = Object.hasOwn(simpleCommands, commandName) ? simpleCommands[commandName] : undefined;
   if (simple !== undefined)
-    return args[0] === undefined ? { ok: true, order: simple } : reject(`${commandName} takes no arguments, but got "${args[0]}"`);
+    return args[0] === undefined ? { ok: true, request: simple } : reject(`${commandName} takes no arguments, but got "${args[0]}"`);
   if (commandName === 'kill' || commandName === 'pause' || commandName === 'restart') return parseProcessFault(commandName, args);
   if (!isNodeVerb(commandName) || externalCommands.includes(commandName))
     return reject(`a node has no command "${commandName}": use ${[...insideVerbs, ...linkVerbs].join(', ')}`);
   const parsed = parseNodeDeed(commandName, args, { node: 0 as NodeId, known: (text) => findNodeId(cluster, text), seed: randomInt(2 ** 32) });
-  return parsed.ok ? { ok: true, order: { kind: 'deed', deed: parsed.deed as OwnDeed } } : parsed;
+  return parsed.ok ? { ok: true, request: { kind: 'deed', fault: parsed.fault as OwnDeed } } : parsed;
 }
 
-function parseProcessFault(fault: ProcessDeed['deed'], [time, surplus]: readonly string[]): ParsedNodeCommand {
+function parseProcessFault(fault: ProcessDeed['action'], [time, surplus]: readonly string[]): ParsedNodeCommand {
   const lasts = time === undefined ? undefined : parseDuration(time);
   if (surplus !== undefined || (time !== undefined && (fault === 'restart' || !isSpell(lasts))))
     return reject(`${fault} takes ${fault === 'restart' ? 'no arguments' : 'a duration of up to 10min, such as 30s'}`);
-  return { ok: true, order: { kind: 'process', deed: fault, lasts } };
+  return { ok: true, request: { kind: 'process', action: fault, duration: lasts } };
 }
 
 const reject = (error: string): ParsedNodeCommand => ({ ok: false, error });
 const findNodeId = (cluster: NodeNames, text: string): NodeId | undefined => findNode(cluster, text)?.id as NodeId | undefined;
 
-type ParsedLinkCommand = { readonly ok: true; readonly deed: LinkDeed<NodeId> } | { readonly ok: false; readonly error: string };
+type ParsedLinkCommand = { readonly ok: true; readonly fault: LinkDeed<NodeId> } | { readonly ok: false; readonly error: string };
 
 function resolveLinkFault(commandName: LinkVerb, args: readonly string[], cluster: NodeNames): ParsedLinkCommand {
   const parsed = parseDeed(commandName, args, namesIn({ nodes: cluster, messages: messageKinds }));
-  return parsed.ok ? { ok: true, deed: renamed(parsed.deed, (name) => findNodeId(cluster, name) as NodeId) } : parsed;
+  return parsed.ok ? { ok: true, fault: renamed(parsed.fault, (name) => findNodeId(cluster, name) as NodeId) } : parsed;
 }
 
 /** Parses a link fault. A fault without a duration gets the maximum one, so that every link fault on a live node expires. */
 function parseLinkCommand(commandName: LinkVerb, args: readonly string[], cluster: NodeNames): ParsedNodeCommand {
   const parsed = resolveLinkFault(commandName, args, cluster);
   if (!parsed.ok) return parsed;
-  const { deed: fault } = parsed;
-  return { ok: true, order: { kind: 'links', deed: fault.verb === 'heal' || fault.verb === 'break' ? fault : { lasts: longestSpell, ...fault } } };
+  const { fault } = parsed;
+  return { ok: true, request: { kind: 'links', deed: fault.verb === 'heal' || fault.verb === 'break' ? fault : { lasts: longestSpell, ...fault } } };
 }

@@ -16,7 +16,7 @@ export type OwnDeed = Extract<NodeDeed<NodeId>, { verb: 'clock' | 'lie' | 'slow'
 
 /** The operations that a node provides for fault injection. */
 export interface Sufferer {
-  disturb(fault: ClockFault): void;
+  applyClockFault(fault: ClockFault): void;
   lie(by: Duration, to: readonly NodeId[] | undefined): void;
   at(due: TrueTime, run: () => void): void;
 }
@@ -38,7 +38,7 @@ export class OwnDeeds {
   }
 
   /** Applies the fault and schedules its end, so that it is reverted even if the operator has disconnected. */
-  suffer(requested: OwnDeed): void {
+  applyFault(requested: OwnDeed): void {
     const fault: OwnDeed = lingers(requested) ? { lasts: longestSpell, ...requested } : requested;
     this.#inject(fault);
     const now = trueNow();
@@ -57,7 +57,7 @@ export class OwnDeeds {
   #inject(fault: OwnDeed): void {
     switch (fault.verb) {
       case 'clock':
-        this.#node.disturb(fault.fault);
+        this.#node.applyClockFault(fault.fault);
         break;
       case 'lie':
         this.#node.lie(fault.by, fault.to);

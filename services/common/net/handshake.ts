@@ -48,7 +48,7 @@ export interface Move {
 }
 
 export interface Side {
-  readonly opening?: string;
+  readonly firstFrame?: string;
   receive(text: string): Move;
 }
 
@@ -95,7 +95,7 @@ export function dialler(self: Identity, to: number, role: JoinedAs, nonce = crea
     nonce,
   };
   return {
-    opening: JSON.stringify(helloFrame),
+    firstFrame: JSON.stringify(helloFrame),
     receive(text) {
       const answer = parse(accept, text);
       if (answer === undefined) return reject('malformed', 'expected an accept frame');
@@ -182,7 +182,7 @@ export function shake(socket: WebSocket, side: Side, onEnd: (outcome: Outcome) =
   };
   const onOpen = (): void => {
     deadline = setTimeout(() => finishWith({ ok: false, reason: 'timeout', detail: `it did not finish within ${withinMs} ms` }), withinMs);
-    if (side.opening !== undefined) socket.send(side.opening);
+    if (side.firstFrame !== undefined) socket.send(side.firstFrame);
   };
 
   socket.on('error', onError);

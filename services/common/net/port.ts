@@ -15,7 +15,7 @@ import type { Duplex } from 'node:stream';
 export interface Port {
   readonly server: Server;
   /** Closes all connections that are still open. */
-  cutOff(): void;
+  closeConnections(): void;
 }
 
 const limits = {
@@ -56,14 +56,14 @@ export function openPort(handle: RequestListener, maxUnauthenticated: number): P
   server.on('connection', (socket) => {
     connections.add(socket);
     socket.once('close', () => connections.delete(socket));
-    unauthenticated.join(socket);
-    socket.once(authenticatedEvent, () => unauthenticated.leave(socket));
+    unauthenticated.add(socket);
+    socket.once(authenticatedEvent, () => unauthenticated.remove(socket));
   });
   // A client that sends invalid HTTP, or disconnects during a request, must not crash the program.
   server.on('clientError', (_, socket) => socket.destroy());
   return {
     server,
-    cutOff() {
+    closeConnections() {
       for (const socket of connections) socket.destroy();
     },
   };
@@ -78,13 +78,13 @@ export class Crowd {
     this.#max = max;
   }
 
-  join(socket: Socket): void {
+  add(socket: Socket): void {
     this.#sockets.add(socket);
-    socket.once('close', () => this.leave(socket));
+    socket.once('close', () => this.remove(socket));
     if (this.#sockets.size > this.#max) findSocketToEvict(this.#sockets)?.destroy();
   }
 
-  leave(socket: Socket): void {
+  remove(socket: Socket): void {
     this.#sockets.delete(socket);
   }
 }

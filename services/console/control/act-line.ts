@@ -21,9 +21,9 @@ export interface ActedMessage extends Result {
 export interface ActLine {
   readonly act: Act;
   /** Call this with each incoming message. It ignores everything but replies. */
-  hear(message: unknown): void;
+  handleMessage(message: unknown): void;
   /** Fails all pending requests. Call this when the channel closes. */
-  lost(): void;
+  handleClose(): void;
 }
 
 const replyTimeoutMs = 15_000;
@@ -46,12 +46,12 @@ export function actLine(receiver: string, send: (message: ActMessage) => void): 
         pending.set(id, finish);
         send({ type: 'act', id, verb, node, ...(lasts === undefined ? {} : { lasts }) });
       }),
-    hear(message) {
+    handleMessage(message) {
       const { type, id, ok, error } = (message ?? {}) as Partial<ActedMessage>;
       if (type !== 'acted' || id === undefined || ok === undefined) return;
       pending.get(id)?.(error === undefined ? { ok } : { ok, error });
     },
-    lost() {
+    handleClose() {
       for (const finish of pending.values()) finish({ ok: false, error: `${receiver} has disconnected` });
     },
   };

@@ -65,9 +65,9 @@ const commandNames = [...outsideVerbs, ...internalCommands];
 const maxRememberedCommands = 1_000;
 
 export interface Operator {
-  perform(command: Command): Promise<Answer>;
+  execute(command: Command): Promise<Answer>;
   /** Returns how each command would be executed now. */
-  ways(): Readonly<Record<string, Way>>;
+  executors(): Readonly<Record<string, Way>>;
 }
 
 export function operator(monitor: ControlRoom, processControl: Outside, sendCommand: Tell, applyLinkCommand: Shape, nowUs: () => number): Operator {
@@ -77,19 +77,19 @@ export function operator(monitor: ControlRoom, processControl: Outside, sendComm
   async function execute({ verb: typed, args, when }: Command): Promise<Answer> {
     const verb = typed.toLowerCase();
     if (!commandNames.includes(verb)) return invalidCommand(`unknown command ${verb}: use one of ${commandNames.join(', ')}`);
-    const { leader, term } = monitor.picture.state;
+    const { leader, term } = monitor.snapshot.state;
     if (when !== undefined && when.term !== term) {
       const error = `${leader === null ? 'there is no leader any more' : `${leader} is now the leader, in a new term`}: check the cluster, then repeat the command`;
       return { ok: false, error, understood: true, outdated: true };
     }
     if (isLinkVerb(verb) || verb === 'drop') return applyLinkCommand(verb, args);
-    if (isTimelineVerb(verb)) return { ...(await timelines.perform(verb, args)), understood: true };
+    if (isTimelineVerb(verb)) return { ...(await timelines.execute(verb, args)), understood: true };
     const parsed = parseClusterCommand([verb, ...args.map(String)], { nodes: monitor.nodes, seed: randomInt(2 ** 32) });
     if (!parsed.ok) return invalidCommand(parsed.error);
     // Link faults and fault plans are handled above.
     const action = parsed.command as NodeAction;
     if (action.verb === 'scramble')
-      return { ...(await scramble(monitor.picture.state, (...step) => execute({ id: '', verb: 'step', args: step }))), understood: true };
+      return { ...(await scramble(monitor.snapshot.state, (...step) => execute({ id: '', verb: 'step', args: step }))), understood: true };
     const name = action.node ?? (action.verb === 'switch' ? leader : lowestMemberUp(monitor));
     if (name === null) return { ok: false, error: 'there is no leader, and only the leader can switch algorithms', understood: true };
     const node = monitor.nodes.find((each) => each.name === name);
@@ -97,7 +97,7 @@ export function operator(monitor: ControlRoom, processControl: Outside, sendComm
     const conflict = action.verb === 'switch' ? switchConflict(monitor, action.choice) : undefined;
     if (conflict !== undefined) return invalidCommand(conflict);
     const result = await executeOn(node, action);
-    monitor.note(node, 'command.result', { verb, args, ...result });
+    monitor.recordNote(node, 'command.result', { verb, args, ...result });
     return { ...result, understood: true };
   }
 
@@ -111,11 +111,11 @@ export function operator(monitor: ControlRoom, processControl: Outside, sendComm
   }
 
   return {
-    ways: () => ({
+    executors: () => ({
       ...Object.fromEntries(internalCommands.map((verb) => [verb, 'inside'] as const)),
-      ...processControl.ways(),
+      ...processControl.executors(),
     }),
-    perform(command) {
+    execute(command) {
       const signature = JSON.stringify([command.verb, command.args]);
       const previous = executed.get(command.id);
       if (previous?.signature === signature) return previous.result;
@@ -130,13 +130,13 @@ export function operator(monitor: ControlRoom, processControl: Outside, sendComm
 }
 
 /** Returns the reason if the choice conflicts with what the cluster runs. */
-function switchConflict({ picture }: ControlRoom, choice: Partial<Choice>): string | undefined {
+function switchConflict({ snapshot: picture }: ControlRoom, choice: Partial<Choice>): string | undefined {
   const { election, mode } = { ...picture.state.setup, ...choice };
   if (election === undefined || mode === undefined || isVariant(election, mode)) return undefined;
   return `there is no safe variant of ${election}: ${whichIsSafe}`;
 }
 
-const lowestMemberUp = ({ picture }: ControlRoom): string | undefined =>
+const lowestMemberUp = ({ snapshot: picture }: ControlRoom): string | undefined =>
   picture.state.nodes.filter(({ role, up }) => role === 'member' && up).toSorted((a, b) => a.id - b.id)[0]?.name;
 
 const invalidCommand = (error: string): Answer => ({ ok: false, error, understood: false });

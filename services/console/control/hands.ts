@@ -35,15 +35,15 @@ export class Hands implements Door {
   }
 
   /** The newest agent replaces the previous one. */
-  opened(socket: WebSocket): void {
+  handleOpen(socket: WebSocket): void {
     const channel = actLine('the agent', (message) => socket.send(JSON.stringify(message)));
     this.#current?.socket.close(goingAwayCode, 'another agent replaced this one');
     this.#current = { socket, channel };
     keepAlive(socket, patiently(this.#pingMs));
     socket.on('error', () => socket.terminate());
-    socket.on('message', (data) => channel.hear(parseJson(String(data))));
+    socket.on('message', (data) => channel.handleMessage(parseJson(String(data))));
     socket.on('close', () => {
-      channel.lost();
+      channel.handleClose();
       if (this.#current?.socket === socket) this.#current = undefined;
     });
   }

@@ -26,7 +26,7 @@ export interface LauncherLine {
 export function launcherLine(onDisconnect: () => void, onDone: (message: DoneMessage) => void): LauncherLine | undefined {
   const send = process.send?.bind(process);
   if (send === undefined) return undefined;
-  const { act, hear: handleMessage } = actLine('the launcher', (message) => void send(message));
+  const { act, handleMessage } = actLine('the launcher', (message) => void send(message));
   process.on('disconnect', onDisconnect);
   process.on('message', (message) => {
     if ((message as { readonly type?: unknown }).type === 'done') onDone(message as DoneMessage);

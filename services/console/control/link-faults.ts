@@ -38,8 +38,8 @@ export class LinkFaults {
   }
 
   /** `heal 3` reverts the active fault number 3, and `heal` reverts all link faults. */
-  async perform(verb: LinkVerb | 'drop', args: readonly (string | number)[]): Promise<Answer> {
-    const { inForce, nodes } = this.#monitor;
+  async execute(verb: LinkVerb | 'drop', args: readonly (string | number)[]): Promise<Answer> {
+    const { activeFaults: inForce, nodes } = this.#monitor;
     const [number] = args;
     if (verb === 'heal' && args.length === 1) {
       if (!this.#activeLinkFaults().some(({ id }) => `${id}` === `${number}`))
@@ -63,13 +63,13 @@ export class LinkFaults {
   }
 
   /** Sends the active faults to a node that has connected or reconnected. */
-  async remind(node: Watched): Promise<void> {
+  async syncNode(node: Watched): Promise<void> {
     if (this.#outOfDate.delete(node)) await this.#resetNode(node);
     else await this.#resendFaults(node);
   }
 
   async #broadcast(verb: string, args: readonly (string | number)[], send: (node: Watched) => ReturnType<Tell>): Promise<Answer> {
-    const { nodes, picture } = this.#monitor;
+    const { nodes, snapshot: picture } = this.#monitor;
     const up = new Set(picture.state.nodes.flatMap(({ name, up }) => (up ? [name] : [])));
     const replies = nodes.map(async (node) => {
       const result = await send(node);
@@ -81,7 +81,7 @@ export class LinkFaults {
     const error = rejections.map(({ node, error: why }) => `${node.name} rejected the command: ${why}`).join('; ');
     const [first] = nodes;
     const result = { ok: rejections.length === 0, ...(error === '' ? {} : { error }) };
-    if (first !== undefined) this.#monitor.note(first, 'command.result', { verb, args, ...result });
+    if (first !== undefined) this.#monitor.recordNote(first, 'command.result', { verb, args, ...result });
     return { ...result, understood: true };
   }
 
@@ -99,6 +99,6 @@ export class LinkFaults {
   }
 
   #activeLinkFaults(): readonly FaultView[] {
-    return this.#monitor.inForce.at(this.#nowUs()).filter(({ verb }) => isLinkVerb(verb));
+    return this.#monitor.activeFaults.at(this.#nowUs()).filter(({ verb }) => isLinkVerb(verb));
   }
 }

@@ -31,7 +31,7 @@ export type Tell = (node: Watched, verb: string, args: readonly (string | number
 
 export interface Outside {
   /** Returns how each command would be executed now. */
-  ways(): Readonly<Record<OutsideVerb, Way>>;
+  executors(): Readonly<Record<OutsideVerb, Way>>;
   act(verb: OutsideVerb, node: Watched, lasts?: Duration): Promise<Result>;
 }
 
@@ -62,19 +62,19 @@ export function outside(
   const executorOf = (verb: OutsideVerb): Way => {
     if (launcher !== undefined) return 'launcher';
     if (agent() !== undefined) return 'hands';
-    return monitor.world === 'docker' && selfCommands.includes(verb) ? 'inside' : 'line';
+    return monitor.runtime === 'docker' && selfCommands.includes(verb) ? 'inside' : 'line';
   };
 
   async function execute(verb: OutsideVerb, node: Watched, lasts: Duration | undefined): Promise<Result> {
     const act = launcher ?? agent();
     if (act !== undefined) return act(verb, node.name, lasts);
     if (executorOf(verb) === 'line') return manualCommandError(monitor, verb, node.name);
-    if (monitor.inForce.paused(node.name))
+    if (monitor.activeFaults.isPaused(node.name))
       return { ok: false, error: `${node.name} is paused and cannot receive commands. To resume it, ${resumeHint(node.name)}` };
     const send = (): Promise<Result> => sendCommand(node, verb, lasts === undefined ? [] : [`${lasts}us`]);
     let result = await send();
     // After a `kill` command, Docker takes a moment to start the container again. Retry until the container responds.
-    for (let left = maxRestartRetries; verb === 'restart' && !result.ok && left > 0 && monitor.inForce.killed(node.name); left -= 1) {
+    for (let left = maxRestartRetries; verb === 'restart' && !result.ok && left > 0 && monitor.activeFaults.isKilled(node.name); left -= 1) {
       await new Promise((resolve) => setTimeout(resolve, restartRetryMs));
       result = await send();
     }
@@ -83,7 +83,7 @@ export function outside(
   }
 
   return {
-    ways: () => Object.fromEntries(outsideVerbs.map((verb) => [verb, executorOf(verb)])) as Record<OutsideVerb, Way>,
+    executors: () => Object.fromEntries(outsideVerbs.map((verb) => [verb, executorOf(verb)])) as Record<OutsideVerb, Way>,
     async act(verb, node, requestedDuration) {
       // A pause from inside the container gets no default duration: no command could end it early, so the user must state one.
       const lasts =
@@ -96,7 +96,7 @@ export function outside(
 }
 
 /** Records a process command in the active faults. The fault stays active until it is undone or expires. */
-export function remember({ inForce }: ControlRoom, verb: OutsideVerb, node: string, untilUs: number | null): void {
+export function remember({ activeFaults: inForce }: ControlRoom, verb: OutsideVerb, node: string, untilUs: number | null): void {
   const inverse = undone[verb];
   // When a process ends, its pause and its clock faults end too. Only a restart ends a kill.
   const isEnded = (undo: string): boolean => (verb === 'resume' ? undo === verb : verb !== 'pause' && (undo !== 'restart' || verb === 'restart'));
@@ -108,8 +108,8 @@ export function remember({ inForce }: ControlRoom, verb: OutsideVerb, node: stri
 /** The shell command that ends a pause. It kills the helper process that the paused node waits for. */
 const resumeHint = (node: string): string => `run: docker compose exec ${node} sh -c 'kill $(cat /tmp/paused)'`;
 
-function manualCommandError({ world, inForce }: ControlRoom, verb: OutsideVerb, node: string): Result {
+function manualCommandError({ runtime: world, activeFaults: inForce }: ControlRoom, verb: OutsideVerb, node: string): Result {
   if (world !== 'docker') return { ok: false, error: `cannot ${verb} a node: the nodes were not started by a launcher` };
-  const error = verb === 'resume' && inForce.paused(node) ? resumeHint(node) : `run: ${shellCommands[verb]} ${node}`;
+  const error = verb === 'resume' && inForce.isPaused(node) ? resumeHint(node) : `run: ${shellCommands[verb]} ${node}`;
   return { ok: false, error };
 }

@@ -11,10 +11,16 @@ import { lingers } from '../../common/control/own-deeds.ts';
 import type { ControlRoom } from '../monitor/control-room.ts';
 
 /** Call this after a node has accepted a command. A lasting fault becomes active, and an undo command ends the fault that it reverts. */
-export function rememberOwn({ inForce, nodes }: ControlRoom, node: string, verb: string, args: readonly (string | number)[], nowUs: number): void {
+export function rememberOwn(
+  { activeFaults: inForce, nodes }: ControlRoom,
+  node: string,
+  verb: string,
+  args: readonly (string | number)[],
+  nowUs: number,
+): void {
   const parsed = parseNodeCommand(verb, args, nodes);
-  if (!parsed.ok || parsed.order.kind !== 'deed') return;
-  const parsedFault = parsed.order.deed;
+  if (!parsed.ok || parsed.request.kind !== 'deed') return;
+  const parsedFault = parsed.request.fault;
   const nameOf = (id: number): string => nodes.find((one) => one.id === id)?.name ?? `${id}`;
   const fault = {
     ...parsedFault,

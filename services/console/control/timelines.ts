@@ -47,13 +47,13 @@ export class Timelines {
   }
 
   /** Returns as soon as the timeline has started, or with an error if it cannot start. */
-  async perform(verb: TimelineVerb, args: readonly (string | number)[]): Promise<Result> {
+  async execute(verb: TimelineVerb, args: readonly (string | number)[]): Promise<Result> {
     const chosen = verb === 'calm' ? undefined : this.#timelineOf(verb, args.map(String));
     if (typeof chosen === 'string') return { ok: false, error: chosen };
     await this.#calm();
     if (chosen === undefined) return { ok: true };
     const { name, span, timeline } = chosen;
-    this.#monitor.inForce.begin({ verb, args: [name], untilUs: this.#nowUs() + span, undo: { verb: 'calm', args: [] } });
+    this.#monitor.activeFaults.begin({ verb, args: [name], untilUs: this.#nowUs() + span, undo: { verb: 'calm', args: [] } });
     const timers = timeline.map((entry) => {
       const { verb: entryCommand, args: entryArgs } = commandOf(entry);
       return setTimeout(() => void this.#command(entryCommand, entryArgs), entry.at / 1_000);
@@ -85,7 +85,7 @@ export class Timelines {
   async #calm(): Promise<void> {
     for (const timer of this.#timers) clearTimeout(timer);
     this.#timers = [];
-    const { inForce } = this.#monitor;
+    const { activeFaults: inForce } = this.#monitor;
     inForce.end(({ verb }) => isTimelineVerb(verb));
     await Promise.all(inForce.at(this.#nowUs()).map(({ undo }) => this.#command(undo.verb, undo.args)));
   }

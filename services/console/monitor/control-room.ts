@@ -43,11 +43,11 @@ interface Options {
 
 export class ControlRoom {
   readonly history: Kept;
-  readonly past = new Past();
+  readonly recentCurves = new Past();
   readonly messages = new MessageRows();
   readonly suspicions = new Suspicions();
-  readonly inForce = new InForce();
-  readonly world: WorldName;
+  readonly activeFaults = new InForce();
+  readonly runtime: WorldName;
   readonly nodes: readonly Watched[];
   /** The configured lock settings. They apply to whichever lock algorithm runs. */
   readonly lock: MutexConfig;
@@ -71,7 +71,7 @@ export class ControlRoom {
   ) {
     this.#origin = origin;
     this.history = history;
-    this.world = runtime;
+    this.runtime = runtime;
     this.nodes = cluster.map(({ id, name, role }) => watched(id, name, role));
     this.lock = mutex ?? mutexOf({});
     this.#running = { clock: 'berkeley', election, mutex: mutex?.algorithm };
@@ -80,7 +80,7 @@ export class ControlRoom {
   }
 
   /** The newest snapshot. */
-  get picture(): Picture {
+  get snapshot(): Picture {
     return this.#snapshot;
   }
 
@@ -89,11 +89,11 @@ export class ControlRoom {
   }
 
   get runInfo(): RunInfo | undefined {
-    return this.#origin && { ...this.#origin, runtime: this.world, switches: this.#switches.all, caveats: this.#checker.caveats };
+    return this.#origin && { ...this.#origin, runtime: this.runtime, switches: this.#switches.all, caveats: this.#checker.caveats };
   }
 
   /** Handles a frame from a node. `nowUs` is the console's monotonic clock. */
-  hear(node: Watched, frame: Exclude<NodeFrame, { type: 'result' }>, nowUs: number): void {
+  handleFrame(node: Watched, frame: Exclude<NodeFrame, { type: 'result' }>, nowUs: number): void {
     switch (frame.type) {
       case 'hello': {
         const previousIncarnation = node.incarnation;
@@ -103,39 +103,39 @@ export class ControlRoom {
         node.host = frame.host;
         node.build = { version: frame.version ?? 'unknown', wire: frame.wire ?? 0 };
         if (previousIncarnation === node.incarnation) break;
-        this.suspicions.anew(node.id, frame.trueUs);
-        this.inForce.started(node.name);
+        this.suspicions.recordRestart(node.id, frame.trueUs);
+        this.activeFaults.handleRestart(node.name);
         break;
       }
       case 'events':
         node.unreadable += frame.unreadable?.length ?? 0;
         for (const event of frame.events) {
           if (!happened(node, event)) continue;
-          this.#checker.happened(event);
+          this.#checker.addEvent(event);
           this.#trackEvent(node, event);
           this.history.append(event);
-          this.messages.take(event, this.history.newest);
+          this.messages.addEvent(event, this.history.newest);
         }
         break;
       case 'upto':
         reached(node, frame, nowUs);
-        this.suspicions.sign(node.id, frame.trueUs);
-        this.inForce.heard(node.name, frame.trueUs);
+        this.suspicions.recordSignOfLife(node.id, frame.trueUs);
+        this.activeFaults.handleWatermark(node.name, frame.trueUs);
         break;
       case 'down':
-        this.inForce.begin({ verb: 'kill', args: [node.name], untilUs: nowUs + frame.forUs, undo: { verb: 'restart', args: [node.name] } });
+        this.activeFaults.begin({ verb: 'kill', args: [node.name], untilUs: nowUs + frame.forUs, undo: { verb: 'restart', args: [node.name] } });
         break;
     }
   }
 
   /** Records that the connection to a node closed. `isGone` is `false` if the process may still exist. */
-  lost(node: Watched, isGone = true): void {
+  handleDisconnect(node: Watched, isGone = true): void {
     node.connected = false;
     node.gone = isGone;
   }
 
   /** Adds an event of the console's own to the history: a command for a node, or an observation of it. */
-  note(node: Watched, kind: Note, fields: Readonly<Record<string, unknown>>, atUs: number = this.#snapshot.atUs): void {
+  recordNote(node: Watched, kind: Note, fields: Readonly<Record<string, unknown>>, atUs: number = this.#snapshot.atUs): void {
     this.history.append({
       ...fields,
       seq: 0,
@@ -151,23 +151,23 @@ export class ControlRoom {
   }
 
   /** Records that the console itself stalled for `gapUs` microseconds. */
-  woke(gapUs: number): void {
-    this.#checker.woke(gapUs);
+  handleStall(gapUs: number): void {
+    this.#checker.handleStall(gapUs);
   }
 
   /** Takes the next snapshot and checks the history up to its time. */
   tick(nowUs: number): Picture {
-    const snapshot = picture(this.nodes, this.#snapshot.atUs, nowUs, this.world, []);
+    const snapshot = picture(this.nodes, this.#snapshot.atUs, nowUs, this.runtime, []);
     // A crashed node cannot report its end, so it counts as silent from its last watermark on.
     for (const node of this.nodes) {
       const isUp = snapshot.up.has(node.id);
       if (this.#snapshot.up.has(node.id) && !isUp) {
         this.#silent.add(node);
-        this.note(node, 'node.silent', {}, node.upto ?? snapshot.atUs);
-      } else if (isUp && this.#silent.delete(node)) this.note(node, 'node.heard', {}, snapshot.atUs);
+        this.recordNote(node, 'node.silent', {}, node.watermark ?? snapshot.atUs);
+      } else if (isUp && this.#silent.delete(node)) this.recordNote(node, 'node.heard', {}, snapshot.atUs);
     }
-    this.#checker.judge(this.nodes, snapshot.atUs, snapshot.up);
-    this.suspicions.judge(snapshot.atUs);
+    this.#checker.checkUpTo(this.nodes, snapshot.atUs, snapshot.up);
+    this.suspicions.classifyDue(snapshot.atUs);
     this.#running = runningOf(snapshot.state.setup) ?? this.#running;
     const verdicts = this.#checker.verdicts();
     for (const { rule, verdict } of verdicts) {
@@ -177,17 +177,17 @@ export class ControlRoom {
     const elections = { last: this.#checker.lastElection(this.nodes) };
     this.#snapshot = {
       ...snapshot,
-      state: { ...snapshot.state, verdicts, elections, faults: this.inForce.at(nowUs), ...this.#mutexState(snapshot) },
+      state: { ...snapshot.state, verdicts, elections, faults: this.activeFaults.at(nowUs), ...this.#mutexState(snapshot) },
     };
-    this.past.take(this.#snapshot);
+    this.recentCurves.addSnapshot(this.#snapshot);
     this.messages.tick(this.#snapshot.atUs);
     return this.#snapshot;
   }
 
   #trackEvent(node: Watched, event: HistoryEvent): void {
-    this.suspicions.sign(node.id, event.trueUs);
+    this.suspicions.recordSignOfLife(node.id, event.trueUs);
     if (event.kind === 'node.switched') this.#switches.observe(event);
-    if (event.kind === 'heartbeat.suspected') this.suspicions.suspected(event.peer, event.trueUs);
+    if (event.kind === 'heartbeat.suspected') this.suspicions.recordSuspicion(event.peer, event.trueUs);
   }
 
   /** Returns the nodes in the critical section and the state of the ledger. */

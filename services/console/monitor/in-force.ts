@@ -41,11 +41,11 @@ export class InForce {
     this.#faults = this.#faults.filter((fault) => !matches(fault));
   }
 
-  paused = (node: string): boolean => this.#has('pause', node);
-  killed = (node: string): boolean => this.#has('kill', node);
+  isPaused = (node: string): boolean => this.#has('pause', node);
+  isKilled = (node: string): boolean => this.#has('kill', node);
 
   /** Ends the pause of a node whose watermark shows that it runs again. */
-  heard(node: string, uptoUs: number): void {
+  handleWatermark(node: string, uptoUs: number): void {
     if (this.#faults.length === 0) return;
     this.#faults = this.#faults.filter(({ verb, args, sinceUs }) => verb !== 'pause' || args[0] !== node || uptoUs < sinceUs + pauseGraceUs);
   }
@@ -55,7 +55,7 @@ export class InForce {
   }
 
   /** A node has restarted, so it is no longer down and the faults of its old process have ended. */
-  started(node: string): void {
+  handleRestart(node: string): void {
     this.end(({ undo, args }) => undo.verb !== 'heal' && args[0] === node);
   }
 }

@@ -61,7 +61,7 @@ export class InOrder {
     return this.#at;
   }
 
-  happened(event: HistoryEvent): void {
+  add(event: HistoryEvent): void {
     if (isNote(event.kind)) return;
     const { node, incarnation, seq } = event;
     const before = this.#lastReceived.get(node);
@@ -78,7 +78,7 @@ export class InOrder {
   }
 
   /** Delivers the events that are due at the snapshot time `at`. `living` holds the nodes in `up` and those that may only be silent. */
-  moveTo(nodes: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>, living: ReadonlySet<NodeId> = up): void {
+  advanceTo(nodes: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>, living: ReadonlySet<NodeId> = up): void {
     const members = nodes.filter(({ role }) => role !== 'device');
     const allUp = members.every((node) => up.has(node.id) && this.#isKnown(node, at));
     if (!this.#begun && !this.#tryBegin(members, at, up, allUp)) return;
@@ -98,7 +98,7 @@ export class InOrder {
   }
 
   /** A node's leader is unknown until the node has reported its start or a clock segment. */
-  #isKnown({ id, incarnation, lines }: Watched, at: TrueTime): boolean {
+  #isKnown({ id, incarnation, segments: lines }: Watched, at: TrueTime): boolean {
     return incarnation !== undefined && (this.#starts.get(id) === incarnation || lines.some(({ trueUs }) => trueUs <= at));
   }
 
@@ -237,7 +237,7 @@ export class InOrder {
 }
 
 /** Returns the clock segment at `at`, or the oldest retained one. After a long silence, the older segments have been dropped. */
-const segmentAtOrFirst = (node: Watched, at: TrueTime): ClockLine | undefined => lineAt(node, at) ?? node.lines[0];
+const segmentAtOrFirst = (node: Watched, at: TrueTime): ClockLine | undefined => lineAt(node, at) ?? node.segments[0];
 
 /** Only a device's clock segments are checked. Its start and its messages prove nothing, so they may arrive late. */
 const isStartOrMessage = (kind: HistoryEvent['kind']): boolean => kind === 'node.started' || isMessageEvent(kind);

@@ -51,7 +51,7 @@ export class Judge {
     this.#elections = new ElectionJudge(election, { equalDelays: false, members }, heartbeatFaults);
     this.#exclusion = new MutexJudge(mutex, election?.detector.every);
     this.#observers = [this.#clocks, this.#elections, this.#exclusion].map(({ observer }) => observer);
-    for (const { cluster } of this.#observers) for (const { id, name } of nodes) cluster.call(id, name);
+    for (const { cluster } of this.#observers) for (const { id, name } of nodes) cluster.setName(id, name);
     this.#merger = new InOrder(
       (event) => this.#observe(event),
       (assumption, of, why, from, until) => this.#reportBrokenAssumption(assumption, of, why, from, until),
@@ -65,29 +65,29 @@ export class Judge {
 
   /** Why the collected events cannot prove a bug when they are checked again from a file. */
   get caveats(): readonly string[] {
-    const { breaches } = this.#elections.observer;
-    return [breaches.ever('complete-history'), breaches.ever('common-time')].flatMap((broken) => broken?.says ?? []);
+    const { brokenAssumptions: breaches } = this.#elections.observer;
+    return [breaches.findFirst('complete-history'), breaches.findFirst('common-time')].flatMap((broken) => broken?.description ?? []);
   }
 
-  happened(event: HistoryEvent): void {
-    this.#merger.happened(event);
+  addEvent(event: HistoryEvent): void {
+    this.#merger.add(event);
   }
 
   /** The console stalled for `gapUs`. Missing events from that time say nothing about the cluster. */
-  woke(gapUs: number): void {
+  handleStall(gapUs: number): void {
     const { at } = this.#merger;
     this.#stallEndedAt = later(at, gapUs as Duration);
     this.#reportBrokenAssumption('awake-observer', [], `the console stalled for ${(gapUs / 1e6).toFixed(1)} s`, at, forever);
   }
 
   /** Checks all events up to the snapshot time `at`. `up` holds the nodes that are up in that snapshot. */
-  judge(nodes: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>): void {
+  checkUpTo(nodes: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>): void {
     this.#trackHosts(nodes, at);
     if (this.#stallEndedAt !== undefined && !this.#hasCaughtUp(nodes, at, up)) return;
     for (const id of this.#up)
       if (!up.has(id)) {
         this.#silent.add(id);
-        this.#clocks.bound.lost(id);
+        this.#clocks.bound.forget(id);
       }
     const returned = nodes.filter(({ id }) => up.has(id) && this.#silent.has(id));
     // A crash ends a critical section, but a pause does not. So a silent node counts as alive until it is known to be gone.
@@ -97,14 +97,14 @@ export class Judge {
       const segment = lineEvent(node, at);
       if (segment !== undefined) this.#merger.insert(segment);
     }
-    this.#merger.moveTo(nodes, at, up, living);
+    this.#merger.advanceTo(nodes, at, up, living);
     this.#up = up;
   }
 
   /** An invariant with nothing to check yet has no verdict. */
   verdicts(): readonly Verdict[] {
     const { at } = this.#merger;
-    this.#clocks.bound.judge(at);
+    this.#clocks.bound.check(at);
     return [...this.#clocks.verdicts(at), ...this.#elections.verdicts(at), ...this.#exclusion.verdicts(at)];
   }
 
@@ -128,14 +128,14 @@ export class Judge {
     const since = this.#stallEndedAt ?? at;
     const areAllBack = nodes.every(({ id }) => !this.#up.has(id) || up.has(id));
     if (!areAllBack && at - since < catchUpTimeoutUs) return false;
-    for (const { breaches } of this.#observers) breaches.end('awake-observer', [], at);
+    for (const { brokenAssumptions: breaches } of this.#observers) breaches.end('awake-observer', [], at);
     this.#stallEndedAt = undefined;
     return true;
   }
 
   /** A node that is alive but silent counts as paused. When it is back, its own events show whether it really was. */
   #trackSilence(nodes: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>, living: ReadonlySet<NodeId>): void {
-    for (const { id, name, role, upto } of nodes) {
+    for (const { id, name, role, watermark: upto } of nodes) {
       const isSilent = role !== 'device' && upto !== undefined && living.has(id) && !up.has(id);
       // Wait briefly, because a crash is detected a moment after the node falls silent.
       const isPaused = isSilent && (this.#presumedPaused.has(id) || elapsed(upto, at) > crashDetectionUs);
@@ -145,26 +145,26 @@ export class Judge {
         this.#reportBrokenAssumption('no-long-pause', [id], `${name} is silent`, upto, forever);
       } else {
         this.#presumedPaused.delete(id);
-        for (const { breaches } of this.#observers) breaches.end('no-long-pause', [id], this.#merger.at);
+        for (const { brokenAssumptions: breaches } of this.#observers) breaches.end('no-long-pause', [id], this.#merger.at);
       }
     }
   }
 
   #trackHosts(nodes: readonly Watched[], at: TrueTime): void {
     for (const { id, bootId, host } of nodes)
-      if (bootId !== undefined) this.#clocks.hosts.place(id, { host: bootId, within: (host?.maximumUs ?? Number.POSITIVE_INFINITY) as Duration });
+      if (bootId !== undefined) this.#clocks.hosts.setHost(id, { host: bootId, within: (host?.maximumUs ?? Number.POSITIVE_INFINITY) as Duration });
     const several = truthOf(nodes) === 'several-hosts';
     if (several === this.#severalHosts) return;
     this.#severalHosts = several;
     // The clock checker allows for the hosts' clock errors. The other checkers need the order of events, which is unknown across hosts.
     for (const observer of this.#observers.filter((one) => one !== this.#clocks.observer)) {
       const why = 'the nodes run on several hosts, so the order of their events is not known exactly';
-      if (several) observer.broke('common-time', [], why, 0 as TrueTime, forever);
-      else observer.breaches.end('common-time', [], at);
+      if (several) observer.recordExternal('common-time', [], why, 0 as TrueTime, forever);
+      else observer.brokenAssumptions.end('common-time', [], at);
     }
   }
 
   #reportBrokenAssumption(assumption: Assumption, of: readonly NodeId[], why: string, from: TrueTime, until: TrueTime = from): void {
-    for (const observer of this.#observers) observer.broke(assumption, of, why, from, until);
+    for (const observer of this.#observers) observer.recordExternal(assumption, of, why, from, until);
   }
 }

@@ -47,7 +47,7 @@ export class MessageRows {
   #budget = maxPerSecond;
 
   /** `id` is the event's number in the console's history. */
-  take(event: ConsoleEvent, id: number): void {
+  addEvent(event: ConsoleEvent, id: number): void {
     const { kind: eventKind, node, trueUs, lamport } = event;
     const kind = (event.message as { readonly kind?: string } | undefined)?.kind;
     if (kind === undefined) return;

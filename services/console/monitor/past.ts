@@ -20,7 +20,7 @@ export class Past {
   #samples: readonly Sample[] = [];
 
   /** Adds a sample from the snapshot, unless there already is one for that time. */
-  take({ atUs, state }: Picture): void {
+  addSnapshot({ atUs, state }: Picture): void {
     if (atUs <= (this.#samples.at(-1)?.atUs ?? 0)) return;
     const first = this.#samples.findIndex((sample) => sample.atUs >= atUs - retentionUs);
     const retained = first === -1 ? [] : this.#samples.slice(first);

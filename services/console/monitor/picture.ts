@@ -23,7 +23,7 @@ export interface Picture {
 
 /** Returns the time of the next snapshot: not before the last one, and not after the watermark of any node that is up. */
 function nextSnapshotTime(nodes: readonly Watched[], last: TrueTime, nowUs: number): TrueTime {
-  const watermarks = nodes.flatMap((node) => (isUp(node, last, nowUs) && node.upto !== undefined ? [node.upto] : []));
+  const watermarks = nodes.flatMap((node) => (isUp(node, last, nowUs) && node.watermark !== undefined ? [node.watermark] : []));
   return watermarks.length === 0 ? last : (Math.min(...watermarks) as TrueTime);
 }
 
@@ -45,7 +45,7 @@ export function picture(nodes: readonly Watched[], last: TrueTime, nowUs: number
     spreadUs: spread(views),
     setup: newestSetup(nodes, up),
     verdicts,
-    messages: total(nodes.flatMap(({ earlier, messages }) => [earlier, messages])),
+    messages: total(nodes.flatMap(({ earlierMessages: earlier, messages }) => [earlier, messages])),
     elections: { last: null },
     mutex: null,
     ledger: null,
@@ -72,7 +72,7 @@ function toNodeView(node: Watched, nodes: readonly Watched[], up: ReadonlySet<No
     ...reading,
     status: segment.status === 'synchronized' && Math.abs(reading.offsetUs ?? 0) > maxSynchronisedOffsetUs ? 'catching-up' : segment.status,
     // The status event may come just before or after this instant, so use its reason only if the status matches.
-    why: node.told?.status === segment.status ? node.told.why : null,
+    why: node.lastStatus?.status === segment.status ? node.lastStatus.why : null,
     driftPpm: segment.driftPpm,
     slewing: segment.slewing,
     clockUs: null,

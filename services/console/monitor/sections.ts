@@ -11,22 +11,22 @@ export type SectionState = Pick<MutexView, 'state' | 'token' | 'entries'>;
 
 /** State changes in order of true time. The list is mutable, because a busy cluster reports hundreds a second. */
 export interface Sections {
-  readonly told: { readonly atUs: number; readonly section: SectionState }[];
+  readonly changes: { readonly atUs: number; readonly section: SectionState }[];
 }
 
 const idle: SectionState = { state: 'idle', token: null, entries: 0 };
 
-export const noSections = (): Sections => ({ told: [] });
+export const noSections = (): Sections => ({ changes: [] });
 
 /** A restarted node is outside the critical section. The entries of its earlier incarnations still count. */
-export const restarted = ({ told: changes }: Sections): Sections => ({
-  told: [{ atUs: Number.NEGATIVE_INFINITY, section: { ...idle, entries: changes.at(-1)?.section.entries ?? 0 } }],
+export const restarted = ({ changes }: Sections): Sections => ({
+  changes: [{ atUs: Number.NEGATIVE_INFINITY, section: { ...idle, entries: changes.at(-1)?.section.entries ?? 0 } }],
 });
 
 /** More changes than a snapshot can lag behind. Watermarks normally prune the list, but a node may fail to send them. */
 const maxChanges = 2_000;
 
-export function took({ told: changes }: Sections, { kind, trueUs, token, number, generation }: ConsoleEvent): void {
+export function took({ changes }: Sections, { kind, trueUs, token, number, generation }: ConsoleEvent): void {
   const last = changes.at(-1)?.section ?? idle;
   if (changes.length >= maxChanges) changes.splice(0, maxChanges / 2);
   switch (kind) {
@@ -46,10 +46,10 @@ export function took({ told: changes }: Sections, { kind, trueUs, token, number,
   }
 }
 
-export const standingAt = ({ told: changes }: Sections, at: TrueTime): SectionState => changes.findLast(({ atUs }) => atUs <= at)?.section ?? idle;
+export const standingAt = ({ changes }: Sections, at: TrueTime): SectionState => changes.findLast(({ atUs }) => atUs <= at)?.section ?? idle;
 
 /** Drops old changes, and retains the state at `since` and all later changes. */
-export function forget({ told: changes }: Sections, since: number): void {
+export function forget({ changes }: Sections, since: number): void {
   const current = changes.findLastIndex(({ atUs }) => atUs <= since);
   if (current > 0) changes.splice(0, current);
 }

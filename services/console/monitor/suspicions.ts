@@ -34,7 +34,7 @@ export class Suspicions {
   #falseCount = 0;
 
   /** Records that the node was running at `at`. */
-  sign(node: NodeId, at: number): void {
+  recordSignOfLife(node: NodeId, at: number): void {
     const uptimes = this.#uptimes.get(node) ?? [];
     const last = uptimes.at(-1);
     if (last !== undefined && at - last.to <= gapUs) last.to = Math.max(last.to, at);
@@ -42,30 +42,30 @@ export class Suspicions {
   }
 
   /** A restart begins a new period, however short the gap was. */
-  anew(node: NodeId, at: number): void {
+  recordRestart(node: NodeId, at: number): void {
     this.#uptimes.set(node, [...(this.#uptimes.get(node) ?? []), { from: at, to: at, noticed: false }].slice(-maxUptimes));
   }
 
-  suspected(of: NodeId, at: number): void {
+  recordSuspicion(of: NodeId, at: number): void {
     this.#pending.push({ of, at });
   }
 
   /** Classifies the suspicions that are old enough at `at`. */
-  judge(at: number): void {
+  classifyDue(at: number): void {
     const due = this.#pending.filter((suspicion) => suspicion.at + maxReportDelayUs <= at);
     this.#pending = this.#pending.filter((suspicion) => suspicion.at + maxReportDelayUs > at);
     for (const suspicion of due) this.#classify(suspicion);
   }
 
   /** Returns the detection times found since the last call: microseconds from a node's last sign of life to the first suspicion. */
-  detections(): readonly number[] {
+  takeDetectionTimes(): readonly number[] {
     const found = this.#detections;
     this.#detections = [];
     return found;
   }
 
   /** The number of suspicions of nodes that were running. */
-  get wrong(): number {
+  get falseCount(): number {
     return this.#falseCount;
   }
 

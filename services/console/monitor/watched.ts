@@ -29,15 +29,15 @@ export interface Watched {
   seq: number;
   /** The number of events that were received but could not be read. They leave gaps in the event numbers. */
   unreadable: number;
-  upto: TrueTime | undefined;
+  watermark: TrueTime | undefined;
   /** When the watermark was received, in microseconds on the console's monotonic clock. */
-  heardUs: number;
+  watermarkReceivedUs: number;
   /** The smallest lag of a watermark on arrival. It is the network delay plus the difference between the two monotonic clocks. */
-  leastLagUs: number;
+  minLagUs: number;
   /** In order of true time. Segments that end long before the watermark are dropped. */
-  lines: readonly ClockLine[];
+  segments: readonly ClockLine[];
   /** The last clock status that the node reported, and the reason. */
-  told: { readonly status: string; readonly why: string } | undefined;
+  lastStatus: { readonly status: string; readonly why: string } | undefined;
   /** The algorithms that the node runs; `undefined` if it is not a member. */
   setup: SetupView | undefined;
   sections: Sections;
@@ -47,7 +47,7 @@ export interface Watched {
   ledger: typeof noWrites;
   messages: MessageCounts;
   /** The final message counts of its earlier incarnations. */
-  earlier: MessageCounts;
+  earlierMessages: MessageCounts;
 }
 
 export type MessageCounts = Readonly<Record<string, MessageCount>>;
@@ -64,17 +64,17 @@ export const watched = (id: NodeId, name: string, role: Role): Watched => ({
   incarnation: undefined,
   seq: 0,
   unreadable: 0,
-  upto: undefined,
-  heardUs: Number.NEGATIVE_INFINITY,
-  leastLagUs: Number.POSITIVE_INFINITY,
-  lines: [],
-  told: undefined,
+  watermark: undefined,
+  watermarkReceivedUs: Number.NEGATIVE_INFINITY,
+  minLagUs: Number.POSITIVE_INFINITY,
+  segments: [],
+  lastStatus: undefined,
   setup: undefined,
   sections: noSections(),
   awaits: [],
   ledger: noWrites,
   messages: {},
-  earlier: {},
+  earlierMessages: {},
 });
 
 const retentionUs = 5_000_000;
@@ -90,17 +90,17 @@ const maxRelativeDrift = 1e-3;
 export function greeted(node: Watched, bootId: string, incarnation: Incarnation): void {
   node.connected = true;
   node.gone = false;
-  if (node.bootId !== bootId) node.leastLagUs = Number.POSITIVE_INFINITY;
+  if (node.bootId !== bootId) node.minLagUs = Number.POSITIVE_INFINITY;
   node.bootId = bootId;
   if (node.incarnation === incarnation) return;
   node.incarnation = incarnation;
   node.seq = 0;
-  node.upto = undefined;
-  node.lines = [];
-  node.told = undefined;
+  node.watermark = undefined;
+  node.segments = [];
+  node.lastStatus = undefined;
   node.sections = restarted(node.sections);
   node.awaits = [];
-  node.earlier = total([node.earlier, node.messages]);
+  node.earlierMessages = total([node.earlierMessages, node.messages]);
   node.messages = {};
 }
 
@@ -116,33 +116,33 @@ export function happened(node: Watched, event: HistoryEvent): boolean {
   if (node.seq > 0 && event.seq > node.seq + maxSeqJump) return false;
   node.seq = event.seq;
   const segment = event.kind === 'clock.line' ? lineOf(event) : undefined;
-  if (segment !== undefined) node.lines = [...node.lines.slice(-maxSegments), segment];
+  if (segment !== undefined) node.segments = [...node.segments.slice(-maxSegments), segment];
   node.setup = setupOf(event) ?? node.setup;
   took(node.sections, event);
   node.ledger = written(node.ledger, event);
-  if (event.kind === 'clock.status') node.told = { status: event.status, why: event.why };
+  if (event.kind === 'clock.status') node.lastStatus = { status: event.status, why: event.why };
   return true;
 }
 
 export function reached(node: Watched, { trueUs, messages, awaits, host }: Watermark, nowUs: number): void {
   const upto = trueUs as TrueTime;
-  node.upto = upto;
-  node.leastLagUs = Math.min(nowUs - upto, node.leastLagUs + (nowUs - node.heardUs) * maxRelativeDrift);
-  node.heardUs = nowUs;
+  node.watermark = upto;
+  node.minLagUs = Math.min(nowUs - upto, node.minLagUs + (nowUs - node.watermarkReceivedUs) * maxRelativeDrift);
+  node.watermarkReceivedUs = nowUs;
   node.messages = messages;
   node.awaits = awaits;
   node.host = host ?? node.host;
   forget(node.sections, upto - retentionUs);
-  const current = node.lines.findLastIndex((segment) => segment.trueUs <= upto - retentionUs);
-  if (current > 0) node.lines = node.lines.slice(current);
+  const current = node.segments.findLastIndex((segment) => segment.trueUs <= upto - retentionUs);
+  if (current > 0) node.segments = node.segments.slice(current);
 }
 
 /** Whether the node is connected, still reports, and has a known clock at `at`. A node that is still catching up is not up yet. */
 export const isUp = (node: Watched, at: number, nowUs: number): boolean =>
-  node.connected && node.upto !== undefined && node.upto >= at && nowUs - node.upto - node.leastLagUs <= maxWatermarkLagUs;
+  node.connected && node.watermark !== undefined && node.watermark >= at && nowUs - node.watermark - node.minLagUs <= maxWatermarkLagUs;
 
 /** Returns the clock segment that applies at `at`. If several begin at the same instant, the last one applies. */
-export const lineAt = (node: Watched, at: TrueTime): ClockLine | undefined => node.lines.findLast((segment) => segment.trueUs <= at);
+export const lineAt = (node: Watched, at: TrueTime): ClockLine | undefined => node.segments.findLast((segment) => segment.trueUs <= at);
 
 /** Returns the clock segment at `at` as an event that begins there. It has `seq` 0, because the node did not emit it. */
 export function lineEvent(node: Watched, at: TrueTime): HistoryEvent | undefined {

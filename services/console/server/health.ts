@@ -14,8 +14,8 @@ import type { ControlRoom } from '../monitor/control-room.ts';
 const maxAnonymousConnections = 64;
 
 export function createHealthPort(cluster: Cluster, monitor: ControlRoom, metrics: Scrape): Port {
-  const missing = (): readonly string[] => (monitor.picture.up.size > 0 ? [] : [`a node: none of the ${monitor.nodes.length} nodes is reporting`]);
-  const readiness = (): object => ({ ok: missing().length === 0, up: monitor.picture.up.size, nodes: monitor.nodes.length });
+  const missing = (): readonly string[] => (monitor.snapshot.up.size > 0 ? [] : [`a node: none of the ${monitor.nodes.length} nodes is reporting`]);
+  const readiness = (): object => ({ ok: missing().length === 0, up: monitor.snapshot.up.size, nodes: monitor.nodes.length });
   const answers = { missing, readiness, errorFields: { ok: false }, metrics, targets: targetsOf(cluster) };
   return openPort(routes(namesOf(cluster), answers), maxAnonymousConnections);
 }

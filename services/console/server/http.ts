@@ -68,7 +68,7 @@ export function createApp(access: Access, monitor: ControlRoom, commands: Operat
   const requireViewer: RequestHandler = (request, response, next) =>
     mayWatch(access, bearer(request.headers)) ? next() : fail(response, 401, 'viewing needs the viewer token');
   app.get('/api/state', requireViewer, (_, response) => {
-    response.json(monitor.picture.state);
+    response.json(monitor.snapshot.state);
   });
   app.get('/api/history', requireViewer, (request, response) => {
     const since = parseWholeNumber(request.query.since, 0);
@@ -82,7 +82,7 @@ export function createApp(access: Access, monitor: ControlRoom, commands: Operat
     const isAll = request.query.from === undefined && request.query.to === undefined;
     const found = isAll ? monitor.history.after(since, limit) : monitor.history.between(from, to, since, limit);
     // A client that saves a history starts at 0. One that polls for new events does not need the configuration again.
-    response.json(since === 0 ? { ...found, run: monitor.runInfo, completeUntilUs: monitor.picture.atUs } : found);
+    response.json(since === 0 ? { ...found, run: monitor.runInfo, completeUntilUs: monitor.snapshot.atUs } : found);
   });
 
   app.post(
@@ -111,7 +111,7 @@ export function createApp(access: Access, monitor: ControlRoom, commands: Operat
     async (request, response) => {
       const parsed = parseCommand(request.body);
       if (!parsed.ok) return fail(response, 400, parsed.error);
-      const { understood, outdated, ...result } = await commands.perform(parsed.command);
+      const { understood, outdated, ...result } = await commands.execute(parsed.command);
       response.status(outdated ? 409 : understood ? 200 : 400).json(result);
     },
   );

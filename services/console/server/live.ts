@@ -22,7 +22,7 @@ import type { Door } from './sockets.ts';
 
 export interface LiveOptions {
   readonly access: Access;
-  readonly room: ControlRoom;
+  readonly monitor: ControlRoom;
   /** The interval between pings on each socket. */
   readonly pingMs: number;
   readonly hello: Pick<HelloFrame, 'cluster' | 'world' | 'grafana' | 'epoch' | 'choices' | 'catalogue' | 'scenarios' | 'structure'>;
@@ -87,7 +87,7 @@ const clockSetUs = 2_000;
 /** A busy browser may send its first frame late, and reconnects after `late`. It does not reconnect after `notAdmitted`. */
 const closeCodes = { policy: 1008, away: 1001, slow: 1013, notAdmitted: 4401, late: 4408 } as const;
 
-export function serveLive({ access, room: monitor, pingMs, hello, wallUs, can, guests: maxGuests = 1_000 }: LiveOptions): Live {
+export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests: maxGuests = 1_000 }: LiveOptions): Live {
   const guests = new Crowd(maxGuests);
   const viewers = new Set<Viewer>();
   /** The messages compressed in this turn, keyed by their frame numbers. */
@@ -104,7 +104,7 @@ export function serveLive({ access, room: monitor, pingMs, hello, wallUs, can, g
       socket,
       admit(isGuest) {
         prove(request.socket);
-        if (isGuest) guests.join(request.socket);
+        if (isGuest) guests.add(request.socket);
       },
       acceptsCompressed: request.url?.split('?')[1]?.startsWith('packed') === true,
       admitted: false,
@@ -168,8 +168,8 @@ export function serveLive({ access, room: monitor, pingMs, hello, wallUs, can, g
     viewer.hz = maxHz(viewer);
     viewer.unsent.push(
       helloFrame(viewer.isOperator),
-      encode({ type: 'past', ...monitor.past.frame() }),
-      encode({ type: 'state', atUs: monitor.picture.atUs, state: monitor.picture.state }),
+      encode({ type: 'past', ...monitor.recentCurves.frame() }),
+      encode({ type: 'state', atUs: monitor.snapshot.atUs, state: monitor.snapshot.state }),
     );
     send(viewer);
   }
@@ -220,7 +220,7 @@ export function serveLive({ access, room: monitor, pingMs, hello, wallUs, can, g
 
   /** Slow viewers skip ticks, but never a `state` frame. */
   function sendSnapshot(): void {
-    const { atUs, state } = monitor.picture;
+    const { atUs, state } = monitor.snapshot;
     const now = state.nodes
       .filter((n) => n.up)
       .map((n) => n.id)
@@ -236,7 +236,7 @@ export function serveLive({ access, room: monitor, pingMs, hello, wallUs, can, g
   }
 
   function sendTotals(): void {
-    const state = parted(monitor.picture.state).totals;
+    const state = parted(monitor.snapshot.state).totals;
     const of = JSON.stringify(state);
     if (of !== totals.of) totals = { of, frame: encode({ type: 'totals', state }) };
     for (const viewer of viewers) {
@@ -281,7 +281,7 @@ export function serveLive({ access, room: monitor, pingMs, hello, wallUs, can, g
 
   return {
     admits: (headers) => ownPage(access, headers),
-    opened: handleOpen,
+    handleOpen,
     tick() {
       turn += 1;
       compressed.clear();

@@ -41,9 +41,9 @@ export function consoleMetrics(
   }
 
   function refresh(): void {
-    const { spreadUs, hosts, verdicts, elections, ledger } = monitor.picture.state;
+    const { spreadUs, hosts, verdicts, elections, ledger } = monitor.snapshot.state;
     const labels = currentLabels();
-    registry.run(labels);
+    registry.setLabels(labels);
     registry.set('lockstep_clock_spread_seconds', {}, spreadUs === null ? Number.NaN : spreadUs / 1e6);
     registry.set('lockstep_true_time_error_seconds', {}, apartUs(hosts) / 1e6);
     registry.set('lockstep_console_viewers', {}, live.viewers());
@@ -60,8 +60,9 @@ export function consoleMetrics(
       for (const verdictName of violations)
         raise('lockstep_rule_violations_total', { rule, verdict: verdictName }, monitor.violations(rule, verdictName));
     }
-    for (const us of monitor.suspicions.detections()) registry.add({ metric: 'lockstep_failure_detection_seconds', labels: {}, value: us / 1e6 });
-    raise('lockstep_false_suspicions_total', {}, monitor.suspicions.wrong);
+    for (const us of monitor.suspicions.takeDetectionTimes())
+      registry.add({ metric: 'lockstep_failure_detection_seconds', labels: {}, value: us / 1e6 });
+    raise('lockstep_false_suspicions_total', {}, monitor.suspicions.falseCount);
     if (elections.last !== null && covered.includes(elections.last.verdict.verdict)) theory = { ...theory, ...expectedOf(elections.last) };
     for (const kind of labels.kinds) registry.set('lockstep_messages_expected', { kind }, theory[kind] ?? Number.NaN);
     const algorithm = monitor.running.mutex;

@@ -10,7 +10,7 @@ import { type Access, knownHost, pathOf } from './access.ts';
 
 export interface Door {
   admits(headers: IncomingHttpHeaders): boolean;
-  opened(socket: WebSocket, request: IncomingMessage): void;
+  handleOpen(socket: WebSocket, request: IncomingMessage): void;
 }
 
 const limits = { noServer: true, ...socketLimits, ...payload(16 * 1024) };
@@ -23,7 +23,7 @@ export function openDoors(server: Server, access: Access, endpoints: Readonly<Re
     const endpoint = Object.hasOwn(endpoints, path) ? endpoints[path] : undefined;
     if (endpoint === undefined) return refuse(socket, '404 Not Found');
     if (!knownHost(access, request.headers) || !endpoint.admits(request.headers)) return refuse(socket, '403 Forbidden');
-    sockets.handleUpgrade(request, socket, head, (opened) => endpoint.opened(opened, request));
+    sockets.handleUpgrade(request, socket, head, (opened) => endpoint.handleOpen(opened, request));
   });
 }
 

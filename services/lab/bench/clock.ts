@@ -38,16 +38,16 @@ export interface ClockPlan {
 /** `delays` is `undefined` for a link with no added delay. */
 export interface Link {
   readonly name: string;
-  readonly way: Way | undefined;
+  readonly delays: Way | undefined;
 }
 
 /** A link with the same delay in both directions. */
-export const symmetric = (delay: Delay): Link => ({ name: formatDelay(delay), way: { out: delay, back: delay } });
-export const direct: Link = { name: 'none', way: undefined };
+export const symmetric = (delay: Delay): Link => ({ name: formatDelay(delay), delays: { out: delay, back: delay } });
+export const direct: Link = { name: 'none', delays: undefined };
 /** The return path is 10 ms slower. No algorithm can detect this, so every clock is off by half of the difference. */
 export const asymmetric: Link = {
   name: 'asymmetric',
-  way: { out: uniform(milliseconds(0), milliseconds(10)), back: uniform(milliseconds(10), milliseconds(20)) },
+  delays: { out: uniform(milliseconds(0), milliseconds(10)), back: uniform(milliseconds(10), milliseconds(20)) },
 };
 
 export interface Accuracy {
@@ -107,7 +107,7 @@ export async function clockBench(plan: ClockPlan, log: (line: string) => void): 
 }
 
 /** Runs all systems at the same time. The settling period is not measured. */
-async function measureRun(plan: ClockPlan, { way: delays }: Link, seed: number): Promise<Omit<Accuracy, 'link' | 'ofChrony'>> {
+async function measureRun(plan: ClockPlan, { delays }: Link, seed: number): Promise<Omit<Accuracy, 'link' | 'ofChrony'>> {
   const launcher = await launch(launchOptions(plan, delays, seed));
   const chronyDaemons: Chrony | undefined = plan.withChrony ? await chrony(delays, seed) : undefined;
   const timesyncClients = plan.timesync && (await timesync(plan.timesync, delays, seed));
@@ -157,7 +157,7 @@ async function sampleErrors<T>(errors: () => readonly T[] | Promise<readonly T[]
 }
 
 /** Polls the history, because the console discards old events. A request that times out on a busy machine is repeated. */
-async function collectHistory({ consoleUrl, place: workspace }: Launcher, history: HistoryEvent[], until: number): Promise<void> {
+async function collectHistory({ consoleUrl, workspace }: Launcher, history: HistoryEvent[], until: number): Promise<void> {
   for (let newest = 0, last = false; ; last = trueNow() > until) {
     const events = await fetchHistory({ consoleUrl, token: workspace.token }, newest).catch((error: unknown) => {
       if (!(error instanceof Silence)) throw error;

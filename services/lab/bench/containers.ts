@@ -50,7 +50,7 @@ export async function startContainers(label: string, nodes: readonly LabNode[], 
   await found('waiting for the console', () => fetchState(endpoint).catch(() => undefined), 200);
   return {
     console: endpoint,
-    async act(command, name) {
+    async control(command, name) {
       const container = containerOf(name);
       return container === undefined ? { ok: false, error: `there is no container for ${name}` } : actOn(container, command);
     },

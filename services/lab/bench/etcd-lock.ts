@@ -27,7 +27,7 @@ export async function etcdLock(version: string, entries: number): Promise<readon
 
 async function contend(port: number, sections: Stay[], entries: number): Promise<void> {
   const post = async (path: string, body: object): Promise<Readonly<Record<string, string>>> => {
-    const answer = await request(`http://127.0.0.1:${port}/v3/${path}`, { method: 'POST', body: JSON.stringify(body), withinMs: lockTimeoutMs });
+    const answer = await request(`http://127.0.0.1:${port}/v3/${path}`, { method: 'POST', body: JSON.stringify(body), timeoutMs: lockTimeoutMs });
     return parseJson(answer.body) as Readonly<Record<string, string>>;
   };
   const { ID: lease } = await post('lease/grant', { TTL: leaseSeconds });

@@ -14,9 +14,9 @@ export interface Status {
 export interface LeaderReport {
   readonly leader: string | undefined;
   readonly after: number;
-  readonly heard: number;
+  readonly receivedAt: number;
   /** When the latest poll was sent. */
-  readonly asked: number;
+  readonly polledAt: number;
 }
 
 const agent = new Agent({ keepAlive: true });
@@ -56,7 +56,7 @@ export function parseStatus(text: string): Status | undefined {
   }
 }
 
-export function sighted(before: LeaderReport | undefined, { leader, asked: polledAt, heard: receivedAt }: Omit<LeaderReport, 'after'>): LeaderReport {
-  if (before === undefined) return { leader, after: polledAt, heard: receivedAt, asked: polledAt };
-  return leader === before.leader ? { ...before, asked: polledAt } : { leader, after: before.asked, heard: receivedAt, asked: polledAt };
+export function sighted(before: LeaderReport | undefined, { leader, polledAt, receivedAt }: Omit<LeaderReport, 'after'>): LeaderReport {
+  if (before === undefined) return { leader, after: polledAt, receivedAt, polledAt };
+  return leader === before.leader ? { ...before, polledAt } : { leader, after: before.polledAt, receivedAt, polledAt };
 }

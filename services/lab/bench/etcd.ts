@@ -96,7 +96,7 @@ export async function etcd(version: string): Promise<Etcd> {
     const began = trueNow();
     leader.child?.kill(fault === 'kill' ? 'SIGKILL' : 'SIGSTOP');
     const reports = await waitForNewLeader(others, old);
-    maxPollGapUs = Math.max(maxPollGapUs, ...reports.map(({ after, heard: receivedAt }) => receivedAt - after));
+    maxPollGapUs = Math.max(maxPollGapUs, ...reports.map(({ after, receivedAt }) => receivedAt - after));
     if (fault === 'pause') leader.child?.kill('SIGCONT');
     else {
       if (leader.child?.exitCode === null && leader.child.signalCode === null) await once(leader.child, 'exit');
@@ -140,7 +140,7 @@ async function waitForNewLeader(members: readonly Member[], old: string | undefi
       while (!hasAgreement()) {
         const polledAt = trueNow();
         const leader = (await statusOf(member.client))?.leader;
-        latest.set(member, sighted(latest.get(member), { leader, asked: polledAt, heard: trueNow() }));
+        latest.set(member, sighted(latest.get(member), { leader, polledAt, receivedAt: trueNow() }));
         if (performance.now() > deadline) throw new Failure(`etcd found no new leader within ${timeoutMs / 1_000} s`);
         await sleep(pollIntervalMs);
       }

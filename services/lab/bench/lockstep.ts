@@ -40,8 +40,8 @@ async function startCluster({ on, mode, settings: timing, seed }: Setup): Promis
   if (on === 'docker') return startContainers(`${mode}-${timing}`, nodes, env);
   const launcher = await launch({ nodes, seed, env, ports: { base: 0, console: 0 } });
   return {
-    console: { consoleUrl: launcher.consoleUrl, token: launcher.place.token },
-    act: (command, name) => launcher.act(command, name),
+    console: { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token },
+    control: (command, name) => launcher.control(command, name),
     stop: () => launcher.stop(),
   };
 }
@@ -68,7 +68,7 @@ export async function lockstep(setup: Setup): Promise<Subject> {
     );
 
   async function control(command: 'kill' | 'pause' | 'restart' | 'resume', name: string): Promise<void> {
-    const { ok, error } = await cluster.act(command, name);
+    const { ok, error } = await cluster.control(command, name);
     if (!ok) throw new Failure(`${command} ${name}: ${error ?? 'failed'}`);
   }
 

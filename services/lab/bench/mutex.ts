@@ -69,7 +69,7 @@ async function measureLockstepLock(mutex: (typeof benchmarkedLocks)[number], ent
   // Slow heartbeats prevent false suspicions on a busy machine. An empty variable counts as unset.
   const env = { ELECTION: 'bully', SETTLE_MS: '', CLOCK_PERIOD_MS: '', HEARTBEAT_MS: '1000', MUTEX_THINK_MS: 'saturated', MUTEX_HOLD_MS: '0:0' };
   const launcher = await launch({ nodes: members, mutex, linkDelay: 'none', linkLoss: 0, seed, env, ports: { base: 0, console: 0 } });
-  const endpoint = { consoleUrl: launcher.consoleUrl, token: launcher.place.token };
+  const endpoint = { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token };
   try {
     const history: HistoryEvent[] = [];
     return await found(

@@ -22,7 +22,7 @@ export function simulatorBench(clusters: number, slower = 1): SimulatorFigures {
   let events = 0;
   let clusterHours = 0;
   const simulateCluster = (seed: number): void => {
-    const scenario = anyCluster(seed, slower === 1 ? {} : { slower });
+    const scenario = anyCluster(seed, slower === 1 ? {} : { slowdown: slower });
     const checkers = new Judges(scenario);
     const observe: Parameters<typeof staged>[1]['observe'] = (event) => {
       events += 1;

@@ -10,11 +10,11 @@ import { Failure, misused } from '../failure.ts';
 import { type Place, sendCommand } from './console-client.ts';
 
 interface ServiceCluster {
-  readonly world: 'docker';
+  readonly runtime: 'docker';
   readonly name: string;
   readonly console: Place;
   nameOf(nameOrId: string): string;
-  readonly act: Act;
+  readonly control: Act;
 }
 
 /** Returns `undefined` unless LOCKSTEP_CONSOLE is set, which only that service does. */
@@ -29,7 +29,7 @@ export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undef
   // The console accepts only the host names that a browser may use for it.
   const endpoint = { consoleUrl, token, host: 'localhost' };
   return {
-    world: 'docker',
+    runtime: 'docker',
     name: 'this Compose project',
     console: endpoint,
     nameOf(nameOrId) {
@@ -37,7 +37,7 @@ export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undef
       if (found === undefined) throw misused(`there is no node ${nameOrId}: use one of ${nodes.map(({ name }) => name).join(', ')}`);
       return found.name;
     },
-    act: (command, node, duration) =>
+    control: (command, node, duration) =>
       sendCommand(endpoint, { id: randomUUID(), verb: command, args: duration === undefined ? [node] : [node, `${duration}us`] }),
   };
 }

@@ -64,7 +64,7 @@ async function fetchHistoryPage(endpoint: Place, since: number, limit: number): 
 
 export interface Answered extends Result {
   /** The command is invalid, so it would be rejected in any state of the cluster. */
-  readonly isMisuse?: true;
+  readonly isUsageError?: true;
 }
 
 export async function sendCommand(endpoint: Place, command: Command): Promise<Answered> {
@@ -73,16 +73,16 @@ export async function sendCommand(endpoint: Place, command: Command): Promise<An
     method: 'POST',
     headers,
     body: JSON.stringify(command),
-    withinMs: commandTimeoutMs,
+    timeoutMs: commandTimeoutMs,
   });
   const result = (parseJson(body) ?? { ok: false, error: `the console answered with status ${status}` }) as Result;
-  return status === 400 ? { ...result, isMisuse: true } : result;
+  return status === 400 ? { ...result, isUsageError: true } : result;
 }
 
 async function requestConsole({ consoleUrl, ended, host }: Place, path: string, options: Partial<Asked> = {}): Promise<Answer> {
   if (ended === true) throw new Failure('the console of this cluster has exited: run npx lockstep restart console');
   try {
-    return await ask(`${consoleUrl}${path}`, { withinMs: requestTimeoutMs(), ...options, headers: { ...options.headers, ...(host && { host }) } });
+    return await ask(`${consoleUrl}${path}`, { timeoutMs: requestTimeoutMs(), ...options, headers: { ...options.headers, ...(host && { host }) } });
   } catch (error) {
     const isRefused = (error as NodeJS.ErrnoException).code === 'ECONNREFUSED';
     throw new (isRefused ? Failure : Silence)(`the console at ${consoleUrl} does not answer`);

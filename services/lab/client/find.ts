@@ -21,14 +21,14 @@ import { undoFiles } from './undo-files.ts';
 
 /** A handle to a running cluster. */
 export interface Cluster {
-  readonly world: 'processes' | 'docker';
+  readonly runtime: 'processes' | 'docker';
   /** The name shown to the user: the console's URL, or the Compose project. */
   readonly name: string;
   readonly console: Place;
   /** Resolves an id or a name, in any letter case (the lab sheet writes KMC), to a node's name. */
   nameOf(nameOrId: string): string;
   /** Kills, pauses or restarts a node or the console from outside its process. */
-  readonly act: Act;
+  readonly control: Act;
   /**
    * Ends the timed faults that `control` began, unless other faults outlast them. The caller must call it before it exits. Absent if the cluster ends
    * timed faults without the caller.
@@ -97,13 +97,13 @@ function realPath(folder: string): string {
 const processCluster = (run: RunFile): Cluster => {
   const { consoleUrl, token, consolePid, nodes } = run;
   const ended = consolePid === undefined || !isAlive(consolePid);
-  const { act: control, over: undoTimedFaults } = launcherClient(run);
+  const { control, undoAll: undoTimedFaults } = launcherClient(run);
   return {
-    world: 'processes',
+    runtime: 'processes',
     name: consoleUrl,
     console: { consoleUrl, token, ended },
     nameOf: (nameOrId) => resolveName(nameOrId, [...nodes, { id: consoleId, name: 'console' }]),
-    act: control,
+    control,
     undoTimedFaults,
   };
 };
@@ -136,12 +136,12 @@ function containerCluster({ name, port, containers: all }: Project): Cluster {
     const container = containerOf(node);
     return container === undefined ? { ok: false, error: `there is no container for ${node}` } : actOn(container, command);
   };
-  const { act: control, over: undoTimedFaults } = passing(
+  const { control, undoAll: undoTimedFaults } = passing(
     controlNode,
     undoFiles((node) => containerOf(node)?.id ?? 'none'),
   );
   return {
-    world: 'docker',
+    runtime: 'docker',
     name: `Compose project ${name}`,
     console: {
       consoleUrl: `http://${loopback}:${port}`,
@@ -154,7 +154,7 @@ function containerCluster({ name, port, containers: all }: Project): Cluster {
         nameOrId,
         nodes.map(({ service, env }) => ({ id: Number(env.NODE_ID ?? consoleId), name: service })),
       ),
-    act: control,
+    control,
     undoTimedFaults,
   };
 }

@@ -14,20 +14,20 @@ const timeoutMs = 30_000;
 export function launcherClient(run: Pick<RunFile, 'line' | 'token'>): Omit<Passing, 'expire'> {
   const timed = new Map<string, { readonly verb: OutsideVerb; readonly deadline: number }>();
   return {
-    async act(command, node, duration) {
+    async control(command, node, duration) {
       const result = await send(run, { verb: command, node, lasts: duration });
       const undo = undone[command];
       if (result.ok && undo !== undefined && duration !== undefined)
         timed.set(node, { verb: undo, deadline: Math.max(Date.now() + duration / 1_000, timed.get(node)?.deadline ?? 0) });
       return result;
     },
-    over: () => Promise.all([...timed].map(([node, end]) => send(run, { ...end, node }))),
+    undoAll: () => Promise.all([...timed].map(([node, end]) => send(run, { ...end, node }))),
   };
 }
 
 async function send({ line: controlUrl, token }: Pick<RunFile, 'line' | 'token'>, request: LauncherRequest): Promise<Expired> {
   const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
-  const answer = await ask(controlUrl, { method: 'POST', headers, body: JSON.stringify(request), withinMs: timeoutMs }).catch(() => {
+  const answer = await ask(controlUrl, { method: 'POST', headers, body: JSON.stringify(request), timeoutMs }).catch(() => {
     throw new Failure(`the launcher of the cluster does not answer at ${controlUrl}`);
   });
   return (parseJson(answer.body) ?? { ok: false, error: `the launcher answered with status ${answer.status}` }) as Expired;

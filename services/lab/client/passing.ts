@@ -22,11 +22,11 @@ export interface Expired extends Result {
 }
 
 export interface Passing {
-  readonly act: Act;
+  readonly control: Act;
   /** Undoes the faults of a node now, unless one of them lasts beyond `deadline`, in wall-clock milliseconds. */
   expire(node: string, deadline: number): Promise<Expired>;
   /** Ends the timed faults that `control` began, without waiting for their deadlines. */
-  over(): Promise<readonly Expired[]>;
+  undoAll(): Promise<readonly Expired[]>;
 }
 
 export function passing(control: Act, store: UndoStore = new Map()): Passing {
@@ -75,8 +75,8 @@ export function passing(control: Act, store: UndoStore = new Map()): Passing {
   }
 
   return {
-    act: (command, node, duration) => enqueue(node, () => inject(command, node, duration)),
+    control: (command, node, duration) => enqueue(node, () => inject(command, node, duration)),
     expire,
-    over: () => Promise.all([...deadlines].map(([node, deadline]) => expire(node, deadline))),
+    undoAll: () => Promise.all([...deadlines].map(([node, deadline]) => expire(node, deadline))),
   };
 }

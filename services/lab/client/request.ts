@@ -10,7 +10,7 @@ export interface Asked {
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
   /** The timeout for the complete response. */
-  readonly withinMs: number;
+  readonly timeoutMs: number;
 }
 
 export interface Answer {
@@ -19,7 +19,7 @@ export interface Answer {
 }
 
 /** Rejects if the connection fails or the response does not arrive in time. */
-export function ask(url: string, { method = 'GET', headers = {}, body, withinMs: timeoutMs }: Asked): Promise<Answer> {
+export function ask(url: string, { method = 'GET', headers = {}, body, timeoutMs }: Asked): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const signal = AbortSignal.timeout(timeoutMs);
     const outgoing = request(url, { agent: directAgent, method, headers: { ...headers }, signal }, (response) => {

@@ -53,12 +53,12 @@ const sources: Readonly<Record<string, readonly (readonly [names: string, regist
 
 /** Each module, with its heading and the commands that it registers. */
 export const verbSources = Object.entries(sources).flatMap(([heading, modules]) =>
-  modules.map(([names, register]) => ({ heading, verbs: names.split(' '), register })),
+  modules.map(([names, register]) => ({ heading, commands: names.split(' '), register })),
 );
 
 /** Registers the command `name`. If there is no such command, registers all commands in the order of the help. */
 export async function registerVerbs(program: Command, name: string | undefined): Promise<void> {
-  const requested = verbSources.find(({ verbs }) => verbs.includes(name?.toLowerCase() ?? ''));
+  const requested = verbSources.find(({ commands: verbs }) => verbs.includes(name?.toLowerCase() ?? ''));
   for (const { heading, register } of requested === undefined ? verbSources : [requested]) {
     program.commandsGroup(`${heading}:`);
     (await register())(program);

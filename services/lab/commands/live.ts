@@ -15,7 +15,7 @@ export interface LiveFlags {
 
 /** The result of a command: `fields` for `--json`, and `text` for the terminal. */
 export interface Done {
-  readonly said: object;
+  readonly fields: object;
   readonly text: string;
 }
 
@@ -30,10 +30,10 @@ export async function onCluster(
   action: (cluster: Cluster, logProgress: (line: string) => void) => Promise<Done>,
 ): Promise<void> {
   const cluster = findCluster(project);
-  const clusterLabel = `(${cluster.world}, ${cluster.name})`;
+  const clusterLabel = `(${cluster.runtime}, ${cluster.name})`;
   try {
-    const { said: fields, text } = await action(cluster, json === true ? () => undefined : (line) => console.log(line));
-    console.log(json === true ? JSON.stringify({ ok: true, ...fields, world: cluster.world, cluster: cluster.name }) : `${text} ${clusterLabel}`);
+    const { fields, text } = await action(cluster, json === true ? () => undefined : (line) => console.log(line));
+    console.log(json === true ? JSON.stringify({ ok: true, ...fields, world: cluster.runtime, cluster: cluster.name }) : `${text} ${clusterLabel}`);
   } catch (error) {
     throw error instanceof Failure ? new Failure(`${error.message} ${clusterLabel}`, error.exitCode) : error;
   }
@@ -42,7 +42,7 @@ export async function onCluster(
 /** Sends a command to the console. Throws a `Failure` if the console rejects it. */
 export async function order(endpoint: Place, commandName: string, args: readonly string[]): Promise<Result> {
   const result = await sendCommand(endpoint, { id: randomUUID(), verb: commandName, args });
-  const { ok, error = `${commandName} ${args.join(' ')} failed`, isMisuse: isUsageError } = result;
+  const { ok, error = `${commandName} ${args.join(' ')} failed`, isUsageError } = result;
   if (!ok) throw isUsageError === true ? misused(error) : new Failure(error);
   return result;
 }

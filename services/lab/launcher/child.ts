@@ -26,13 +26,13 @@ export interface Child {
   readonly pid: number | undefined;
   /** Resolves to `true` when the child listens, or to `false` if it exits first. */
   readonly ready: Promise<boolean>;
-  readonly ended: Promise<Ended>;
-  alive(): boolean;
-  paused(): boolean;
+  readonly exited: Promise<Ended>;
+  isAlive(): boolean;
+  isPaused(): boolean;
   signal(signal: NodeJS.Signals): void;
   /** Sends SIGTERM, and SIGKILL after `graceMs`. */
-  end(graceMs: number): Promise<Ended>;
-  say(message: object): void;
+  stop(graceMs: number): Promise<Ended>;
+  send(message: object): void;
 }
 
 /**
@@ -80,18 +80,18 @@ export function start({ name, script, env, logFile }: Program, onMessage: (messa
   return {
     pid: child.pid,
     ready,
-    ended: exited,
-    alive: () => exitStatus === undefined,
-    paused: () => exitStatus === undefined && isPaused,
+    exited,
+    isAlive: () => exitStatus === undefined,
+    isPaused: () => exitStatus === undefined && isPaused,
     signal,
-    end(graceMs) {
+    stop(graceMs) {
       // A paused process cannot handle SIGTERM until it resumes.
       signal('SIGCONT');
       signal('SIGTERM');
       const killTimer = setTimeout(() => signal('SIGKILL'), graceMs);
       return exited.finally(() => clearTimeout(killTimer));
     },
-    say(message) {
+    send(message) {
       if (child.connected) child.send(message, () => undefined);
     },
   };

@@ -34,7 +34,7 @@ export interface LaunchOptions extends Settings {
   /** 0 picks free ports. */
   readonly ports: Ports;
   /** Called when a process exits unexpectedly. The others keep running. */
-  readonly died?: ((exit: Death) => void) | undefined;
+  readonly onUnexpectedExit?: ((exit: Death) => void) | undefined;
 }
 
 export interface Death extends Ended {
@@ -72,12 +72,12 @@ const alreadyRunningHints = ({ console }: Ports, home: string): readonly string[
 
 export class Launcher {
   readonly nodes: readonly LabNode[];
-  readonly place: Place;
+  readonly workspace: Place;
   readonly consoleUrl: string;
   /** The console's URL for browsers, which may be on another machine. */
   readonly publicUrl: string;
   readonly #home: string;
-  readonly #onUnexpectedExit: LaunchOptions['died'];
+  readonly #onUnexpectedExit: LaunchOptions['onUnexpectedExit'];
   readonly #programs: ReadonlyMap<string, ManagedProcess>;
   readonly #readyMs = new Map<string, number>();
   readonly #rotation = setInterval(() => {
@@ -86,16 +86,16 @@ export class Launcher {
   readonly #key = randomBytes(32);
   readonly #timedFaults = passing((command, name) => this.#enqueue(command, name));
   /** Kills, pauses or restarts a process from outside. Commands for the same process run in order. */
-  readonly act = this.#timedFaults.act;
+  readonly control = this.#timedFaults.control;
   #controlServer: Line | undefined;
   #runFileTimer: NodeJS.Timeout | undefined;
   #stopping = false;
 
   constructor(options: LaunchOptions, home: string, ports: Ports) {
     this.nodes = options.nodes;
-    this.#onUnexpectedExit = options.died;
+    this.#onUnexpectedExit = options.onUnexpectedExit;
     this.#home = home;
-    this.place = { folder: mkdtempSync(join(home, `cluster-${process.pid}-`)), ports, token: randomBytes(16).toString('hex') };
+    this.workspace = { folder: mkdtempSync(join(home, `cluster-${process.pid}-`)), ports, token: randomBytes(16).toString('hex') };
     // Not localhost, which a client may resolve to [::1]. Another process could listen there and receive the token.
     this.consoleUrl = `http://${loopback}:${ports.console}`;
     this.publicUrl = publicUrl(ports.console);
@@ -106,9 +106,9 @@ export class Launcher {
     if (errors.length > 0) throw cannotStart(errors.join('\n'));
     // Start the console first, because the user opens it first.
     this.#programs = new Map([
-      [consoleName, this.#startProgram(consoleName, 'console', consoleEnvironment(this.nodes, options, this.place))],
+      [consoleName, this.#startProgram(consoleName, 'console', consoleEnvironment(this.nodes, options, this.workspace))],
       ...this.nodes.map(
-        (node) => [node.name, this.#startProgram(node.name, 'node', nodeEnvironment(node, this.nodes, options, this.place))] as const,
+        (node) => [node.name, this.#startProgram(node.name, 'node', nodeEnvironment(node, this.nodes, options, this.workspace))] as const,
       ),
     ]);
   }
@@ -117,14 +117,14 @@ export class Launcher {
   #configErrors(options: LaunchOptions): readonly string[] {
     const { env } = process;
     const configs = [
-      readConsoleConfig({ ...env, ...consoleEnvironment(this.nodes, options, this.place) }),
-      ...this.nodes.map((node) => readNodeConfig({ ...env, ...nodeEnvironment(node, this.nodes, options, this.place) })),
+      readConsoleConfig({ ...env, ...consoleEnvironment(this.nodes, options, this.workspace) }),
+      ...this.nodes.map((node) => readNodeConfig({ ...env, ...nodeEnvironment(node, this.nodes, options, this.workspace) })),
     ];
     return [...new Set(configs.flatMap((config) => (config.ok ? [] : config.errors)))];
   }
 
   get ports(): Ports {
-    return this.place.ports;
+    return this.workspace.ports;
   }
 
   /** How long each process took to listen, in milliseconds, in the order in which they became ready. */
@@ -144,10 +144,10 @@ export class Launcher {
         this.#readyMs.set(program.name, performance.now() - began);
       }),
     );
-    this.#controlServer = await openLine(this.place.token, (request) => this.#handleRequest(request));
+    this.#controlServer = await openLine(this.workspace.token, (request) => this.#handleRequest(request));
     this.#publishRunFile();
     // Operating systems delete old temporary files, and a cluster may run for weeks.
-    this.#runFileTimer = setInterval(() => existsSync(runFileIn(this.place.folder)) || this.#publishRunFile(), runFileCheckMs);
+    this.#runFileTimer = setInterval(() => existsSync(runFileIn(this.workspace.folder)) || this.#publishRunFile(), runFileCheckMs);
   }
 
   #enqueue(command: OutsideVerb, name: string): Promise<Result> {
@@ -163,7 +163,7 @@ export class Launcher {
     this.#stopping = true;
     clearInterval(this.#runFileTimer);
     this.#controlServer?.close();
-    const exits = [...this.#programs.values()].map(({ child }) => child.end(force ? 0 : graceMs));
+    const exits = [...this.#programs.values()].map(({ child }) => child.stop(force ? 0 : graceMs));
     await Promise.all(exits);
     process.off('exit', this.#cleanUp);
     this.#cleanUp();
@@ -171,10 +171,10 @@ export class Launcher {
 
   /** Handles a request to the control server, and reports it to the console for the history. */
   async #handleRequest({ verb: command, node, lasts: duration, deadline }: LauncherRequest): Promise<Expired> {
-    const outcome: Expired = await (deadline === undefined ? this.act(command, node, duration) : this.#timedFaults.expire(node, deadline));
+    const outcome: Expired = await (deadline === undefined ? this.control(command, node, duration) : this.#timedFaults.expire(node, deadline));
     const { undid, remains, ...result } = outcome;
     if (deadline === undefined || undid || !result.ok)
-      this.#programs.get(consoleName)?.child.say({ type: 'done', verb: command, node, lasts: duration, ...result } satisfies DoneMessage);
+      this.#programs.get(consoleName)?.child.send({ type: 'done', verb: command, node, lasts: duration, ...result } satisfies DoneMessage);
     return outcome;
   }
 
@@ -183,35 +183,35 @@ export class Launcher {
     if (this.#stopping) return refusal('the cluster is being stopped');
     if (command === 'restart') return this.#restart(program);
     if (command === 'wipe' || command === 'stop') return this.#stopOrWipe(program, command);
-    if (!child.alive()) return refusal(`${name} is not running`);
+    if (!child.isAlive()) return refusal(`${name} is not running`);
     if (command !== 'kill' && process.platform === 'win32') return refusal('Windows cannot pause a process');
     // The limit of ten minutes counts from the newest pause.
-    if (command === 'pause' && child.paused()) program.resumeTimer?.refresh();
-    if (command === 'pause' && child.paused()) return refusal(`${name} is already paused`);
-    if (command === 'resume' && !child.paused()) return refusal(`${name} is not paused`);
+    if (command === 'pause' && child.isPaused()) program.resumeTimer?.refresh();
+    if (command === 'pause' && child.isPaused()) return refusal(`${name} is already paused`);
+    if (command === 'resume' && !child.isPaused()) return refusal(`${name} is not paused`);
     program.isExitExpected = command === 'kill';
     child.signal(command === 'kill' ? 'SIGKILL' : command === 'pause' ? 'SIGSTOP' : 'SIGCONT');
     clearTimeout(program.resumeTimer);
     // Resume after the maximum fault duration, so that a forgotten pause expires.
     if (command === 'pause') program.resumeTimer = setTimeout(() => child.signal('SIGCONT'), longestSpell / 1_000).unref();
-    if (command === 'kill') await child.ended;
+    if (command === 'kill') await child.exited;
     return { ok: true };
   }
 
   /** `stop` shuts the process down gracefully. `wipe` kills it if it is running, and erases its persisted state. */
   async #stopOrWipe(program: ManagedProcess, command: 'stop' | 'wipe'): Promise<Result> {
     const { name, child } = program;
-    if (command === 'stop' && !child.alive()) return refusal(`${name} is not running`);
+    if (command === 'stop' && !child.isAlive()) return refusal(`${name} is not running`);
     if (command === 'wipe' && name === consoleName) return refusal('the console has no persisted state to wipe');
     program.isExitExpected = true;
-    await child.end(command === 'stop' ? graceMs : 0);
-    if (command === 'wipe') rmSync(stateDirIn(this.place.folder, name), { recursive: true, force: true });
+    await child.stop(command === 'stop' ? graceMs : 0);
+    if (command === 'wipe') rmSync(stateDirIn(this.workspace.folder, name), { recursive: true, force: true });
     return { ok: true };
   }
 
   async #restart(program: ManagedProcess): Promise<Result> {
     program.isExitExpected = true;
-    await program.child.end(graceMs);
+    await program.child.stop(graceMs);
     this.#ensureFiles();
     program.child = program.start();
     program.isExitExpected = false;
@@ -226,11 +226,11 @@ export class Launcher {
 
   #startProgram(name: string, folder: 'node' | 'console', environment: Readonly<Record<string, string>>): ManagedProcess {
     const script = fileURLToPath(new URL(`../../${folder}/main${extname(import.meta.url)}`, import.meta.url));
-    const logFile = join(this.place.folder, `${name}.log`);
+    const logFile = join(this.workspace.folder, `${name}.log`);
     const spawnChild = (): Child => {
       const env = { NODE_COMPILE_CACHE: join(this.#home, 'compiled'), ...process.env, ...environment };
       const child = start({ name, script, env, logFile }, (message) => this.#handleMessage(child, message));
-      void child.ended.then(async (ended) => {
+      void child.exited.then(async (ended) => {
         // A process that never listened is reported as a failed start instead.
         if (!(await child.ready) || this.#stopping) return;
         if (name === consoleName) this.#publishRunFile();
@@ -246,14 +246,14 @@ export class Launcher {
   #handleMessage(child: Child, message: unknown): void {
     const { type, id, verb: command, node, lasts: duration } = message as Partial<ActMessage>;
     if (type !== 'act' || id === undefined || command === undefined || node === undefined) return;
-    void this.act(command, node, duration as Duration | undefined).then((result) =>
-      child.say({ type: 'acted', id, ...result } satisfies ActedMessage),
+    void this.control(command, node, duration as Duration | undefined).then((result) =>
+      child.send({ type: 'acted', id, ...result } satisfies ActedMessage),
     );
   }
 
   /** Creates the cluster's folder, key file and state folders if they are missing. */
   #ensureFiles(): void {
-    const { folder } = this.place;
+    const { folder } = this.workspace;
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     if (!existsSync(keyFileIn(folder))) writeFileSync(keyFileIn(folder), this.#key, { mode: 0o400 });
     for (const { name } of this.nodes) mkdirSync(stateDirIn(folder, name), { recursive: true, mode: 0o700 });
@@ -271,12 +271,12 @@ export class Launcher {
   }
 
   #writeRunFile({ url }: Line): void {
-    const { token, folder } = this.place;
+    const { token, folder } = this.workspace;
     const console = this.#programs.get(consoleName)?.child;
     writeRunFile(folder, {
       pid: process.pid,
       bootId: bootId(),
-      consolePid: console?.alive() === true ? console.pid : undefined,
+      consolePid: console?.isAlive() === true ? console.pid : undefined,
       checkout: packageFolder,
       consoleUrl: this.consoleUrl,
       token,
@@ -288,7 +288,7 @@ export class Launcher {
   readonly #cleanUp = (): void => {
     clearInterval(this.#rotation);
     for (const { child } of this.#programs?.values() ?? []) child.signal('SIGKILL');
-    rmSync(this.place.folder, { recursive: true, force: true, maxRetries: 5 });
+    rmSync(this.workspace.folder, { recursive: true, force: true, maxRetries: 5 });
   };
 }
 
@@ -313,7 +313,7 @@ async function waitUntilListening({ name, child, logFile }: ManagedProcess): Pro
     timeout.addEventListener('abort', () => reject(cannotStart(`${name} did not start listening within ${readyWithinMs / 1_000} s`)));
   });
   if (await Promise.race([child.ready, timedOut])) return;
-  const { code } = await child.ended;
+  const { code } = await child.exited;
   const why = lastLines(logFile, 3).join(' | ');
   const message = `${name} could not start: ${why === '' ? `it exited with code ${code}` : why}`;
   throw new Failure(message, code === exitCodes.cannotStart ? exitCodes.cannotStart : exitCodes.failed);

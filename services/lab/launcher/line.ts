@@ -32,7 +32,7 @@ const maxUnauthenticated = 64;
 /** Listens on a free port of loopback. */
 export async function openLine(operatorToken: string, handleRequest: (request: LauncherRequest) => Promise<Result>): Promise<Line> {
   const access: Access = { hosts: new Set(loopbackHosts), origins: new Set(), basePath: '', operatorToken, viewerToken: undefined };
-  const { server, cutOff } = openPort((request, response) => {
+  const { server, closeConnections: cutOff } = openPort((request, response) => {
     const respond = (status: number, result: Result): void =>
       void response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(result));
     if (!knownHost(access, request.headers) || !mayCommand(access, bearer(request.headers)))

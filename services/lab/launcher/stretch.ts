@@ -10,7 +10,7 @@ const maxUnscaledMembers = 16;
 interface ScaledIntervals {
   readonly env: Readonly<Record<string, string>>;
   /** The notice that is printed at the start. */
-  readonly says: string;
+  readonly notice: string;
 }
 
 /** Returns `undefined` if the cluster needs no scaling. Variables that are set in `given` are not changed. */
@@ -26,5 +26,5 @@ export function stretched(members: number, given: NodeJS.ProcessEnv = {}): Scale
   };
   const env = Object.fromEntries(Object.entries(scaled).filter(([name]) => settingOf(given, name) === undefined));
   const assignments = Object.entries(env).map(([name, ms]) => `${name}=${ms}`);
-  return { env, says: `${members} members need longer intervals: ${assignments.join(' ') || 'the environment already sets them'}` };
+  return { env, notice: `${members} members need longer intervals: ${assignments.join(' ') || 'the environment already sets them'}` };
 }

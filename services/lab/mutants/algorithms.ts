@@ -80,14 +80,14 @@ const marzulloCluster: Scenario = {
 const clockCases: readonly Mutant[] = [
   ...berkeleyMutants.map(({ plant, ...bug }): Mutant => {
     const baseline = exposingScenarios[bug.name] ?? berkeleyCluster;
-    return { ...bug, sound: baseline, planted: withTuning(baseline, { berkeley: { plant } }) };
+    return { ...bug, baseline, mutated: withTuning(baseline, { berkeley: { plant } }) };
   }),
   ...cristianMutants.map(({ plant, ...bug }): Mutant => {
     const baseline = exposingScenarios[bug.name] ?? cristianWithDevice;
-    return { ...bug, sound: baseline, planted: withTuning(baseline, { cristian: { plant } }) };
+    return { ...bug, baseline, mutated: withTuning(baseline, { cristian: { plant } }) };
   }),
   ...marzulloMutants.map(
-    ({ plant, ...bug }): Mutant => ({ ...bug, sound: marzulloCluster, planted: withTuning(marzulloCluster, { marzullo: { plant } }) }),
+    ({ plant, ...bug }): Mutant => ({ ...bug, baseline: marzulloCluster, mutated: withTuning(marzulloCluster, { marzullo: { plant } }) }),
   ),
 ];
 
@@ -95,7 +95,7 @@ const electionCases: readonly Mutant[] = electionNames.flatMap((algorithm) =>
   electionMutants[algorithm].map(({ plant, where = {}, ...bug }): Mutant => {
     const { nodes, down = nodes === undefined ? [10] : [], initiators, options } = where;
     const scenarioWith = (overrides: Partial<ElectionConfig>): Scenario => noticed({ algorithm, ...options, ...overrides }, nodes, down, initiators);
-    return { ...bug, sound: scenarioWith({}), planted: scenarioWith({ plant: plant as never }) };
+    return { ...bug, baseline: scenarioWith({}), mutated: scenarioWith({ plant: plant as never }) };
   }),
 );
 
@@ -117,8 +117,8 @@ const safeBullyCases: readonly Mutant[] = safeBullyMutants.map(({ plant, ...bug 
   const scenario = bug.name === 'safe-bully/outlives-its-lease' ? isolatedLeader : splitVote;
   return {
     ...bug,
-    sound: { ...scenario, election: { mode: 'safe' } },
-    planted: { ...scenario, election: { mode: 'safe', plant: plant as never } },
+    baseline: { ...scenario, election: { mode: 'safe' } },
+    mutated: { ...scenario, election: { mode: 'safe', plant: plant as never } },
   };
 });
 
@@ -133,10 +133,10 @@ const lockCases: readonly Mutant[] = lockNames.flatMap((algorithm) =>
     });
     return {
       name,
-      says: bug.does,
+      says: bug.description,
       rule: bug.rule,
-      sound: baseline,
-      planted: { ...baseline, mutex: { ...baseline.mutex, plant: planting(algorithm, bug) } },
+      baseline,
+      mutated: { ...baseline, mutex: { ...baseline.mutex, plant: planting(algorithm, bug) } },
     };
   }),
 );

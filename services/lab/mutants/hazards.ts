@@ -39,14 +39,14 @@ export const hazardMutants: readonly Mutant[] = [
     name: 'detector/misses-a-restart',
     says: 'does not notice that the leader restarted, and the restarted node does not know that it was the leader',
     rule: 'election.agreement',
-    sound: leaderRestarts,
+    baseline: leaderRestarts,
     mutate: hideRestarts,
   },
   {
     name: 'node/numbers-terms-anew',
     says: 'reuses its incarnation after each restart, so a node that lost its disk leads in a term that was already used',
     rule: 'election.one-per-term',
-    sound: {
+    baseline: {
       ...electing(3),
       timeline: [
         { at: seconds(4), verb: 'kill', node: 'p1' },

@@ -17,13 +17,13 @@ export interface Mutant {
   /** The invariant that must report the bug. */
   readonly rule: string;
   /** The scenario without the bug. */
-  readonly sound: Scenario;
+  readonly baseline: Scenario;
   /** The same scenario with the bug enabled, if the algorithm has a hook for it. */
-  readonly planted?: Scenario;
+  readonly mutated?: Scenario;
   /** For a bug outside the algorithms: changes a node's inputs, state or effects. */
   readonly mutate?: (protocol: Protocol<Node>) => Protocol<Node>;
   /** For a bug in the oracle: changes the recorded events. */
-  readonly retell?: (event: HistoryEvent) => HistoryEvent;
+  readonly mutateEvent?: (event: HistoryEvent) => HistoryEvent;
 }
 
 export interface Trial {
@@ -40,15 +40,7 @@ export interface Trial {
 /** Many mutants share a baseline scenario, so its verdicts are cached. */
 const baselineAlarms = new WeakMap<Scenario, readonly Verdict[]>();
 
-export function trial({
-  name,
-  says,
-  rule,
-  sound: baseline,
-  planted: mutated = baseline,
-  mutate,
-  retell: mutateEvent = (event) => event,
-}: Mutant): Trial {
+export function trial({ name, says, rule, baseline, mutated = baseline, mutate, mutateEvent = (event) => event }: Mutant): Trial {
   const run = play(mutated, mutated.seed, mutate);
   const caughtBy = bugVerdicts(judge({ ...run, history: run.history.map(mutateEvent) }).verdicts);
   const alarms = baselineAlarms.get(baseline) ?? bugVerdicts(judge(play(baseline)).verdicts);

@@ -21,14 +21,14 @@ const detectorMutants: readonly Mutant[] = [
     name: 'detector/suspects-nobody',
     says: 'never checks for missed heartbeats',
     rule: 'election.agreement',
-    sound: leaderKilled,
+    baseline: leaderKilled,
     mutate: taking((input) => (isTimer(input, 'heartbeat.check') ? undefined : input)),
   },
   {
     name: 'detector/never-forgives',
     says: 'ignores all heartbeats from a node that it has suspected once',
     rule: 'detector.suspicions',
-    sound: {
+    baseline: {
       ...electing(5),
       timeline: [
         { at: seconds(4), verb: 'pause', node: 'p2' },
@@ -44,7 +44,7 @@ const detectorMutants: readonly Mutant[] = [
     name: 'detector/mixes-up-who-speaks',
     says: 'attributes every heartbeat to the highest member',
     rule: 'detector.suspicions',
-    sound: leaderKilled,
+    baseline: leaderKilled,
     mutate: taking((input) => (isBeat(input) ? { ...input, from: nodeId(5) } : input)),
   },
 ];
@@ -57,14 +57,14 @@ const linkMutants: readonly Mutant[] = [
     name: 'links/never-send-again',
     says: 'never resend an unacknowledged message',
     rule: 'mutex.progress',
-    sound: lossy,
+    baseline: lossy,
     mutate: taking((input) => (isTimer(input, 'session.resend') ? undefined : input)),
   },
   {
     name: 'links/acknowledge-too-much',
     says: 'acknowledge one more message than has arrived',
     rule: 'mutex.progress',
-    sound: lossy,
+    baseline: lossy,
     mutate: reading((message) => {
       const link = linkOf(message);
       return link === undefined ? {} : { link: { ...link, heard: link.heard + 1 } };
@@ -74,7 +74,7 @@ const linkMutants: readonly Mutant[] = [
     name: 'links/number-from-one-for-ever',
     says: 'give every message the sequence number 1, so all but the first are treated as duplicates',
     rule: 'mutex.progress',
-    sound: lossy,
+    baseline: lossy,
     mutate: reading((message) => {
       const link = linkOf(message);
       return link === undefined ? {} : { link: { ...link, seq: Math.min(link.seq, 1) } };
@@ -99,7 +99,7 @@ const nodeMutants: readonly Mutant[] = [
     name: 'node/follows-the-past',
     says: 'follows a leader whose term is older than one that it has already seen',
     rule: 'election.term-order',
-    sound: lateAnnouncement,
+    baseline: lateAnnouncement,
     mutate: remembering((state, input) =>
       input.kind === 'message' && input.message.kind === 'bully.coordinator'
         ? asMember(state, ({ election }) => ({ election: { ...election, leadership: { ...election.leadership, seen: undefined } } }))
@@ -110,7 +110,7 @@ const nodeMutants: readonly Mutant[] = [
     name: 'node/acts-before-it-looks',
     says: 'reads the time only after it has acted, so it misses the time that passed while it was paused',
     rule: 'election.one-lease',
-    sound: {
+    baseline: {
       ...electing(5),
       election: { mode: 'safe' },
       timeline: [
@@ -140,14 +140,14 @@ const clockMessageMutants: readonly Mutant[] = [
     name: 'node/withholds-adjustments',
     says: 'never sends a Berkeley adjustment to one of its followers',
     rule: 'clock.progress',
-    sound: { ...clocks('berkeley', 60, -80, 30), span: seconds(14) },
+    baseline: { ...clocks('berkeley', 60, -80, 30), span: seconds(14) },
     mutate: doing((effect) => (effect.kind === 'send' && effect.message.kind === 'berkeley.adjust' && effect.to === nodeId(1) ? undefined : effect)),
   },
   {
     name: 'node/withholds-replies',
     says: 'never answers a request for its time',
     rule: 'clock.progress',
-    sound: { ...clocks('cristian', 60, -80, 30), span: seconds(14) },
+    baseline: { ...clocks('cristian', 60, -80, 30), span: seconds(14) },
     mutate: doing((effect) => (effect.kind === 'send' && effect.message.kind === 'cristian.reply' ? undefined : effect)),
   },
 ];
@@ -157,7 +157,7 @@ const ledgerMutants: readonly Mutant[] = [
     name: 'ledger/takes-stale-tokens',
     says: 'forgets the highest fencing token that it has seen',
     rule: 'mutex.fencing',
-    sound: holderPaused,
+    baseline: holderPaused,
     mutate: remembering((state, input) =>
       state.role === 'ledger' && isWrite(input) ? { ...state, ledger: { ...state.ledger, highest: null } } : state,
     ),
@@ -166,7 +166,7 @@ const ledgerMutants: readonly Mutant[] = [
     name: 'ledger/answers-before-it-keeps',
     says: 'answers at once, and persists only every tenth value',
     rule: 'ledger.value',
-    sound: everyday({
+    baseline: everyday({
       timeline: [
         { at: seconds(6), verb: 'kill', node: 'ledger' },
         { at: seconds(6.5), verb: 'restart', node: 'ledger' },
@@ -178,7 +178,7 @@ const ledgerMutants: readonly Mutant[] = [
     name: 'ledger/adds-one-too-many',
     says: 'stores a different value from the one that it received',
     rule: 'ledger.value',
-    sound: everyday({}),
+    baseline: everyday({}),
     mutate: reading((message) => (message.kind === 'ledger.write' ? { value: message.value + 1 } : {})),
   },
 ];
@@ -188,21 +188,21 @@ const wireMutants: readonly Mutant[] = [
     name: 'wire/loses-the-sign',
     says: 'decodes a negative clock correction as a positive one',
     rule: 'clock.bound',
-    sound: clocks('berkeley', 60, -80, 30, -40, 70),
+    baseline: clocks('berkeley', 60, -80, 30, -40, 70),
     mutate: reading((message) => (message.kind === 'berkeley.adjust' ? { by: Math.abs(message.by) } : {})),
   },
   {
     name: 'wire/cuts-lists-short',
     says: 'decodes a list without its last element',
     rule: 'ring.winner',
-    sound: noticed({ algorithm: 'ring' }, 8, [], [5]),
+    baseline: noticed({ algorithm: 'ring' }, 8, [], [5]),
     mutate: reading((message) => (message.kind === 'ring.election' && message.list.length > 1 ? { list: message.list.slice(0, -1) } : {})),
   },
   {
     name: 'wire/rounds-logical-times',
     says: "rounds a request's logical time down to a multiple of ten",
     rule: 'mutex.exclusion',
-    sound: everyday({}),
+    baseline: everyday({}),
     mutate: reading((message) => (message.kind === 'ricart-agrawala.request' ? { time: message.time - (message.time % 10) } : {})),
   },
 ];
@@ -217,15 +217,15 @@ const oracleMutants: readonly Mutant[] = [
     name: 'oracle/overlooks-slews',
     says: 'ignores slewing, and uses only the drift as the rate of a clock',
     rule: 'clock.bound',
-    sound: clocks('berkeley', 60, -80, 30, -40, 70),
-    retell: mutateSegments(({ driftPpm }) => ({ ratePpm: driftPpm })),
+    baseline: clocks('berkeley', 60, -80, 30, -40, 70),
+    mutateEvent: mutateSegments(({ driftPpm }) => ({ ratePpm: driftPpm })),
   },
   {
     name: 'oracle/takes-ahead-for-behind',
     says: "reverses the sign of a clock's error",
     rule: 'clock.bound',
-    sound: clocks('berkeley', 60, -80, 30, -40, 70),
-    retell: mutateSegments(({ errorUs }) => ({ errorUs: -errorUs })),
+    baseline: clocks('berkeley', 60, -80, 30, -40, 70),
+    mutateEvent: mutateSegments(({ errorUs }) => ({ errorUs: -errorUs })),
   },
 ];
 

@@ -19,7 +19,7 @@ export type StageName = 'processes' | 'docker';
 
 export interface Stage {
   readonly console: Place;
-  act(command: OutsideVerb, node: string): Promise<Result>;
+  control(command: OutsideVerb, node: string): Promise<Result>;
   stop(): Promise<void>;
 }
 
@@ -33,8 +33,8 @@ const labNodes = ({ nodes }: Scenario): readonly LabNode[] =>
 async function startAsProcesses(scenario: Scenario, seed: number, settle: Duration): Promise<Stage> {
   const launcher = await launch({ nodes: labNodes(scenario), env: nodesEnvironment(scenario, seed, settle), ports: { base: 0, console: 0 } });
   return {
-    console: { consoleUrl: launcher.consoleUrl, token: launcher.place.token },
-    act: (command, node) => launcher.act(command, node),
+    console: { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token },
+    control: (command, node) => launcher.control(command, node),
     stop: () => launcher.stop(),
   };
 }
@@ -76,5 +76,5 @@ async function startAsContainers(scenario: Scenario, seed: number, settle: Durat
     const node = nodes.find(({ service }) => service === serviceOf(name));
     return node === undefined ? { ok: false, error: `there is no container for ${name}` } : actOn(node, command);
   };
-  return { console: { consoleUrl: `http://${loopback}:${port}`, token }, act: control, stop };
+  return { console: { consoleUrl: `http://${loopback}:${port}`, token }, control, stop };
 }

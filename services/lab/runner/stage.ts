@@ -67,7 +67,7 @@ async function attemptRun(scenario: Scenario, on: StageName, seed: number, start
       const { verb, args } = commandOf(entry);
       throw new Failure(`${[verb, ...args].join(' ')}: ${error}`);
     };
-    const down = await carryOut({ ...scenario, from, done: onStep }, cluster);
+    const down = await carryOut({ ...scenario, from, onStep }, cluster);
     const killed = new Set(scenario.nodes.flatMap(({ id, name }) => (down.has(name) ? [id] : [])));
     const collected = courseOf(await fetchHistory(cluster.console), killed);
     const history = hasElections ? collected.filter((event) => event.trueUs > from || !isStartUpNoise(event)) : collected;

@@ -18,7 +18,7 @@ import { nodeOf, scheduleSteps } from './schedule.ts';
 /** The two ways to send a command to a cluster: through the console, or to a process from outside. */
 export interface Reach {
   readonly console: Place;
-  act(command: OutsideVerb, node: string): Promise<Result>;
+  control(command: OutsideVerb, node: string): Promise<Result>;
 }
 
 export interface Course {
@@ -26,7 +26,7 @@ export interface Course {
   readonly timeline: readonly Deed[];
   readonly span: Duration;
   /** Called after each step, with its error if it failed. */
-  readonly done: (step: Deed, error: string | undefined) => void;
+  readonly onStep: (step: Deed, error: string | undefined) => void;
   readonly signal?: AbortSignal;
 }
 
@@ -34,7 +34,7 @@ export interface Course {
  * Returns when the span has passed, with the names of the nodes that are down. The steps of one node run in order, and so do the link faults of one
  * instant. A slow step, such as a restart, delays no others.
  */
-export async function carryOut({ from, timeline, span, done: onStep, signal }: Course, cluster: Reach): Promise<ReadonlySet<string>> {
+export async function carryOut({ from, timeline, span, onStep, signal }: Course, cluster: Reach): Promise<ReadonlySet<string>> {
   const failed = new AbortController();
   const ended = AbortSignal.any([failed.signal, ...(signal === undefined ? [] : [signal])]);
   const queues = new Map<string, Promise<void>>();
@@ -62,7 +62,7 @@ export async function carryOut({ from, timeline, span, done: onStep, signal }: C
   await Promise.all(queues.values());
   failed.signal.throwIfAborted();
   if (signal?.aborted === true) {
-    await Promise.all([...undos].map(([node, command]) => command && cluster.act(command, node)));
+    await Promise.all([...undos].map(([node, command]) => command && cluster.control(command, node)));
     await sendCommand(cluster.console, { id: randomUUID(), verb: 'calm', args: [] });
   }
   return new Set([...undos].flatMap(([node, command]) => (command === 'restart' ? [node] : [])));
@@ -83,7 +83,7 @@ async function executeStep(step: Deed, cluster: Reach): Promise<string | undefin
   const { verb: command, args } = commandOf(step);
   const [node = ''] = args;
   const { ok, error } = await (isProcessCommand(command)
-    ? cluster.act(command, node)
+    ? cluster.control(command, node)
     : sendCommand(cluster.console, { id: randomUUID(), verb: command, args }));
   return ok ? undefined : (error ?? 'the command failed');
 }

@@ -5,16 +5,16 @@ import type { Launcher } from '../launcher/launcher.ts';
 
 export interface Keys {
   quit(): void;
-  say(lines: readonly string[]): void;
+  show(lines: readonly string[]): void;
   clear(): void;
 }
 
 const help = ['h  this help', 'u  URLs, with the token', 'o  open the web UI', 'c  clear the screen', 'r  restart every node', 'q  stop the cluster'];
 
-export function keyboard(launcher: Launcher, { quit, say: show, clear }: Keys): void {
+export function keyboard(launcher: Launcher, { quit, show, clear }: Keys): void {
   const { stdin } = process;
   if (!stdin.isTTY) return;
-  const url = controlRoomUrl({ consoleUrl: launcher.publicUrl, token: launcher.place.token });
+  const url = controlRoomUrl({ consoleUrl: launcher.publicUrl, token: launcher.workspace.token });
   const actions: Readonly<Record<string, () => void>> = {
     h: () => show(help),
     u: () =>
@@ -29,7 +29,7 @@ export function keyboard(launcher: Launcher, { quit, say: show, clear }: Keys): 
     c: clear,
     r: () => {
       show(['restarting every node']);
-      void Promise.all(launcher.nodes.map(({ name }) => launcher.act('restart', name))).then(() => show(['every node was restarted']));
+      void Promise.all(launcher.nodes.map(({ name }) => launcher.control('restart', name))).then(() => show(['every node was restarted']));
     },
     q: quit,
     '\x03': () => process.emit('SIGINT'),

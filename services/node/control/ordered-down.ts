@@ -63,7 +63,7 @@ export async function staysDown({ stateDir, cluster, self, key, listenHost, ping
   const identity = { key, cluster: fingerprint(cluster), id: self.id, incarnation: 0 };
   const seen = new SeenNonces();
   const missing = () => [`a restart: the operator killed this node, and it starts again in ${Math.ceil(elapsed(trueNow(), until) / 1e6)} s`];
-  const { server, cutOff } = serve(cluster, { missing }, ['/history'], (_, socket, admit) => {
+  const { server, closeConnections: cutOff } = serve(cluster, { missing }, ['/history'], (_, socket, admit) => {
     shake(
       socket,
       acceptor(identity, (from, role) => role === 'console' && from === consoleId, seen),

@@ -19,7 +19,7 @@ export type Prepared = { readonly ok: true; readonly afterwards: () => void } | 
 
 const pauseScript = `kill -STOP "$1"; sleep "$2" & echo $! >"$3"; wait; kill -CONT "$1"; rm -f "$3"`;
 
-export function prepare({ deed: fault, lasts: duration }: ProcessDeed, stateDir: string): Prepared {
+export function prepare({ action: fault, duration }: ProcessDeed, stateDir: string): Prepared {
   // The kernel ignores SIGSTOP and SIGKILL that are sent to a container's first process from inside the container.
   if (process.pid === 1) return { ok: false, error: 'this node is the first process of its container, which cannot stop itself: set init: true' };
   if (process.platform === 'win32') return { ok: false, error: 'Windows does not support signals' };

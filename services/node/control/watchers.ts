@@ -40,16 +40,16 @@ export interface CommandResult {
 
 /** The interface that the watchers need from the node. */
 export interface Watchable {
-  greeting(): Greeting;
+  hello(): Greeting;
   readonly history: History;
   /** Returns the instant up to which all events have been recorded. */
-  recorded(): TrueTime;
+  recordedUpTo(): TrueTime;
   host(): HostClock;
   counts(): Readonly<Record<string, MessageCount>>;
   /** The nodes whose reply this node needs before it can enter the critical section. */
   awaits(): readonly NodeId[];
   readonly pingMs: number;
-  obey(command: string, args: readonly (string | number)[]): CommandResult;
+  handleCommand(command: string, args: readonly (string | number)[]): CommandResult;
 }
 
 interface Watcher {
@@ -89,11 +89,11 @@ export class Watchers {
     socket.on('close', () => this.#watchers.delete(watcher));
     socket.on('message', (data, binary) => {
       if (!this.#watchers.has(watcher)) return;
-      const frame = binary || !this.#rateLimit.take(trueNow()) ? undefined : decodeConsoleFrame(String(data));
+      const frame = binary || !this.#rateLimit.tryTake(trueNow()) ? undefined : decodeConsoleFrame(String(data));
       if (frame === undefined) this.#disconnect(watcher, closeCodes.policy, 'malformed frame, or too many frames');
       else if (frame.type === 'resume') this.#resume(watcher, frame.since, frame.most ?? Number.POSITIVE_INFINITY);
       else {
-        const { afterwards, ...result } = this.#node.obey(frame.verb, frame.args);
+        const { afterwards, ...result } = this.#node.handleCommand(frame.verb, frame.args);
         socket.send(JSON.stringify({ type: 'result', id: frame.id, ...result }), () => afterwards?.());
       }
     });
@@ -111,7 +111,7 @@ export class Watchers {
 
   #resume(watcher: Watcher, since: number, maxCharacters: number): void {
     const { history } = this.#node;
-    watcher.socket.send(JSON.stringify({ type: 'hello', ...this.#node.greeting(), host: this.#node.host(), trueUs: this.#node.recorded() }));
+    watcher.socket.send(JSON.stringify({ type: 'hello', ...this.#node.hello(), host: this.#node.host(), trueUs: this.#node.recordedUpTo() }));
     // A position beyond the last event belongs to an earlier incarnation of this node.
     watcher.sent = Math.max(since > history.last ? 0 : since, history.before(maxCharacters));
     this.#sendEvents(watcher);
@@ -134,7 +134,13 @@ export class Watchers {
 
   #tick(): void {
     if (this.#watchers.size === 0) return;
-    const upto = { type: 'upto', trueUs: this.#node.recorded(), host: this.#node.host(), messages: this.#node.counts(), awaits: this.#node.awaits() };
+    const upto = {
+      type: 'upto',
+      trueUs: this.#node.recordedUpTo(),
+      host: this.#node.host(),
+      messages: this.#node.counts(),
+      awaits: this.#node.awaits(),
+    };
     const text = JSON.stringify(upto);
     for (const watcher of this.#watchers) {
       this.#sendEvents(watcher);

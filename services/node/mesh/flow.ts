@@ -26,7 +26,7 @@ export class Allowance {
   }
 
   /** Takes one token. Returns false if the bucket is empty. */
-  take(now: TrueTime): boolean {
+  tryTake(now: TrueTime): boolean {
     const { perSecond, burst } = this.#limit;
     this.#tokens = Math.min(burst, this.#tokens + (elapsed(this.#refilledAt, now) * perSecond) / 1e6);
     this.#refilledAt = now;
@@ -42,7 +42,7 @@ export class Inbox {
   #handled = 0;
   #nextIteration: NodeJS.Immediate | undefined;
 
-  take(handle: () => void): void {
+  enqueue(handle: () => void): void {
     this.#nextIteration ??= setImmediate(this.#drain);
     if (this.#handled >= maxPerIteration) {
       this.#waiting.push(handle);
@@ -55,6 +55,6 @@ export class Inbox {
   readonly #drain = (): void => {
     this.#nextIteration = undefined;
     this.#handled = 0;
-    for (const handle of this.#waiting.splice(0)) this.take(handle);
+    for (const handle of this.#waiting.splice(0)) this.enqueue(handle);
   };
 }

@@ -15,11 +15,11 @@ export type RejectedFrame = 'malformed' | 'implausible' | 'unknown_kind' | 'rate
 
 /** The callbacks of a link. */
 export interface LinkEars {
-  hear(frame: Frame, arrived: TrueTime): void;
+  onFrame(frame: Frame, arrived: TrueTime): void;
   /** Reports how many fields of a frame were ignored because only a newer wire version defines them. */
-  left(fields: number): void;
-  rejected(reason: RejectedFrame, detail: string): void;
-  closed(reason: string): void;
+  onIgnoredFields(fields: number): void;
+  onRejected(reason: RejectedFrame, detail: string): void;
+  onClosed(reason: string): void;
 }
 
 /** WebSocket close codes. `superseded` is Lockstep's own: a later incarnation of the dialling node is already connected. */
@@ -33,7 +33,7 @@ export interface Shared {
   /** One queue for all links of the node. */
   readonly inbox: Inbox;
   /** The rate limit of this peer, across all its connections. */
-  readonly allowance: Allowance;
+  readonly rateLimit: Allowance;
   readonly pingMs: number;
 }
 
@@ -46,7 +46,7 @@ export class Link {
   #malformed = 0;
   #closeReason: string | undefined;
 
-  constructor(socket: WebSocket, session: Session, { inbox, allowance, pingMs }: Shared, handlers: LinkEars) {
+  constructor(socket: WebSocket, session: Session, { inbox, rateLimit: allowance, pingMs }: Shared, handlers: LinkEars) {
     this.session = session;
     this.#socket = socket;
     this.#inbox = inbox;
@@ -55,7 +55,7 @@ export class Link {
     socket.on('message', (data, binary) => this.#receive(trueNow(), data, binary));
     socket.on('ping', () => this.#checkRate(trueNow()));
     socket.on('error', (error) => this.#handleError(error));
-    socket.on('close', (code) => handlers.closed(this.#closeReason ?? `the connection was closed with code ${code}`));
+    socket.on('close', (code) => handlers.onClosed(this.#closeReason ?? `the connection was closed with code ${code}`));
     keepAlive(socket, promptly(pingMs), (reason) => {
       this.#closeReason ??= reason;
     });
@@ -99,13 +99,13 @@ export class Link {
   }
 
   #receive(arrived: TrueTime, data: RawData, binary: boolean): void {
-    if (this.open && this.#checkRate(arrived)) this.#inbox.take(() => this.#read(arrived, data, binary));
+    if (this.open && this.#checkRate(arrived)) this.#inbox.enqueue(() => this.#read(arrived, data, binary));
   }
 
   /** Charges one frame to the peer's rate limit. Closes the link and returns false if the limit is exceeded. */
   #checkRate(now: TrueTime): boolean {
-    if (!this.open || this.#rateLimit.take(now)) return true;
-    this.#handlers.rejected('rate', 'too many frames');
+    if (!this.open || this.#rateLimit.tryTake(now)) return true;
+    this.#handlers.onRejected('rate', 'too many frames');
     this.close(closeCodes.policy, 'it sent too many frames');
     return false;
   }
@@ -114,11 +114,11 @@ export class Link {
     if (!this.open) return;
     const decoded = binary ? ({ ok: false, reason: 'malformed', detail: 'not text' } as const) : decode(String(data), this.session.isNewer);
     if (decoded.ok) {
-      if (decoded.left !== undefined) this.#handlers.left(decoded.left);
-      this.#handlers.hear(decoded.frame, arrived);
+      if (decoded.left !== undefined) this.#handlers.onIgnoredFields(decoded.left);
+      this.#handlers.onFrame(decoded.frame, arrived);
       return;
     }
-    this.#handlers.rejected(decoded.reason, decoded.detail);
+    this.#handlers.onRejected(decoded.reason, decoded.detail);
     if (decoded.reason !== 'malformed') return;
     this.#malformed += 1;
     if (this.#malformed >= maxMalformedFrames) this.close(closeCodes.policy, 'it sent too many malformed frames');
@@ -127,7 +127,7 @@ export class Link {
   /** Records the cause of a socket error. The library closes the connection itself. */
   #handleError(error: Error): void {
     const { code = '' } = error as NodeJS.ErrnoException;
-    if (code.startsWith('WS_ERR_')) this.#handlers.rejected(overflowCodes.includes(code) ? 'overflow' : 'malformed', error.message);
+    if (code.startsWith('WS_ERR_')) this.#handlers.onRejected(overflowCodes.includes(code) ? 'overflow' : 'malformed', error.message);
     this.#closeReason ??= error.message;
   }
 }

@@ -20,16 +20,16 @@ import { connectWithin, Redial } from './redial.ts';
 
 /** The callbacks of the transport. */
 export interface TransportEars {
-  hear(from: NodeId, frame: Parameters<LinkEars['hear']>[0], arrived: TrueTime): void;
-  up(peer: Peer, isReconnect: boolean): void;
-  down(peer: Peer, reason: string): void;
+  onFrame(from: NodeId, frame: Parameters<LinkEars['onFrame']>[0], arrived: TrueTime): void;
+  onConnected(peer: Peer, isReconnect: boolean): void;
+  onDisconnected(peer: Peer, reason: string): void;
   /** The connection to the peer closed, and its host refused a new one: no process listens on its port. */
-  unreachable(peer: Peer): void;
-  rejected(peer: Peer, reason: RejectedFrame, detail: string): void;
-  left(fields: number): void;
-  refused(peer: Peer | undefined, reason: Refusal, detail: string): void;
+  onUnreachable(peer: Peer): void;
+  onRejected(peer: Peer, reason: RejectedFrame, detail: string): void;
+  onIgnoredFields(fields: number): void;
+  onHandshakeFailed(peer: Peer | undefined, reason: Refusal, detail: string): void;
   /** A later incarnation of this node is alive and connected to the peer. */
-  superseded(peer: Peer): void;
+  onSuperseded(peer: Peer): void;
 }
 
 export class Transport {
@@ -132,11 +132,11 @@ export class Transport {
     shake(socket, dialler(this.#identity, peer.id, 'peer'), onHandshake, answerMs(this.#pingMs));
     socket.once('close', (code) => {
       const isSuperseded = code === closeCodes.superseded;
-      if (isSuperseded) this.#handlers.superseded(peer);
+      if (isSuperseded) this.#handlers.onSuperseded(peer);
       if (this.#isClosed) return;
       const next =
         openedMs === undefined || isSuperseded ? redial.afterFailure(errorCode) : redial.afterClose(remoteAddress, performance.now() - openedMs);
-      if (next.isPeerGone) this.#handlers.unreachable(peer);
+      if (next.isPeerGone) this.#handlers.onUnreachable(peer);
       this.#scheduleRedial(() => this.#dial(peer, redial, next.address), next.delayMs);
     });
   }
@@ -146,7 +146,7 @@ export class Transport {
       const peer = this.peers.find(({ id }) => id === outcome.session.peer);
       if (peer !== undefined) this.#addLink(socket, peer, outcome.session);
     } else if (outcome.reason !== 'closed') {
-      this.#handlers.refused(dialled, outcome.reason, outcome.detail);
+      this.#handlers.onHandshakeFailed(dialled, outcome.reason, outcome.detail);
     }
   }
 
@@ -169,25 +169,25 @@ export class Transport {
     const link: Link = new Link(
       socket,
       session,
-      { inbox: this.#inbox, allowance, pingMs: this.#pingMs },
+      { inbox: this.#inbox, rateLimit: allowance, pingMs: this.#pingMs },
       {
-        hear: (frame, arrived) => {
+        onFrame: (frame, arrived) => {
           const reason = implausible(frame, this.#cluster, { id: peer.id, incarnation: session.incarnation }, wallNow());
-          if (reason === undefined) this.#handlers.hear(peer.id, frame, arrived);
-          else this.#handlers.rejected(peer, 'implausible', reason);
+          if (reason === undefined) this.#handlers.onFrame(peer.id, frame, arrived);
+          else this.#handlers.onRejected(peer, 'implausible', reason);
         },
-        rejected: (reason, detail) => this.#handlers.rejected(peer, reason, detail),
-        left: (fields) => this.#handlers.left(fields),
-        closed: (reason) => {
+        onRejected: (reason, detail) => this.#handlers.onRejected(peer, reason, detail),
+        onIgnoredFields: (fields) => this.#handlers.onIgnoredFields(fields),
+        onClosed: (reason) => {
           if (this.#links.get(peer.id) !== link) return;
           this.#links.delete(peer.id);
-          this.#handlers.down(peer, reason);
+          this.#handlers.onDisconnected(peer, reason);
         },
       },
     );
     this.#links.set(peer.id, link);
     existing?.close(closeCodes.leaving, 'a newer connection replaced this one');
-    this.#handlers.up(peer, this.#everConnected.has(peer.id));
+    this.#handlers.onConnected(peer, this.#everConnected.has(peer.id));
     this.#everConnected.add(peer.id);
   }
 

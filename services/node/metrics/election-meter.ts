@@ -25,7 +25,7 @@ export class ElectionMeter {
   }
 
   /** Handles a switch. If the algorithm or mode changes, the current election is no longer timed. The node's role is unchanged. */
-  run(running: readonly string[], mode: Mode | undefined): void {
+  switchTo(running: readonly string[], mode: Mode | undefined): void {
     const algorithm = running.join();
     if (algorithm === this.#algorithm && mode === this.#mode) return;
     this.#algorithm = algorithm;

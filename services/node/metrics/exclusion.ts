@@ -33,7 +33,7 @@ export class Exclusion {
   }
 
   /** Returns `null` for a node that runs no mutual exclusion algorithm. */
-  shown(state: State, nameOf: (id: number) => string): MutexShown | null {
+  status(state: State, nameOf: (id: number) => string): MutexShown | null {
     if (state.role !== 'member' || state.mutex === undefined || state.setup.mutex === null) return null;
     const { contender, section } = state.mutex;
     return {

@@ -67,9 +67,9 @@ export interface Disturbed {
 
 /** Counts the active faults. Link delays and the configured drift and wander are not faults. */
 export function setFaults(meters: Meters, { oscillator, configured, rules, lies }: Disturbed): void {
-  const { wobble } = oscillator;
+  const { variation: wobble } = oscillator;
   const faults = {
-    drift: flag(oscillator.steady !== configured.drift),
+    drift: flag(oscillator.baseRate !== configured.drift),
     freeze: flag(oscillator.frozen),
     strobe: flag(wobble?.kind === 'strobe'),
     wander: flag(wobble?.kind === 'wander' && wobble.deviation !== configured.wander),

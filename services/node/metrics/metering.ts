@@ -22,7 +22,7 @@ export interface Metering {
   readonly kinds: readonly string[];
   observe(event: HistoryEvent, wallUs: number): void;
   /** Clears the readings of a peer whose link has closed. */
-  lost(peer: Peer): void;
+  onDisconnected(peer: Peer): void;
   /** Renders all metrics for one instant. */
   text(snapshot: Glance, links: Links): Promise<string>;
 }
@@ -54,9 +54,9 @@ export function metering({ config, peers, version, oscillator, nameOf }: Metrics
   /** Applies a switch. The metrics of an algorithm that was not switched continue unchanged. */
   function applySwitch(running: Running, generation: number): void {
     const next: RunningLabels = labelsOf(self.role, running);
-    meters.run(next);
-    elections.run(next.election, running.election?.mode);
-    mutex.run(next.mutex, generation);
+    meters.setLabels(next);
+    elections.switchTo(next.election, running.election?.mode);
+    mutex.switchTo(next.mutex, generation);
   }
 
   return {
@@ -83,7 +83,7 @@ export function metering({ config, peers, version, oscillator, nameOf }: Metrics
           break;
       }
     },
-    lost(peer) {
+    onDisconnected(peer) {
       if (peer.role === 'member') forgetReadings(meters, [peer]);
     },
     text(snapshot, links) {

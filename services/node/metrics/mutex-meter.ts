@@ -23,7 +23,7 @@ export class MutexMeter {
   }
 
   /** Handles a switch. Under a new lock, a waiting node must request again, so its state is reset. Under the same lock it keeps waiting. */
-  run(running: readonly string[], generation: number): void {
+  switchTo(running: readonly string[], generation: number): void {
     const algorithm = running.join();
     if (algorithm === this.#algorithm && generation === this.#generation) return;
     this.#algorithm = algorithm;

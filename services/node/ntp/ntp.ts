@@ -23,9 +23,9 @@ export interface NtpSetup {
   readonly host: string;
   readonly port: number;
   /** Returns the node's state at an instant. */
-  readonly glance: (at: TrueTime) => Glance;
-  readonly told: (result: Result) => void;
-  readonly failed: (error: Error) => void;
+  readonly snapshot: (at: TrueTime) => Glance;
+  readonly onResult: (result: Result) => void;
+  readonly onError: (error: Error) => void;
 }
 
 /** A starting client sends eight requests within seconds, and several clients may share an address. */
@@ -54,12 +54,12 @@ export class NtpServer {
   constructor(setup: NtpSetup) {
     this.#setup = setup;
     this.#socket = createSocket(isIPv6(setup.host) ? 'udp6' : 'udp4');
-    this.#socket.on('message', (bytes, from) => setup.told(this.#handleDatagram(trueNow(), bytes, from)));
+    this.#socket.on('message', (bytes, from) => setup.onResult(this.#handleDatagram(trueNow(), bytes, from)));
   }
 
   /** Rejects if the port cannot be opened. */
   listen(): Promise<void> {
-    const { host, port, failed } = this.#setup;
+    const { host, port, onError: failed } = this.#setup;
     return new Promise((resolve, reject) => {
       this.#socket.once('error', reject);
       this.#socket.bind({ address: host, port, exclusive: true }, () => {
@@ -74,13 +74,13 @@ export class NtpServer {
   }
 
   #handleDatagram(arrived: TrueTime, bytes: Uint8Array, from: RemoteInfo): Result {
-    const { glance } = this.#setup;
+    const { snapshot: glance } = this.#setup;
     const request = parseRequest(bytes);
     // A datagram can have source port 0, but no reply can be sent there.
     if (request === undefined || from.port === 0) return 'ignored';
     const { answers, warnings } = this.#trackClient(from.address, arrived);
-    const tooOften = !answers.take(arrived);
-    if ((tooOften && !warnings.take(arrived)) || !this.#total.take(arrived)) return 'limited';
+    const tooOften = !answers.tryTake(arrived);
+    if ((tooOften && !warnings.tryTake(arrived)) || !this.#total.tryTake(arrived)) return 'limited';
 
     const atArrival = glance(arrived);
     const anchor = this.#wall.now();

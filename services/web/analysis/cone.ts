@@ -17,7 +17,7 @@ export interface Cone {
    * The points where the cone reaches a lane through a frame that is not drawn: the first event after such a frame, or the last event before it.
    * `undefined` if only drawn messages were followed.
    */
-  readonly ghosts: readonly Pick<HistoryEvent, 'node' | 'trueUs'>[] | undefined;
+  readonly hiddenEntries: readonly Pick<HistoryEvent, 'node' | 'trueUs'>[] | undefined;
   /** The times of the first and the last event that were compared with the message. */
   readonly span: readonly [fromUs: number, toUs: number];
   /** The number of events in the span that are before, after and concurrent with the message. */
@@ -41,7 +41,7 @@ export function coneAround(of: Message, history: readonly ConsoleEvent[], drawnO
     of,
     past: new Set(causes.map(({ seq }) => seq)),
     future: new Set(effects.map(({ seq }) => seq)),
-    ghosts: byVectors && [[...past], [...future].reverse()].flatMap(lastOfEachNode).filter((event) => !drawn.has(event)),
+    hiddenEntries: byVectors && [[...past], [...future].reverse()].flatMap(lastOfEachNode).filter((event) => !drawn.has(event)),
     span: [events[0]?.trueUs ?? 0, events.at(-1)?.trueUs ?? 0],
     counts: { past: past.size - 1, future: future.size - 1, concurrent: events.length - new Set([...past, ...future, first, last]).size },
   };

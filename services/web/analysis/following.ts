@@ -70,7 +70,7 @@ export interface Rates {
   readonly estimated: readonly Dot[];
   readonly true: readonly Dot[];
   /** Seconds since each breakpoint: a fit that used fewer exchanges than the previous one, because the rate had changed. */
-  readonly bendsS: readonly number[];
+  readonly breakpointsS: readonly number[];
 }
 
 /** `drifts` holds the true rates of both oscillators, in time order. */
@@ -80,7 +80,7 @@ export function ratesOf(events: readonly ConsoleEvent[], node: number, leader: n
   return {
     estimated: fits.map((e) => [ago(e.trueUs), e.node === node ? e.rate : -e.rate]),
     true: drifts.map(({ atUs, own, leaders }) => [ago(atUs), leaders - own]),
-    bendsS: fits.flatMap((e, i) => (e.exchanges < (fits[i - 1]?.exchanges ?? 0) ? [ago(e.trueUs)] : [])),
+    breakpointsS: fits.flatMap((e, i) => (e.exchanges < (fits[i - 1]?.exchanges ?? 0) ? [ago(e.trueUs)] : [])),
   };
 }
 

@@ -27,7 +27,7 @@ export interface ChartOptions {
   /** The vertical range before there is any data, in milliseconds. */
   readonly initial: Range;
   /** The minimum vertical range, so that noise does not look like a large error. */
-  readonly narrowest: number;
+  readonly minRange: number;
   /** Called with the value of each curve under the pointer, and with `undefined` when the pointer leaves. */
   readonly onPoint?: (values: Curve | undefined) => void;
 }
@@ -49,7 +49,7 @@ export interface Scene {
 export interface Chart {
   show(scene: Scene): void;
   /** Whether the vertical range has reached its target. If so, nothing changes until the next sample. */
-  settled(): boolean;
+  isSettled(): boolean;
   destroy(): void;
 }
 
@@ -64,7 +64,7 @@ function easeTowards(range: Range, target: Range): Range {
 /** The margin around the curves, in pixels. */
 const margin = { left: 66, right: 12, top: 10, bottom: 26 } as const;
 
-export function createChart(host: HTMLElement, { series, band, initial, narrowest: minRange, onPoint }: ChartOptions): Chart {
+export function createChart(host: HTMLElement, { series, band, initial, minRange, onPoint }: ChartOptions): Chart {
   const canvas = host.appendChild(document.createElement('canvas'));
   const ctx = canvas.getContext('2d') as CanvasRenderingContext2D;
   let target = initial;
@@ -149,7 +149,7 @@ export function createChart(host: HTMLElement, { series, band, initial, narrowes
       range = prefersStillness() ? target : easeTowards(range, target);
       paint();
     },
-    settled: () => range === target,
+    isSettled: () => range === target,
     destroy() {
       resized.disconnect();
       canvas.remove();

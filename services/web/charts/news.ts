@@ -10,7 +10,7 @@ export function onNews(chart: Chart, settings: () => string, draw: (nowUs: numbe
   return (nowMs) => {
     const nowUs = newestUpTo(store.history().ring, store.playback.at(nowMs));
     const key = `${nowUs} ${settings()}`;
-    if (!Number.isFinite(nowUs) || (key === drawnKey && chart.settled())) return;
+    if (!Number.isFinite(nowUs) || (key === drawnKey && chart.isSettled())) return;
     drawnKey = key;
     draw(nowUs);
   };

@@ -21,7 +21,7 @@ export interface Socket {
 export interface Surroundings {
   dial(): Socket;
   nowMs(): number;
-  chance(): number;
+  random(): number;
   after(ms: number, run: () => void): void;
 }
 
@@ -39,7 +39,7 @@ const hz = { visible: 10, hidden: 1 } as const;
 /** A time after every message. Requesting messages from then on stops them. */
 const never = Number.MAX_SAFE_INTEGER;
 
-export function keepLive(store: Store, token: string | undefined, { dial, nowMs, chance: random, after }: Surroundings): void {
+export function keepLive(store: Store, token: string | undefined, { dial, nowMs, random, after }: Surroundings): void {
   let attempt = 0;
   let lastReceivedMs = 0;
 
@@ -60,7 +60,7 @@ export function keepLive(store: Store, token: string | undefined, { dial, nowMs,
       timeoutMs = silenceMs;
       lastReceivedMs = nowMs();
       send(token === undefined ? { type: 'auth' } : { type: 'auth', token });
-      if (store.seen() > 0) resume(store.seen());
+      if (store.lastSeq() > 0) resume(store.lastSeq());
     };
     socket.onmessage = ({ data }) => {
       const frame = parse(data);
@@ -81,7 +81,7 @@ export function keepLive(store: Store, token: string | undefined, { dial, nowMs,
      */
     function isBeforeBacklog({ events }: EventsFrame): boolean {
       const first = events[0]?.seq ?? 0;
-      if (store.seen() > 0 || (firstReceivedSeq !== undefined && first <= firstReceivedSeq)) return false;
+      if (store.lastSeq() > 0 || (firstReceivedSeq !== undefined && first <= firstReceivedSeq)) return false;
       if (firstReceivedSeq === undefined) {
         firstReceivedSeq = first;
         store.lanes.catchUp(first);
@@ -92,7 +92,7 @@ export function keepLive(store: Store, token: string | undefined, { dial, nowMs,
 
     /** Sets the tick rate and the message subscription. Messages sent while the tab was hidden arrive when it is visible again. */
     function subscribe(): void {
-      const isVisible = store.isSeen.value;
+      const isVisible = store.isVisible.value;
       send({ type: 'rate', hz: isVisible ? hz.visible : hz.hidden });
       if (store.wantsMessages.value) send({ type: 'want', messagesSinceUs: isVisible ? store.messages.uptoUs : never });
     }

@@ -9,7 +9,7 @@ export interface Deed {
   readonly verb: string;
   readonly args: readonly (string | number)[];
   /** The text shown after the command succeeds, such as `master was killed`. */
-  readonly says: string;
+  readonly summary: string;
   /** Makes the command conditional on the term that the operator saw: `always`, or only if the command targets the `leader`. */
   readonly guarded?: 'always' | 'leader';
   readonly undo?: UndoAction | undefined;
@@ -18,7 +18,7 @@ export interface Deed {
 /** The inverse of a command, and the label of its button. */
 interface UndoAction {
   readonly label: string;
-  readonly deed: Deed;
+  readonly command: Deed;
 }
 
 /** The fault durations on offer, in the console's syntax. Ten minutes is the console's maximum. */
@@ -30,69 +30,69 @@ export const spells = [
   { value: '10min', text: '10 min' },
 ] as const;
 
-export const restart = (node: string): Deed => ({ verb: 'restart', args: [node], says: `${node} was restarted` });
-export const resume = (node: string): Deed => ({ verb: 'resume', args: [node], says: `${node} was resumed` });
+export const restart = (node: string): Deed => ({ verb: 'restart', args: [node], summary: `${node} was restarted` });
+export const resume = (node: string): Deed => ({ verb: 'resume', args: [node], summary: `${node} was resumed` });
 
 export const kill = (node: string): Deed => ({
   verb: 'kill',
   args: [node],
-  says: `${node} was killed`,
+  summary: `${node} was killed`,
   guarded: 'leader',
-  undo: { label: 'Restart', deed: restart(node) },
+  undo: { label: 'Restart', command: restart(node) },
 });
 
 /** `resumable` is true if the console can end the pause early. */
 export const pause = (node: string, duration: string, resumable: boolean): Deed => ({
   verb: 'pause',
   args: [node, duration],
-  says: `${node} is paused for ${formatDuration(duration)}`,
+  summary: `${node} is paused for ${formatDuration(duration)}`,
   guarded: 'leader',
-  undo: resumable ? { label: 'Resume', deed: resume(node) } : undefined,
+  undo: resumable ? { label: 'Resume', command: resume(node) } : undefined,
 });
 
-export const elect = (node: string): Deed => ({ verb: 'elect', args: [node], says: `${node} starts an election`, guarded: 'always' });
-export const enter = (node: string): Deed => ({ verb: 'enter', args: [node], says: `${node} requests the lock` });
+export const elect = (node: string): Deed => ({ verb: 'elect', args: [node], summary: `${node} starts an election`, guarded: 'always' });
+export const enter = (node: string): Deed => ({ verb: 'enter', args: [node], summary: `${node} requests the lock` });
 
 export const partition = (sides: readonly [readonly string[], readonly string[]], duration: string, oneWay: boolean): Deed => ({
   verb: 'partition',
   args: [sides.map((side) => side.join()).join(oneWay ? ':' : '/'), duration],
-  says: `${sides[0].join(', ')} cut off from ${sides[1].join(', ')}`,
+  summary: `${sides[0].join(', ')} cut off from ${sides[1].join(', ')}`,
 });
 
 /** `value` is in milliseconds for `delay`, and in percent for `lose` and `duplicate`. */
 export function shape(verb: 'delay' | 'lose' | 'duplicate', link: string, value: number, duration: string): Deed {
   const effect = { delay: `take ${value} ms`, lose: `have ${value} % loss`, duplicate: `have ${value} % duplication` }[verb];
-  return { verb, args: [link, verb === 'delay' ? `constant:${value}ms` : `${value / 100}`, duration], says: `Messages over ${link} ${effect}` };
+  return { verb, args: [link, verb === 'delay' ? `constant:${value}ms` : `${value / 100}`, duration], summary: `Messages over ${link} ${effect}` };
 }
 
 export const step = (node: string, ms: number): Deed => ({
   verb: 'step',
   args: [node, `${ms}ms`],
-  says: `The raw clock of ${node} jumped by ${ms} ms`,
-  undo: { label: 'Undo', deed: { verb: 'step', args: [node, `${-ms}ms`], says: `The raw clock of ${node} jumped back` } },
+  summary: `The raw clock of ${node} jumped by ${ms} ms`,
+  undo: { label: 'Undo', command: { verb: 'step', args: [node, `${-ms}ms`], summary: `The raw clock of ${node} jumped back` } },
 });
 
 export const scramble: Deed = {
   verb: 'scramble',
   args: [],
-  says: 'The clocks now disagree. This is a clock fault, so clock.bound shows expected-violation.',
+  summary: 'The clocks now disagree. This is a clock fault, so clock.bound shows expected-violation.',
 };
 
 export const drift = ({ name, clock }: NodeView, ppm: number): Deed => ({
   verb: 'drift',
   args: [name, `${ppm}ppm`],
-  says: `The raw clock of ${name} now drifts by ${ppm} ppm`,
+  summary: `The raw clock of ${name} now drifts by ${ppm} ppm`,
   undo:
     clock.driftPpm === null
       ? undefined
-      : { label: 'Undo', deed: { verb: 'drift', args: [name, `${Math.round(clock.driftPpm)}ppm`], says: `${name} drifts as before` } },
+      : { label: 'Undo', command: { verb: 'drift', args: [name, `${Math.round(clock.driftPpm)}ppm`], summary: `${name} drifts as before` } },
 });
 
 export const freeze = (node: string): Deed => ({
   verb: 'freeze',
   args: [node],
-  says: `The raw clock of ${node} is frozen`,
-  undo: { label: 'Unfreeze', deed: { verb: 'thaw', args: [node], says: `The raw clock of ${node} runs again` } },
+  summary: `The raw clock of ${node} is frozen`,
+  undo: { label: 'Unfreeze', command: { verb: 'thaw', args: [node], summary: `The raw clock of ${node} runs again` } },
 });
 
 /** `choice` maps each setting to its new value, such as `{ election: 'ring', mutex: 'off' }`. */
@@ -101,21 +101,21 @@ export function change(choice: Readonly<Record<string, string>>, { setup }: Pick
   const current: Readonly<Record<string, string | number | null>> = { ...setup };
   const before = Object.keys(choice).map((setting) => `${setting}=${current[setting] ?? 'off'}`);
   const undo: Deed['undo'] =
-    setup === null ? undefined : { label: 'Undo', deed: { verb: 'switch', args: before, says: `Switched back to ${before.join(', ')}` } };
-  return { verb: 'switch', args, says: `Switched to ${args.join(', ')}`, guarded: 'always', undo };
+    setup === null ? undefined : { label: 'Undo', command: { verb: 'switch', args: before, summary: `Switched back to ${before.join(', ')}` } };
+  return { verb: 'switch', args, summary: `Switched to ${args.join(', ')}`, guarded: 'always', undo };
 }
 
-const undoAllFaults: Deed['undo'] = { label: 'Undo all', deed: { verb: 'calm', args: [], says: 'All faults were undone' } };
+const undoAllFaults: Deed['undo'] = { label: 'Undo all', command: { verb: 'calm', args: [], summary: 'All faults were undone' } };
 
 /** Injects random faults. The same seed gives the same faults. */
 export const nemesis = (seed: number, duration: string): Deed => ({
   verb: 'nemesis',
   args: [seed, duration],
-  says: `Injecting random faults with seed ${seed}, for ${formatDuration(duration)}`,
+  summary: `Injecting random faults with seed ${seed}, for ${formatDuration(duration)}`,
   undo: undoAllFaults,
 });
 
-export const scenario = (name: string): Deed => ({ verb: 'scenario', args: [name], says: `Injecting the faults of ${name}`, undo: undoAllFaults });
+export const scenario = (name: string): Deed => ({ verb: 'scenario', args: [name], summary: `Injecting the faults of ${name}`, undo: undoAllFaults });
 
 /** Returns a warning if the command is disruptive enough to need confirmation. */
 export function warning({ verb, args: [node] }: Deed, { nodes, setup }: Pick<StateView, 'nodes' | 'setup'>): string | undefined {

@@ -27,7 +27,7 @@ export interface Toast {
   readonly text: string;
   readonly ok: boolean;
   /** The shell command to run by hand if the console cannot execute the command. */
-  readonly line?: string | undefined;
+  readonly shellCommand?: string | undefined;
   readonly undo?: Deed['undo'];
 }
 
@@ -64,12 +64,12 @@ export function perform(command: Deed): void {
   else doubted.value = { command, reason };
 }
 
-export async function send({ verb, args, says: summary, guarded, undo }: Deed): Promise<void> {
+export async function send({ verb, args, summary, guarded, undo }: Deed): Promise<void> {
   const { leader = null, term = null } = store.shown.peek() ?? {};
   const when = guarded === 'always' || (guarded === 'leader' && args[0] === leader) ? { when: { term } } : {};
   const { ok, error, fault } = await post({ id: newId(), verb, args, ...when });
-  if (!ok) return showToast({ ok, text: `${verb} ${args.join(' ')}: ${error}`, line: /run: (.*)$/.exec(error ?? '')?.[1] });
-  const undoFault: Deed['undo'] = { label: 'Undo', deed: { verb: 'heal', args: [fault ?? 0], says: 'Undone' } };
+  if (!ok) return showToast({ ok, text: `${verb} ${args.join(' ')}: ${error}`, shellCommand: /run: (.*)$/.exec(error ?? '')?.[1] });
+  const undoFault: Deed['undo'] = { label: 'Undo', command: { verb: 'heal', args: [fault ?? 0], summary: 'Undone' } };
   showToast({ ok, text: summary, undo: fault === undefined ? undo : undoFault });
 }
 

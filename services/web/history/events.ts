@@ -9,9 +9,9 @@ const timeOf = ({ trueUs }: ConsoleEvent): number => trueUs;
 export class Events {
   readonly all = new Series(timeOf, 500);
 
-  take(event: ConsoleEvent): void {
+  add(event: ConsoleEvent): void {
     this.all.insert(event);
-    this.all.forget(0, maxEvents);
+    this.all.prune(0, maxEvents);
   }
 
   between(fromUs: number, toUs: number): readonly ConsoleEvent[] {

@@ -90,7 +90,7 @@ export class Lanes {
    * Fills in from a snapshot what no event has reported. An incarnation number is the wall clock time of the node's start, and the wall clock is
    * `wallUs` ahead of true time.
    */
-  see(
+  addSnapshot(
     { leader: clusterLeader, nodes, elections: { last }, faults }: Pick<StateView, 'leader' | 'nodes' | 'elections' | 'faults'>,
     atUs: number,
     wallUs: number,
@@ -115,7 +115,7 @@ export class Lanes {
     }
   }
 
-  take(event: ConsoleEvent): void {
+  addEvent(event: ConsoleEvent): void {
     const { node, kind, trueUs } = event;
     this.version += 1;
     this.uptoUs = trueUs;

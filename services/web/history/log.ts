@@ -43,10 +43,10 @@ export class Chronicle {
   /** The number of stored entries that `#log` already includes. */
   #applied = 0;
 
-  enter(entry: Omit<StoredEntry, 'id'>): void {
+  add(entry: Omit<StoredEntry, 'id'>): void {
     this.#ids += 1;
     if (this.#entries.insert({ ...entry, id: this.#ids }) < this.#applied) this.#reset();
-    const surplus = blockSize * this.#entries.forget(entry.atUs - rememberedUs, maxEntries).length;
+    const surplus = blockSize * this.#entries.prune(entry.atUs - rememberedUs, maxEntries).length;
     if (surplus > this.#applied) this.#reset();
     else this.#applied -= surplus;
   }

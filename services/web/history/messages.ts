@@ -13,7 +13,7 @@ export interface Message {
   readonly sentUs: number;
   /** Zero if the message has not arrived. */
   readonly delayUs: number;
-  readonly fate: Fate;
+  readonly outcome: Fate;
 }
 
 /** This limit shortens the usual retention time only if the cluster sends more than 100 messages a second. */
@@ -41,16 +41,16 @@ export class Messages {
     return this.#uptoUs;
   }
 
-  take({ uptoUs, kinds, rows, more }: Pick<MessagesFrame, 'uptoUs' | 'kinds' | 'rows' | 'more'>): void {
+  addFrame({ uptoUs, kinds, rows, more }: Pick<MessagesFrame, 'uptoUs' | 'kinds' | 'rows' | 'more'>): void {
     for (let i = 0; i < rows.length; i += columns.length) {
       const [id = 0, kind = 0, from = 0, to = 0, sent = 0, delayUs = 0, outcomeIndex = 0] = rows.slice(i, i + columns.length);
-      this.#add({ id, kind: kinds[kind] ?? '', from, to, sentUs: sent, delayUs, fate: fates[outcomeIndex] ?? 'flying' });
+      this.#add({ id, kind: kinds[kind] ?? '', from, to, sentUs: sent, delayUs, outcome: fates[outcomeIndex] ?? 'flying' });
     }
     this.#uptoUs = uptoUs;
     this.version += 1;
     const omitted = more.reduce((sum, n, i) => (i % 3 === 2 ? sum + n : sum), 0);
     if (omitted > 0) this.#omitted = [...this.#omitted.filter(([atUs]) => atUs > uptoUs - rememberedUs), [uptoUs, omitted]];
-    this.all.forget(uptoUs - rememberedUs, maxMessages);
+    this.all.prune(uptoUs - rememberedUs, maxMessages);
   }
 
   /** Returns the number of omitted messages in the second before `atUs`. */
@@ -69,7 +69,7 @@ export class Messages {
   #add(message: Message): void {
     for (let i = this.all.countUpTo(message.sentUs) - 1; this.all.get(i)?.sentUs === message.sentUs; i -= 1) {
       const same = this.all.get(i) as Message;
-      if (same.fate !== 'flying' || same.from !== message.from || same.to !== message.to || same.kind !== message.kind) continue;
+      if (same.outcome !== 'flying' || same.from !== message.from || same.to !== message.to || same.kind !== message.kind) continue;
       this.all.remove(i);
       break;
     }

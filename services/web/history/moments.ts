@@ -34,9 +34,9 @@ export class Moments {
   push(snapshot: Moment): void {
     if (snapshot.atUs <= (this.last?.atUs ?? Number.NEGATIVE_INFINITY)) return;
     this.#recent.insert(snapshot);
-    for (const old of this.#recent.forget(snapshot.atUs - denseUs).flatMap(({ items }) => items()))
+    for (const old of this.#recent.prune(snapshot.atUs - denseUs).flatMap(({ items }) => items()))
       if (this.#older.countUpTo(old.atUs - secondUs) === this.#older.length) this.#older.insert(old);
-    this.#older.forget(snapshot.atUs - rememberedUs);
+    this.#older.prune(snapshot.atUs - rememberedUs);
   }
 
   clear(): void {

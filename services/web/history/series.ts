@@ -72,7 +72,7 @@ export class Series<T> {
   }
 
   /** Removes and returns the blocks that are entirely before `sinceUs`, or entirely outside the newest `maxItems` items. */
-  forget(sinceUs: number, maxItems = Number.POSITIVE_INFINITY): readonly Block<T>[] {
+  prune(sinceUs: number, maxItems = Number.POSITIVE_INFINITY): readonly Block<T>[] {
     return this.#blocks.splice(0, Math.max(this.#blockAt(sinceUs - 1), (this.length - maxItems) / this.#size));
   }
 

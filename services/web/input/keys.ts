@@ -48,7 +48,7 @@ const handlers: Readonly<Record<string, () => unknown>> = {
   PageUp: () => (shouldScroll() ? false : void loadStoryPlayer().then((player) => player.back())),
   y: () => (givesReasons.value = !givesReasons.peek()),
   End: () => playback.toLive(),
-  Home: () => playback.seek(store.moments.sinceUs),
+  Home: () => playback.seek(store.snapshots.sinceUs),
   '<': () => playback.setSpeed(neighbourOf(speeds, playback.speed.peek(), -1), now()),
   '>': () => playback.setSpeed(neighbourOf(speeds, playback.speed.peek(), 1), now()),
   '[': () => (view.value = neighbourOf(views, view.peek(), -1)),

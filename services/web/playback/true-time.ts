@@ -5,7 +5,7 @@
  * because the two clocks drift. It is reset if it is wrong by seconds, which means another server.
  */
 export interface TrueTime {
-  see(atUs: number, nowMs: number): void;
+  addTick(atUs: number, nowMs: number): void;
   /**
    * Returns true time in microseconds at browser time `nowMs`, or 0 before the first tick. It stops one second after the newest tick, so that a
    * disconnected web UI does not show running clocks.
@@ -21,7 +21,7 @@ export function trueTime(): TrueTime {
   let skew: number | undefined;
   let newestUs = 0;
   return {
-    see(atUs, nowMs) {
+    addTick(atUs, nowMs) {
       newestUs = atUs;
       const measured = atUs - nowMs * 1_000;
       skew = skew === undefined || Math.abs(measured - skew) > resetThresholdUs ? measured : Math.max(measured, skew - slipUs);

@@ -65,7 +65,7 @@ function handleWorkerMessage(message: Exclude<FromWorker, { is: 'awake' | 'histo
       batch(() => {
         for (const frame of message.frames) store.apply(frame, nowMs);
         store.connection.value = { is: 'live' };
-        if (drawnRun !== run) store.look(nowMs);
+        if (drawnRun !== run) store.updateDisplay(nowMs);
       });
       reach.uptoUs = message.uptoUs;
       wake();

@@ -68,7 +68,7 @@ export class StripCanvas {
   }
 
   /** Converts a position in the element to a position in the unrotated drawing. */
-  placeOf(x: number, y: number): readonly [x: number, y: number] {
+  toDrawingPosition(x: number, y: number): readonly [x: number, y: number] {
     return this.#isRotated ? [y, this.#height - x] : [x, y];
   }
 
@@ -87,7 +87,7 @@ export class StripCanvas {
     for (const layer of [sheet, playhead]) layer.toggleAttribute('hidden', this.isLogical);
     this.#drawOverlay(view, atUs, cone);
     if (this.isLogical) return;
-    this.#sheet?.show(view, { source: this.#source(), atUs, isLive: this.isLive, east: utcOffset });
+    this.#sheet?.show(view, { source: this.#source(), atUs, isLive: this.isLive, utcOffset });
     playhead.style.transform = `translateX(${Math.round(xOf(wanted, atUs) * this.#ratio) / this.#ratio}px)`;
   }
 
@@ -97,7 +97,7 @@ export class StripCanvas {
     const isEmpty = !this.isLogical && cone === undefined && sinceUs <= view.fromUs;
     const key = isEmpty
       ? ''
-      : [view.fromUs, view.usPerPx, this.isLogical && atUs, sinceUs, messages.version, colour('text'), cone?.of.id, !cone?.ghosts].join();
+      : [view.fromUs, view.usPerPx, this.isLogical && atUs, sinceUs, messages.version, colour('text'), cone?.of.id, !cone?.hiddenEntries].join();
     if (key === this.#overlayKey) return;
     this.#overlayKey = key;
     this.#layers.canvas.hidden = isEmpty;
@@ -120,7 +120,7 @@ export class StripCanvas {
       const colourName = relationColour(cone, arrow.message.id);
       if (colourName !== 'grid') paintArrow(this.#ctx, arrow, true, colourName);
     }
-    for (const { node, trueUs } of cone.ghosts ?? []) {
+    for (const { node, trueUs } of cone.hiddenEntries ?? []) {
       // Put the label on the side facing the selected message, where the lane has no arrow of the cone.
       const [x, y] = [xOf(view, trueUs), this.rows.find(({ id }) => id === node)?.y ?? 0];
       if (trueUs <= cone.of.sentUs) this.#drawLabel('● via heartbeat', x - 5, y + 4, 'left');

@@ -39,7 +39,7 @@ export function logicalScene(view: View, atUs: number, rows: readonly Row[], mes
     .flatMap((message): readonly SendOrReceive[] => {
       const sent = { atUs: message.sentUs, node: message.from, message, isReceipt: false };
       const arrivedUs = message.sentUs + message.delayUs;
-      return message.fate === 'received' && arrivedUs <= toUs ? [sent, { atUs: arrivedUs, node: message.to, message, isReceipt: true }] : [sent];
+      return message.outcome === 'received' && arrivedUs <= toUs ? [sent, { atUs: arrivedUs, node: message.to, message, isReceipt: true }] : [sent];
     })
     .sort((a, b) => a.atUs - b.atUs || Number(a.isReceipt) - Number(b.isReceipt));
 
@@ -63,9 +63,9 @@ export function logicalScene(view: View, atUs: number, rows: readonly Row[], mes
     const arrived = received.get(message);
     counts.push({ row: from, x: x(time), time });
     if (arrived !== undefined) counts.push({ row: to, x: x(arrived), time: arrived });
-    const outcome = message.fate === 'received' && arrived === undefined ? 'flying' : message.fate;
+    const outcome = message.outcome === 'received' && arrived === undefined ? 'flying' : message.outcome;
     arrows.push({
-      message: outcome === message.fate ? message : { ...message, fate: outcome },
+      message: outcome === message.outcome ? message : { ...message, outcome },
       from: [x(time), from.y],
       to: [x(arrived ?? time + 1), to.y],
     });

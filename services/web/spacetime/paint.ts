@@ -41,7 +41,7 @@ function paintBackground(ctx: CanvasRenderingContext2D): void {
 
 /** Items that end to the left of `sinceX` are already painted, and are skipped. */
 export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, ticks: readonly Mark[], sinceX: number): void {
-  const { spells: faults, spans, arrows, crowd: expectedArrows, seconds } = scene;
+  const { faults, spans, arrows, expectedArrows, seconds } = scene;
   paintBackground(ctx);
   ctx.fillStyle = colour('grid');
   for (const { x } of ticks) ctx.fillRect(Math.round(x), 0, 1, ctx.canvas.height / ctx.getTransform().d);
@@ -55,7 +55,7 @@ export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, ticks: r
   if (arrows.length <= maxLabels) for (const arrow of arrows) labelArrow(ctx, arrow, labelPositions);
   // Paint the labels last, so that they are on top.
   for (const { bar, row, from, to } of spans) if (bar.kind === 'leads') drawLabel(ctx, bar.label, from, to, row.y - 6, 'soft');
-  for (const { from, to, label, isCut: isPartition, level } of faults)
+  for (const { from, to, label, isPartition, level } of faults)
     drawLabel(ctx, label, from - 4, to, 11 + level * labelPx, isPartition ? 'bad' : 'warn');
 }
 
@@ -96,7 +96,7 @@ export function paintLogical(
 }
 
 /** Marks the start of a fault with a vertical line. A partition also tints its whole time span. */
-function paintFault(ctx: CanvasRenderingContext2D, { from, to, isCut: isPartition }: Spell): void {
+function paintFault(ctx: CanvasRenderingContext2D, { from, to, isPartition }: Spell): void {
   const { height } = ctx.canvas;
   ctx.fillStyle = colour(isPartition ? 'bad' : 'warn');
   ctx.globalAlpha = 0.12;
@@ -184,10 +184,10 @@ export function paintArrow(
 ): void {
   const [x, y] = from;
   const down = Math.sign(to[1] - y);
-  switch (message.fate) {
+  switch (message.outcome) {
     case 'lost':
     case 'cut': {
-      const end = message.fate === 'lost' ? y + (to[1] - y) * 0.6 : y + 14 * down;
+      const end = message.outcome === 'lost' ? y + (to[1] - y) * 0.6 : y + 14 * down;
       drawLine(ctx, from, [x, end], colourName);
       drawCross(ctx, x, end, 4);
       return;

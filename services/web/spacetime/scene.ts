@@ -46,19 +46,19 @@ export interface Spell {
   readonly from: number;
   readonly to: number;
   readonly label: string;
-  readonly isCut: boolean;
+  readonly isPartition: boolean;
   /** The text line of the label, counted from the top. Faults that start close together get separate lines. */
   readonly level: number;
 }
 export interface Scene {
-  readonly spells: readonly Spell[];
+  readonly faults: readonly Spell[];
   readonly spans: readonly Span[];
   readonly arrows: readonly Arrow[];
   /**
    * The number of arrows expected once all events of this span have arrived, estimated from an earlier span of equal length. It sets the level of
    * detail.
    */
-  readonly crowd: number;
+  readonly expectedArrows: number;
   readonly seconds: readonly Second[];
 }
 
@@ -83,10 +83,10 @@ export function sceneOf(view: View, rows: readonly Row[], source: Source, sinceX
   const windowEndUs = Math.max(source.messages.firstUs + durationUs, Math.min(toUs, source.messages.uptoUs));
   const expectedArrows = Math.max(arrows.length, source.messages.countBetween(windowEndUs - durationUs, windowEndUs));
   return {
-    spells: faultBandsOf(view, source.lanes),
+    faults: faultBandsOf(view, source.lanes),
     spans: markOverlaps(spans),
     arrows,
-    crowd: expectedArrows,
+    expectedArrows,
     seconds: secondsOf(view, sinceUs, toUs, rows, source),
   };
 }
@@ -100,7 +100,7 @@ function faultBandsOf(view: View, { faults }: Lanes): readonly Spell[] {
     const free = labelEnds.findIndex((end) => end <= from);
     const level = free === -1 ? labelEnds.length : free;
     labelEnds[level] = from + widestLabel;
-    return { from, to: Math.min(xOf(view, toUs), view.width + 100), label, isCut: command === 'partition', level };
+    return { from, to: Math.min(xOf(view, toUs), view.width + 100), label, isPartition: command === 'partition', level };
   });
   return bands.filter(({ from, to }) => Math.max(to, from + widestLabel) > 0 && from < view.width);
 }

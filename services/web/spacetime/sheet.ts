@@ -36,7 +36,7 @@ export interface Showing {
   readonly atUs: number;
   readonly isLive: boolean;
   /** The viewer's offset from UTC, in minutes. */
-  readonly east: number;
+  readonly utcOffset: number;
 }
 
 export class Sheet {
@@ -70,7 +70,7 @@ export class Sheet {
 
   #updateTile(tile: Tile, frame: Showing): HTMLCanvasElement {
     const { messages, lanes, wallUs } = frame.source;
-    const key = `${tile.index} ${tile.view.usPerPx} ${colour('text')} ${wallUs} ${frame.east}`;
+    const key = `${tile.index} ${tile.view.usPerPx} ${colour('text')} ${wallUs} ${frame.utcOffset}`;
     const uptoUs = Math.min(messages.uptoUs, lanes.uptoUs);
     const version = isFinal(tile, uptoUs) ? `all of ${messages.runs}` : `${messages.version} ${lanes.version}`;
     const before = this.#tiles.get(key);
@@ -100,7 +100,7 @@ export class Sheet {
   }
 
   /** Paints from `sinceX` on. If that is not 0, the part to its left and the axis labels are already painted. */
-  #paint(canvas: HTMLCanvasElement, { view }: Tile, sinceX: number, { source, east: utcOffset }: Showing): void {
+  #paint(canvas: HTMLCanvasElement, { view }: Tile, sinceX: number, { source, utcOffset }: Showing): void {
     const ctx = canvas.getContext('2d') as CanvasRenderingContext2D;
     const lanesHeight = this.#height - axisHeight;
     const around: View = { ...view, fromUs: instantAt(view, -labelOverhangPx), width: tileWidth + 2 * labelOverhangPx };

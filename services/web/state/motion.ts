@@ -36,7 +36,7 @@ let running = false;
 let delayTimer = 0;
 let fullRateUntilMs = 0;
 
-const mayRun = (): boolean => painters.size > 0 && store.isSeen.peek();
+const mayRun = (): boolean => painters.size > 0 && store.isVisible.peek();
 
 function runFrame(nowMs: number): void {
   running = mayRun();
@@ -46,7 +46,7 @@ function runFrame(nowMs: number): void {
     frameStartMs = performance.now();
     afterPaint.port2.postMessage(undefined);
   }
-  store.look(nowMs, framesPerText * liveDelayMs());
+  store.updateDisplay(nowMs, framesPerText * liveDelayMs());
   for (const paint of painters) paint(nowMs);
   const { motion, speed } = store.playback;
   if (motion.peek() === 'live' && speed.peek() === 1) delayTimer = window.setTimeout(requestFrame, liveDelayMs());
@@ -75,7 +75,7 @@ export function wake(): void {
 }
 
 const updateVisibility = (): void => {
-  store.isSeen.value = !document.hidden;
+  store.isVisible.value = !document.hidden;
   wake();
 };
 document.addEventListener('visibilitychange', updateVisibility);
@@ -98,6 +98,6 @@ export function everyFrame(paint: Painter): () => void {
 
 /** Calls `run` every `ms` milliseconds while the tab is visible. Returns a function that stops it. */
 export function every(ms: number, run: () => void): () => void {
-  const timer = setInterval(() => store.isSeen.peek() && run(), ms);
+  const timer = setInterval(() => store.isVisible.peek() && run(), ms);
   return () => clearInterval(timer);
 }

@@ -54,7 +54,7 @@ export interface Store {
   readonly messages: Messages;
   readonly wantsMessages: Signal<boolean>;
   /** Whether the browser tab is visible. */
-  readonly isSeen: Signal<boolean>;
+  readonly isVisible: Signal<boolean>;
   /** Each node's activities over time. */
   readonly lanes: Lanes;
   readonly events: Events;
@@ -63,16 +63,16 @@ export interface Store {
   readonly selected: ReadonlySignal<string | undefined>;
   readonly time: TrueTime;
   readonly history: () => { readonly ring: Ring; readonly markers: readonly Marker[] };
-  readonly moments: Moments;
+  readonly snapshots: Moments;
   /** Returns a node's state at a retained instant. */
   readonly nodeAt: (name: string, atUs: number) => NodeView | undefined;
   /** Returns the ring column of a node's curve, or -1 if the node is not in the cluster. */
   readonly column: (name: string, curve: keyof typeof curves) => number;
   /** The number of the newest event received, from which the stream resumes. */
-  readonly seen: () => number;
+  readonly lastSeq: () => number;
   apply(frame: ServerFrame, nowMs: number): void;
   /** Updates the display to the playhead's instant. Call this as time passes. In live mode, changing numbers stay for at least `minIntervalMs`. */
-  look(nowMs: number, minIntervalMs?: number): void;
+  updateDisplay(nowMs: number, minIntervalMs?: number): void;
 }
 
 /** A run that is simulated in the browser passes its own playback factory. */
@@ -157,7 +157,7 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
   function addState(received: StateView, atUs: number, nowMs: number): void {
     // Structural sharing does not pay for a simulated run, which is short and is recomputed after every edit.
     const state = isSimulatedRun() ? received : sharing(latest, received);
-    time.see(atUs, nowMs);
+    time.addTick(atUs, nowMs);
     for (const change of latest === undefined ? [] : changes(latest, state)) reportChange(change, atUs);
     latest = state;
     follower.value ??= (state.nodes.find((n) => n.role === 'member' && n.name !== state.leader) ?? state.nodes[0])?.name;
@@ -167,14 +167,14 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
       names.flatMap((name) => curvesOf(pointsOf(state.nodes.find((n) => n.name === name)))),
     );
     snapshots.push({ atUs, state });
-    lanes.see(state, atUs, hello.peek()?.wallUs ?? 0);
+    lanes.addSnapshot(state, atUs, hello.peek()?.wallUs ?? 0);
     // In live mode the next animation frame shows this state, so do not render twice. A simulated run delivers hundreds of snapshots at a time.
     if (isVisible.peek() && !isSimulatedRun() && (displayed === undefined || playback.motion.peek() !== 'live')) updateDisplay(nowMs);
   }
 
   function reportChange({ text, tone, label, marks }: Change, atUs: number): void {
     addMarker({ atUs, label, tone: marks });
-    logHistory.enter({ atUs, topic: `change.${label}`, text, tone });
+    logHistory.add({ atUs, topic: `change.${label}`, text, tone });
     // A simulated run is computed ahead, so its changes are announced only when they are shown.
     if (!isSimulatedRun()) announcement.value = text;
   }
@@ -185,12 +185,12 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
     lastSeq = seq;
     if (trueUs <= (previousConsoleUs.get(node) ?? Number.NEGATIVE_INFINITY)) return;
     lastEventUs.set(node, Math.max(trueUs, lastEventUs.get(node) ?? trueUs));
-    lanes.take(event);
-    events.take(event);
+    lanes.addEvent(event);
+    events.add(event);
     const sentence = describe(event, nameOf);
     if (sentence === undefined) return;
     if (sentence.label !== undefined) addMarker({ atUs: trueUs, label: sentence.label, tone: 'fault' });
-    logHistory.enter({ ...sentence, atUs: trueUs, topic: `${node}.${kind}` });
+    logHistory.add({ ...sentence, atUs: trueUs, topic: `${node}.${kind}` });
   }
 
   /** Markers are sorted by time so that their labels can be laid out. An event may be older than the newest marker. */
@@ -227,7 +227,7 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
     playback,
     messages,
     wantsMessages,
-    isSeen: isVisible,
+    isVisible,
     lanes,
     events,
     shownUs: () => displayed?.atUs ?? 0,
@@ -235,13 +235,13 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
     selected,
     time,
     history: () => ({ ring: rings, markers }),
-    moments: snapshots,
+    snapshots,
     nodeAt: (name, atUs) => snapshots.at(atUs)?.state.nodes.find((n) => n.name === name),
     column: (name, curve) => {
       const at = names.indexOf(name);
       return at === -1 ? -1 : at * curvesPerNode + curves[curve];
     },
-    seen: () => lastSeq,
+    lastSeq: () => lastSeq,
     apply(frame, nowMs) {
       batch(() => {
         switch (frame.type) {
@@ -265,12 +265,12 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
             frame.events.forEach(addEvent);
             break;
           case 'messages':
-            messages.take(frame);
+            messages.addFrame(frame);
             break;
         }
       });
     },
-    look: updateDisplay,
+    updateDisplay,
   };
 }
 

@@ -18,11 +18,11 @@ const formatFailoverTime = (context: Seen, name: string): string => {
 };
 
 const newLeaderStep: Station = {
-  ahead: () => 'Another node wins the election.',
-  reached: (context) =>
+  preview: () => 'Another node wins the election.',
+  findResult: (context) =>
     at(
-      findWin(context, context.cast.leader),
-      (e) => `${context.nameOf(e.node)} leads in term ${termNumber(e)}${formatFailoverTime(context, context.cast.leader)}.`,
+      findWin(context, context.roles.leader),
+      (e) => `${context.nameOf(e.node)} leads in term ${termNumber(e)}${formatFailoverTime(context, context.roles.leader)}.`,
     ),
 };
 
@@ -30,12 +30,12 @@ const newLeaderStep: Station = {
 const findFollowEvent = (context: Seen, name: string) => first(context, 'election.elected', name, (e) => e.leader !== e.node);
 
 const leaderReturnsStep: Station = {
-  ahead: ({ leader, setup }) => (leadsOn(setup) ? `${leader} is back.` : `${leader} leads again.`),
-  reached: (context) => {
-    const { leader, setup } = context.cast;
+  preview: ({ leader, setup }) => (leadsOn(setup) ? `${leader} is back.` : `${leader} leads again.`),
+  findResult: (context) => {
+    const { leader, setup } = context.roles;
     if (leadsOn(setup))
       return at(findFollowEvent(context, leader), (e) => `${leader} follows ${context.nameOf(e.leader)}, which stays leader regardless of ids.`);
-    const again = context.told.findLast((e) => e.kind === 'election.elected' && e.leader === e.node && context.nameOf(e.node) === leader);
+    const again = context.events.findLast((e) => e.kind === 'election.elected' && e.leader === e.node && context.nameOf(e.node) === leader);
     return context.now.leader === leader
       ? at(again, (e) => `${leader} has the highest id of the running nodes, so it takes over again in term ${termNumber(e)}.`)
       : undefined;
@@ -47,26 +47,26 @@ export const dies: Story = {
   title: 'The leader crashes',
   minutes: 4,
   view: 'room',
-  stations: [
+  steps: [
     asItIs(
       'The cluster has a leader.',
-      ({ cast: { leader, members } }) =>
+      ({ roles: { leader, members } }) =>
         `${leader} is the leader. The ${members.length - 1} other members know that it is alive only from its heartbeats.`,
     ),
     {
-      ahead: ({ leader }) => `${leader} is killed.`,
+      preview: ({ leader }) => `${leader} is killed.`,
       question: named('Who leads next?'),
-      deeds: ({ leader }) => [kill(leader)],
-      reached: (context) =>
+      commands: ({ leader }) => [kill(leader)],
+      findResult: (context) =>
         at(
-          first(context, 'node.silent', context.cast.leader),
-          () => `${context.cast.leader} has crashed. It sends no warning: its messages just stop.`,
+          first(context, 'node.silent', context.roles.leader),
+          () => `${context.roles.leader} has crashed. It sends no warning: its messages just stop.`,
         ),
     },
     {
-      ahead: () => 'A node detects the failure.',
-      reached: (context) => {
-        const { leader } = context.cast;
+      preview: () => 'A node detects the failure.',
+      findResult: (context) => {
+        const { leader } = context.roles;
         const suspected = first(context, 'heartbeat.suspected', undefined, (e) => context.nameOf(e.peer) === leader);
         return at(suspected, (e) => {
           const why = e.why === 'unreachable' ? 'it cannot be reached' : `no message arrived for ${span(Number(e.silent))}`;
@@ -75,18 +75,18 @@ export const dies: Story = {
       },
     },
     {
-      ahead: () => 'A node starts an election.',
-      reached: (context) =>
+      preview: () => 'A node starts an election.',
+      findResult: (context) =>
         at(first(context, 'election.started'), (e) => `${context.nameOf(e.node)} starts an election: ${withNames(`${e.why}`, context.nameOf)}.`),
     },
     newLeaderStep,
     {
-      ahead: ({ leader }) => `${leader} is restarted.`,
-      deeds: ({ leader }) => [restart(leader)],
-      reached: (context) =>
+      preview: ({ leader }) => `${leader} is restarted.`,
+      commands: ({ leader }) => [restart(leader)],
+      findResult: (context) =>
         at(
-          first(context, 'node.started', context.cast.leader),
-          () => `${context.cast.leader} is back. It remembers only the terms in which it was leader.`,
+          first(context, 'node.started', context.roles.leader),
+          () => `${context.roles.leader} is back. It remembers only the terms in which it was leader.`,
         ),
     },
     leaderReturnsStep,
@@ -98,25 +98,25 @@ export const stands: Story = {
   title: 'A pause is not a crash',
   minutes: 3,
   view: 'room',
-  stations: [
+  steps: [
     {
-      ahead: ({ leader }) => `${leader} is paused for five seconds.`,
+      preview: ({ leader }) => `${leader} is paused for five seconds.`,
       question: named('Who leads next?'),
-      deeds: ({ leader }) => [pause(leader, '5s', true)],
-      reached: (context) =>
+      commands: ({ leader }) => [pause(leader, '5s', true)],
+      findResult: (context) =>
         at(
-          first(context, 'node.silent', context.cast.leader),
-          () => `${context.cast.leader} is paused but alive. To the other nodes, this looks like a crash.`,
+          first(context, 'node.silent', context.roles.leader),
+          () => `${context.roles.leader} is paused but alive. To the other nodes, this looks like a crash.`,
         ),
     },
     newLeaderStep,
     {
-      ahead: ({ leader }) => `${leader} resumes.`,
-      reached: (context) =>
+      preview: ({ leader }) => `${leader} resumes.`,
+      findResult: (context) =>
         at(
-          first(context, 'heartbeat.stalled', context.cast.leader),
+          first(context, 'heartbeat.stalled', context.roles.leader),
           (e) =>
-            `${context.cast.leader} resumes after ${span(Number(e.gap))}. Until it receives a message from the others, it still acts as the leader.`,
+            `${context.roles.leader} resumes after ${span(Number(e.gap))}. Until it receives a message from the others, it still acts as the leader.`,
         ),
     },
     leaderReturnsStep,
@@ -129,11 +129,11 @@ const partitionSides = ({ leader, second, members, others }: Cast): readonly [re
   return [[...members.filter((name) => !minority.includes(name)), ...others], minority];
 };
 const partitionStep: Station = {
-  ahead: ({ leader }) => `The network is partitioned, with ${leader} on the smaller side.`,
+  preview: ({ leader }) => `The network is partitioned, with ${leader} on the smaller side.`,
   question: named('How many lead?'),
-  deeds: (roles) => [partition(partitionSides(roles), '2min', false)],
-  reached: (context) => {
-    const minority = partitionSides(context.cast)[1].join(' and ');
+  commands: (roles) => [partition(partitionSides(roles), '2min', false)],
+  findResult: (context) => {
+    const minority = partitionSides(context.roles)[1].join(' and ');
     return at(
       first(context, 'link.shaped', undefined, (e) => e.verb === 'partition'),
       () => `${minority} can no longer reach the other nodes. No node has crashed.`,
@@ -141,12 +141,12 @@ const partitionStep: Station = {
   },
 };
 const healStep: Station = {
-  ahead: () => 'The partition heals.',
-  deeds: () => [{ verb: 'heal', args: [], says: 'The partition was healed' }],
-  reached(context) {
+  preview: () => 'The partition heals.',
+  commands: () => [{ verb: 'heal', args: [], summary: 'The partition was healed' }],
+  findResult(context) {
     const { nodes, leader } = context.now;
     const leaders = new Set(nodes.filter(({ role, up }) => role === 'member' && up).map((node) => node.leader));
-    const last = context.told.findLast(({ kind }) => kind === 'election.elected');
+    const last = context.events.findLast(({ kind }) => kind === 'election.elected');
     return leaders.size === 1 && leader !== null
       ? at(last, (e) => `All nodes follow ${leader} in term ${termNumber(e)}. A node rejects any term lower than the newest one it has seen.`)
       : undefined;
@@ -158,16 +158,16 @@ export const split: Story = {
   title: 'Split brain: two leaders',
   minutes: 4,
   view: 'room',
-  unfit: ({ setup }) => (setup?.mode === 'safe' ? 'safe mode never has two leaders: see “No majority, no leader”' : undefined),
-  stations: [
+  whyUnavailable: ({ setup }) => (setup?.mode === 'safe' ? 'safe mode never has two leaders: see “No majority, no leader”' : undefined),
+  steps: [
     partitionStep,
     {
-      ahead: () => 'The other side elects its own leader.',
-      reached: (context) =>
+      preview: () => 'The other side elects its own leader.',
+      findResult: (context) =>
         at(
-          findWin(context, context.cast.leader),
+          findWin(context, context.roles.leader),
           (e) =>
-            `${context.nameOf(e.node)} leads one side in term ${termNumber(e)}, and ${context.cast.leader} still leads the other. Both act correctly, given the messages they receive.`,
+            `${context.nameOf(e.node)} leads one side in term ${termNumber(e)}, and ${context.roles.leader} still leads the other. Both act correctly, given the messages they receive.`,
         ),
     },
     healStep,
@@ -179,40 +179,40 @@ export const majority: Story = {
   title: 'No majority, no leader',
   minutes: 5,
   view: 'room',
-  unfit: ({ setup, nodes }) =>
+  whyUnavailable: ({ setup, nodes }) =>
     !algorithm(setup?.election)?.safe
       ? 'this election algorithm has no safe mode'
       : nodes.filter(({ role }) => role === 'member').length < 4
         ? 'this story needs four members'
         : undefined,
-  stations: [
+  steps: [
     {
-      ahead: () => 'From now on a winner needs the votes of a majority.',
-      deeds: (_, now) => [change({ mode: 'safe' }, now)],
-      reached: ({ now, nowUs, cast: roles }) =>
+      preview: () => 'From now on a winner needs the votes of a majority.',
+      commands: (_, now) => [change({ mode: 'safe' }, now)],
+      findResult: ({ now, nowUs, roles }) =>
         now.setup?.mode === 'safe' && now.leader !== null
           ? {
               atUs: nowUs,
-              says: `The leader now holds the votes of at least ${Math.floor(roles.members.length / 2) + 1} of ${roles.members.length} members. The votes are a lease: they expire.`,
+              text: `The leader now holds the votes of at least ${Math.floor(roles.members.length / 2) + 1} of ${roles.members.length} members. The votes are a lease: they expire.`,
             }
           : undefined,
     },
     partitionStep,
     {
-      ahead: ({ leader }) => `${leader} steps down.`,
-      reached: (context) =>
-        at(first(context, 'election.stepped-down', context.cast.leader), (e) => `${context.cast.leader} steps down by itself: ${e.why}.`),
+      preview: ({ leader }) => `${leader} steps down.`,
+      findResult: (context) =>
+        at(first(context, 'election.stepped-down', context.roles.leader), (e) => `${context.roles.leader} steps down by itself: ${e.why}.`),
     },
     newLeaderStep,
     healStep,
     {
-      ahead: ({ setup }) => `The cluster returns to ${setup.mode} mode.`,
-      deeds: ({ setup }, now) => [change({ mode: setup.mode }, now)],
-      reached: ({ now, nowUs, cast: roles }) =>
+      preview: ({ setup }) => `The cluster returns to ${setup.mode} mode.`,
+      commands: ({ setup }, now) => [change({ mode: setup.mode }, now)],
+      findResult: ({ now, nowUs, roles }) =>
         now.setup?.mode === roles.setup.mode
           ? {
               atUs: nowUs,
-              says: 'Two leaders at once do no harm here. With majority votes there are never two, but without a majority there is no leader.',
+              text: 'Two leaders at once do no harm here. With majority votes there are never two, but without a majority there is no leader.',
             }
           : undefined,
     },

@@ -6,27 +6,27 @@ import { change, enter, kill, restart } from '../control/deeds.ts';
 import { span } from '../text/format.ts';
 import { at, first, type Seen, type Story } from './story.ts';
 
-const entriesIn = (context: Seen) => context.told.filter(({ kind }) => kind === 'mutex.entered');
+const entriesIn = (context: Seen) => context.events.filter(({ kind }) => kind === 'mutex.entered');
 
 export const crowd: Story = {
   name: 'crowd',
   title: 'One at a time',
   minutes: 2,
   view: 'lock',
-  unfit: ({ mutex }) => (mutex === null ? 'the lock is off in this cluster' : undefined),
-  stations: [
+  whyUnavailable: ({ mutex }) => (mutex === null ? 'the lock is off in this cluster' : undefined),
+  steps: [
     {
-      ahead: () => 'All members request the lock at once.',
+      preview: () => 'All members request the lock at once.',
       question: named('Who is inside next?'),
-      deeds: ({ members }) => members.map(enter),
-      reached: (context) =>
+      commands: ({ members }) => members.map(enter),
+      findResult: (context) =>
         at(entriesIn(context)[0], (e) => `${context.nameOf(e.node)} enters the critical section after ${span(Number(e.waited))}. The others wait.`),
     },
     {
-      ahead: () => 'The next node enters.',
-      reached(context) {
+      preview: () => 'The next node enters.',
+      findResult(context) {
         const [firstEntry, next] = entriesIn(context);
-        const exit = context.told.find(
+        const exit = context.events.find(
           ({ kind, node, trueUs }) => kind === 'mutex.exited' && node === firstEntry?.node && trueUs >= firstEntry.trueUs,
         );
         return at(
@@ -37,11 +37,11 @@ export const crowd: Story = {
       },
     },
     {
-      ahead: () => 'Every request has been served.',
-      reached(context) {
+      preview: () => 'Every request has been served.',
+      findResult(context) {
         const [firstEntry] = entriesIn(context);
         const requesters = new Set(
-          context.told.flatMap(({ kind, node, trueUs }) =>
+          context.events.flatMap(({ kind, node, trueUs }) =>
             kind === 'mutex.requested' && firstEntry !== undefined && trueUs <= firstEntry.trueUs ? [node] : [],
           ),
         );
@@ -64,12 +64,12 @@ export const permission: Story = {
   title: 'Permission from every node',
   minutes: 4,
   view: 'lock',
-  unfit: ({ mutex }) => (mutex === null ? 'the lock is off in this cluster' : undefined),
-  stations: [
+  whyUnavailable: ({ mutex }) => (mutex === null ? 'the lock is off in this cluster' : undefined),
+  steps: [
     {
-      ahead: () => 'The lock switches to the Ricart–Agrawala algorithm.',
-      deeds: (_, now) => [change({ mutex: 'ricart-agrawala' }, now)],
-      reached: (context) =>
+      preview: () => 'The lock switches to the Ricart–Agrawala algorithm.',
+      commands: (_, now) => [change({ mutex: 'ricart-agrawala' }, now)],
+      findResult: (context) =>
         context.now.mutex?.algorithm === 'ricart-agrawala'
           ? at(
               entriesIn(context).at(-1),
@@ -78,32 +78,32 @@ export const permission: Story = {
           : undefined,
     },
     {
-      ahead: ({ lowest }) => `${lowest} is killed.`,
-      deeds: ({ lowest }) => [kill(lowest)],
-      reached: (context) =>
+      preview: ({ lowest }) => `${lowest} is killed.`,
+      commands: ({ lowest }) => [kill(lowest)],
+      findResult: (context) =>
         at(
-          first(context, 'mutex.blocked', undefined, (e) => Array.isArray(e.on) && e.on.map(context.nameOf).includes(context.cast.lowest)),
+          first(context, 'mutex.blocked', undefined, (e) => Array.isArray(e.on) && e.on.map(context.nameOf).includes(context.roles.lowest)),
           (e) =>
-            `${context.nameOf(e.node)} cannot enter: it needs the permission of ${context.cast.lowest}, and no other node can give it. One crash blocks all nodes.`,
+            `${context.nameOf(e.node)} cannot enter: it needs the permission of ${context.roles.lowest}, and no other node can give it. One crash blocks all nodes.`,
         ),
     },
     {
-      ahead: ({ lowest }) => `${lowest} is restarted.`,
-      deeds: ({ lowest }) => [restart(lowest)],
-      reached: (context) => {
-        const restarted = first(context, 'node.started', context.cast.lowest);
+      preview: ({ lowest }) => `${lowest} is restarted.`,
+      commands: ({ lowest }) => [restart(lowest)],
+      findResult: (context) => {
+        const restarted = first(context, 'node.started', context.roles.lowest);
         return at(
           entriesIn(context).find(({ trueUs }) => trueUs > (restarted?.trueUs ?? Number.POSITIVE_INFINITY)),
-          (e) => `${context.cast.lowest} is back and replies. ${context.nameOf(e.node)} enters.`,
+          (e) => `${context.roles.lowest} is back and replies. ${context.nameOf(e.node)} enters.`,
         );
       },
     },
     {
-      ahead: ({ setup }) => `The lock switches back to ${setup.mutex}.`,
-      deeds: ({ setup }, now) => [change({ mutex: setup.mutex ?? 'off' }, now)],
-      reached: ({ now, nowUs, cast: roles }) =>
+      preview: ({ setup }) => `The lock switches back to ${setup.mutex}.`,
+      commands: ({ setup }, now) => [change({ mutex: setup.mutex ?? 'off' }, now)],
+      findResult: ({ now, nowUs, roles }) =>
         (now.mutex?.algorithm ?? null) === roles.setup.mutex
-          ? { atUs: nowUs, says: 'Ricart–Agrawala needs no coordinator and no token, but every member must be up.' }
+          ? { atUs: nowUs, text: 'Ricart–Agrawala needs no coordinator and no token, but every member must be up.' }
           : undefined,
     },
   ],

@@ -21,28 +21,28 @@ export interface Cast {
 
 /** The current snapshot, and the events since the story last sent commands. */
 export interface Seen {
-  readonly cast: Cast;
+  readonly roles: Cast;
   readonly now: StateView;
   readonly nowUs: number;
   /** Sorted by true time. */
-  readonly told: readonly ConsoleEvent[];
+  readonly events: readonly ConsoleEvent[];
   readonly nameOf: (id: unknown) => string;
 }
 
 export interface Reached {
   /** In microseconds of true time. */
   readonly atUs: number;
-  readonly says: string;
+  readonly text: string;
 }
 
 export interface Station {
   /** Describes the expected event. It is shown while the story waits. */
-  readonly ahead: (roles: Cast) => string;
+  readonly preview: (roles: Cast) => string;
   readonly question?: Question;
   /** The commands to send. Omitted if the step follows from earlier commands. */
-  readonly deeds?: (roles: Cast, now: StateView) => readonly Deed[];
+  readonly commands?: (roles: Cast, now: StateView) => readonly Deed[];
   /** Returns `undefined` until the expected event has happened. */
-  readonly reached: (context: Seen) => Reached | undefined;
+  readonly findResult: (context: Seen) => Reached | undefined;
 }
 
 export interface Story {
@@ -54,8 +54,8 @@ export interface Story {
   /** The view that the story opens. */
   readonly view: View;
   /** Returns the reason why the story cannot run on this cluster, or `undefined` if it can. */
-  readonly unfit?: (now: StateView) => string | undefined;
-  readonly stations: readonly Station[];
+  readonly whyUnavailable?: (now: StateView) => string | undefined;
+  readonly steps: readonly Station[];
 }
 
 /** Returns `undefined` if there is no leader, or no other running member. */
@@ -68,7 +68,7 @@ export function castOf({ nodes, leader, setup }: StateView): Cast | undefined {
 
 /** Returns the first event of a kind that satisfies `matches`, optionally only on the node `nodeName`. */
 export function first(
-  { told: events, nameOf }: Seen,
+  { events, nameOf }: Seen,
   kind: string,
   nodeName?: string,
   matches: (event: ConsoleEvent) => boolean = () => true,
@@ -77,12 +77,12 @@ export function first(
 }
 
 export const at = (event: ConsoleEvent | undefined, describe: (event: ConsoleEvent) => string): Reached | undefined =>
-  event && { atUs: event.trueUs, says: describe(event) };
+  event && { atUs: event.trueUs, text: describe(event) };
 
 /** Creates a step that describes the current state and waits for nothing. */
 export const asItIs = (preview: string, describe: (context: Seen) => string): Station => ({
-  ahead: () => preview,
-  reached: (context) => ({ atUs: context.nowUs, says: describe(context) }),
+  preview: () => preview,
+  findResult: (context) => ({ atUs: context.nowUs, text: describe(context) }),
 });
 
 export const termNumber = (event: ConsoleEvent): number => (event.term as { readonly number: number }).number;

@@ -11,7 +11,7 @@ import { stories } from './index.ts';
 import { castOf, type Reached, type Seen, type Station, type Story } from './story.ts';
 import { type Guess, isChoosing, type Telling, telling } from './telling.ts';
 
-const { playback, moments, events } = store;
+const { playback, snapshots: moments, events } = store;
 const now = (): number => performance.now();
 /** A step that took at most `maxReplayedUs` is replayed, slowed down to last `replayDurationUs`. */
 const [maxReplayedUs, replayDurationUs] = [3_000_000, 4_000_000];
@@ -24,7 +24,7 @@ let stepStartedMs = 0;
 /** The time of the newest snapshot. A command sent now takes effect after it. */
 const newestUs = (): number => moments.last?.atUs ?? 0;
 
-export const nextStation = ({ story, reached }: Telling): Station | undefined => story.stations[reached.length];
+export const nextStation = ({ story, results: reached }: Telling): Station | undefined => story.steps[reached.length];
 
 export function begin(story: Story): void {
   const roles = moments.last && castOf(moments.last.state);
@@ -32,7 +32,7 @@ export function begin(story: Story): void {
   isChoosing.value = false;
   view.value = story.view;
   playback.toLive();
-  telling.value = { story, cast: roles, reached: [], at: -1, phase: 'seen', sinceUs: newestUs() };
+  telling.value = { story, roles, results: [], stepIndex: -1, phase: 'seen', sinceUs: newestUs() };
   named.value = story.name;
   forward();
 }
@@ -50,12 +50,12 @@ export function forward(): void {
     return;
   }
   const step = nextStation(progress);
-  if (progress.phase === 'seen' && progress.at < progress.reached.length - 1) showStep(progress, progress.at + 1);
+  if (progress.phase === 'seen' && progress.stepIndex < progress.results.length - 1) showStep(progress, progress.stepIndex + 1);
   else if (step === undefined) end();
   // The user can skip a step whose event does not happen.
   else if (progress.phase === 'awaited') {
     if (now() - stepStartedMs > minWaitMs)
-      completeStep(progress, { atUs: playback.live(now()), says: `Skipped: ${step.ahead(progress.cast)}` }, true);
+      completeStep(progress, { atUs: playback.live(now()), text: `Skipped: ${step.preview(progress.roles)}` }, true);
   } else {
     const hasQuestion = progress.phase === 'seen' && moments.last !== undefined && step.question?.ask(moments.last.state) !== undefined;
     telling.value = {
@@ -79,10 +79,10 @@ function isAnswered(guess: Guess | undefined): boolean {
 
 export function back(): void {
   const progress = telling.peek();
-  if (progress === undefined || progress.at < 0) return;
+  if (progress === undefined || progress.stepIndex < 0) return;
   clearInterval(pollTimer);
   if (progress.phase !== 'seen') telling.value = { ...progress, phase: 'seen' };
-  else if (progress.at > 0) showStep(progress, progress.at - 1);
+  else if (progress.stepIndex > 0) showStep(progress, progress.stepIndex - 1);
 }
 
 export function guess(prediction: string): void {
@@ -93,7 +93,7 @@ export function guess(prediction: string): void {
   telling.value = {
     ...progress,
     phase: 'awaited',
-    guess: { question: step.question, said: prediction, since: last.state, sinceUs: last.atUs },
+    guess: { question: step.question, prediction, since: last.state, sinceUs: last.atUs },
   } as Telling;
   run(step);
 }
@@ -103,12 +103,12 @@ export function run(step: Station): void {
   clearInterval(pollTimer);
   const progress = telling.peek();
   if (progress === undefined) return;
-  if (step.deeds !== undefined) {
+  if (step.commands !== undefined) {
     playback.toLive();
-    store.look(now());
+    store.updateDisplay(now());
     telling.value = { ...progress, sinceUs: newestUs() };
     const last = moments.last?.state;
-    if (armed.peek() && last !== undefined) for (const command of step.deeds(progress.cast, last)) void send(command);
+    if (armed.peek() && last !== undefined) for (const command of step.commands(progress.roles, last)) void send(command);
   }
   stepStartedMs = now();
   if (checkStep()) return;
@@ -123,8 +123,8 @@ function checkStep(): boolean {
   const nowUs = playback.live(now());
   const moment = moments.at(nowUs);
   if (progress === undefined || step === undefined || moment === undefined) return true;
-  const context: Seen = { cast: progress.cast, now: moment.state, nowUs, told: events.between(progress.sinceUs, nowUs), nameOf };
-  const result = step.reached(context);
+  const context: Seen = { roles: progress.roles, now: moment.state, nowUs, events: events.between(progress.sinceUs, nowUs), nameOf };
+  const result = step.findResult(context);
   if (result !== undefined) completeStep(progress, result, result.atUs === nowUs);
   return result !== undefined;
 }
@@ -132,14 +132,14 @@ function checkStep(): boolean {
 /** Records a step's result. `isNow` means that the result is the current state, which needs no replay. */
 function completeStep(progress: Telling, result: Reached, isNow: boolean): void {
   clearInterval(pollTimer);
-  const fromUs = Math.max(progress.reached.at(-1)?.atUs ?? 0, progress.sinceUs);
-  showStep({ ...progress, reached: [...progress.reached, { ...result, fromUs }] }, progress.reached.length, isNow);
+  const fromUs = Math.max(progress.results.at(-1)?.atUs ?? 0, progress.sinceUs);
+  showStep({ ...progress, results: [...progress.results, { ...result, fromUs }] }, progress.results.length, isNow);
 }
 
 /** Replays the events that led to a step's result. A slow step is not replayed in live mode, because the user has just watched it. */
 function showStep(progress: Telling, stepIndex: number, isNow = false): void {
-  telling.value = { ...progress, at: stepIndex, phase: 'seen' };
-  const { atUs: toUs = 0, fromUs = 0 } = progress.reached[stepIndex] ?? {};
+  telling.value = { ...progress, stepIndex, phase: 'seen' };
+  const { atUs: toUs = 0, fromUs = 0 } = progress.results[stepIndex] ?? {};
   const elapsedUs = toUs - fromUs;
   if (isNow || (elapsedUs > maxReplayedUs && playback.motion.peek() === 'live')) return;
   if (elapsedUs <= 0 || elapsedUs > maxReplayedUs || prefersStillness()) playback.seek(toUs);

@@ -7,7 +7,7 @@ import type { Cast, Reached, Story } from './story.ts';
 /** The user's answer to a question, given before the step runs. */
 export interface Guess {
   readonly question: Question;
-  readonly said: string;
+  readonly prediction: string;
   /** The snapshot at the time of the prediction, and that time. */
   readonly since: StateView;
   readonly sinceUs: number;
@@ -15,10 +15,10 @@ export interface Guess {
 
 export interface Telling {
   readonly story: Story;
-  readonly cast: Cast;
+  readonly roles: Cast;
   /** The results of the steps so far. `at` is the index of the displayed one. */
-  readonly reached: readonly (Reached & { readonly fromUs: number })[];
-  readonly at: number;
+  readonly results: readonly (Reached & { readonly fromUs: number })[];
+  readonly stepIndex: number;
   /** `seen`: a result is displayed. `asks`: the next step's question is displayed. `awaited`: the story waits for the next result. */
   readonly phase: 'seen' | 'asks' | 'awaited';
   /** The time at which the story last sent commands. */

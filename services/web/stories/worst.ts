@@ -23,32 +23,32 @@ export const worstCase: Story = {
   title: 'The worst case of an election',
   minutes: 2,
   view: 'room',
-  stations: [
+  steps: [
     {
-      ahead: (roles) =>
+      preview: (roles) =>
         `${initiatorsOf(roles).length === 1 ? `${initiatorsOf(roles)}${initiatorsOf(roles)[0] === roles.lowest ? ', the lowest id,' : ''} starts` : 'All members start'} an election: at most ${formatWorstCase(roles)}.`,
       question: named('How many messages?'),
-      deeds: (roles) => initiatorsOf(roles).map(elect),
-      reached: (context) =>
-        leadsOn(context.cast.setup)
+      commands: (roles) => initiatorsOf(roles).map(elect),
+      findResult: (context) =>
+        leadsOn(context.roles.setup)
           ? at(
-              context.told.find(({ kind }) => kind === 'election.started'),
-              (e) => `${context.nameOf(e.node)} becomes a candidate, although ${context.cast.leader} is the leader.`,
+              context.events.find(({ kind }) => kind === 'election.started'),
+              (e) => `${context.nameOf(e.node)} becomes a candidate, although ${context.roles.leader} is the leader.`,
             )
           : at(
-              context.told.find(({ kind, leader, node }) => kind === 'election.elected' && leader === node),
+              context.events.find(({ kind, leader, node }) => kind === 'election.elected' && leader === node),
               (e) => `${context.nameOf(e.node)} wins.`,
             ),
     },
     {
-      ahead: () => 'All messages are counted.',
-      reached({ now, told: events, cast: roles, nowUs }) {
+      preview: () => 'All messages are counted.',
+      findResult({ now, events, roles, nowUs }) {
         const { last } = now.elections;
         const startedUs = events.find(({ kind }) => kind === 'election.started')?.trueUs;
         if (last === null || startedUs === undefined || last.beganUs + last.durationUs < startedUs) return undefined;
         return {
           atUs: nowUs,
-          says: `${last.delivered} messages arrived within ${span(last.durationUs)}. The worst case is ${formatWorstCase(roles)}. For this election, theory predicts ${allowed(last.expected)}.`,
+          text: `${last.delivered} messages arrived within ${span(last.durationUs)}. The worst case is ${formatWorstCase(roles)}. For this election, theory predicts ${allowed(last.expected)}.`,
         };
       },
     },

@@ -1,86 +1,92 @@
 /** A one-sentence description of each invariant for the Verdicts view, with its source. Each begins with the name of the property. */
 interface InvariantDescription {
-  readonly demands: string;
+  readonly statement: string;
   readonly source: string;
 }
 
 export const rules: Readonly<Record<string, InvariantDescription>> = {
   'clock.bound': {
-    demands: 'Clock accuracy: a node’s offset estimate is never wrong by more than its error bound.',
+    statement: 'Clock accuracy: a node’s offset estimate is never wrong by more than its error bound.',
     source: 'Cristian 1989',
   },
   'clock.steady': {
-    demands: 'Accuracy at steady rates: the narrower error bound always holds while the oscillators of the node and its leader keep their rates.',
+    statement: 'Accuracy at steady rates: the narrower error bound always holds while the oscillators of the node and its leader keep their rates.',
     source: 'after Huygens, Geng et al. 2018',
   },
   'clock.monotonic': {
-    demands: 'Monotonicity: a clock never goes backwards, except in a step that its node reports.',
+    statement: 'Monotonicity: a clock never goes backwards, except in a step that its node reports.',
     source: 'Gusella and Zatti 1989',
   },
   'clock.progress': {
-    demands: 'Liveness of synchronisation: every running follower is corrected at least once in five periods.',
+    statement: 'Liveness of synchronisation: every running follower is corrected at least once in five periods.',
     source: 'after Cristian 1989',
   },
-  'berkeley.average': { demands: 'Validity: the average of a round stays within the range of the correct clocks.', source: 'Gusella and Zatti 1989' },
+  'berkeley.average': {
+    statement: 'Validity: the average of a round stays within the range of the correct clocks.',
+    source: 'Gusella and Zatti 1989',
+  },
   'detector.suspicions': {
-    demands: 'Completeness and accuracy: once the cluster is stable, all running nodes suspect every crashed node and no running node.',
+    statement: 'Completeness and accuracy: once the cluster is stable, all running nodes suspect every crashed node and no running node.',
     source: 'Chandra and Toueg 1996',
   },
   'election.one-leader': {
-    demands: 'Unique leader: two nodes never both act as leader for longer than an election takes.',
+    statement: 'Unique leader: two nodes never both act as leader for longer than an election takes.',
     source: 'Garcia-Molina 1982',
   },
   'election.one-lease': {
-    demands: 'Lease exclusivity: two nodes never hold a lease from a majority at the same time.',
+    statement: 'Lease exclusivity: two nodes never hold a lease from a majority at the same time.',
     source: 'Gray and Cheriton 1989',
   },
-  'election.one-per-term': { demands: 'Election safety: each term has at most one leader.', source: 'Ongaro and Ousterhout 2014' },
-  'election.term-order': { demands: 'Term monotonicity: a node never returns to an older term.', source: 'Ongaro and Ousterhout 2014' },
+  'election.one-per-term': { statement: 'Election safety: each term has at most one leader.', source: 'Ongaro and Ousterhout 2014' },
+  'election.term-order': { statement: 'Term monotonicity: a node never returns to an older term.', source: 'Ongaro and Ousterhout 2014' },
   'election.no-stale-command': {
-    demands: 'Stale leader rejection: a node never executes a command from a term older than the newest one that it has accepted.',
+    statement: 'Stale leader rejection: a node never executes a command from a term older than the newest one that it has accepted.',
     source: 'Ongaro and Ousterhout 2014',
   },
   'election.agreement': {
-    demands:
+    statement:
       'Agreement: once the cluster is stable, all running nodes follow the running node with the highest id. With the election of timed (the BSD time daemon), the leader may be any one node.',
     source: 'Garcia-Molina 1982',
   },
-  'election.calm': { demands: 'Stability: no node starts elections again and again.', source: 'Garcia-Molina 1982' },
+  'election.calm': { statement: 'Stability: no node starts elections again and again.', source: 'Garcia-Molina 1982' },
   'election.counts': {
-    demands: 'Message complexity: an election uses the number of messages that its formula predicts.',
+    statement: 'Message complexity: an election uses the number of messages that its formula predicts.',
     source: 'Garcia-Molina 1982',
   },
-  'ring.winner': { demands: 'Unique winner: a ring election has one winner, the participant with the highest id.', source: 'Chang and Roberts 1979' },
-  'ring.hops': { demands: 'Termination: no message goes round the ring for ever.', source: 'Chang and Roberts 1979' },
-  'mutex.exclusion': { demands: 'Mutual exclusion: two nodes are never in the critical section at the same true time.', source: 'Dijkstra 1965' },
+  'ring.winner': {
+    statement: 'Unique winner: a ring election has one winner, the participant with the highest id.',
+    source: 'Chang and Roberts 1979',
+  },
+  'ring.hops': { statement: 'Termination: no message goes round the ring for ever.', source: 'Chang and Roberts 1979' },
+  'mutex.exclusion': { statement: 'Mutual exclusion: two nodes are never in the critical section at the same true time.', source: 'Dijkstra 1965' },
   'mutex.progress': {
-    demands: 'No starvation: every request is eventually granted, if all nodes whose permission it needs are running.',
+    statement: 'No starvation: every request is eventually granted, if all nodes whose permission it needs are running.',
     source: 'Dijkstra 1965',
   },
   'mutex.entries': {
-    demands: 'Well-formedness: a node enters the critical section only after a request, and leaves only after it has entered.',
+    statement: 'Well-formedness: a node enters the critical section only after a request, and leaves only after it has entered.',
     source: 'Dijkstra 1965',
   },
-  'mutex.order': { demands: 'Fairness: nodes enter in the order of the Lamport timestamps of their requests.', source: 'Lamport 1978' },
+  'mutex.order': { statement: 'Fairness: nodes enter in the order of the Lamport timestamps of their requests.', source: 'Lamport 1978' },
   'mutex.bypass': {
-    demands: 'Bounded waiting: while one node waits, the others enter only a limited number of times.',
+    statement: 'Bounded waiting: while one node waits, the others enter only a limited number of times.',
     source: 'Suzuki and Kasami 1985',
   },
   'mutex.votes': {
-    demands: 'Single vote and no deadlock: an arbiter votes for one request at a time, and no cycle of waiting nodes lasts long.',
+    statement: 'Single vote and no deadlock: an arbiter votes for one request at a time, and no cycle of waiting nodes lasts long.',
     source: 'Maekawa 1985',
   },
   'mutex.census': {
-    demands: 'Token uniqueness: each epoch has one token, which is held by a node or is in transit.',
+    statement: 'Token uniqueness: each epoch has one token, which is held by a node or is in transit.',
     source: 'Suzuki and Kasami 1985',
   },
   'mutex.counts': {
-    demands: 'Message complexity: an entry uses the number of messages that the lock’s formula predicts.',
+    statement: 'Message complexity: an entry uses the number of messages that the lock’s formula predicts.',
     source: 'Ricart and Agrawala 1981',
   },
   'mutex.fencing': {
-    demands: 'Fencing: the ledger never accepts a write whose token is lower than one that it has already seen.',
+    statement: 'Fencing: the ledger never accepts a write whose token is lower than one that it has already seen.',
     source: 'Kleppmann 2016',
   },
-  'ledger.value': { demands: 'No lost updates: the ledger’s value counts every critical section that wrote to it.', source: 'Kleppmann 2016' },
+  'ledger.value': { statement: 'No lost updates: the ledger’s value counts every critical section that wrote to it.', source: 'Kleppmann 2016' },
 };

@@ -9,9 +9,9 @@ import type { Message } from '../history/messages.ts';
 export interface Flight {
   readonly is: 'streak' | 'dot' | 'lost' | 'cut' | 'unanswered' | 'flying';
   /** The fraction of the path that the message has covered, from 0 to 1. */
-  readonly part: number;
+  readonly progress: number;
   /** Falls from 1 to 0 as the message fades. */
-  readonly strength: number;
+  readonly opacity: number;
 }
 
 /** A message that takes less than `maxStreakMs` on screen is a streak, which fades over `fadeMs`. Both are in the viewer's real time. */
@@ -25,18 +25,18 @@ const lostProgress = 0.6;
 const inTransitProgress = 0.15;
 
 /** `speed` is the true time that passes per second of real time. While playback is paused, messages are dots, never streaks. */
-export function flightAt({ sentUs, delayUs, fate: outcome }: Message, atUs: number, speed: number, isPaused: boolean): Flight | undefined {
+export function flightAt({ sentUs, delayUs, outcome }: Message, atUs: number, speed: number, isPaused: boolean): Flight | undefined {
   const agoUs = atUs - sentUs;
   if (agoUs < 0) return undefined;
   const agoMs = agoUs / 1_000 / speed;
   if (outcome === 'lost' || outcome === 'cut' || outcome === 'unanswered') {
     const strength = 1 - agoMs / undeliveredFadeMs;
-    return strength <= 0 ? undefined : { is: outcome, part: outcome === 'lost' ? lostProgress : outcome === 'cut' ? 0.5 : 1, strength };
+    return strength <= 0 ? undefined : { is: outcome, progress: outcome === 'lost' ? lostProgress : outcome === 'cut' ? 0.5 : 1, opacity: strength };
   }
-  if (outcome === 'flying') return { is: 'flying', part: inTransitProgress, strength: 1 };
+  if (outcome === 'flying') return { is: 'flying', progress: inTransitProgress, opacity: 1 };
   if (!isPaused && delayUs / 1_000 / speed < maxStreakMs) {
     const strength = 1 - agoMs / fadeMs;
-    return strength <= 0 ? undefined : { is: 'streak', part: 1, strength };
+    return strength <= 0 ? undefined : { is: 'streak', progress: 1, opacity: strength };
   }
-  return agoUs > delayUs ? undefined : { is: 'dot', part: delayUs === 0 ? 1 : agoUs / delayUs, strength: 1 };
+  return agoUs > delayUs ? undefined : { is: 'dot', progress: delayUs === 0 ? 1 : agoUs / delayUs, opacity: 1 };
 }

@@ -23,7 +23,7 @@ export interface Point {
 export interface Layout {
   /** The radius of a node's clock face. */
   readonly radius: number;
-  readonly places: ReadonlyMap<number, Point>;
+  readonly positions: ReadonlyMap<number, Point>;
 }
 
 /** The space below a face for its name and status, in font heights. The space above it for the crown is in pixels. */
@@ -52,7 +52,7 @@ export function arrange(cluster: readonly Placeable[], width: number, height: nu
     radius -= 1;
     positions = placeNodes(cluster, width, height, radius, labelHeight);
   }
-  return { radius, places: positions };
+  return { radius, positions };
 }
 
 /** Whether a face would cover the label of another node. A label extends `halfWidth` to each side. */

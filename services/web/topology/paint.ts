@@ -27,7 +27,7 @@ interface OccupiedRect extends Point {
 }
 
 /** Returns the rectangles that the faces and their labels occupy. */
-const nodeRects = ({ places, radius }: Layout): OccupiedRect[] =>
+const nodeRects = ({ positions: places, radius }: Layout): OccupiedRect[] =>
   [...places.values()].flatMap(({ x, y }) => [
     { x, y, width: 2 * radius, height: 2 * radius },
     { x, y: y + radius + caption.height / 2, ...caption },
@@ -35,13 +35,13 @@ const nodeRects = ({ places, radius }: Layout): OccupiedRect[] =>
 
 /** Returns a message's path between the edges of two faces, and its current position on that path. */
 export function wayOf(
-  { places, radius }: Layout,
+  { positions: places, radius }: Layout,
   { message, flight }: Drawn,
 ): { readonly from: Point; readonly to: Point; readonly at: Point } | undefined {
   const [a, b] = [places.get(message.from), places.get(message.to)];
   if (a === undefined || b === undefined) return undefined;
   const [from, to] = between(a, b, radius + 7);
-  return { from, to, at: along(from, to, flight.part) };
+  return { from, to, at: along(from, to, flight.progress) };
 }
 
 export function paintFlights(ctx: CanvasRenderingContext2D, layout: Layout, drawn: readonly Drawn[], forceLabels: boolean): void {
@@ -54,9 +54,9 @@ export function paintFlights(ctx: CanvasRenderingContext2D, layout: Layout, draw
     const { from, to, at } = path;
     // Keep the label away from the faces, which would cover it.
     const edge = Math.min(0.5, labelClearance / Math.max(1, Math.hypot(to.x - from.x, to.y - from.y)));
-    const labelPosition = along(from, to, Math.min(1 - edge, Math.max(edge, item.flight.part)));
+    const labelPosition = along(from, to, Math.min(1 - edge, Math.max(edge, item.flight.progress)));
     const { message, flight } = item;
-    ctx.globalAlpha = flight.strength;
+    ctx.globalAlpha = flight.opacity;
     ctx.strokeStyle = ctx.fillStyle = colour(familyOf(message.kind));
     ctx.lineWidth = 1.5;
     switch (flight.is) {

@@ -30,7 +30,7 @@ interface Settings {
 
 export function average(segments: Lines, hosts: Hosts, observer: Observer, { configured, gamma }: Settings): Rule {
   const { cluster } = observer;
-  const findings = observer.findings('berkeley.average', clocks.average);
+  const findings = observer.createFindings('berkeley.average', clocks.average);
   /** By coordinator: the maximum error of the readings in its current round. */
   const readingErrors = new Map<NodeId, Duration>();
   /** By coordinator: the offsets that it has read in its current round. */
@@ -55,22 +55,22 @@ export function average(segments: Lines, hosts: Hosts, observer: Observer, { con
     const offsetOf = (segment: Line): Duration => (target(segment) - target(own)) as Duration;
     const offsets = averagedSegments.map(offsetOf);
     // Comparing clocks across hosts adds uncertainty. It does not widen the allowed range, but a violation that it could explain is marked as unsure.
-    const hostUncertainty = longest(none, ...averaged.map((id) => hosts.apart(coordinator, id)));
+    const hostUncertainty = longest(none, ...averaged.map((id) => hosts.uncertaintyBetween(coordinator, id)));
     const readingError = minus(readingErrors.get(coordinator) ?? none, hostUncertainty);
     const width = sum(gamma, readingError, readingError);
     const agreeing = majorityOffsets(offsets, width);
     // Readings of a clock have an effect for several rounds, so an assumption that was broken recently still counts.
     const meetsAssumptions = (id: NodeId, assumptions: readonly Assumption[]): boolean =>
-      observer.breaches.before(assumptions, { since: at, at, of: [id] }) === undefined;
+      observer.brokenAssumptions.findExplanation(assumptions, { since: at, at, of: [id] }) === undefined;
     const faulty = averaged.filter((id) => !meetsAssumptions(id, correctClockAssumptions));
-    const isJumping = observer.breaches.before(['continuous-clocks'], { since: at, at, of: [coordinator] })?.until === forever;
+    const isJumping = observer.brokenAssumptions.findExplanation(['continuous-clocks'], { since: at, at, of: [coordinator] })?.until === forever;
     const reportViolation = (why: string, isPulled = false): boolean =>
-      findings.broke(event, `a round of ${cluster.name(coordinator)} moved the group by ${format(moved)}, ${why}`, {
+      findings.recordEvent(event, `a round of ${cluster.name(coordinator)} moved the group by ${format(moved)}, ${why}`, {
         // No rule tolerates more than a minority of lying, frozen, drifting or jumping clocks among those that replied, which may be few. Also, if
         // the coordinator's own clock is frozen, drifts too fast or keeps jumping, it misreads all peers by more than it can detect.
         ...(isPulled || faulty.length > toleratedBy(rule, averaged.length)
-          ? { rests: [...clocks.average, ...correctClockAssumptions], about: faulty }
-          : { rests: [...clocks.average, 'bounded-drift', ...(isJumping ? (['continuous-clocks'] as const) : [])], about: [coordinator] }),
+          ? { assumptions: [...clocks.average, ...correctClockAssumptions], about: faulty }
+          : { assumptions: [...clocks.average, 'bounded-drift', ...(isJumping ? (['continuous-clocks'] as const) : [])], about: [coordinator] }),
         ...(hostUncertainty === none ? {} : { unsure: withinHosts(averaged, at, hostUncertainty) }),
       });
     if (agreeing.length === 0 && majorityRules.includes(rule)) {
@@ -122,7 +122,7 @@ export function average(segments: Lines, hosts: Hosts, observer: Observer, { con
     verdicts: (at) =>
       rounds === 0
         ? []
-        : [findings.verdict(at, `${rounds} rounds${findings.unless(' stayed within the range of the correct clocks')}${fallbackNote()}`)],
+        : [findings.verdict(at, `${rounds} rounds${findings.ifNoViolation(' stayed within the range of the correct clocks')}${fallbackNote()}`)],
   };
 }
 

@@ -24,8 +24,8 @@ export function bounds(observer: Observer, hosts: Hosts) {
   const segments = new Map<NodeId, Line>();
   /** The two kinds of bound. `memory` is the maximum age of the exchanges that a bound is based on. */
   const boundKinds = [
-    { findings: observer.findings('clock.bound', clocks.bound), of: ({ boundUs }: ClockAt) => boundUs, memory: none },
-    { findings: observer.findings('clock.steady', clocks.steady), of: ({ steadyUs }: ClockAt) => steadyUs ?? null, memory: remembered },
+    { findings: observer.createFindings('clock.bound', clocks.bound), of: ({ boundUs }: ClockAt) => boundUs, memory: none },
+    { findings: observer.createFindings('clock.steady', clocks.steady), of: ({ steadyUs }: ClockAt) => steadyUs ?? null, memory: remembered },
   ].map((boundKind) => ({ ...boundKind, checked: 0, contained: 0, ofFollowers: 0 }));
   const leaderOf = ({ leader }: Line): ClockLine | undefined => (leader === null ? undefined : segments.get(leader));
 
@@ -33,7 +33,7 @@ export function bounds(observer: Observer, hosts: Hosts) {
     const { node, leader } = segment;
     const clock = clockAt(segment, leaderOf(segment), at);
     const of = leader === null ? [node] : [node, leader];
-    const hostUncertainty = leader === null ? none : hosts.apart(node, leader);
+    const hostUncertainty = leader === null ? none : hosts.uncertaintyBetween(node, leader);
     const { offsetUs, trueOffsetUs } = clock;
     if (offsetUs === null || trueOffsetUs === null) return;
     for (const boundKind of boundKinds) {
@@ -49,8 +49,8 @@ export function bounds(observer: Observer, hosts: Hosts) {
           : {};
         const message = `${observer.cluster.name(node)} reports an offset of ${format(offsetUs)} ${formatBound(bound)}, but the true offset is ${format(trueOffsetUs)}`;
         // A jump or a lie that is smaller than the delays causes no contradiction, so the node keeps using the exchanges from before it.
-        const or = { at, since: (segment.trueUs - boundKind.memory) as TrueTime, of, rests: clocks.bound };
-        boundKind.findings.violated({ at, since: segment.trueUs, of, or, ...unsure, says: message, proof: [segment] });
+        const or = { at, since: (segment.trueUs - boundKind.memory) as TrueTime, of, assumptions: clocks.bound };
+        boundKind.findings.record({ at, since: segment.trueUs, of, or, ...unsure, description: message, proof: [segment] });
       }
     }
   }
@@ -79,9 +79,9 @@ export function bounds(observer: Observer, hosts: Hosts) {
   };
   return {
     on,
-    lines: segments as Lines,
-    judge: check,
-    lost: forget,
+    segments: segments as Lines,
+    check,
+    forget,
     /** The clock of `node` at `at`, according to its current segment. */
     at(node: NodeId, at: TrueTime): ClockAt | undefined {
       const segment = segments.get(node);

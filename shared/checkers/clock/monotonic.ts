@@ -11,7 +11,7 @@ import type { Lines } from './bound.ts';
 const rounding = 3;
 
 export function monotonic(segments: Lines, observer: Observer): Rule {
-  const findings = observer.findings('clock.monotonic', clocks.monotonic);
+  const findings = observer.createFindings('clock.monotonic', clocks.monotonic);
   /** The clocks that were just stepped instead of slewed. */
   const stepped = new Set<NodeId>();
   let segmentCount = 0;
@@ -28,13 +28,13 @@ export function monotonic(segments: Lines, observer: Observer): Rule {
         const isRecorded = stepped.delete(node);
         const back = before === undefined ? 0 : errorAt(before, segment.trueUs) - segment.errorUs;
         const reportViolation = (problem: string): boolean =>
-          findings.broke(segment, `${observer.cluster.name(node)} ${problem}`, { of: [node], after: before, since: segment.trueUs });
+          findings.recordEvent(segment, `${observer.cluster.name(node)} ${problem}`, { of: [node], after: before, since: segment.trueUs });
         segmentCount += 1;
         if (segment.ratePpm < -1_000_000) reportViolation('runs backwards');
         if (back > rounding && !isRecorded) reportViolation(`went back by ${ms(back)}`);
       },
     },
     verdicts: (at) =>
-      findings.verdicts(at, segmentCount, `${segmentCount} clock segments checked${findings.unless(', and no clock went backwards')}`),
+      findings.verdicts(at, segmentCount, `${segmentCount} clock segments checked${findings.ifNoViolation(', and no clock went backwards')}`),
   };
 }

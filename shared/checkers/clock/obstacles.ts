@@ -14,14 +14,18 @@ import type { clocks } from '../rests.ts';
 import type { Fold } from '../rule.ts';
 import type { Lines } from './bound.ts';
 
-export interface Obstacle extends Pick<Breach, 'says'> {
+export interface Obstacle extends Pick<Breach, 'description'> {
   readonly assumption: (typeof clocks.progress)[number];
 }
 
 /** A running node sends or receives in every period. One that records nothing for this many periods may be paused, which no event reports. */
 const silentPeriods = 2;
 
-export function obstacles(segments: Lines, { cluster, breaches }: Observer, limits: { readonly period: Duration; readonly longestDelay: Duration }) {
+export function obstacles(
+  segments: Lines,
+  { cluster, brokenAssumptions: breaches }: Observer,
+  limits: { readonly period: Duration; readonly longestDelay: Duration },
+) {
   const maxSilence = silentPeriods * limits.period;
   const name = (id: NodeId): string => cluster.name(id);
   /** By node: its latest obstacle, the latest obstacle that affects all its followers, and the time of its latest event. */
@@ -32,7 +36,7 @@ export function obstacles(segments: Lines, { cluster, breaches }: Observer, limi
   const answered = new Set<NodeId>();
 
   function note(map: typeof own, node: NodeId, at: number, assumption: Obstacle['assumption'], says: string): void {
-    if (at >= (map.get(node)?.at ?? at)) map.set(node, { at, assumption, says });
+    if (at >= (map.get(node)?.at ?? at)) map.set(node, { at, assumption, description: says });
   }
   function noteNode(node: NodeId, at: number, assumption: Obstacle['assumption'], says: string): void {
     for (const map of [own, ofLeader]) note(map, node, at, assumption, says);
@@ -89,14 +93,15 @@ export function obstacles(segments: Lines, { cluster, breaches }: Observer, limi
   /** Finds the obstacle that prevented a correction of `node` between `since` and `at`. */
   function find(node: NodeId, since: TrueTime, at: TrueTime): Obstacle | undefined {
     const leader = segments.get(node)?.leader ?? undefined;
-    if (leader === undefined) return { assumption: 'stable-leader', says: `${name(node)} knows no leader` };
-    if (!cluster.up.has(leader)) return { assumption: 'no-crash', says: `its leader ${name(leader)} is down` };
-    if (segments.get(leader)?.leader !== leader) return { assumption: 'stable-leader', says: `it follows ${name(leader)}, which is not the leader` };
+    if (leader === undefined) return { assumption: 'stable-leader', description: `${name(node)} knows no leader` };
+    if (!cluster.up.has(leader)) return { assumption: 'no-crash', description: `its leader ${name(leader)} is down` };
+    if (segments.get(leader)?.leader !== leader)
+      return { assumption: 'stable-leader', description: `it follows ${name(leader)}, which is not the leader` };
     const recorded = [own.get(node), ofLeader.get(leader)].find((obstacle) => obstacle !== undefined && obstacle.at >= since);
     if (recorded !== undefined) return recorded;
     const silent = [leader, node].find((id) => at - (lastEventAt.get(id) ?? at) > maxSilence);
-    if (silent !== undefined) return { assumption: 'no-long-pause', says: describeSilence(silent, at - (lastEventAt.get(silent) ?? at)) };
-    return breaches.before(observed, { since, at, of: [node, leader] }) as Obstacle | undefined;
+    if (silent !== undefined) return { assumption: 'no-long-pause', description: describeSilence(silent, at - (lastEventAt.get(silent) ?? at)) };
+    return breaches.findExplanation(observed, { since, at, of: [node, leader] }) as Obstacle | undefined;
   }
 
   return { on, find };

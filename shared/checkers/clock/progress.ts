@@ -41,7 +41,7 @@ const overduePeriods = 5;
 export function progress(segments: Lines, observer: Observer, limits: ProgressLimits): Rule {
   const { cluster } = observer;
   // `trackObstacles` checks the assumptions, and only for a follower that is overdue.
-  const findings = observer.findings('clock.progress', []);
+  const findings = observer.createFindings('clock.progress', []);
   const window = microseconds(overduePeriods * limits.period);
   const tracker = obstacles(segments, observer, limits);
   /** For each running member or device: the event of its start or of its last correction. */
@@ -62,7 +62,7 @@ export function progress(segments: Lines, observer: Observer, limits: ProgressLi
     const obstacle = tracker.find(last.node, since, at);
     if (obstacle === undefined && !reported.has(last)) {
       reported.add(last);
-      findings.violated({ at, since, says: describe(last, at), proof: [last] });
+      findings.record({ at, since, description: describe(last, at), proof: [last] });
     }
     return obstacle;
   }
@@ -78,7 +78,7 @@ export function progress(segments: Lines, observer: Observer, limits: ProgressLi
     const found = findings.verdicts(at, corrections, summary);
     const [first] = overdue;
     if (first?.obstacle === undefined || found.some(({ verdict }) => verdict !== 'holds')) return found;
-    const detail = `${summary}; ${describe(first.last, at)}; ${first.obstacle.says}`;
+    const detail = `${summary}; ${describe(first.last, at)}; ${first.obstacle.description}`;
     return [{ rule: 'clock.progress', verdict: finding(corrections === 0, first.obstacle.assumption), detail }];
   }
 

@@ -23,8 +23,8 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
   const { anyLeads, liveness } = aboutElection(algorithm, mode);
   /** The assumptions whose failure can delay a running election. Its timeouts run on the hardware clocks. */
   const disturbances = [...liveness.filter((assumption) => assumption !== 'stable-membership'), 'bounded-drift' as const];
-  const agreed = observer.findings('election.agreement', liveness);
-  const storms = observer.findings('election.calm', liveness);
+  const agreed = observer.createFindings('election.agreement', liveness);
+  const storms = observer.createFindings('election.calm', liveness);
   const recentStarts = new Map<NodeId, readonly EventOf<'election.started'>[]>();
   let count = 0;
   /** The time of the last stop after which no election has started. Initially the start of the run. */
@@ -50,8 +50,8 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
     // In manual mode, no election has been requested since that stop.
     const since = begins !== 'by-itself' && noElectionSince !== undefined ? noElectionSince : ((at - laps()) as TrueTime);
     // A disturbed election may be retried only after a backoff.
-    const backoffWindow = { at, since: (since - longestDelay) as TrueTime, about: cluster.ids, rests: disturbances };
-    return [agreed.verdict(at, '', { at, since, or: backoffWindow, says, proof: [] })];
+    const backoffWindow = { at, since: (since - longestDelay) as TrueTime, about: cluster.ids, assumptions: disturbances };
+    return [agreed.verdict(at, '', { at, since, or: backoffWindow, description: says, proof: [] })];
   }
 
   return {
@@ -66,9 +66,12 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
         const recent = [...(recentStarts.get(node) ?? []), event].filter(({ trueUs }) => at - trueUs < minute);
         recentStarts.set(node, recent);
         const says = `${cluster.name(node)} took part in more than ${maxElectionsPerMinute} elections within a minute`;
-        if (recent.length > maxElectionsPerMinute) storms.broke(event, says, { after: recent[0] });
+        if (recent.length > maxElectionsPerMinute) storms.recordEvent(event, says, { after: recent[0] });
       },
     },
-    verdicts: (at) => [...checkAgreement(at), ...storms.verdicts(at, count, `elections started: ${count}${storms.unless(', no election storm')}`)],
+    verdicts: (at) => [
+      ...checkAgreement(at),
+      ...storms.verdicts(at, count, `elections started: ${count}${storms.ifNoViolation(', no election storm')}`),
+    ],
   };
 }

@@ -51,12 +51,19 @@ export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, st
     const assumption = brokenBy(rule, detector);
     if (assumption === undefined) return [];
     const does = assumption === 'no-loss' ? 'loses' : 'delays';
-    if (rule.from === undefined && rule.to === undefined) return [{ assumption, of: [], ...span, says: `every link ${does} heartbeats`, proof: [] }];
+    if (rule.from === undefined && rule.to === undefined)
+      return [{ assumption, of: [], ...span, description: `every link ${does} heartbeats`, proof: [] }];
     const among = (ends: Rule['from']): typeof members => members.filter(({ id }) => ends?.includes(id) ?? true);
     return among(rule.from).flatMap((from) =>
       among(rule.to)
         .filter((to) => to !== from)
-        .map((to) => ({ assumption, of: [from.id, to.id], ...span, says: `the link from ${from.name} to ${to.name} ${does} heartbeats`, proof: [] })),
+        .map((to) => ({
+          assumption,
+          of: [from.id, to.id],
+          ...span,
+          description: `the link from ${from.name} to ${to.name} ${does} heartbeats`,
+          proof: [],
+        })),
     );
   }
 
@@ -74,7 +81,7 @@ export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, st
     const end = next(
       (other) => 'node' in other && other.node === node && pauseEnders.includes(other.verb) && (other.verb !== 'resume' || verb === 'pause'),
     );
-    return [{ assumption: 'no-long-pause', of: [idOf(node)], ...spanOf(at, lasts, end), says: `${node} is paused`, proof: [] }];
+    return [{ assumption: 'no-long-pause', of: [idOf(node)], ...spanOf(at, lasts, end), description: `${node} is paused`, proof: [] }];
   }
 
   const always = spanOf(none, undefined);

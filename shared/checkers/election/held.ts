@@ -71,7 +71,11 @@ interface RunningElection {
 }
 
 /** `configOf` returns the current configuration, which a switch may change. */
-export function elections({ cluster, breaches, limits }: Observer, { equalDelays, quiet }: Setting, configOf: () => ElectionConfig) {
+export function elections(
+  { cluster, brokenAssumptions: breaches, limits }: Observer,
+  { equalDelays, quiet }: Setting,
+  configOf: () => ElectionConfig,
+) {
   /** When each node last received a message that makes it join an election. A node that starts one in that same step is not an initiator. */
   const invitedAt = new Map<NodeId, TrueTime>();
   let newest: Term | null = null;
@@ -107,7 +111,7 @@ export function elections({ cluster, breaches, limits }: Observer, { equalDelays
       config: configOf(),
       began: at,
       down: cluster.down,
-      skipped: cluster.misjudged,
+      skipped: cluster.falselySuspected,
       last: at,
       followed: undefined,
       hasNewTerm: false,
@@ -154,8 +158,11 @@ export function elections({ cluster, breaches, limits }: Observer, { equalDelays
     // A fault that ended before the election began did not affect it.
     const when = { since: later(began, limits.aftermath), at: election.last };
     // False suspicions matter here: a ring skips a suspected node, and a voter does not renew a suspected leader's lease.
-    const broken = breaches.before(descriptor.forwards || mode === 'safe' ? ['accurate-detector', ...formulaAssumptions] : formulaAssumptions, when);
-    if (broken !== undefined) return [broken.says, broken.assumption];
+    const broken = breaches.findExplanation(
+      descriptor.forwards || mode === 'safe' ? ['accurate-detector', ...formulaAssumptions] : formulaAssumptions,
+      when,
+    );
+    if (broken !== undefined) return [broken.description, broken.assumption];
     const unknown = down.find((id) => present.has(id)) ?? (descriptor.forwards && skipped);
     if (unknown !== undefined) return [`${cluster.name(unknown)} was up, but was believed to be down`];
     // A delay is known only when the message arrives, and a pause only when it ends. Either may be after the election.
@@ -185,7 +192,7 @@ export function elections({ cluster, breaches, limits }: Observer, { equalDelays
       ring: config.ring,
       down: crashed,
       initiators,
-      suspected: crashed.filter((id) => live.some((by) => cluster.opinionsOf(by).get(id) === 'suspected')),
+      suspected: crashed.filter((id) => live.some((by) => cluster.detectorStateOf(by).get(id) === 'suspected')),
       equalDelays,
       together: initiators.length === 1,
       confirmed: !election.hasNewTerm,

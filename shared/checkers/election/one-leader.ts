@@ -12,7 +12,7 @@ import type { Rule } from '../rule.ts';
 
 export function oneLeader(observer: Observer, safety: readonly Assumption[], settle: () => Duration): Rule {
   const { cluster } = observer;
-  const findings = observer.findings('election.one-leader', safety);
+  const findings = observer.createFindings('election.one-leader', safety);
   // A leader stays leader when the election algorithm is switched.
   const leaderships = new Map([...cluster.follows].filter(([node, { leader }]) => node === leader));
   /** The longest time for which two nodes led at once. */
@@ -25,10 +25,10 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
     maxOverlap = longest(maxOverlap, elapsed(second.trueUs, at));
     if (elapsed(second.trueUs, at) <= settle()) return;
     // The text omits the actual overlap, which may still grow, so each pair of leaderships is reported once.
-    const says = `${cluster.nameLeader(first)} and ${cluster.nameLeader(second)} both led for more than ${ms(settle())}`;
+    const says = `${cluster.formatLeader(first)} and ${cluster.formatLeader(second)} both led for more than ${ms(settle())}`;
     const when = { at, since: second.trueUs };
     // Look first for a fault between the two leaders, then for any other fault, which matters on a ring.
-    findings.violated({ ...when, of: [first.node, second.node], or: when, says, proof: [first, second] });
+    findings.record({ ...when, of: [first.node, second.node], or: when, description: says, proof: [first, second] });
   }
   /** Ends a node's leadership, after checking its overlap with others up to now. */
   function end({ node, trueUs }: HistoryEvent): void {
@@ -54,7 +54,7 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
     verdicts(at) {
       checkOverlap(at);
       const summary = maxOverlap > 0 ? `, two at once for ${ms(maxOverlap)}, which is no longer than an election takes` : ', one at a time';
-      return findings.verdicts(at, cluster.led.size, `leaders: ${cluster.led.size}${findings.unless(summary)}`);
+      return findings.verdicts(at, cluster.ledTerms.size, `leaders: ${cluster.ledTerms.size}${findings.ifNoViolation(summary)}`);
     },
   };
 }

@@ -14,7 +14,7 @@ type Lease = EventOf<'election.lease'>;
 
 export function oneLease(observer: Observer, safety: readonly Assumption[]): Rule {
   const { cluster } = observer;
-  const findings = observer.findings('election.one-lease', safety);
+  const findings = observer.createFindings('election.one-lease', safety);
   const leases = new Map<NodeId, Lease>();
   let count = 0;
   const end = ({ node }: HistoryEvent): boolean => leases.delete(node);
@@ -30,7 +30,7 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Rul
         leases.set(event.node, event);
         for (const other of leases.values())
           if (other.node !== event.node && endOf(other) > event.trueUs)
-            findings.broke(event, `${cluster.nameLeader(other)} and ${cluster.nameLeader(event)} both hold a lease`, {
+            findings.recordEvent(event, `${cluster.formatLeader(other)} and ${cluster.formatLeader(event)} both hold a lease`, {
               after: other,
             });
       },
@@ -39,10 +39,12 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Rul
         if (term?.node !== event.node || cluster.members.size === 1) return;
         const lease = leases.get(event.node);
         if (lease === undefined || latestEndOf(lease) < event.trueUs)
-          findings.broke(event, `${cluster.nameLeader({ node: event.node, term })} sent ${event.message.kind} without a lease`, { after: lease });
+          findings.recordEvent(event, `${cluster.formatLeader({ node: event.node, term })} sent ${event.message.kind} without a lease`, {
+            after: lease,
+          });
       },
     },
-    verdicts: (at) => findings.verdicts(at, count, `leases: ${count}${findings.unless(', one holder at a time')}`),
+    verdicts: (at) => findings.verdicts(at, count, `leases: ${count}${findings.ifNoViolation(', one holder at a time')}`),
   };
 }
 

@@ -30,8 +30,8 @@ const maxInFlight = 4_096;
 
 export function rings(observer: Observer): Rule {
   const { cluster } = observer;
-  const winner = observer.findings('ring.winner', []);
-  const hopLimit = observer.findings('ring.hops', []);
+  const winner = observer.createFindings('ring.winner', []);
+  const hopLimit = observer.createFindings('ring.hops', []);
   const outcomes = new Map<string, NodeId>();
   /** The hop count of each message at each node. Copies of a duplicated message are counted separately. */
   const hopsAt = new Map<string, Map<NodeId, number>>();
@@ -47,9 +47,9 @@ export function rings(observer: Observer): Rule {
     const highest = Math.max(ringMessage.initiator ?? 0, ...participants) as NodeId;
     const before = outcomes.get(election);
     if (before !== undefined && before !== leader)
-      winner.broke(event, `one election was won by ${cluster.name(before)} and by ${cluster.name(leader)}`);
+      winner.recordEvent(event, `one election was won by ${cluster.name(before)} and by ${cluster.name(leader)}`);
     if (leader !== highest)
-      winner.broke(event, `an election was won by ${cluster.name(leader)}, but the highest participant was ${cluster.name(highest)}`);
+      winner.recordEvent(event, `an election was won by ${cluster.name(leader)}, but the highest participant was ${cluster.name(highest)}`);
     outcomes.set(election, leader);
   }
 
@@ -77,13 +77,17 @@ export function rings(observer: Observer): Rule {
         const hops = (sent.get(`${event.from}/${event.sentLamport}`) ?? 0) + 1;
         hopsAt.set(key, (hopsAt.get(key) ?? new Map()).set(event.node, hops));
         farthest = Math.max(farthest, hops);
-        if (hops > maxHops()) hopLimit.broke(event, `${event.message.kind} travelled more than ${maxHops()} hops`);
+        if (hops > maxHops()) hopLimit.recordEvent(event, `${event.message.kind} travelled more than ${maxHops()} hops`);
       },
     },
     verdicts(at) {
       if (hopsAt.size === 0) return [];
       return [
-        ...winner.verdicts(at, outcomes.size, `ring elections completed: ${outcomes.size}${winner.unless(', each won by the highest participant')}`),
+        ...winner.verdicts(
+          at,
+          outcomes.size,
+          `ring elections completed: ${outcomes.size}${winner.ifNoViolation(', each won by the highest participant')}`,
+        ),
         hopLimit.verdict(at, `most hops of one message: ${farthest} of ${maxHops()} allowed`),
       ];
     },

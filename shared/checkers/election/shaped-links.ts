@@ -47,8 +47,8 @@ export class ShapedLinks {
     const effect = `${assumption === 'no-loss' ? 'loses' : 'delays'} heartbeats`;
     const added =
       to.length === 0
-        ? [{ ...fault, of: [node], says: `every link from ${this.#name(node)} ${effect}` }]
-        : to.map((id) => ({ ...fault, of: [node, id], says: `the link from ${this.#name(node)} to ${this.#name(id)} ${effect}` }));
+        ? [{ ...fault, of: [node], description: `every link from ${this.#name(node)} ${effect}` }]
+        : to.map((id) => ({ ...fault, of: [node, id], description: `the link from ${this.#name(node)} to ${this.#name(id)} ${effect}` }));
     this.#broken = [...this.#broken.filter(({ until }) => later(until, retained) >= from), ...added];
   }
 
@@ -69,6 +69,6 @@ function assumptionBrokenBy({ verb, how }: EventOf<'link.shaped'>, detector: Det
   const parsed = parseDeed(verb, ['all', ...args, ...(verb === 'hold' ? ['1s'] : [])], { node: () => undefined });
   // Only a long `trace` delay does not parse, because `how` is cut short.
   if (!parsed.ok) return 'bounded-delay';
-  const [rule] = rulesOfDeed(parsed.deed as Parameters<typeof rulesOfDeed>[0]);
+  const [rule] = rulesOfDeed(parsed.fault as Parameters<typeof rulesOfDeed>[0]);
   return rule && brokenBy(rule, detector);
 }

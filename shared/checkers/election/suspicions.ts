@@ -14,8 +14,8 @@ import type { ShapedLinks } from './shaped-links.ts';
 
 /** `unrecorded` lists the faults that affect heartbeats and that the history does not show; `linkFaults` has those that it shows. */
 export function suspicions(observer: Observer, detector: DetectorConfig, unrecorded: readonly Breach[], linkFaults: ShapedLinks): Rule {
-  const { cluster, breaches } = observer;
-  const findings = observer.findings('detector.suspicions', detectors);
+  const { cluster, brokenAssumptions: breaches } = observer;
+  const findings = observer.createFindings('detector.suspicions', detectors);
   const limit = 2 * longestTimeout(detector);
 
   /** Describes the wrong opinions, except those for which `isExplained` returns true. */
@@ -23,9 +23,9 @@ export function suspicions(observer: Observer, detector: DetectorConfig, unrecor
     const { live, members, up } = cluster;
     return [...members].flatMap((peer) => {
       const isUp = up.has(peer);
-      const by = live.filter((id) => id !== peer && (cluster.opinionsOf(id).get(peer) === 'suspected') === isUp && !isExplained(id, peer));
+      const by = live.filter((id) => id !== peer && (cluster.detectorStateOf(id).get(peer) === 'suspected') === isUp && !isExplained(id, peer));
       if (by.length === 0) return [];
-      const [observers, peerName] = [cluster.named(by), cluster.name(peer)];
+      const [observers, peerName] = [cluster.formatNames(by), cluster.name(peer)];
       return [
         isUp
           ? `accuracy: ${peerName} is up but is suspected by ${observers}`
@@ -46,7 +46,7 @@ export function suspicions(observer: Observer, detector: DetectorConfig, unrecor
       unrecorded.find((broken) => broken.from <= at && broken.until >= since && concerns(broken)) ??
       (isUp ? linkFaults.find(peer, node, since, at) : undefined);
     // Heartbeats and timeouts run on the hardware clocks.
-    return fault ?? breaches.before(['bounded-drift'], { at, since, about: isUp ? [node, peer] : [node] });
+    return fault ?? breaches.findExplanation(['bounded-drift'], { at, since, about: isUp ? [node, peer] : [node] });
   }
 
   function settledVerdict(says: string, since: TrueTime, at: TrueTime): Verdict {
@@ -56,8 +56,8 @@ export function suspicions(observer: Observer, detector: DetectorConfig, unrecor
       cause ??= found;
       return found !== undefined;
     }).join('; ');
-    if (unexplained !== '') return findings.verdict(at, '', { at, since, says: unexplained, proof: [] });
-    return graver({ rule: 'detector.suspicions', verdict: 'at-risk', detail: `${says}; ${cause?.says}` }, findings.verdict(at, says));
+    if (unexplained !== '') return findings.verdict(at, '', { at, since, description: unexplained, proof: [] });
+    return graver({ rule: 'detector.suspicions', verdict: 'at-risk', detail: `${says}; ${cause?.description}` }, findings.verdict(at, says));
   }
 
   return {
@@ -67,7 +67,7 @@ export function suspicions(observer: Observer, detector: DetectorConfig, unrecor
       if (says === '') return findings.verdicts(at, pairs(), 'completeness and accuracy: every crashed node is suspected, and no live node is');
       const since = (at - limit) as TrueTime;
       // After a recent crash or pause, the detectors need time to catch up. A lossy link may also lose heartbeats, which the history does not record.
-      const isSettled = breaches.before(detectors, { at, since }) === undefined && observer.disturbed < since;
+      const isSettled = breaches.findExplanation(detectors, { at, since }) === undefined && observer.lastDisturbanceAt < since;
       return isSettled ? [settledVerdict(says, since, at)] : findings.verdicts(at, 0, 'the cluster has not been quiet for long enough to check this');
     },
   };

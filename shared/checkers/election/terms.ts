@@ -16,9 +16,9 @@ type Accepted = EventOf<'election.elected' | 'election.granted'>;
 
 export function terms(observer: Observer): Rule {
   const { cluster } = observer;
-  const onePerTerm = observer.findings('election.one-per-term', []);
-  const order = observer.findings('election.term-order', []);
-  const noStaleCommand = observer.findings('election.no-stale-command', []);
+  const onePerTerm = observer.createFindings('election.one-per-term', []);
+  const order = observer.createFindings('election.term-order', []);
+  const noStaleCommand = observer.createFindings('election.no-stale-command', []);
   const leaders = new Map<string, Elected>();
   const accepted = new Map<NodeId, Accepted>();
   /** The last command that each node received. A leader that corrects its own clock is not obeying a command. */
@@ -37,7 +37,7 @@ export function terms(observer: Observer): Rule {
     const before = leaders.get(term);
     const name = (e: Elected): string => `${cluster.name(e.node)}/${e.incarnation}`;
     if (before !== undefined && name(before) !== name(event))
-      onePerTerm.broke(event, `term ${term} was led by ${name(before)} and by ${name(event)}`, evidence(event, before));
+      onePerTerm.recordEvent(event, `term ${term} was led by ${name(before)} and by ${name(event)}`, evidence(event, before));
     leaders.set(term, event);
   }
 
@@ -46,7 +46,7 @@ export function terms(observer: Observer): Rule {
     accepted.set(event.node, event);
     if (before === undefined || compareTerms(event.term, before.term) >= 0) return;
     const says = `${cluster.name(event.node)} accepted term ${formatTerm(event.term)} after ${formatTerm(before.term)}`;
-    order.broke(event, says, evidence(event, before));
+    order.recordEvent(event, says, evidence(event, before));
   }
 
   function checkCommand(event: HistoryEvent): void {
@@ -56,7 +56,7 @@ export function terms(observer: Observer): Rule {
     obeyed += 1;
     if (compareTerms(command.term, newest.term) >= 0) return;
     const says = `${cluster.name(event.node)} obeyed term ${formatTerm(command.term)} after accepting ${formatTerm(newest.term)}`;
-    noStaleCommand.broke(event, says, evidence(event, newest, command.event));
+    noStaleCommand.recordEvent(event, says, evidence(event, newest, command.event));
   }
 
   return {
@@ -78,9 +78,9 @@ export function terms(observer: Observer): Rule {
       'cristian.read': checkCommand,
     },
     verdicts: (at) => [
-      ...onePerTerm.verdicts(at, leaders.size, `terms: ${leaders.size}${onePerTerm.unless(', one leader each')}`),
-      ...order.verdicts(at, elected, `terms accepted: ${elected}${order.unless(', none older than the previous one')}`),
-      ...noStaleCommand.verdicts(at, obeyed, `commands obeyed: ${obeyed}${noStaleCommand.unless(', none from an older term')}`),
+      ...onePerTerm.verdicts(at, leaders.size, `terms: ${leaders.size}${onePerTerm.ifNoViolation(', one leader each')}`),
+      ...order.verdicts(at, elected, `terms accepted: ${elected}${order.ifNoViolation(', none older than the previous one')}`),
+      ...noStaleCommand.verdicts(at, obeyed, `commands obeyed: ${obeyed}${noStaleCommand.ifNoViolation(', none from an older term')}`),
     ],
   };
 }

@@ -76,7 +76,7 @@ export function bills(run: LockRun, findings: Findings, tokens: Tokens | undefin
     totals.least += least;
     totals.most += most;
     const description = `the message cost of an entry by ${cluster.name(requested.node)} was ${delivered}, expected ${exactly?.join(' or ') ?? `${least} to ${most}`}`;
-    if (each && !fits) findings.violated({ at: requested.trueUs, since: requested.trueUs, says: description, proof: [requested] });
+    if (each && !fits) findings.record({ at: requested.trueUs, since: requested.trueUs, description, proof: [requested] });
   }
 
   /** Excludes the node's current request from the check. */
@@ -88,7 +88,7 @@ export function bills(run: LockRun, findings: Findings, tokens: Tokens | undefin
   function handleRequest(event: Requested): void {
     const { node, trueUs: at } = event;
     settle(node);
-    const followsRegeneration = tokens?.isRenewed() === true && observer.disturbed > at - regenerationSettleTime;
+    const followsRegeneration = tokens?.wasRegenerated() === true && observer.lastDisturbanceAt > at - regenerationSettleTime;
     const disturbances = run.isHealthy() && !followsRegeneration ? observer.disturbances : undefined;
     const unsent = tokens === undefined ? 0 : handshakes.missing(node, at);
     const entry = { requested: event, disturbances, inTransit: 0, delivered: 0, unsent, exited: false };

@@ -21,7 +21,7 @@ interface Wait {
 }
 
 export function bypass({ lock, descriptor, observer, cluster, waiting, isCounted, purposeOf }: LockRun) {
-  const findings = observer.findings('mutex.bypass', []);
+  const findings = observer.createFindings('mutex.bypass', []);
   const waits = new WeakMap<Requested, Wait>();
   /** The nodes that the ring's token has visited, each with the disturbance count at that time. */
   const visited = new Map<NodeId, number>();
@@ -54,7 +54,7 @@ export function bypass({ lock, descriptor, observer, cluster, waiting, isCounted
     if (isBounded(node, wait, entry)) wait.counted += 1;
     largest = Math.max(largest, wait.passed);
     if (wait.counted > limit())
-      findings.broke(entry, `${cluster.name(node)} was overtaken ${wait.counted} times while waiting, last by ${cluster.name(entry.node)}`, {
+      findings.recordEvent(entry, `${cluster.name(node)} was overtaken ${wait.counted} times while waiting, last by ${cluster.name(entry.node)}`, {
         or: linkFaults(lock, entry.trueUs),
       });
   }

@@ -24,7 +24,7 @@ export const costOf = ({ algorithm, n, ...options }: CostQuery): Cost => locks[a
 export function costs(run: LockRun, tokens: Tokens | undefined) {
   const { lock, descriptor, cluster, observer } = run;
   const { algorithm, tree } = lock;
-  const findings = observer.findings('mutex.counts', []);
+  const findings = observer.createFindings('mutex.counts', []);
   const formula = (): Cost => costOf({ algorithm, n: cluster.members.size, tree });
   const { on, sum } = descriptor.pooled ? trackPooledCost(run, formula) : bills(run, findings, tokens);
   return {
@@ -41,7 +41,7 @@ export function costs(run: LockRun, tokens: Tokens | undefined) {
       const expected = `${descriptor.topology === 'tree' ? `${tree} tree, ` : ''}${range}`;
       const skippedNote = skipped === 0 ? '' : `; entries not checked because of a disturbance or missing events: ${skipped}`;
       const summary = `${mean.toFixed(2)} messages per entry (entries: ${entries}, ${expected})${skippedNote}`;
-      return [findings.verdict(at, summary, isOutside ? { at, since: at, says: description, proof: [] } : undefined)];
+      return [findings.verdict(at, summary, isOutside ? { at, since: at, description, proof: [] } : undefined)];
     },
     sum,
   };

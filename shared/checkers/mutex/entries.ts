@@ -4,15 +4,15 @@ import type { Rule } from '../rule.ts';
 import type { LockRun } from './run.ts';
 
 export function entries({ observer, cluster, waiting }: LockRun): Rule {
-  const findings = observer.findings('mutex.entries', []);
+  const findings = observer.createFindings('mutex.entries', []);
   const { inside } = cluster;
   let count = 0;
 
   function check(event: HistoryEvent, isValid: boolean, problem: string): void {
     const { node, incarnation, kind } = event;
     const name = cluster.name(node);
-    if (!isValid) findings.broke(event, `${name} ${problem}`, { of: [node] });
-    if (incarnation < (cluster.up.get(node) ?? 0)) findings.broke(event, `an earlier incarnation of ${name} emitted ${kind}`, { of: [node] });
+    if (!isValid) findings.recordEvent(event, `${name} ${problem}`, { of: [node] });
+    if (incarnation < (cluster.up.get(node) ?? 0)) findings.recordEvent(event, `an earlier incarnation of ${name} emitted ${kind}`, { of: [node] });
   }
 
   return {
@@ -25,6 +25,6 @@ export function entries({ observer, cluster, waiting }: LockRun): Rule {
       'mutex.exited': (event) =>
         check(event, inside.get(event.node)?.request === event.request, 'exited the critical section without having entered it'),
     },
-    verdicts: (at) => findings.verdicts(at, count, `entries: ${count}${findings.unless(', each after a request')}`),
+    verdicts: (at) => findings.verdicts(at, count, `entries: ${count}${findings.ifNoViolation(', each after a request')}`),
   };
 }

@@ -36,8 +36,8 @@ export type Exclusion = ReturnType<typeof exclusion>;
 
 /** `algorithmOf` gives the lock that a node runs. `tokens` gives the token tracker of the current lock, if it uses a token. */
 export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: (node: NodeId) => MutexAlgorithm, tokens: () => Tokens | undefined) {
-  const { cluster, breaches: brokenAssumptions } = observer;
-  const findings = observer.findings('mutex.exclusion', restsOf(config).safety);
+  const { cluster, brokenAssumptions } = observer;
+  const findings = observer.createFindings('mutex.exclusion', restsOf(config).safety);
   const sections = new Map<NodeId, Section>();
   /** The possible cause of the latest overlap of each pair of nodes. */
   const causes = new Map<string, Cause>();
@@ -51,21 +51,22 @@ export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: 
     const { algorithm } = b;
     const when = { at: b.entered.trueUs, since: Math.min(a.since, b.since) as TrueTime };
     const generations = a.entered.generation - b.entered.generation;
-    if (generations !== 0 || a.algorithm !== algorithm) return { ...when, about: [(generations <= 0 ? a : b).entered.node], rests: switching };
+    if (generations !== 0 || a.algorithm !== algorithm) return { ...when, about: [(generations <= 0 ? a : b).entered.node], assumptions: switching };
     const assumptions = restsOf({ ...config, algorithm }).safety;
     const both = [a.entered.node, b.entered.node];
-    const { by: basis } = locks[algorithm];
+    const { basis } = locks[algorithm];
     if (locks[algorithm].topology === 'quorums') return suspicionCause([a, b], when) ?? arbiterRestartCause([a, b], when);
-    if (basis === 'permission') return { ...when, of: both, rests: assumptions };
-    if (a.term === undefined || b.term === undefined) return { ...when, rests: assumptions };
+    if (basis === 'permission') return { ...when, of: both, assumptions };
+    if (a.term === undefined || b.term === undefined) return { ...when, assumptions };
     const order = compareTerms(a.term, b.term);
-    if (basis === 'token') return order === 0 ? { ...when, rests: [] } : { ...when, rests: assumptions, ...regenerationCause(a, b) };
+    if (basis === 'token') return order === 0 ? { ...when, assumptions: [] } : { ...when, assumptions, ...regenerationCause(a, b) };
     const of = [...both, a.term.node, b.term.node];
-    if (order === 0) return { ...when, of, rests: assumptions.filter((assumption) => sameTermAssumptions(config, algorithm).includes(assumption)) };
+    if (order === 0)
+      return { ...when, of, assumptions: assumptions.filter((assumption) => sameTermAssumptions(config, algorithm).includes(assumption)) };
     const [earlier, next] = order < 0 ? [a, b.term] : [b, a.term];
     const began = hasLeases(algorithm) ? undefined : leaderships.find(({ term }) => compareTerms(term, next) === 0);
     const skippedGrace = began !== undefined && earlier.entered.trueUs < began.trueUs && !hasWaited(began.trueUs, when.at);
-    return skippedGrace ? { ...when, rests: [] } : { ...when, of, rests: assumptions };
+    return skippedGrace ? { ...when, assumptions: [] } : { ...when, of, assumptions };
   }
 
   /**
@@ -73,17 +74,17 @@ export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: 
    * order, and for Lamport's lock `cause` already covers the reorderings that matter.
    */
   function orLinkFault(cause: Cause, algorithm: MutexAlgorithm): Cause {
-    const isBroken = (found: Cause): boolean => brokenAssumptions.before(found.rests ?? [], found) !== undefined;
+    const isBroken = (found: Cause): boolean => brokenAssumptions.findExplanation(found.assumptions ?? [], found) !== undefined;
     const isSafeInAnyOrder = algorithm === 'ricart-agrawala' || algorithm === 'roucairol-carvalho';
-    const linkCause = linkFaults(config, cause.at, isSafeInAnyOrder || cause.rests?.includes('fifo') ? [] : ['fifo']);
+    const linkCause = linkFaults(config, cause.at, isSafeInAnyOrder || cause.assumptions?.includes('fifo') ? [] : ['fifo']);
     return linkCause !== undefined && !isBroken(cause) && isBroken(linkCause) ? linkCause : cause;
   }
 
   /** The cause if a token was regenerated while the old one still existed and admitted a node. */
   function regenerationCause(a: Section, b: Section): Partial<Cause> {
     const forks = [
-      { fork: tokens()?.apart(a.term, b.term), other: b.entered },
-      { fork: tokens()?.apart(b.term, a.term), other: a.entered },
+      { fork: tokens()?.findFork(a.term, b.term), other: b.entered },
+      { fork: tokens()?.findFork(b.term, a.term), other: a.entered },
     ].toSorted((x, y) => (x.fork?.event.trueUs ?? 0) - (y.fork?.event.trueUs ?? 0));
     const last = forks[1];
     return last?.fork === undefined ? {} : hiding(last.fork, last.other.node, last.other.trueUs);
@@ -103,9 +104,9 @@ export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: 
   function suspicionCause(both: readonly Section[], when: Pick<Cause, 'at' | 'since'>): Cause | undefined {
     if (config.onCrash !== 'suspect') return undefined;
     const causes = sharedArbiters(both).flatMap((arbiter) =>
-      both.map(({ entered }): Cause => ({ ...when, of: [arbiter, entered.node], rests: ['accurate-detector'] })),
+      both.map(({ entered }): Cause => ({ ...when, of: [arbiter, entered.node], assumptions: ['accurate-detector'] })),
     );
-    return causes.find((cause) => brokenAssumptions.before(['accurate-detector'], cause) !== undefined);
+    return causes.find((cause) => brokenAssumptions.findExplanation(['accurate-detector'], cause) !== undefined);
   }
 
   /**
@@ -114,11 +115,16 @@ export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: 
    */
   function arbiterRestartCause(both: readonly Section[], { at, since }: Pick<Cause, 'at' | 'since'>): Cause {
     const restarts = sharedArbiters(both)
-      .flatMap((id) => brokenAssumptions.before(['no-restart'], { at, since, about: [id] }) ?? [])
+      .flatMap((id) => brokenAssumptions.findExplanation(['no-restart'], { at, since, about: [id] }) ?? [])
       .filter(({ until }) => both.some((section) => section.since < until));
     const unknownToArbiter = both.filter((section) => restarts.some(({ until }) => section.since < until));
     const of = [...unknownToArbiter.map(({ entered }) => entered.node), ...restarts.flatMap((restart) => restart.of)];
-    return { at, since: at, of, rests: restarts.every(({ until }) => hasWaited(until, at)) ? ['no-long-pause', 'accurate-detector', 'no-loss'] : [] };
+    return {
+      at,
+      since: at,
+      of,
+      assumptions: restarts.every(({ until }) => hasWaited(until, at)) ? ['no-long-pause', 'accurate-detector', 'no-loss'] : [],
+    };
   }
 
   function handleEntry(event: Entered): void {
@@ -134,7 +140,7 @@ export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: 
       const cause = orLinkFault(causeOf(other, section), section.algorithm);
       causes.set(pair(before.node, node).join(), cause);
       const description = `${cluster.name(node)} entered when ${cluster.name(before.node)} had been in the critical section for ${ms(trueUs - before.trueUs)}`;
-      findings.violated({ ...cause, says: description, proof: [before, event] });
+      findings.record({ ...cause, description, proof: [before, event] });
     }
   }
 
@@ -158,7 +164,7 @@ export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: 
     /** The possible cause of the latest overlap of these two nodes. */
     causeOf: (a: NodeId, b: NodeId) => causes.get(pair(a, b).join()),
     /** Switches to the assumptions of a new lock. */
-    open: (algorithm: MutexAlgorithm) => findings.restOn(restsOf({ ...config, algorithm }).safety),
+    open: (algorithm: MutexAlgorithm) => findings.setAssumptions(restsOf({ ...config, algorithm }).safety),
   };
 }
 

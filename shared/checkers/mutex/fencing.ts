@@ -26,7 +26,7 @@ const higherTokenCauses = ['stable-storage', 'one-coordinator', 'accurate-detect
 
 export function fencing(observer: Observer): Rule {
   const { cluster } = observer;
-  const findings = observer.findings('mutex.fencing', ['fencing', 'stable-storage']);
+  const findings = observer.createFindings('mutex.fencing', ['fencing', 'stable-storage']);
   /** Each node's latest entry. `last` is the latest entry of any node. */
   const entered = new Map<NodeId, Entered>();
   let last: Entered | undefined;
@@ -45,7 +45,7 @@ export function fencing(observer: Observer): Rule {
     const generation = isOwn ? entry.generation : (highest?.generation ?? 0);
     const order = highest === undefined ? 1 : generation - highest.generation || compareTokens(token, highest.token);
     const before = highest === undefined ? 'a higher one' : formatToken(highest.token);
-    const recordViolation = (description: string): boolean => findings.broke(event, description, { after: highest?.event });
+    const recordViolation = (description: string): boolean => findings.recordEvent(event, description, { after: highest?.event });
     if (order < 0 || event.stale) recordViolation(`the ledger accepted fencing token ${formatToken(token)} from ${name} after ${before}`);
     else if (order === 0 && highest !== undefined && sectionOf(highest.event) !== section)
       recordViolation(`fencing token ${before} was used by both ${cluster.name(highest.event.from)} and ${name}`);
@@ -60,15 +60,15 @@ export function fencing(observer: Observer): Rule {
     if (refusing === undefined || refusing.by !== highest) refusing = { by: highest, since: at };
     const isOverdue = later(refusing.since, recoveryTime) < at;
     if (!isOverdue && predatesHistory(event.highest)) return;
-    const recentCause: Cause = { at, since: last.trueUs, rests: higherTokenCauses };
+    const recentCause: Cause = { at, since: last.trueUs, assumptions: higherTokenCauses };
     // The origin of the higher token explains the refusal, but only until the lock has had time to restart.
     const originCause: Cause =
       highest === undefined || isOverdue
         ? recentCause
-        : { at, since: highest.event.trueUs, about: [highest.token.term.node, ledger], rests: [...higherTokenCauses, 'no-crash'] as const };
+        : { at, since: highest.event.trueUs, about: [highest.token.term.node, ledger], assumptions: [...higherTokenCauses, 'no-crash'] as const };
     const seen = event.highest === null ? 'a higher one' : formatToken(event.highest);
     const description = `the ledger refused the fencing token of ${cluster.name(event.from)}, the last node to enter, because it has seen ${seen}`;
-    findings.violated({ ...originCause, or: recentCause, says: description, proof: [last, event] });
+    findings.record({ ...originCause, or: recentCause, description, proof: [last, event] });
   }
 
   /** Whether the ledger accepted `token` before the first event of the history. */

@@ -18,13 +18,13 @@ export type LockRules = ReturnType<typeof lockRules>;
 
 export function lockRules(lock: MutexConfig, observer: Observer, heartbeat: Duration, isRunBy: (node: NodeId) => boolean) {
   const run = lockRunOf(lock, observer, isRunBy);
-  const { by: basis, fairness, topology } = run.descriptor;
+  const { basis, fairness, topology } = run.descriptor;
   const tokens = basis === 'token' ? trackTokens(run) : undefined;
   const [bypassChecker, costChecker] = [bypass(run), costs(run, tokens)];
   const specific = [fairness === 'request-order' ? order(run) : undefined, topology === 'quorums' ? votes(run) : undefined, tokens].filter(
     (checker) => checker !== undefined,
   );
-  const { folds: handlers, verdicts } = together([progress(run, tokens, heartbeat), bypassChecker, entries(run), ...specific, costChecker]);
+  const { handlers, verdicts } = together([progress(run, tokens, heartbeat), bypassChecker, entries(run), ...specific, costChecker]);
   return {
     observe: telling([...handlers, run.on]),
     verdicts,

@@ -8,7 +8,7 @@ import type { Rule } from '../rule.ts';
 import type { LockRun } from './run.ts';
 
 export function order({ lock, observer, cluster, waiting }: LockRun): Rule {
-  const findings = observer.findings('mutex.order', [...restsOf(lock).safety, 'no-restart']);
+  const findings = observer.createFindings('mutex.order', [...restsOf(lock).safety, 'no-restart']);
   let entries = 0;
   return {
     on: {
@@ -24,7 +24,7 @@ export function order({ lock, observer, cluster, waiting }: LockRun): Rule {
         const description = `${cluster.name(node)} (timestamp ${own.timestamp}) entered before ${cluster.name(earlier.node)} (timestamp ${earlier.timestamp})`;
         const since = Math.min(own.trueUs, earlier.trueUs) as TrueTime;
         const or = linkFaults(lock, event.trueUs, ['no-loss', 'fifo']);
-        findings.broke(event, description, { since, or, of: [node, earlier.node], proof: [earlier, own, event] });
+        findings.recordEvent(event, description, { since, or, of: [node, earlier.node], proof: [earlier, own, event] });
       },
     },
     verdicts: (at) => findings.verdicts(at, entries, `entries out of request order: ${findings.count} of ${entries}`),

@@ -24,7 +24,7 @@ const detectionHeartbeats = 40;
 export function progress(run: LockRun, tokens: Tokens | undefined, heartbeat: Duration): Rule {
   const { lock, descriptor, observer, cluster, waiting } = run;
   const slack = longer(minSlack, microseconds(detectionHeartbeats * heartbeat));
-  const findings = observer.findings('mutex.progress', restsOf(lock).liveness);
+  const findings = observer.createFindings('mutex.progress', restsOf(lock).liveness);
   /** The total time by which critical sections have overrun. `overtimeAtRequest` holds its value at the start of each node's wait. */
   let overtime = 0;
   const overtimeAtRequest = new Map<NodeId, number>();
@@ -44,7 +44,7 @@ export function progress(run: LockRun, tokens: Tokens | undefined, heartbeat: Du
     const { onCrash, tree } = lock;
     const token = tokens?.newest();
     const isServed = cluster.leaders.length > 0 || token?.holder !== undefined;
-    if (descriptor.by === 'permission' || !isServed) return cluster.ids;
+    if (descriptor.basis === 'permission' || !isServed) return cluster.ids;
     if (kindFor(descriptor, 'grant') !== undefined && onCrash === 'block') return [...unreleased];
     // The holder is not needed: if it crashed, the token must be regenerated.
     if (descriptor.topology === 'tree' && token !== undefined) return pathBetween(tree, cluster.ids, node, token.holder ?? token.sender).slice(0, -1);
@@ -58,8 +58,8 @@ export function progress(run: LockRun, tokens: Tokens | undefined, heartbeat: Du
     const description = `${cluster.name(node)} waited ${ms(at - request.trueUs)} for the critical section, longer than the limit of ${ms(limit)}`;
     const down = neededBy(node).filter((id) => !cluster.up.has(id));
     const cause: Omit<Cause, 'at'> =
-      down.length > 0 ? { since: at, about: down, rests: ['no-crash'] as const } : { since: (at - limit - run.maxQueueTime()) as TrueTime };
-    if (!findings.violated({ at, says: description, proof: [request], or: linkFaults(lock, at, ['fifo']), ...cause })) reported.add(request);
+      down.length > 0 ? { since: at, about: down, assumptions: ['no-crash'] as const } : { since: (at - limit - run.maxQueueTime()) as TrueTime };
+    if (!findings.record({ at, description, proof: [request], or: linkFaults(lock, at, ['fifo']), ...cause })) reported.add(request);
   }
   function checkAllWaits(at: TrueTime): void {
     for (const request of waiting.values()) checkWait(request, at);
@@ -106,7 +106,7 @@ export function progress(run: LockRun, tokens: Tokens | undefined, heartbeat: Du
       checkAllWaits(at);
       const waits = [...waiting.keys()].flatMap((node) => {
         const on = blocked.get(node) ?? [];
-        return on.length === 0 ? [] : [`${cluster.name(node)} is waiting for ${cluster.named(on)}`];
+        return on.length === 0 ? [] : [`${cluster.name(node)} is waiting for ${cluster.formatNames(on)}`];
       });
       const oldest = Math.min(...[...waiting.values()].map(({ trueUs }) => trueUs));
       const waitingNote = `nodes waiting: ${waiting.size}${at - oldest > longest ? `, for up to ${ms(at - oldest)}` : ''}`;

@@ -38,12 +38,12 @@ export interface Tokens extends Rule {
   /** The location of the newest epoch's token. */
   readonly newest: () => TokenLocation | undefined;
   /** Whether a token has been regenerated. */
-  readonly isRenewed: () => boolean;
+  readonly wasRegenerated: () => boolean;
   /**
    * Each regenerated token replaces one that was believed lost, so the tokens form chains. If two tokens exist at once, their chains have forked.
    * Returns the first regeneration in the chain of `a` that is not in the chain of `b`.
    */
-  readonly apart: (a: Term | undefined, b: Term | undefined) => Regeneration | undefined;
+  readonly findFork: (a: Term | undefined, b: Term | undefined) => Regeneration | undefined;
 }
 
 const maxReported = 3;
@@ -58,7 +58,7 @@ export function hiding({ event: { node, trueUs: at }, trusted }: Regeneration, h
 }
 
 export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): Tokens {
-  const findings = observer.findings('mutex.census', []);
+  const findings = observer.createFindings('mutex.census', []);
   const locations = new Map<string, TokenLocation>();
   const regenerations: string[] = [];
   /** For each receiver, the latest token arrival that may still be refused. */
@@ -71,7 +71,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
   const describeLocation = ({ holder, sender }: TokenLocation): string =>
     holder === undefined ? `in transit from ${cluster.name(sender)}` : `held by ${cluster.name(holder)}`;
   const recordViolation = (event: HistoryEvent, problem: string): boolean =>
-    findings.broke(event, `${cluster.name(event.node)} ${problem}`, { or: linkFaults(lock, event.trueUs) });
+    findings.recordEvent(event, `${cluster.name(event.node)} ${problem}`, { or: linkFaults(lock, event.trueUs) });
   /** Ignores tokens of the previous lock, which may still be in transit. */
   const tokenIn = ({ message }: Arrived | EventOf<'message.sent'>): Pick<TokenLocation, 'epoch' | 'hop'> | undefined => {
     const isOwn = purposeOf(message.kind) === 'token';
@@ -125,12 +125,12 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
   function handleRegenerated(event: EventOf<'mutex.regenerated'>): void {
     const { node, term: epoch, instead: replaced, trueUs: since } = event;
     if (locationOf(epoch) !== undefined) recordViolation(event, `created a second token in epoch ${formatTerm(epoch)}`);
-    const origin = { event, trusted: new Set([...cluster.opinionsOf(node)].flatMap(([id, status]) => (status === 'trusted' ? [id] : []))) };
+    const origin = { event, trusted: new Set([...cluster.detectorStateOf(node)].flatMap(([id, status]) => (status === 'trusted' ? [id] : []))) };
     const last = newest();
     // If the replaced token is later than any in the history, it was created unobserved, and its holder is unknown.
     const isLast = last !== undefined && (replaced === null || compareTerms(replaced, last.epoch) <= 0);
     if (isLast && last.holder !== undefined && !isHolderUncertain(last)) {
-      const hidden = observer.breaches.before(restsOf(lock).safety, hiding(origin, last.holder, last.since));
+      const hidden = observer.brokenAssumptions.findExplanation(restsOf(lock).safety, hiding(origin, last.holder, last.since));
       if (hidden === undefined) recordViolation(event, `regenerated the token although ${cluster.name(last.holder)} holds it and is not suspected`);
     }
     if (replaced !== null && regenerations.length < maxReported)
@@ -181,8 +181,8 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
       return findings.verdicts(at, locations.size, [summary, ...regenerations].join('; '));
     },
     newest,
-    isRenewed: () => locations.size > 1,
-    apart(a, b) {
+    wasRegenerated: () => locations.size > 1,
+    findFork(a, b) {
       const others = chainOf(b ?? null);
       return chainOf(a ?? null).findLast((origin) => !others.includes(origin));
     },

@@ -18,7 +18,7 @@ const maxReportDelay = seconds(60);
 
 export function ledgerValue(observer: Observer, causeOf: Exclusion['causeOf']): Rule {
   const { cluster } = observer;
-  const findings = observer.findings('ledger.value', ['fencing', 'stable-storage']);
+  const findings = observer.createFindings('ledger.value', ['fencing', 'stable-storage']);
   /** The sections whose `close` write was accepted, and whose node has not received the reply yet. */
   const unacknowledged = new Set<string>();
   /** The sections that received a reply for a write that the ledger has not reported. The report may still come if the ledger was unreachable. */
@@ -32,7 +32,7 @@ export function ledgerValue(observer: Observer, causeOf: Exclusion['causeOf']): 
     event: EventOf<'ledger.accepted' | 'ledger.recovered' | 'mutex.written'>,
     description: string,
     cause: Partial<Violation> = {},
-  ): boolean => findings.broke(event, description, { after: last, ...cause });
+  ): boolean => findings.recordEvent(event, description, { after: last, ...cause });
 
   function handleClose(event: EventOf<'ledger.accepted'>): void {
     if (last !== undefined && event.value !== value + 1) {
@@ -40,7 +40,7 @@ export function ledgerValue(observer: Observer, causeOf: Exclusion['causeOf']): 
       // If either write has no fencing token, the ledger cannot refuse it. The update then depends on mutual exclusion, and on each write arriving
       // before its section ends.
       const isFenced = event.token !== null && last.token !== null;
-      const or: Cause = { at: event.trueUs, since: last.trueUs, of: [event.from, last.from, event.node], rests: ['bounded-delay'] };
+      const or: Cause = { at: event.trueUs, since: last.trueUs, of: [event.from, last.from, event.node], assumptions: ['bounded-delay'] };
       recordLostUpdate(event, description, isFenced ? undefined : { ...causeOf(event.from, last.from), or });
     }
     closed += 1;
@@ -78,16 +78,16 @@ export function ledgerValue(observer: Observer, causeOf: Exclusion['causeOf']): 
           (ledger !== undefined && !cluster.up.has(ledger))
         )
           return;
-        const cause: Partial<Cause> = ledger === undefined ? { rests: [] } : { rests: ['no-long-pause'], of: [ledger] };
+        const cause: Partial<Cause> = ledger === undefined ? { assumptions: [] } : { assumptions: ['no-long-pause'], of: [ledger] };
         const description = `${cluster.name(node)} received an acknowledgement for a write that the ledger never accepted`;
         const proof = last === undefined ? [event] : [last, event];
-        unreported.set(sectionOf(event), { at: event.trueUs, since: (last ?? event).trueUs, says: description, proof, ...cause });
+        unreported.set(sectionOf(event), { at: event.trueUs, since: (last ?? event).trueUs, description, proof, ...cause });
       },
     },
     verdicts(at) {
       for (const [section, violation] of unreported) {
         if (at - violation.at <= maxReportDelay) break;
-        findings.violated(violation);
+        findings.record(violation);
         unreported.delete(section);
       }
       const count = findings.count + unreported.size;

@@ -20,7 +20,7 @@ import type { LockRun } from './run.ts';
 const minDeadlockAge: Duration = seconds(1);
 
 export function votes({ lock, observer, cluster, waiting, maxQueueTime, purposeOf }: LockRun): Rule {
-  const findings = observer.findings('mutex.votes', ['inquiry']);
+  const findings = observer.createFindings('mutex.votes', ['inquiry']);
   /** For each arbiter: the node and incarnation that holds its grant, and since when. */
   const granted = new Map<NodeId, { readonly to: NodeId; readonly start: number | undefined; readonly at: TrueTime }>();
   /** For each node, the other arbiters to which it has sent its current request. */
@@ -31,10 +31,10 @@ export function votes({ lock, observer, cluster, waiting, maxQueueTime, purposeO
 
   const name = (id: NodeId): string => cluster.name(id);
   const recordViolation = (event: HistoryEvent, problem: string, cause: Partial<Cause> = {}): boolean =>
-    findings.broke(event, `${name(event.node)} ${problem}`, { rests: [], or: linkFaults(lock, event.trueUs, ['fifo']), ...cause });
+    findings.recordEvent(event, `${name(event.node)} ${problem}`, { assumptions: [], or: linkFaults(lock, event.trueUs, ['fifo']), ...cause });
   /** With `onCrash: suspect`, an arbiter revokes its grant from a holder that it suspects, and no message shows that. */
   const suspicionCause = (arbiter: NodeId, holder: NodeId): Partial<Cause> =>
-    lock.onCrash === 'suspect' ? { rests: ['accurate-detector'], of: [arbiter, holder], since: granted.get(arbiter)?.at as TrueTime } : {};
+    lock.onCrash === 'suspect' ? { assumptions: ['accurate-detector'], of: [arbiter, holder], since: granted.get(arbiter)?.at as TrueTime } : {};
   const holderOf = (arbiter: NodeId): NodeId | undefined => {
     const grant = granted.get(arbiter);
     return grant !== undefined && cluster.up.get(grant.to) === grant.start ? grant.to : undefined;
@@ -105,8 +105,8 @@ export function votes({ lock, observer, cluster, waiting, maxQueueTime, purposeO
       // A cycle caused by a lost INQUIRE or YIELD resolves when the message is retransmitted.
       const since = (at - maxQueueTime() - minDeadlockAge) as TrueTime;
       if (description !== undefined)
-        findings.violated({ at, since, rests: restsOf(lock).liveness, or: linkFaults(lock, at, ['fifo']), says: description, proof: [] });
-      return findings.verdicts(at, grants, `grants: ${grants}${findings.unless(', one at a time from each arbiter')}`);
+        findings.record({ at, since, assumptions: restsOf(lock).liveness, or: linkFaults(lock, at, ['fifo']), description, proof: [] });
+      return findings.verdicts(at, grants, `grants: ${grants}${findings.ifNoViolation(', one at a time from each arbiter')}`);
     },
   };
 }

@@ -13,7 +13,7 @@ interface PastRate {
 }
 
 export function clocks(tracker: Monitor): Fold {
-  const { cluster, breaches: brokenAssumptions } = tracker;
+  const { cluster, brokenAssumptions } = tracker;
   const { drift: rho } = tracker.limits;
   const rates = new Map<NodeId, Ppm>();
   const strobing = new Set<NodeId>();
@@ -38,10 +38,10 @@ export function clocks(tracker: Monitor): Fold {
       if (rate === rates.get(node) && Math.abs(rate) <= rho) return;
       const clock = `the raw clock of ${cluster.name(node)}`;
       const by = detectRateJump(node, rate, at);
-      tracker.stands(segment, 'bounded-drift', [node], Math.abs(rate) > rho, `${clock} drifts by ${rate} ppm, more than the assumed ${rho} ppm`);
+      tracker.setBroken(segment, 'bounded-drift', [node], Math.abs(rate) > rho, `${clock} drifts by ${rate} ppm, more than the assumed ${rho} ppm`);
       // Other nodes use their earlier measurements of this clock for this long.
       const until = later(at, remembered);
-      if (by !== undefined) tracker.breaks(segment, 'steady-rates', [node], `the rate of ${clock} jumped by ${by.toFixed(0)} ppm`, { until });
+      if (by !== undefined) tracker.recordBroken(segment, 'steady-rates', [node], `the rate of ${clock} jumped by ${by.toFixed(0)} ppm`, { until });
     },
     'clock.fault': (event) => {
       const { node, trueUs: at } = event;
@@ -51,7 +51,7 @@ export function clocks(tracker: Monitor): Fold {
       brokenAssumptions.end('continuous-clocks', [node], at);
       if (event.fault !== 'step' && event.fault !== 'strobe' && event.fault !== 'flip') return;
       const description = `the raw clock of ${cluster.name(node)} jumped by ${ms(event.fault === 'flip' ? 2 ** event.bit : event.by)}`;
-      tracker.breaks(event, 'continuous-clocks', [node], description, { until: event.fault === 'strobe' ? forever : at });
+      tracker.recordBroken(event, 'continuous-clocks', [node], description, { until: event.fault === 'strobe' ? forever : at });
     },
     // Injected faults end when the node restarts.
     'node.started': ({ node, trueUs: at }) => {
@@ -60,7 +60,7 @@ export function clocks(tracker: Monitor): Fold {
     },
     'node.lies': (event) => {
       const { node, by } = event;
-      tracker.stands(event, 'honest-clocks', [node], by !== 0, `${cluster.name(node)} reports a time that is wrong by ${ms(by)}`);
+      tracker.setBroken(event, 'honest-clocks', [node], by !== 0, `${cluster.name(node)} reports a time that is wrong by ${ms(by)}`);
     },
   };
 }

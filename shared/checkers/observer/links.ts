@@ -15,13 +15,7 @@ const duplicateWindow = 1_000;
 
 export function links(tracker: Monitor): Fold {
   const { cluster, limits } = tracker;
-  const {
-    longestDelay: maxDelay = forever,
-    isAwaited = () => true,
-    leastDelay: minDelay = none,
-    apart: timeUncertainty,
-    unaided: isFairLoss,
-  } = limits;
+  const { maxDelay = forever, isAwaited = () => true, minDelay = none, timeUncertainty, isFairLoss } = limits;
   /** For each fair-loss link, the Lamport send times of the messages in transit. */
   const inTransit = new Map<number, Set<number>>();
   /** For fair-loss links, by sender and receiver: the messages received from the sender's current incarnation. */
@@ -42,9 +36,9 @@ export function links(tracker: Monitor): Fold {
     if (event.kind === 'message.dropped') inTransit.get(link)?.delete([...(inTransit.get(link) ?? [])].reduce((a, b) => Math.max(a, b), 0));
     const isCut = event.kind === 'message.dropped' && event.why === 'cut';
     const description = `${message.kind} from ${cluster.name(node)} ${outcome}`;
-    if (isFairLoss?.(message.kind)) tracker.begins(event, 'no-loss', [node, to], description);
-    else if (isCut || isElectionKind(message.kind) || losses >= deadLinkLosses) tracker.breaks(event, 'no-loss', [node, to], description);
-    else tracker.disturb(event);
+    if (isFairLoss?.(message.kind)) tracker.beginBroken(event, 'no-loss', [node, to], description);
+    else if (isCut || isElectionKind(message.kind) || losses >= deadLinkLosses) tracker.recordBroken(event, 'no-loss', [node, to], description);
+    else tracker.recordDisturbance(event);
   }
 
   /** Whether a message overtook one that was sent earlier. */
@@ -65,7 +59,7 @@ export function links(tracker: Monitor): Fold {
 
   function recordBroken(event: EventOf<'message.received'>, assumption: Assumption, how: string): void {
     const { node, from, message } = event;
-    tracker.breaks(event, assumption, [from, node], `${message.kind} from ${cluster.name(from)} to ${cluster.name(node)} ${how}`);
+    tracker.recordBroken(event, assumption, [from, node], `${message.kind} from ${cluster.name(from)} to ${cluster.name(node)} ${how}`);
   }
 
   return {

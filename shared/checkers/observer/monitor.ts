@@ -11,50 +11,50 @@ import { Findings } from '../verdict.ts';
 export interface Limits {
   /** How long after its end a broken assumption can still cause a violation. */
   readonly aftermath: Duration;
-  readonly longestDelay?: Duration | undefined;
+  readonly maxDelay?: Duration | undefined;
   /** Selects the message kinds to which the maximum delay applies. */
   readonly isAwaited?: ((kind: string) => boolean) | undefined;
-  readonly leastDelay?: Duration | undefined;
+  readonly minDelay?: Duration | undefined;
   /** The possible error of a measured delay, if sender and receiver are on different hosts. */
-  readonly apart?: ((from: NodeId, to: NodeId) => Duration) | undefined;
+  readonly timeUncertainty?: ((from: NodeId, to: NodeId) => Duration) | undefined;
   /** Selects the message kinds that are sent without a session, so that they are neither retransmitted nor ordered. */
-  readonly unaided?: ((kind: string) => boolean) | undefined;
+  readonly isFairLoss?: ((kind: string) => boolean) | undefined;
   readonly drift?: Ppm | undefined;
   /** Counts a restarted node as falsely suspected until its peers trust it again. Elections leave this unset, because for them it is normal. */
-  readonly untilHeard?: true;
+  readonly countsRestartSuspicion?: true;
   /** How long a coordinator waits after it has sent a lease grant. */
   readonly lease?: Duration | undefined;
   /** The assumptions whose safeguards are disabled, each with its description. */
-  readonly without?: Readonly<Partial<Record<Assumption, string>>> | undefined;
+  readonly disabledSafeguards?: Readonly<Partial<Record<Assumption, string>>> | undefined;
 }
 
 export class Monitor {
   readonly cluster = new Cluster();
   readonly limits: Limits;
-  readonly breaches: Breaches;
+  readonly brokenAssumptions: Breaches;
   /** The number of disturbances so far: starts, stops, losses, suspicions, leader changes and other faults. */
   disturbances = 0;
-  disturbed = 0 as TrueTime;
+  lastDisturbanceAt = 0 as TrueTime;
 
   constructor(limits: Limits) {
     this.limits = limits;
-    this.breaches = new Breaches(limits.aftermath);
-    for (const [assumption, description] of Object.entries(limits.without ?? {}))
-      this.broke(assumption as Assumption, [], description, 0 as TrueTime, forever);
+    this.brokenAssumptions = new Breaches(limits.aftermath);
+    for (const [assumption, description] of Object.entries(limits.disabledSafeguards ?? {}))
+      this.recordExternal(assumption as Assumption, [], description, 0 as TrueTime, forever);
   }
 
   /** Creates the findings of an invariant with these assumptions. */
-  findings(invariant: string, assumptions: readonly Assumption[]): Findings {
-    return new Findings(invariant, assumptions, this.breaches);
+  createFindings(invariant: string, assumptions: readonly Assumption[]): Findings {
+    return new Findings(invariant, assumptions, this.brokenAssumptions);
   }
 
   /** Records a broken assumption that was detected elsewhere, without an event as evidence. */
-  broke(assumption: Assumption, of: readonly NodeId[], description: string, from: TrueTime, until: TrueTime = from): void {
-    this.breaches.add({ assumption, of, from, until, says: description, proof: [] });
+  recordExternal(assumption: Assumption, of: readonly NodeId[], description: string, from: TrueTime, until: TrueTime = from): void {
+    this.brokenAssumptions.add({ assumption, of, from, until, description, proof: [] });
   }
 
   /** Records that the event breaks the assumption: for an instant, unless `span` gives a period. */
-  breaks(
+  recordBroken(
     event: HistoryEvent,
     assumption: Assumption,
     of: readonly NodeId[],
@@ -62,24 +62,24 @@ export class Monitor {
     span: Partial<Pick<Breach, 'from' | 'until'>> = {},
   ): void {
     const { trueUs: at } = event;
-    this.disturb(event);
-    this.breaches.add({ assumption, of, from: at, until: at, says: description, proof: [event], ...span });
+    this.recordDisturbance(event);
+    this.brokenAssumptions.add({ assumption, of, from: at, until: at, description, proof: [event], ...span });
   }
 
   /** Records that the assumption is broken from this event until it is explicitly ended. */
-  begins(event: HistoryEvent, assumption: Assumption, of: readonly NodeId[], description: string): void {
-    this.breaks(event, assumption, of, description, { until: forever });
+  beginBroken(event: HistoryEvent, assumption: Assumption, of: readonly NodeId[], description: string): void {
+    this.recordBroken(event, assumption, of, description, { until: forever });
   }
 
   /** Starts or ends the period in which the assumption is broken. */
-  stands(event: HistoryEvent, assumption: Assumption, of: readonly NodeId[], isBroken: boolean, description: string): void {
-    if (isBroken) this.begins(event, assumption, of, description);
-    else this.breaches.end(assumption, of, event.trueUs);
+  setBroken(event: HistoryEvent, assumption: Assumption, of: readonly NodeId[], isBroken: boolean, description: string): void {
+    if (isBroken) this.beginBroken(event, assumption, of, description);
+    else this.brokenAssumptions.end(assumption, of, event.trueUs);
   }
 
   /** Counts a disturbance, which need not break an assumption. */
-  disturb({ trueUs }: HistoryEvent): void {
+  recordDisturbance({ trueUs }: HistoryEvent): void {
     this.disturbances += 1;
-    this.disturbed = trueUs;
+    this.lastDisturbanceAt = trueUs;
   }
 }

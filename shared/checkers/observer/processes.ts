@@ -8,7 +8,7 @@ import type { Cuts } from './cuts.ts';
 import type { Monitor } from './monitor.ts';
 
 export function processes(tracker: Monitor, cuts: Cuts): Fold {
-  const { cluster, limits, breaches: brokenAssumptions } = tracker;
+  const { cluster, limits, brokenAssumptions } = tracker;
   const name = (id: NodeId): string => cluster.name(id);
   /** The highest term that each node has ever accepted. */
   const terms = new Map<NodeId, Term>();
@@ -26,23 +26,24 @@ export function processes(tracker: Monitor, cuts: Cuts): Fold {
   /** A peer that correctly suspected the node while it was down is wrong from now on. */
   function handleRestart(event: EventOf<'node.started'>): void {
     const { node, name: nodeName } = event;
-    tracker.breaks(event, 'no-restart', [node], `${nodeName} restarted`);
-    const suspecting = limits.untilHeard === true ? cluster.live.filter((id) => cluster.opinionsOf(id).get(node) === 'suspected') : [];
+    tracker.recordBroken(event, 'no-restart', [node], `${nodeName} restarted`);
+    const suspecting =
+      limits.countsRestartSuspicion === true ? cluster.live.filter((id) => cluster.detectorStateOf(id).get(node) === 'suspected') : [];
     for (const peer of suspecting)
-      tracker.begins(event, 'accurate-detector', [peer, node], `${name(peer)} suspected ${nodeName}, which has restarted`);
+      tracker.beginBroken(event, 'accurate-detector', [peer, node], `${name(peer)} suspected ${nodeName}, which has restarted`);
   }
 
   /** Records a false suspicion, and names the cut link that caused it, if any. */
   function handleFalseSuspicion(event: EventOf<'heartbeat.suspected'>): void {
     const { node, peer, trueUs } = event;
     const cutNote = cuts.towards(peer, node, trueUs);
-    tracker.begins(event, 'accurate-detector', [node, peer], `${name(node)} suspected ${name(peer)}, which is alive${cutNote}`);
+    tracker.beginBroken(event, 'accurate-detector', [node, peer], `${name(node)} suspected ${name(peer)}, which is alive${cutNote}`);
   }
 
   function handleLeaderChange(event: EventOf<'election.elected' | 'election.stepped-down'>, leader: NodeId | undefined): void {
     const { node } = event;
     const cutNote = cuts.around(node, event.trueUs);
-    tracker.breaks(
+    tracker.recordBroken(
       event,
       'stable-leader',
       [node],
@@ -52,10 +53,10 @@ export function processes(tracker: Monitor, cuts: Cuts): Fold {
     const newest = cluster.members.has(node) ? terms.get(node) : undefined;
     const isForgotten = newest !== undefined && compareTerms(event.term, newest) < 0;
     if (!isForgotten) terms.set(node, event.term);
-    tracker.stands(event, 'stable-storage', [node], isForgotten, `${name(node)} has forgotten term ${formatTerm(newest ?? event.term)}`);
+    tracker.setBroken(event, 'stable-storage', [node], isForgotten, `${name(node)} has forgotten term ${formatTerm(newest ?? event.term)}`);
     for (const other of cluster.leaders) {
       const description = `${name(other)} and ${name(node)} were both leader${cuts.between(other, node, event.trueUs)}`;
-      if (other !== node) tracker.stands(event, 'one-coordinator', pair(node, other), leader === node, description);
+      if (other !== node) tracker.setBroken(event, 'one-coordinator', pair(node, other), leader === node, description);
     }
   }
 
@@ -63,33 +64,34 @@ export function processes(tracker: Monitor, cuts: Cuts): Fold {
     each: (event) => {
       const { node, incarnation } = event;
       // An earlier incarnation cannot emit events, so two processes must be using the same id.
-      if (incarnation < (cluster.newest.get(node) ?? 0)) tracker.breaks(event, 'unique-ids', [node], `two processes are running as ${name(node)}`);
+      if (incarnation < (cluster.newest.get(node) ?? 0))
+        tracker.recordBroken(event, 'unique-ids', [node], `two processes are running as ${name(node)}`);
     },
     'node.started': (event) => {
       const { node } = event;
       endIncarnation(event);
       if (event.role !== 'member') return;
-      tracker.breaks(event, 'stable-membership', [node], `${event.name} started`);
+      tracker.recordBroken(event, 'stable-membership', [node], `${event.name} started`);
       if (cluster.members.has(node)) handleRestart(event);
     },
     'node.stopped': (event) => {
       const { node } = event;
       endIncarnation(event);
       if (!cluster.members.has(node)) return;
-      tracker.breaks(event, 'stable-membership', [node], `${name(node)} ${event.how}`);
-      tracker.begins(event, 'no-crash', [node], `${name(node)} is down`);
+      tracker.recordBroken(event, 'stable-membership', [node], `${name(node)} ${event.how}`);
+      tracker.beginBroken(event, 'no-crash', [node], `${name(node)} is down`);
     },
     'heartbeat.stalled': (event) => {
       const from = (event.trueUs - event.gap) as TrueTime;
-      tracker.breaks(event, 'no-long-pause', [event.node], `${name(event.node)} was paused for ${ms(event.gap)}`, { from });
+      tracker.recordBroken(event, 'no-long-pause', [event.node], `${name(event.node)} was paused for ${ms(event.gap)}`, { from });
     },
     'heartbeat.suspected': (event) => {
       if (cluster.up.has(event.peer)) handleFalseSuspicion(event);
-      else tracker.begins(event, 'no-crash', [event.peer], `${name(event.peer)} is down`);
+      else tracker.beginBroken(event, 'no-crash', [event.peer], `${name(event.peer)} is down`);
     },
     'heartbeat.trusted': (event) => {
       brokenAssumptions.end('accurate-detector', [event.node, event.peer], event.trueUs);
-      tracker.disturb(event);
+      tracker.recordDisturbance(event);
     },
     'election.elected': (event) => handleLeaderChange(event, event.leader),
     'election.stepped-down': (event) => handleLeaderChange(event, undefined),

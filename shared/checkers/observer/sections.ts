@@ -9,7 +9,7 @@ import type { Cuts } from './cuts.ts';
 import type { Monitor } from './monitor.ts';
 
 export function sections(tracker: Monitor, cuts: Cuts): Fold {
-  const { cluster, breaches: brokenAssumptions } = tracker;
+  const { cluster, brokenAssumptions } = tracker;
   const { lease } = tracker.limits;
   /** For each node, when its lease expires at the coordinator, however late the grant arrives. */
   const leases = new Map<NodeId, TrueTime>();
@@ -29,7 +29,7 @@ export function sections(tracker: Monitor, cuts: Cuts): Fold {
       const cutNote = cuts.between(entered.node, entered.token?.term.node ?? node, at) || cuts.between(entered.node, node, at);
       const description = `${cluster.name(entered.node)} was still in the critical section when its lease expired${cutNote}`;
       if (entered.node !== node && from !== undefined && from <= at)
-        tracker.breaks(entered, 'unexpired-lease', [entered.node], description, { from, until: forever });
+        tracker.recordBroken(entered, 'unexpired-lease', [entered.node], description, { from, until: forever });
     }
     // A coordinator grants its own request without a message.
     if (token !== null && !leases.has(node)) recordLease(node, at);
@@ -47,7 +47,7 @@ export function sections(tracker: Monitor, cuts: Cuts): Fold {
     written.add(node);
     const section = abandoned.get(from);
     if (token !== null || part !== 'close' || section?.incarnation !== start || section.request !== request) return;
-    tracker.breaks(
+    tracker.recordBroken(
       event,
       'bounded-delay',
       [from, node],
@@ -66,17 +66,18 @@ export function sections(tracker: Monitor, cuts: Cuts): Fold {
     'message.sent': ({ to, trueUs, message }) => isLease(message.kind) && recordLease(to, trueUs),
     'mutex.entered': handleEntry,
     'mutex.exited': handleExit,
-    'mutex.regenerated': (event) => tracker.disturb(event),
+    'mutex.regenerated': (event) => tracker.recordDisturbance(event),
     'mutex.skipped': (event) => {
       const { node, past: skipped } = event;
       const description = `${cluster.name(node)} entered without the permission of ${cluster.name(skipped)}, which is alive, so mutual exclusion depends on the failure detector`;
-      if (cluster.up.has(skipped)) tracker.begins(event, 'all-permissions', [node, skipped], description + cuts.between(skipped, node, event.trueUs));
+      if (cluster.up.has(skipped))
+        tracker.beginBroken(event, 'all-permissions', [node, skipped], description + cuts.between(skipped, node, event.trueUs));
     },
     'ledger.accepted': handleAccepted,
     'ledger.recovered': (event) => {
       const { node, stored } = event;
       const description = `${cluster.name(node)} restarted without its persisted state`;
-      if (!stored && written.has(node)) tracker.breaks(event, 'stable-storage', [node], description);
+      if (!stored && written.has(node)) tracker.recordBroken(event, 'stable-storage', [node], description);
     },
   };
 }

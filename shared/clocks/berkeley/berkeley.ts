@@ -53,6 +53,6 @@ export const berkeley = (config: Config = defaults): Protocol<Berkeley> =>
       }
     },
 
-    led: (state, leader, now) => lead(config, state, leader, now),
-    deposed: withdraw,
+    onLeader: (state, leader, now) => lead(config, state, leader, now),
+    onDeposed: withdraw,
   });

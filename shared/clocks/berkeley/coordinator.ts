@@ -42,7 +42,7 @@ export function take(config: Config, state: State, from: NodeId, report: Report,
   const { gathering, sync } = state;
   if (isStale(sync, term)) return ignored(state, 'stale-term', from);
   if (gathering === undefined || isNewer(sync, term) || round !== state.round) return ignored(state, 'stale-round', from);
-  const latestIncarnation = gathering.starts.get(from) ?? incarnation;
+  const latestIncarnation = gathering.incarnations.get(from) ?? incarnation;
   if (incarnation < latestIncarnation) return ignored(state, 'stale-round', from);
   const answer = probed(gathering.sent, latestIncarnation === incarnation ? gathering.probed.get(from) : undefined, {
     peer: clock,
@@ -58,7 +58,7 @@ export function take(config: Config, state: State, from: NodeId, report: Report,
         : new Map(state.followed).set(from, spread.follow(config, state.followed.get(from), report, departed, now)),
     gathering: {
       ...gathering,
-      starts: new Map(gathering.starts).set(from, incarnation),
+      incarnations: new Map(gathering.incarnations).set(from, incarnation),
       probed: new Map(gathering.probed).set(from, answer),
       inStep: inStep === null ? gathering.inStep : new Map(gathering.inStep).set(from, inStep),
     },
@@ -112,7 +112,7 @@ function completeRound(config: Config, state: State, now: Reading): Step<Berkele
     effects: [
       { kind: 'clear-timer', timer: 'berkeley.gather' },
       ...readings.map(({ asOf: _, rate: __, steady: ___, ...r }) => ({ kind: 'emit', event: { kind: 'berkeley.sampled', ...r } }) as const),
-      ...lines.map(({ reading, line, heard: newExchanges }) => ({ kind: 'emit', event: fitted(reading.of, line, newExchanges) }) as const),
+      ...lines.map(({ reading, line, newExchanges }) => ({ kind: 'emit', event: fitted(reading.of, line, newExchanges) }) as const),
       {
         kind: 'emit',
         event: {
@@ -177,7 +177,7 @@ function buildAdjustMessage(
   common: Ppm,
   ownClock: Unfinished,
 ): Effect<Berkeley> {
-  const incarnation = gathering?.starts.get(of);
+  const incarnation = gathering?.incarnations.get(of);
   if (term === undefined || incarnation === undefined) throw new Error('the coordinator needs a term and a report from each peer that it adjusts');
   const frequency = spread.frequencyAt(common, rate);
   const limit = spread.partingBeside(rho, common, frequency, ownClock.limit);

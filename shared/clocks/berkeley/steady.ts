@@ -23,13 +23,13 @@ export interface Steady {
   readonly reading: PeerReading;
   readonly line: Line;
   /** The exchanges since the previous fit. */
-  readonly heard: readonly Exchange[];
+  readonly newExchanges: readonly Exchange[];
 }
 
 /** The state of a round that starts now and has no reports yet. */
 export const gatheringSince = (now: Reading): NonNullable<State['gathering']> => ({
   sent: { target: targetOf(now), raw: now.raw },
-  starts: new Map(),
+  incarnations: new Map(),
   probed: new Map(),
   inStep: new Map(),
   spread: 0,
@@ -72,7 +72,7 @@ const probeSpacing = ({ period, probes }: Config, { member }: State): Duration =
 
 /** Adds an exchange to the peer's track. A restart resets the track, because the peer may have a different raw clock on another disk or host. */
 export function follow(config: Config, known: Followed | undefined, report: Report, departed: RawTime, now: Reading): Followed {
-  const before = known?.start === report.incarnation ? known : undefined;
+  const before = known?.incarnation === report.incarnation ? known : undefined;
   const track = before?.track ?? begun(now.raw, ppm(now.frequency - report.frequency));
   const roundTrip = elapsed(report.origin, now.raw);
   const isFirst = before === undefined || before.round !== report.round;
@@ -81,10 +81,10 @@ export function follow(config: Config, known: Followed | undefined, report: Repo
   const held = before === undefined && report.inStep !== null ? { clock: target, since: report.inStep } : before?.held;
   return {
     track: after,
-    told: target,
+    target,
     jumped: after.contradicted || before?.jumped === true,
     held: isHoldoverOver(after) ? undefined : held,
-    start: report.incarnation,
+    incarnation: report.incarnation,
     round: report.round,
     roundTrip: isFirst ? roundTrip : (Math.min(before.roundTrip, roundTrip) as Duration),
     fresh: (before?.fresh ?? 0) + 1,
@@ -102,9 +102,9 @@ export function read(config: Config, state: State, now: Reading): { readonly lin
 }
 
 function readPeer({ discipline, rho }: Config, of: NodeId, peer: Followed, measured: Line, held: GroupClock | undefined, now: Reading): Steady {
-  const { track, told: remote, roundTrip, fresh } = peer;
+  const { track, target: remote, roundTrip, fresh } = peer;
   const prediction = held && peer.held && { ...held, remote: peer.held.clock };
-  const { line, sure: bounds, steady, ahead } = readAlong(discipline, measured, track, now.raw, rho, prediction);
+  const { line, bounds, steady, ahead } = readAlong(discipline, measured, track, now.raw, rho, prediction);
   const narrower = steady && steadilyAged(steady, bounds);
   const target = microseconds(targetAt(remote, now.raw, ahead));
   const offset = minus(target, (targetOf(now) - now.raw) as Duration);
@@ -114,7 +114,7 @@ function readPeer({ discipline, rho }: Config, of: NodeId, peer: Followed, measu
     ...{ of, offset, error: farthest(bounds, remote, target), roundTrip, asOf, rate: line.rate },
     steady: narrower && { error: farthest(narrower, remote, target), rates: ratesOf(steady) },
   };
-  return { reading, line, heard: track.exchanges.slice(-fresh) };
+  return { reading, line, newExchanges: track.exchanges.slice(-fresh) };
 }
 
 /** Stores the fitted lines until the next round. */

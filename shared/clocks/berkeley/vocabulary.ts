@@ -82,9 +82,9 @@ export type Event =
 /** The coordinator's record of a peer: the track of its raw clock, and the target clock that it reported in `round`. */
 export interface Followed {
   readonly track: Track;
-  readonly told: Told;
+  readonly target: Told;
   /** The incarnation of the peer that sent these reports. */
-  readonly start: Incarnation;
+  readonly incarnation: Incarnation;
   readonly round: number;
   readonly roundTrip: Duration;
   /** The number of exchanges since the last fit. */
@@ -98,7 +98,7 @@ export interface Followed {
 export interface Gathering {
   readonly sent: Sent;
   /** The latest incarnation of each peer that has reported. */
-  readonly starts: ReadonlyMap<NodeId, Incarnation>;
+  readonly incarnations: ReadonlyMap<NodeId, Incarnation>;
   readonly probed: ReadonlyMap<NodeId, Probed>;
   readonly inStep: ReadonlyMap<NodeId, Round>;
   /** The number of probes sent so far in a spread round. It stays 0 if all probes are sent at once. */

@@ -32,7 +32,7 @@ export function finish(
   const adjustment = correction(sync, by, config.policy);
   if (adjustment === undefined) return withdrawBound(state, 'panic', of, { why: beyondPanicLimit });
   const { errorBound, sample, line, frequency, steady } = conclusion;
-  const isOnProbation = track !== undefined && track.doubts > 0;
+  const isOnProbation = track !== undefined && track.probation > 0;
   const corrected = isOnProbation ? correctedBy(sync, errorBound) : sampled(sync, errorBound, sample);
   const readEvent = {
     kind: 'cristian.read',

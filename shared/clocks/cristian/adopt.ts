@@ -118,7 +118,7 @@ function finishReading(config: Config, state: State, adoption: Adoption, now: Re
   const frequency = ppm(discipline === 'offset' ? 0 : Math.min(Math.max(group.rate, -limit), limit));
   const adjustment = decided.how === 'step' ? decided : { ...decided, rate: ppm(policy.leader - Math.abs(frequency)) };
   const [of, { track, clock }] = first;
-  const error = farthest(aged(track.sure, now.raw, rho), clock, target);
+  const error = farthest(aged(track.bounds, now.raw, rho), clock, target);
   const latest = track.exchanges.slice(-samples);
   // An exchange's `asked` time is `leastDelay` after the request left, so add that back.
   const roundTrip = sum(shortest(...latest.map(({ asked, at }) => elapsed(asked, at))), state.leastDelay);

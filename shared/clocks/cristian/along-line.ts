@@ -29,27 +29,27 @@ export function hear(config: Config, state: State, sample: Sample, reply: Reply,
 function renewErrorBound(
   config: Config,
   sync: SyncState,
-  { sure: bounds, steady, contradicted }: Track,
+  { bounds, steady, contradicted }: Track,
   sample: Sample,
   reply: Reply,
   now: Reading,
 ): SyncState {
   if (contradicted) return disrupted(sync, 'a clock jumped, froze or drifts too fast: the replies of the leader contradict each other');
   if (sync.errorBound === undefined) return sync;
-  const errorBound = computeErrorBound(config, { sure: bounds, steady }, sample, reply, (targetOf(now) - now.raw) as Duration, now.frequency);
+  const errorBound = computeErrorBound(config, { bounds, steady }, sample, reply, (targetOf(now) - now.raw) as Duration, now.frequency);
   return { ...sync, status: 'synchronized', why: 'the leader replied', errorBound };
 }
 
 /** The bounds on the server's raw clock: the guaranteed ones, and those that assume steady oscillators. */
 interface ServerBounds {
-  readonly sure: Sure;
+  readonly bounds: Sure;
   readonly steady: Steady | undefined;
 }
 
 /** The error bound for a target clock that is `target` ahead of the raw clock, and gains on it at `frequency`. */
 function computeErrorBound(
   { rho }: Config,
-  { sure: bounds, steady }: ServerBounds,
+  { bounds, steady }: ServerBounds,
   sample: Sample,
   reply: Reply,
   target: Duration,
@@ -77,10 +77,10 @@ export function conclude(config: Config, state: State, last: Sample, newest: Rep
   // A leader with only a few corrections is still learning the group's time. A leader with none defines the group's time.
   const settling = newest.updates > 0 ? { maxWeight: square(newest.updates) } : {};
   const prediction = holdover && { remote: toldBy(newest), group: ownEstimate(holdover.clock), evidence: holdover.evidence, ...settling };
-  const { line, sure: bounds, steady, ahead } = readAlong(config.discipline, measured, track, now.raw, config.rho, prediction);
+  const { line, bounds, steady, ahead } = readAlong(config.discipline, measured, track, now.raw, config.rho, prediction);
   const correction = microseconds(targetAt(toldBy(newest), now.raw, ahead));
   const frequency = keepingUp(newest.frequency, line.rate);
-  const errorBound = computeErrorBound(config, { sure: bounds, steady }, last, newest, correction, frequency);
+  const errorBound = computeErrorBound(config, { bounds, steady }, last, newest, correction, frequency);
   const sample = {
     at: now.raw,
     correction,

@@ -16,7 +16,7 @@ import { type Config, type Cristian, defaults, initialState, type State } from '
 export { type Config, type Cristian, defaults } from './vocabulary.ts';
 
 /** After the first reading, which is done at once, requests are spread evenly over the period to improve the fit. */
-const isSpread = ({ track }: State): boolean => track !== undefined && (track.line !== undefined || track.doubts > 0);
+const isSpread = ({ track }: State): boolean => track !== undefined && (track.line !== undefined || track.probation > 0);
 
 export function cristian(config: Config = defaults): Protocol<Cristian> {
   const isComplete = ({ exchanges }: State): boolean =>
@@ -69,8 +69,8 @@ export function cristian(config: Config = defaults): Protocol<Cristian> {
       return refuse(config, state, from, message, now) ?? inTurn(recordReply(config, state, from, message, departed, now), proceed);
     },
 
-    led: (state, leader, now) => follow(config, state, leader, now),
-    deposed: withdraw,
+    onLeader: (state, leader, now) => follow(config, state, leader, now),
+    onDeposed: withdraw,
   };
   return clockRule(withAdoption(config, client));
 }

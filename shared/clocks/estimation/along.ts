@@ -12,7 +12,7 @@ interface FitEstimate {
   /** The narrower bounds from the same exchanges, assuming steady oscillators. */
   readonly steady: Steady | undefined;
   /** The guaranteed bounds on the offset of the other raw clock, as of now. */
-  readonly sure: Sure;
+  readonly bounds: Sure;
   /** The estimated offset of the other raw clock as of now, in microseconds. */
   readonly ahead: number;
 }
@@ -25,10 +25,10 @@ export function fitLine(discipline: Discipline, { exchanges: [first, ...rest], e
 /** Evaluates `measured`, a result of `fitLine`, at `now`. During holdover, the line is first combined with the `prediction`. */
 export function readAlong(discipline: Discipline, measured: Line, track: Track, now: RawTime, rho: Ppm, prediction?: Prediction): FitEstimate {
   const line = prediction === undefined || discipline === 'offset' ? measured : withHoldover(disciplines[discipline], measured, track, prediction);
-  const bounds = aged(track.sure, now, rho);
+  const bounds = aged(track.bounds, now, rho);
   const fittedOffset = aheadAt(line, now);
   // Clamp the estimate to the guaranteed bounds, except while the remote clock is settling: then that clock may be wrong, not the line.
   const isSettling = (prediction?.maxWeight ?? Number.POSITIVE_INFINITY) < track.exchanges.length;
   const ahead = isSettling ? fittedOffset : Math.min(Math.max(fittedOffset, bounds.low), bounds.high);
-  return { line, sure: bounds, ahead, steady: steadily(track.exchanges, rho) };
+  return { line, bounds, ahead, steady: steadily(track.exchanges, rho) };
 }

@@ -15,13 +15,13 @@ import { aged, type Sure } from './sure.ts';
 export interface Track {
   /** The most recent exchanges that are consistent with each other, in order of completion. */
   readonly exchanges: readonly Exchange[];
-  readonly sure: Sure;
+  readonly bounds: Sure;
   /** Whether the last exchange contradicted the earlier ones. */
   readonly contradicted: boolean;
   /** The number of consistent exchanges still needed before an error bound is reported. A contradiction shows that one of the clocks is faulty. */
-  readonly doubts: number;
+  readonly probation: number;
   /** The probation after the next contradiction. It doubles each time, so that a clock with intermittent faults waits longer. */
-  readonly wary: number;
+  readonly nextProbation: number;
   /** The latest fitted line, and the rate that was expected before the first fit. */
   readonly line: Line | undefined;
   readonly expected: Ppm;
@@ -37,10 +37,10 @@ const unbounded = (at: RawTime): Sure => ({ at, high: Number.POSITIVE_INFINITY, 
 /** A track without exchanges. `expected` is the rate at which the other raw clock is expected to gain on ours. */
 export const begun = (at: RawTime, expected: Ppm): Track => ({
   exchanges: [],
-  sure: unbounded(at),
+  bounds: unbounded(at),
   contradicted: false,
-  doubts: 0,
-  wary: initialProbation,
+  probation: 0,
+  nextProbation: initialProbation,
   line: undefined,
   expected,
   steady: undefined,
@@ -51,19 +51,19 @@ export function heard(track: Track, exchange: Exchange, rho: Ppm): Track {
   const { asked, at } = exchange;
   const high = aged({ at: asked, high: exchange.high + 1, low: 0 }, at, rho).high;
   const low = exchange.low - 1;
-  const before = aged(track.sure, at, rho);
+  const before = aged(track.bounds, at, rho);
   const bounds = { at, high: Math.min(high, before.high), low: Math.max(low, before.low) };
   if (bounds.low <= bounds.high) {
     const exchanges = [...track.exchanges, exchange].slice(-maxExchanges);
-    const nextProbation = exchanges.length === maxExchanges ? initialProbation : track.wary;
-    return { ...track, exchanges, sure: bounds, contradicted: false, doubts: Math.max(0, track.doubts - 1), wary: nextProbation };
+    const nextProbation = exchanges.length === maxExchanges ? initialProbation : track.nextProbation;
+    return { ...track, exchanges, bounds, contradicted: false, probation: Math.max(0, track.probation - 1), nextProbation };
   }
   const reset: Track = {
     ...begun(at, track.line?.rate ?? track.expected),
     contradicted: true,
-    doubts: track.wary,
-    wary: Math.min(2 * track.wary, maxExchanges),
+    probation: track.nextProbation,
+    nextProbation: Math.min(2 * track.nextProbation, maxExchanges),
   };
   // An exchange that contradicts itself spans a clock jump, so it is discarded too.
-  return low > high ? reset : { ...reset, exchanges: [exchange], sure: { at, high, low } };
+  return low > high ? reset : { ...reset, exchanges: [exchange], bounds: { at, high, low } };
 }

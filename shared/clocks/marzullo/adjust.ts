@@ -20,7 +20,7 @@ export function finish(config: Config, state: State, now: Reading): Step<Marzull
   if (selection.kind === 'refused')
     return { state: idle, effects: [clearTimer, { kind: 'emit', event: { kind: 'marzullo.refused', reason: selection.reason } }] };
 
-  const { low, high, sure: guaranteed, truechimers, falsetickers } = selection;
+  const { low, high, guaranteed, truechimers, falsetickers } = selection;
   const middle = half(sum(low, high));
   const error = sum(longest(minus(guaranteed.high, middle), minus(middle, guaranteed.low)), agingError(survey.sent, now, growth));
   const sample = { at: now.raw, correction: middle, pending: 0 as Duration, error, growth, free: middle, apart: growth };

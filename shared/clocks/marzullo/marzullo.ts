@@ -57,6 +57,6 @@ export function marzullo(config: Config = defaults): Protocol<Marzullo> {
       'marzullo.silence': (state) => uncorrected(state, 'marzullo.silence', config.voidAfter),
     },
 
-    led: handleLeader,
+    onLeader: handleLeader,
   });
 }

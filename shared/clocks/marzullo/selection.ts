@@ -23,7 +23,7 @@ export type Selection =
       readonly low: Duration;
       readonly high: Duration;
       /** This range contains the true value if more than half of the servers are correct, whatever the others reply. */
-      readonly sure: { readonly low: Duration; readonly high: Duration };
+      readonly guaranteed: { readonly low: Duration; readonly high: Duration };
       readonly truechimers: readonly NodeId[];
       readonly falsetickers: readonly NodeId[];
     }
@@ -41,7 +41,7 @@ export function select(intervals: readonly Interval[], configured: number): Sele
     kind: 'agreed',
     low,
     high,
-    sure: rangeCoveredBy(intervals, intervals.length - Math.floor((configured - 1) / 2)),
+    guaranteed: rangeCoveredBy(intervals, intervals.length - Math.floor((configured - 1) / 2)),
     truechimers: sorted.filter(isTruechimer).map((i) => i.of),
     falsetickers: sorted.filter((i) => !isTruechimer(i)).map((i) => i.of),
   };

@@ -21,7 +21,7 @@ export interface State {
 
 const endElection = (s: State): Move<Bully> => [{ ...s, phase: 'idle' }, { clear: 'bully.answer' }, { clear: 'bully.coordinator' }];
 
-export function bully({ answerWithin, coordinatorWithin, detects }: TimeOuts): Algorithm<Bully> {
+export function bully({ answerWithin, coordinatorWithin, hasDetector: detects }: TimeOuts): Algorithm<Bully> {
   /** Step 1: send ELECTION to all nodes with higher ids. */
   function start(number: number, view: View, why: string): Move<Bully> {
     const higher = view.member.members.filter((id) => id > view.member.self);
@@ -36,7 +36,7 @@ export function bully({ answerWithin, coordinatorWithin, detects }: TimeOuts): A
   return {
     initial: { number: 0, phase: 'idle' },
     isBusy: ({ phase }) => phase === 'asking' || phase === 'answered',
-    call: (s, view, why) => start(Math.max(view.highest, s.number) + 1, view, why),
+    startElection: (s, view, why) => start(Math.max(view.highest, s.number) + 1, view, why),
 
     receive(s, from, message, view) {
       const { leader, term, highest } = view;
@@ -65,7 +65,7 @@ export function bully({ answerWithin, coordinatorWithin, detects }: TimeOuts): A
       return [{ ...s, phase: 'idle' }, { wins: s.number }];
     },
 
-    decided: endElection,
+    endElection,
 
     /** Sends COORDINATOR to all members, up or down. Until T_ok expires, an ELECTION still in flight is answered with COORDINATOR. */
     announce(s, term, { member }) {

@@ -29,7 +29,7 @@ export function cost({ ids, equalDelays, together = true }: Circumstances, { ali
 export const timesOf = ({ answerWithin, coordinatorWithin, begins }: ElectionOptions): TimeOuts => ({
   answerWithin,
   coordinatorWithin,
-  detects: begins === 'by-itself',
+  hasDetector: begins === 'by-itself',
 });
 
 export const timeOuts: readonly TimeOut[] = [

@@ -16,5 +16,5 @@ export interface TimeOuts {
   /** T_coord. Must be longer than T_ok plus a round trip. */
   readonly coordinatorWithin: Duration;
   /** Whether a failure detector monitors all nodes. If not, the timeout alone decides that a node is down. */
-  readonly detects: boolean;
+  readonly hasDetector: boolean;
 }

@@ -43,7 +43,8 @@ export const mutants: readonly Mutant<Algorithm<Bully>>[] = [
     rule: 'election.counts',
     plant: (algorithm) => ({
       ...algorithm,
-      call: (s, view, why, random) => algorithm.call(s, { ...view, member: { ...view.member, members: [view.member.self] } }, why, random),
+      startElection: (s, view, why, random) =>
+        algorithm.startElection(s, { ...view, member: { ...view.member, members: [view.member.self] } }, why, random),
     }),
   },
   {

@@ -14,12 +14,12 @@ export const changRoberts = {
   purposes: { 'chang-roberts.election': 'request', 'chang-roberts.elected': 'announcement' },
   timers: ['chang-roberts.lap'],
   forwards: true,
-  drawsIn: 'chang-roberts.election',
+  joinKind: 'chang-roberts.election',
   safety: synchronous,
   liveness: synchronous,
   cost,
   worst: { calls: 'lowest', form: '3n − 1' },
-  timeOuts: [
+  timeouts: [
     {
       says: 'the election timeout is longer than two laps of the ring at the maximum delay',
       of: ({ answerWithin }, members) => 2 * answerWithin * members,

@@ -41,7 +41,7 @@ export function changRoberts(lapWithin: (members: number) => Duration): RingAlgo
   return {
     initial: { number: 0, isCandidate: false },
     isBusy: ({ isCandidate }) => isCandidate,
-    call: (s, view, why) => becomeCandidate(Math.max(view.highest, s.number) + 1, view, why),
+    startElection: (s, view, why) => becomeCandidate(Math.max(view.highest, s.number) + 1, view, why),
 
     receive(s, from, message, view) {
       const { self, incarnation } = view.member;
@@ -55,6 +55,6 @@ export function changRoberts(lapWithin: (members: number) => Duration): RingAlgo
     },
 
     expire: (s, timer) => (s.isCandidate ? [{ ...s, isCandidate: false }, { clear: timer }, { calls: 'nobody was elected' }] : [s]),
-    decided: (s) => [{ ...s, isCandidate: false }, { clear: 'chang-roberts.lap' }],
+    endElection: (s) => [{ ...s, isCandidate: false }, { clear: 'chang-roberts.lap' }],
   };
 }

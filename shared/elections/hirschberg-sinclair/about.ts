@@ -14,7 +14,7 @@ export const hirschbergSinclair = {
   purposes: { 'hirschberg-sinclair.probe': 'request', 'hirschberg-sinclair.reply': 'reply', 'hirschberg-sinclair.elected': 'announcement' },
   timers: ['hirschberg-sinclair.lap'],
   forwards: true,
-  drawsIn: 'hirschberg-sinclair.probe',
+  joinKind: 'hirschberg-sinclair.probe',
   safety: synchronous,
   liveness: synchronous,
   /** Upper bounds for probes and replies, from the paper's O(n log n) analysis. A probe that is discarded early costs less. */
@@ -29,7 +29,7 @@ export const hirschbergSinclair = {
     };
   },
   worst: { calls: 'all', form: '8n(1 + ⌈log₂ n⌉) + n' },
-  timeOuts: [
+  timeouts: [
     {
       says: 'the election timeout is longer than the probes and replies of all phases, about four laps each way',
       of: ({ answerWithin }, members) => 8 * answerWithin * members,

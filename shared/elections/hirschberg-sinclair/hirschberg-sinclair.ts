@@ -48,7 +48,7 @@ export function hirschbergSinclair(lapsWithin: (members: number) => Duration): R
   return {
     initial: { number: 0, own: undefined },
     isBusy: ({ own }) => own !== undefined,
-    call: (s, view, why) => becomeCandidate(Math.max(view.highest, s.number) + 1, view, why),
+    startElection: (s, view, why) => becomeCandidate(Math.max(view.highest, s.number) + 1, view, why),
 
     receive({ own, ...s }, from, message, view) {
       const { self, incarnation } = view.member;
@@ -68,6 +68,6 @@ export function hirschbergSinclair(lapsWithin: (members: number) => Duration): R
     },
 
     expire: (s, timer) => (s.own === undefined ? [s] : [{ ...s, own: undefined }, { clear: timer }, { calls: 'nobody was elected' }]),
-    decided: (s) => [{ ...s, own: undefined }, { clear: 'hirschberg-sinclair.lap' }],
+    endElection: (s) => [{ ...s, own: undefined }, { clear: 'hirschberg-sinclair.lap' }],
   };
 }

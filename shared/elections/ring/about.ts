@@ -24,7 +24,7 @@ export const ring = {
     return { 'ring.election': lap, 'ring.coordinator': lap };
   },
   worst: { calls: 'all', form: '2n²' },
-  timeOuts: [
+  timeouts: [
     {
       says: 'the election timeout is longer than one lap of the ring at the maximum delay',
       of: ({ answerWithin }, members) => answerWithin * members,

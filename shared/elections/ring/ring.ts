@@ -41,7 +41,7 @@ export const ring = (lapWithin: (members: number) => Duration): RingAlgorithm<Ri
   initial: { attempt: 0, gathering: undefined },
   isBusy: ({ gathering }) => gathering !== undefined,
 
-  call({ attempt: last }, view, why) {
+  startElection({ attempt: last }, view, why) {
     const { self, incarnation, members } = view.member;
     const [attempt, number] = [last + 1, view.highest + 1];
     const list: Message = { kind: 'ring.election', initiator: self, attempt, number, list: [self], incarnations: [incarnation], hops: 0 };
@@ -67,5 +67,5 @@ export const ring = (lapWithin: (members: number) => Duration): RingAlgorithm<Ri
   },
 
   // An initiator still waits for its own list, because every initiator announces the result.
-  decided: (s) => [s],
+  endElection: (s) => [s],
 });

@@ -13,7 +13,7 @@ export const safeBully = {
   purposes: { ...purposes, 'bully.propose': 'request', 'bully.accept': 'reply', 'bully.refuse': 'refusal' },
   commands: ['bully.coordinator'],
   timers: ['bully.answer', 'bully.coordinator', 'bully.votes', 'bully.propose', 'bully.lease'],
-  drawsIn: 'bully.election',
+  joinKind: 'bully.election',
   // With bounded drift, no voter's grant expires before the leader's lease does.
   safety: ['bounded-drift'],
   liveness: synchronous,
@@ -27,7 +27,7 @@ export const safeBully = {
       'bully.accept': { attempted: votes, delivered: votes },
     };
   },
-  timeOuts: [
+  timeouts: [
     ...timeOuts,
     {
       says: 'the lease is longer than the timeout of the failure detector',

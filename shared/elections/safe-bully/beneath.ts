@@ -14,11 +14,11 @@ export function withVotes(bully: Algorithm<Bully>, config: ElectionOptions): Alg
   return {
     initial: { bully: bully.initial, votes: initialVotes(config, { mono: 0 as MonoTime }, undefined) },
     isBusy: ({ bully: s, votes }) => bully.isBusy(s) || votes.seeking !== undefined,
-    call: (s, view, why, random) => liftMove(s, bully.call(s.bully, view, why, random)),
+    startElection: (s, view, why, random) => liftMove(s, bully.startElection(s.bully, view, why, random)),
     receive: (s, from, message, view) => liftMove(s, bully.receive(s.bully, from, message as Bully['message'], view)),
     expire: (s, timer, view) => liftMove(s, bully.expire(s.bully, timer as Bully['timer'], view)),
-    decided(s) {
-      const [next, ...acts] = liftMove(s, bully.decided(s.bully));
+    endElection(s) {
+      const [next, ...acts] = liftMove(s, bully.endElection(s.bully));
       return [{ bully: next.bully, votes: { ...s.votes, seeking: undefined } }, ...acts, { clear: 'bully.votes' }, { clear: 'bully.propose' }];
     },
     announce: (s, term, view) => liftMove(s, bully.announce?.(s.bully, term, view) ?? [s.bully]),

@@ -83,7 +83,7 @@ export function candidacy(config: ElectionOptions, becomeLeader: (context: Conte
   /** Schedules another proposal for when the current grants have expired, plus jitter. */
   function wait(context: Context, until: MonoTime, now: Reading): Turn {
     const { bully: s, votes } = context.progress;
-    const after = microseconds(Math.max(0, elapsed(now.mono, until)) + now.chance * config.answerWithin * jitterFraction);
+    const after = microseconds(Math.max(0, elapsed(now.mono, until)) + now.random * config.answerWithin * jitterFraction);
     const seeking = { number: votes.seeking?.number ?? s.number, phase: 'waiting' } as const;
     const progress = { ...context.progress, votes: { ...votes, seeking } };
     return { ...context, progress, effects: [{ kind: 'set-timer', timer: 'bully.propose', after }] };

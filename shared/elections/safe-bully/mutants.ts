@@ -28,7 +28,7 @@ export const mutants: readonly Mutant<Variant<SafeBully>>[] = [
     rule: 'election.one-lease',
     plant: (variant) => ({
       ...variant,
-      lapsed: () => undefined,
+      expiredLeaseTimer: () => undefined,
       expire: (context, timer, now) => (timer === 'bully.lease' ? { ...context, effects: [] } : variant.expire(context, timer, now)),
     }),
   },

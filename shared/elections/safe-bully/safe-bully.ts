@@ -27,7 +27,7 @@ export function safe(bully: Algorithm<Bully>, config: ElectionOptions): Variant<
   /** When plain Bully wins, the winner becomes a candidate. */
   const run = (leadership: Context['leadership'], move: Move<SafeBully>, now: Reading): Turn =>
     carryOut(plain, leadership, move, (context) => candidate.propose(context, now));
-  const endElection = ({ leadership, progress }: Context, now: Reading): Turn => run(leadership, plain.decided(progress), now);
+  const endElection = ({ leadership, progress }: Context, now: Reading): Turn => run(leadership, plain.endElection(progress), now);
   const voter = voting(config, endElection);
   const candidate = candidacy(config, becomeLeader);
 
@@ -43,7 +43,7 @@ export function safe(bully: Algorithm<Bully>, config: ElectionOptions): Variant<
   return {
     start: (now, stored) => ({ ...plain.initial, votes: initialVotes(config, now, stored) }),
     isBusy: plain.isBusy,
-    call: ({ leadership, progress }, why, now) => run(leadership, plain.call(progress, leadership, why, now.chance), now),
+    startElection: ({ leadership, progress }, why, now) => run(leadership, plain.startElection(progress, leadership, why, now.random), now),
 
     receive(context, from, message, now) {
       if (message.kind === 'bully.propose') return voter.vote(context, from, message.term, now);
@@ -66,11 +66,11 @@ export function safe(bully: Algorithm<Bully>, config: ElectionOptions): Variant<
     },
 
     undelivered: still,
-    decided: ({ leadership, progress }) => carryOut(plain, leadership, plain.decided(progress), still),
-    heard: (context, from, beat, now) =>
+    endElection: ({ leadership, progress }) => carryOut(plain, leadership, plain.endElection(progress), still),
+    handleHeartbeat: (context, from, beat, now) =>
       beat.kind === 'heartbeat.beat' ? voter.renew(context, from, beat, now) : renewed(config, context, from, beat, now),
     mayElect: hearsMajority,
-    lapsed: (context, now) => (isLapsed(context, now) ? 'bully.lease' : undefined),
-    resumed: (context, now) => ({ ...context, effects: leased(context, now) }),
+    expiredLeaseTimer: (context, now) => (isLapsed(context, now) ? 'bully.lease' : undefined),
+    resume: (context, now) => ({ ...context, effects: leased(context, now) }),
   };
 }

@@ -43,7 +43,7 @@ export const timed = {
     };
   },
   worst: { calls: 'second', form: '2(n − 1)' },
-  timeOuts: [
+  timeouts: [
     { says: 'T_ok is longer than a round trip', of: ({ answerWithin }) => answerWithin, longerThan: (delay) => 2 * delay },
     {
       says: 'T_coord is longer than T_ok plus a round trip',
@@ -60,7 +60,7 @@ export const timed = {
         createAlgorithm({
           answerWithin: options.answerWithin,
           yieldsFor: options.coordinatorWithin,
-          standsWithin: (members) => (2 * options.answerWithin * members) as Duration,
+          maxCandidacyDelay: (members) => (2 * options.answerWithin * members) as Duration,
         }),
       ),
     ),

@@ -39,10 +39,10 @@ export const mutants: readonly Mutant<Algorithm<Timed>>[] = [
     rule: 'election.agreement',
     plant: (algorithm) => ({
       ...algorithm,
-      call: (s, view, why) => algorithm.call(s, view, why, 0),
+      startElection: (s, view, why) => algorithm.startElection(s, view, why, 0),
       // A repeated election would get a random backoff, which would break the tie.
       expire: (s, timer, view) =>
-        s.phase === 'yielding' ? algorithm.call({ ...s, accepted: undefined }, view, s.why, 0) : algorithm.expire(s, timer, view),
+        s.phase === 'yielding' ? algorithm.startElection({ ...s, accepted: undefined }, view, s.why, 0) : algorithm.expire(s, timer, view),
     }),
     where: { initiators: [1, 2, 3, 4, 5, 6, 7, 8, 9] },
   },

@@ -12,7 +12,7 @@ import type { Act, Algorithm, Move } from '../algorithm.ts';
 import { broadcast, resolve, rival } from './conflict.ts';
 import type { State, Timed, TimeOuts } from './words.ts';
 
-export function timed({ answerWithin, yieldsFor, standsWithin }: TimeOuts): Algorithm<Timed> {
+export function timed({ answerWithin, yieldsFor, maxCandidacyDelay: standsWithin }: TimeOuts): Algorithm<Timed> {
   const finish = (s: State, ...acts: readonly Act<Timed>[]): Move<Timed> => [
     { ...s, phase: 'idle', accepted: undefined },
     { clear: 'timed.wait' },
@@ -27,7 +27,7 @@ export function timed({ answerWithin, yieldsFor, standsWithin }: TimeOuts): Algo
     initial: { phase: 'idle', number: 0, why: '', accepted: undefined },
     isBusy: ({ phase }) => phase !== 'idle',
 
-    call(s, { member }, why, random) {
+    startElection(s, { member }, why, random) {
       const after = (random * standsWithin(member.members.length)) as Duration;
       return [
         { ...s, phase: 'waiting', why },
@@ -73,7 +73,7 @@ export function timed({ answerWithin, yieldsFor, standsWithin }: TimeOuts): Algo
       return hasFailed ? finish(s, { calls: 'nobody who stood came to lead' }) : finish(s);
     },
 
-    decided: (s) => finish(s),
+    endElection: (s) => finish(s),
     announce: (s, term, view) => [s, ...broadcast(view, { kind: 'timed.masterup', term })],
     rival: (s, view) => rival(s, view, answerWithin),
   };

@@ -25,5 +25,5 @@ export interface TimeOuts {
   /** How long an acceptance is valid. Must be longer than `answerWithin` plus a round trip. */
   readonly yieldsFor: Duration;
   /** The maximum random wait before a candidacy, given the number of members. */
-  readonly standsWithin: (members: number) => Duration;
+  readonly maxCandidacyDelay: (members: number) => Duration;
 }

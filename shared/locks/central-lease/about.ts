@@ -11,7 +11,7 @@ export const centralLease = {
   title: 'Central lock with leases',
   idea: 'the coordinator grants leases, and the ledger checks their fencing tokens',
   source: 'C. G. Gray and D. R. Cheriton 1989, SOSP 12; M. Kleppmann 2016, "How to do distributed locking"',
-  by: 'coordinator',
+  basis: 'coordinator',
   purposes: {
     'central-lease.request': 'request',
     'central-lease.grant': 'lease',

@@ -37,7 +37,7 @@ export function centralLease(timing: Lengths): Lock<State, Message, Timer> {
       toCoordinator(s, 'central-lease.release'),
     ],
 
-    awaits: (s) => (s.lease === undefined ? [s.coordinator] : []),
+    waitingFor: (s) => (s.lease === undefined ? [s.coordinator] : []),
     enter: (s) => (s.lease === undefined ? undefined : [s, s.lease.token]),
 
     expire(s, timer, context) {
@@ -49,7 +49,7 @@ export function centralLease(timing: Lengths): Lock<State, Message, Timer> {
     },
 
     // Not in the paper: drop the request of the peer's earlier incarnation. If the peer is the coordinator, repeat this node's request.
-    met(s, peer, _, { phase }) {
+    onSessionStart(s, peer, _, { phase }) {
       const [next, ...effects] = freed(timing, s, peer, 'crashed');
       return peer === s.coordinator && phase === 'wanted' ? [next, ...effects, toCoordinator(s, 'central-lease.request')] : [next, ...effects];
     },

@@ -20,6 +20,6 @@ export function freed(timing: Lengths, s: State, node: NodeId, why?: 'crashed' |
   const queue = why === 'lapsed' ? s.queue : s.queue.filter((id) => id !== node);
   if (s.holder !== node) return serve(timing, { ...s, queue });
   const [next, ...effects] = serve(timing, { ...s, holder: undefined, queue });
-  const events: readonly LockEffect<Message, Timer>[] = why === undefined ? [] : [{ tell: { kind: 'mutex.reclaimed', from: node, why } }];
+  const events: readonly LockEffect<Message, Timer>[] = why === undefined ? [] : [{ emit: { kind: 'mutex.reclaimed', from: node, why } }];
   return [next, { clear: 'central-lease.reclaim' }, ...events, ...effects];
 }

@@ -32,6 +32,6 @@ export function lapsed(s: State, { phase, request }: Context): Next {
   return [
     { ...s, lease: { ...s.lease, lapsed: true } },
     { clear: 'central-lease.renew' },
-    { tell: { kind: 'mutex.lapsed', request, token: s.lease.token } },
+    { emit: { kind: 'mutex.lapsed', request, token: s.lease.token } },
   ];
 }

@@ -6,7 +6,7 @@ import type { State, Timer } from './words.ts';
 export const mutants: readonly Mutant<State, Message, Timer>[] = [
   {
     name: 'forgets-the-holder',
-    does: 'grants every request at once',
+    description: 'grants every request at once',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
       receive: (s, from, message, context) =>
@@ -15,7 +15,7 @@ export const mutants: readonly Mutant<State, Message, Timer>[] = [
   },
   {
     name: 'forgets-who-waits',
-    does: 'forgets its queue when a node exits',
+    description: 'forgets its queue when a node exits',
     rule: 'mutex.progress',
     plant: ({ receive }) => ({
       receive: (s, from, message, context) =>
@@ -24,7 +24,7 @@ export const mutants: readonly Mutant<State, Message, Timer>[] = [
   },
   {
     name: 'releases-twice',
-    does: 'sends RELEASE twice',
+    description: 'sends RELEASE twice',
     rule: 'mutex.counts',
     plant: ({ release }) => ({
       release(s, context) {

@@ -10,7 +10,7 @@ export const central = {
   title: 'Central lock',
   idea: 'a central coordinator grants one request at a time',
   source: 'M. van Steen and A. S. Tanenbaum, "Distributed Systems"',
-  by: 'coordinator',
+  basis: 'coordinator',
   purposes: { 'central.request': 'request', 'central.grant': 'grant', 'central.release': 'release' },
   timers: ['central.open'],
   safety: ['no-long-pause', 'accurate-detector', 'one-coordinator', 'no-loss'],

@@ -32,7 +32,7 @@ const removeNode = (s: State, node: NodeId): Move<State, Message> =>
 
 const reclaimGrant = (s: State, from: NodeId): Move<State, Message> => {
   const [next, ...effects] = removeNode(s, from);
-  return s.inside.has(from) ? [next, { tell: { kind: 'mutex.reclaimed', from, why: 'crashed' } }, ...effects] : [next, ...effects];
+  return s.inside.has(from) ? [next, { emit: { kind: 'mutex.reclaimed', from, why: 'crashed' } }, ...effects] : [next, ...effects];
 };
 
 export const central: Lock<State, Message> = {
@@ -57,13 +57,13 @@ export const central: Lock<State, Message> = {
     { to: s.coordinator, message: { kind: 'central.release' } },
   ],
 
-  awaits: (s) => (s.granted ? [] : [s.coordinator]),
+  waitingFor: (s) => (s.granted ? [] : [s.coordinator]),
 
   // Not in the textbook: drop the request of the peer's earlier incarnation. If the peer is the coordinator, repeat this node's request.
-  met(s, peer, _, { phase }) {
+  onSessionStart(s, peer, _, { phase }) {
     const [next, ...effects] = reclaimGrant(s, peer);
     return peer === s.coordinator && phase !== 'idle' ? [next, ...effects, sendRequest(s, phase === 'held')] : [next, ...effects];
   },
 
-  crashed: reclaimGrant,
+  onPeerCrash: reclaimGrant,
 };

@@ -6,7 +6,7 @@ import type { Message } from './messages.ts';
 export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'forgets-the-holder',
-    does: 'grants every request at once',
+    description: 'grants every request at once',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
       receive: (s, from, message, context) => receive(message.kind === 'central.request' ? { ...s, inside: nobody } : s, from, message, context),
@@ -14,7 +14,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'forgets-who-waits',
-    does: 'forgets its queue when a node exits',
+    description: 'forgets its queue when a node exits',
     rule: 'mutex.progress',
     plant: ({ receive }) => ({
       receive: (s, from, message, context) =>
@@ -23,7 +23,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'asks-twice',
-    does: 'sends RELEASE twice',
+    description: 'sends RELEASE twice',
     rule: 'mutex.counts',
     plant: ({ release }) => ({
       release(s, context) {

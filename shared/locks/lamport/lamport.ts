@@ -58,10 +58,10 @@ export const lamport: Lock<State, Message> = {
   release: (s) => [{ ...s, queue: dequeue(s.queue, s.self) }, ...s.others.map(release), ...[...s.late].filter((id) => isEarlier(s, id)).map(ack)],
 
   // Rule 5: (i) this node's request is first in the queue, and (ii) every other node has sent a later message.
-  awaits: (s) => (s.queue.has(s.self) ? s.others.filter((id) => !s.acks.has(id) || isEarlier(s, id)) : []),
+  waitingFor: (s) => (s.queue.has(s.self) ? s.others.filter((id) => !s.acks.has(id) || isEarlier(s, id)) : []),
 
   // Not in the paper: drop the request and acknowledgement of the peer's earlier incarnation, and repeat this node's request.
-  met(s, peer) {
+  onSessionStart(s, peer) {
     const reset = { ...s, queue: dequeue(s.queue, peer), acks: excluding(s.acks, peer), late: including(s.late, peer) };
     const own = s.queue.get(s.self);
     return own === undefined ? [reset] : [reset, request(peer, own.time)];

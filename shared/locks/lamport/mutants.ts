@@ -6,7 +6,7 @@ import type { Message } from './messages.ts';
 export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'does-not-queue',
-    does: 'acknowledges a request but does not queue it',
+    description: 'acknowledges a request but does not queue it',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
       receive(s, from, message, context) {
@@ -17,14 +17,14 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'waits-for-nobody',
-    does: 'enters when its own request is first in its queue, without waiting for acknowledgements',
+    description: 'enters when its own request is first in its queue, without waiting for acknowledgements',
     rule: 'mutex.exclusion',
-    plant: ({ awaits: waitingFor }) => ({ awaits: (s, context) => waitingFor({ ...s, acks: new Set(s.others) }, context) }),
+    plant: ({ waitingFor }) => ({ waitingFor: (s, context) => waitingFor({ ...s, acks: new Set(s.others) }, context) }),
   },
   {
     name: 'keeps-what-is-released',
     where: { wants: 'once' },
-    does: 'does not remove a released request from its queue',
+    description: 'does not remove a released request from its queue',
     rule: 'mutex.progress',
     plant: ({ receive }) => ({
       receive: (s, from, message, context) => (message.kind === 'lamport.release' ? [s] : receive(s, from, message, context)),

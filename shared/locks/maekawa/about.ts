@@ -12,7 +12,7 @@ export const maekawa = {
   title: 'Maekawa',
   idea: 'a node needs the grants of its quorum, a row and a column of a grid',
   source: 'M. Maekawa 1985, ACM TOCS 3(2):145-159; B. A. Sanders 1987, ACM TOCS 5(3):284-299',
-  by: 'permission',
+  basis: 'permission',
   topology: 'quorums',
   purposes: {
     'maekawa.request': 'request',

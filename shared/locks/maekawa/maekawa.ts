@@ -63,10 +63,10 @@ export const maekawa = (quorumOf: (self: NodeId, others: readonly NodeId[]) => r
 
   release: (s) => [{ ...s, ...noRequest }, ...s.quorum.map((to) => ({ to, message: { kind: 'maekawa.release' } }) as const)],
 
-  awaits: (s) => (s.own === undefined ? [] : s.quorum.filter((id) => !s.granted.has(id))),
+  waitingFor: (s) => (s.own === undefined ? [] : s.quorum.filter((id) => !s.granted.has(id))),
 
   // Not in the paper: drop the request and grant of the peer's earlier incarnation, and repeat this node's request.
-  met(s, peer, _, { phase }) {
+  onSessionStart(s, peer, _, { phase }) {
     const [reset, ...sends] = withArbiter(s, released(s.arbiter, peer));
     if (s.own === undefined || !s.quorum.includes(peer)) return [reset, ...sends];
     if (phase === 'held') return [reset, ...sends, sendRequest(peer, s.own, true)];

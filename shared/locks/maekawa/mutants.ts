@@ -7,7 +7,7 @@ import type { Message } from './messages.ts';
 export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'forgets-the-holder',
-    does: 'grants every request at once, as an arbiter',
+    description: 'grants every request at once, as an arbiter',
     rule: 'mutex.votes',
     plant: ({ receive }) => ({
       receive: (s, from, message, context) => receive(message.kind === 'maekawa.request' ? { ...s, arbiter: free } : s, from, message, context),
@@ -15,7 +15,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'does-not-yield',
-    does: 'ignores INQUIRE',
+    description: 'ignores INQUIRE',
     rule: 'mutex.votes',
     plant: ({ receive }) => ({
       receive: (s, from, message, context) => (message.kind === 'maekawa.inquire' ? [s] : receive(s, from, message, context)),
@@ -25,7 +25,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
     name: 'leaves-out-the-displaced',
     // Arbiter 3 has granted the latest of three requests. The second one waits, and then the earliest displaces it.
     where: { quorums: [[1, 2, 3], [2, 3], [3], [3, 4], [3, 5], [3, 6]] },
-    does: 'omits Sanders’ correction, as in 1985: a request displaced from the head of the queue gets no FAILED',
+    description: 'omits Sanders’ correction, as in 1985: a request displaced from the head of the queue gets no FAILED',
     rule: 'mutex.progress',
     plant: ({ receive }) => ({
       receive: (s, from, message, context) => {
@@ -37,8 +37,8 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'does-without-one',
-    does: 'enters when one grant is missing',
+    description: 'enters when one grant is missing',
     rule: 'mutex.votes',
-    plant: ({ awaits: waitingFor }) => ({ awaits: (s, context) => waitingFor(s, context).slice(1) }),
+    plant: ({ waitingFor }) => ({ waitingFor: (s, context) => waitingFor(s, context).slice(1) }),
   },
 ];

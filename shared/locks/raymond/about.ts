@@ -11,7 +11,7 @@ export const raymond = {
   title: 'Raymond',
   idea: 'requests and the token travel along a tree',
   source: 'K. Raymond 1989, ACM TOCS 7(1):61-77',
-  by: 'token',
+  basis: 'token',
   topology: 'tree',
   purposes: { 'raymond.request': 'request', 'raymond.token': 'token' },
   pooled: true,

@@ -6,7 +6,7 @@ import type { State } from './raymond.ts';
 export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'keeps-the-token',
-    does: 'passes the token on but also keeps it',
+    description: 'passes the token on but also keeps it',
     rule: 'mutex.exclusion',
     plant: ({ release }) => ({
       release(s, context) {
@@ -17,13 +17,13 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'enters-without-it',
-    does: 'enters as soon as it has requested the token',
+    description: 'enters as soon as it has requested the token',
     rule: 'mutex.exclusion',
-    plant: () => ({ awaits: () => [] }),
+    plant: () => ({ waitingFor: () => [] }),
   },
   {
     name: 'asks-once-only',
-    does: 'passes the token on and does not request it back for the nodes still in its queue',
+    description: 'passes the token on and does not request it back for the nodes still in its queue',
     rule: 'mutex.progress',
     plant: ({ release }) => ({
       release(s, context) {

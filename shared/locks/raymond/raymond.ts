@@ -21,8 +21,7 @@ export interface State {
 }
 
 /** An unreachable neighbour is skipped and stays in the queue, because a token sent to it would be lost. */
-const firstReachable = ({ self, queue }: State, { reaches: isReachable }: Context): NodeId | undefined =>
-  queue.find((id) => id === self || isReachable(id));
+const firstReachable = ({ self, queue }: State, { isReachable }: Context): NodeId | undefined => queue.find((id) => id === self || isReachable(id));
 const enqueue = (s: State, node: NodeId): State => (s.queue.includes(node) ? s : { ...s, queue: [...s.queue, node] });
 const dequeue = (s: State, node: NodeId): State => ({ ...s, queue: s.queue.filter((id) => id !== node) });
 
@@ -55,10 +54,10 @@ export const raymond = (tree: Shape): Lock<State, Message> => ({
 
   release: (s, context) => assignPrivilege(dequeue(s, s.self), context),
 
-  awaits: (s, context) =>
+  waitingFor: (s, context) =>
     (s.holder !== s.self ? [s.holder] : [firstReachable(s, context)].filter((id) => id !== undefined && id !== s.self)) as readonly NodeId[],
-  judged: (s, _, context) => assignPrivilege(s, context),
+  onSuspicionChange: (s, _, context) => assignPrivilege(s, context),
 
   // Not in the paper: drop the request of the peer's earlier incarnation. If the peer is HOLDER, repeat this node's request.
-  met: (s, peer, _, context) => assignPrivilege({ ...dequeue(s, peer), asked: s.asked && s.holder !== peer }, context),
+  onSessionStart: (s, peer, _, context) => assignPrivilege({ ...dequeue(s, peer), asked: s.asked && s.holder !== peer }, context),
 });

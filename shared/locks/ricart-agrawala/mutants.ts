@@ -6,7 +6,7 @@ import type { State } from './ricart-agrawala.ts';
 export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'replies-at-once',
-    does: 'replies to every request, even in the critical section or with an earlier request of its own',
+    description: 'replies to every request, even in the critical section or with an earlier request of its own',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
       receive(s, from, message, context) {
@@ -17,13 +17,13 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'forgets-the-deferred',
-    does: 'exits without sending the deferred replies',
+    description: 'exits without sending the deferred replies',
     rule: 'mutex.progress',
     plant: ({ release }) => ({ release: (s, context) => release({ ...s, deferred: new Set() }, context) }),
   },
   {
     name: 'replies-twice',
-    does: 'sends each deferred reply twice',
+    description: 'sends each deferred reply twice',
     rule: 'mutex.counts',
     plant: ({ release }) => ({
       release(s, context) {
@@ -34,7 +34,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'orders-by-time-alone',
-    does: 'treats a request with the same timestamp as its own as earlier',
+    description: 'treats a request with the same timestamp as its own as earlier',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
       receive: (s, from, message, context) =>

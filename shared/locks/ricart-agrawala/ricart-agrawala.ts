@@ -34,10 +34,10 @@ export const ricartAgrawala: Lock<State, Message> = {
 
   release: (s) => [{ ...s, own: undefined, deferred: nobody }, ...[...s.deferred].map(reply)],
 
-  awaits: (s) => (s.own === undefined ? [] : s.others.filter((id) => !s.replies.has(id))),
+  waitingFor: (s) => (s.own === undefined ? [] : s.others.filter((id) => !s.replies.has(id))),
 
   // Not in the paper: drop the reply and request of the peer's earlier incarnation, and repeat this node's request.
-  met(s, peer, _, { phase }) {
+  onSessionStart(s, peer, _, { phase }) {
     const reset = { ...s, replies: excluding(s.replies, peer), deferred: excluding(s.deferred, peer) };
     return s.own === undefined || phase === 'held' ? [reset] : [reset, request(peer, s.own.time)];
   },

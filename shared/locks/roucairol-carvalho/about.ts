@@ -8,13 +8,13 @@ export const roucairolCarvalho = {
   title: 'Roucairol and Carvalho',
   idea: 'a permission stays valid until the other node requests it back',
   source: 'O. S. F. Carvalho and G. Roucairol 1983, CACM 26(2):146-147',
-  by: 'permission',
+  basis: 'permission',
   purposes: { 'roucairol-carvalho.request': 'request', 'roucairol-carvalho.reply': 'reply' },
   timers: [],
   safety: [],
   liveness: ['no-crash', ...calm],
   // At light load, half of the peers have entered since this node's last entry, on average. At saturation, all of them have.
   cost: (n) => ({ least: 0, most: 2 * (n - 1), each: true, light: n - 1, saturated: 2 * (n - 1) }),
-  mayPassOver: true,
+  maySkipSuspects: true,
   lock: ({ plant = asItIs }) => plant('roucairol-carvalho', algorithm),
 } as const satisfies About;

@@ -7,7 +7,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'keeps-the-permission',
     where: { wants: 'now-and-then' },
-    does: 'sends a permission but also keeps it',
+    description: 'sends a permission but also keeps it',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
       receive(s, from, message, context) {
@@ -19,7 +19,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'does-not-ask-again',
     where: { wants: 'now-and-then' },
-    does: 'sends a permission that it still needs, and does not request it again',
+    description: 'sends a permission that it still needs, and does not request it again',
     rule: 'mutex.progress',
     plant: ({ receive }) => ({
       receive(s, from, message, context) {
@@ -30,7 +30,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'gives-while-inside',
-    does: 'sends a permission while it is in the critical section',
+    description: 'sends a permission while it is in the critical section',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
       receive(s, from, message, context) {

@@ -42,10 +42,10 @@ export const roucairolCarvalho: Lock<State, Message> = {
     return [{ ...s, own: undefined, permissions, deferred: nobody }, ...[...s.deferred].map(reply)];
   },
 
-  awaits: (s) => (s.own === undefined ? [] : missingPermissions(s)),
+  waitingFor: (s) => (s.own === undefined ? [] : missingPermissions(s)),
 
   // Not in the paper: after a restart, the node that did not restart holds the pair's permission. If both are new, the lower id holds it.
-  met(s, peer, how, { phase }) {
+  onSessionStart(s, peer, how, { phase }) {
     const holdsPermission = how === 'survivor' || (how === 'first' && s.self < peer);
     const reset = { ...s, permissions: (holdsPermission ? including : excluding)(s.permissions, peer), deferred: excluding(s.deferred, peer) };
     return holdsPermission || s.own === undefined || phase === 'held' ? [reset] : [reset, request(peer, s.own.time)];

@@ -10,7 +10,7 @@ export const suzukiKasami = {
   title: 'Suzuki and Kasami',
   idea: 'a node broadcasts a request for the token',
   source: 'I. Suzuki and T. Kasami 1985, ACM TOCS 3(4):344-349',
-  by: 'token',
+  basis: 'token',
   purposes: { 'suzuki-kasami.request': 'request', 'suzuki-kasami.token': 'token' },
   fairness: 'bounded-bypass',
   timers: ['mutex.locate'],

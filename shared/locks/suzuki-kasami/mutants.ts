@@ -6,7 +6,7 @@ import type { State } from './suzuki-kasami.ts';
 export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'keeps-the-token',
-    does: 'passes the token on but also keeps it',
+    description: 'passes the token on but also keeps it',
     rule: 'mutex.exclusion',
     plant: ({ release }) => ({
       release(s, context) {
@@ -17,7 +17,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'serves-the-last-first',
-    does: 'puts the newest requests at the head of the queue',
+    description: 'puts the newest requests at the head of the queue',
     rule: 'mutex.bypass',
     plant: ({ release }) => ({
       release(s, context) {
@@ -31,7 +31,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'forgets-who-waits',
-    does: 'discards the queue of a token that it receives',
+    description: 'discards the queue of a token that it receives',
     rule: 'mutex.progress',
     plant: ({ receive }) => ({
       receive: (s, from, message, context) =>

@@ -21,7 +21,7 @@ export interface State {
 const request = (to: NodeId, time: number): Send<Message> => ({ to, message: { kind: 'suzuki-kasami.request', time } });
 
 /** Appends new requests to the token's queue and sends the token to the first reachable node. Unreachable nodes stay in the queue. */
-function passToken(s: State, { phase, reaches: isReachable }: Context): Move<State, Message> {
+function passToken(s: State, { phase, isReachable }: Context): Move<State, Message> {
   if (s.token === undefined || phase !== 'idle') return [s];
   const { served, queue } = s.token;
   const lastServed = (id: NodeId): number => served.find(({ node }) => node === id)?.time ?? -1;
@@ -55,11 +55,11 @@ export const suzukiKasami: Lock<State, Message> = {
     return passToken({ ...s, token: { ...s.token, served: [...s.token.served.filter(({ node }) => node !== s.self), own] } }, context);
   },
 
-  awaits: (s) => (s.token === undefined ? s.others : []),
-  judged: (s, _, context) => passToken(s, context),
+  waitingFor: (s) => (s.token === undefined ? s.others : []),
+  onSuspicionChange: (s, _, context) => passToken(s, context),
 
   // Not in the paper: drop the request of the peer's earlier incarnation, and repeat this node's request.
-  met(s, peer, _, context) {
+  onSessionStart(s, peer, _, context) {
     const token = s.token && { ...s.token, queue: s.token.queue.filter((id) => id !== peer) };
     const reset = { ...s, token, requested: new Map([...s.requested].filter(([id]) => id !== peer)) };
     const isWaiting = context.phase === 'wanted' && token === undefined;

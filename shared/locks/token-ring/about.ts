@@ -10,7 +10,7 @@ export const tokenRing = {
   title: 'Token ring',
   idea: 'a token circulates around a ring',
   source: 'G. Le Lann 1977, IFIP Congress, pages 155-160',
-  by: 'token',
+  basis: 'token',
   topology: 'ring',
   purposes: { 'token-ring.token': 'token' },
   pooled: true,

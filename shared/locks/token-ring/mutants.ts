@@ -6,7 +6,7 @@ import type { State } from './token-ring.ts';
 export const mutants: readonly Mutant<State, Message>[] = [
   {
     name: 'keeps-the-token',
-    does: 'passes the token on but also keeps it',
+    description: 'passes the token on but also keeps it',
     rule: 'mutex.exclusion',
     plant: ({ release }) => ({
       release(s, context) {
@@ -17,13 +17,13 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'enters-without-it',
-    does: 'enters without the token',
+    description: 'enters without the token',
     rule: 'mutex.exclusion',
-    plant: () => ({ awaits: () => [] }),
+    plant: () => ({ waitingFor: () => [] }),
   },
   {
     name: 'loses-the-token',
-    does: 'exits without passing the token on',
+    description: 'exits without passing the token on',
     rule: 'mutex.progress',
     plant: () => ({ release: (s) => [{ ...s, token: false }] }),
   },

@@ -18,7 +18,7 @@ type Timer = 'token-ring.rest';
 
 export const tokenRing = (idlePause: Duration): Lock<State, Message, Timer> => {
   /** Sends the token to the next reachable node. If there is none, this node keeps it and tries again after a pause. */
-  function passToken(s: State, { reaches: isReachable }: Context): Move<State, Message, Timer> {
+  function passToken(s: State, { isReachable }: Context): Move<State, Message, Timer> {
     const to = s.ring.find(isReachable);
     if (!s.token) return [s];
     return to === undefined
@@ -36,8 +36,8 @@ export const tokenRing = (idlePause: Duration): Lock<State, Message, Timer> => {
     request: (s) => [s],
     receive: (s, _, __, { phase }) => (phase === 'idle' ? holdToken({ ...s, token: true }) : [{ ...s, token: true }]),
     release: passToken,
-    awaits: (s) => (s.token ? [] : s.ring),
+    waitingFor: (s) => (s.token ? [] : s.ring),
     expire: (s, _, context) => (context.phase === 'idle' ? passToken(s, context) : [s]),
-    met: (s) => [s],
+    onSessionStart: (s) => [s],
   };
 };

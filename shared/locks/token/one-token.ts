@@ -30,12 +30,12 @@ interface TokenLocation extends Transfer {
   readonly ended: boolean;
 }
 export interface HandOver<S, M> {
-  readonly runs: Epochs<S, M>;
-  readonly place: TokenLocation;
+  readonly epochState: Epochs<S, M>;
+  readonly location: TokenLocation;
   /** The number of searches started. `reports` holds the replies to the current search, and is undefined if none is running. */
   readonly searches: number;
   readonly reports: ReadonlyMap<NodeId, Report> | undefined;
-  readonly doubt: string | undefined;
+  readonly suspectedLoss: string | undefined;
 }
 
 /** `transfer` is the message kind that carries the token. An unfinished search is repeated after `retryAfter`. */
@@ -48,46 +48,47 @@ export function oneToken<S, M extends Message, T extends string>(
   type Next = Move<State, TokenLockMessage<M>, T | 'mutex.locate'>;
   type Effects = readonly LockEffect<TokenLockMessage<M>, T | 'mutex.locate'>[];
   const epochs = inEpochs(lock);
-  const selfOf = ({ runs: epochState }: State): NodeId => epochState.self;
+  const selfOf = ({ epochState }: State): NodeId => epochState.self;
   const isTransfer = (message: TokenLockMessage<M>): message is Dated<M> & Transfer => message.kind === transfer;
-  const findEarlyTransfer = ({ runs: epochState }: State, epoch: Term) =>
+  const findEarlyTransfer = ({ epochState }: State, epoch: Term) =>
     epochState.early.findLast(({ message }) => isTransfer(message) && compareTerms(message.epoch, epoch) === 0);
 
   return {
     init: (self, others, root) => ({
-      runs: epochs.init(self, others, root),
-      place: { hop: 0, count: 0, at: undefined, ended: false },
+      epochState: epochs.init(self, others, root),
+      location: { hop: 0, count: 0, at: undefined, ended: false },
       searches: 0,
       reports: undefined,
-      doubt: undefined,
+      suspectedLoss: undefined,
     }),
-    request: (s, time, context) => applyMove(s, epochs.request(s.runs, time, context)),
+    request: (s, time, context) => applyMove(s, epochs.request(s.epochState, time, context)),
     receive,
-    release: (s, context) => applyMove(s, epochs.release(s.runs, context)),
-    awaits(s, context) {
-      const peers = epochs.awaits(s.runs, context);
+    release: (s, context) => applyMove(s, epochs.release(s.epochState, context)),
+    waitingFor(s, context) {
+      const peers = epochs.waitingFor(s.epochState, context);
       // A node that would accept the token from any peer is waiting for the last known holder.
-      return peers.length > 1 && s.place.at !== undefined && s.place.at !== selfOf(s) ? [s.place.at] : peers;
+      return peers.length > 1 && s.location.at !== undefined && s.location.at !== selfOf(s) ? [s.location.at] : peers;
     },
     enter(s, context) {
-      const { epoch } = s.runs;
-      if (epoch === undefined || epochs.enter?.(s.runs, context) === undefined) return undefined;
-      const count = s.place.count + 1;
+      const { epoch } = s.epochState;
+      if (epoch === undefined || epochs.enter?.(s.epochState, context) === undefined) return undefined;
+      const count = s.location.count + 1;
       return [
-        { ...s, place: { ...s.place, count } },
+        { ...s, location: { ...s.location, count } },
         { term: epoch, count },
       ];
     },
     // While a search is running, a token of a later epoch may exist.
-    term: ({ runs: epochState, reports }) => (reports === undefined ? epochState.epoch : undefined),
+    term: ({ epochState, reports }) => (reports === undefined ? epochState.epoch : undefined),
     expire: (s, timer, context) =>
-      timer === 'mutex.locate' ? repeatSearch(s, context) : applyMove(s, epochs.expire?.(s.runs, timer as T, context) ?? [s.runs]),
-    met(s, peer, how, context) {
-      const location = s.place.at === peer ? { ...s.place, ended: true } : s.place;
-      return andThen(applyMove({ ...s, place: location }, epochs.met(s.runs, peer, how, context)), (next) => startSearch(next, context));
+      timer === 'mutex.locate' ? repeatSearch(s, context) : applyMove(s, epochs.expire?.(s.epochState, timer as T, context) ?? [s.epochState]),
+    onSessionStart(s, peer, how, context) {
+      const location = s.location.at === peer ? { ...s.location, ended: true } : s.location;
+      return andThen(applyMove({ ...s, location }, epochs.onSessionStart(s.epochState, peer, how, context)), (next) => startSearch(next, context));
     },
-    led: startSearch,
-    judged: (s, peer, context) => andThen(applyMove(s, epochs.judged?.(s.runs, peer, context) ?? [s.runs]), (next) => startSearch(next, context)),
+    onLeaderChange: startSearch,
+    onSuspicionChange: (s, peer, context) =>
+      andThen(applyMove(s, epochs.onSuspicionChange?.(s.epochState, peer, context) ?? [s.epochState]), (next) => startSearch(next, context)),
   };
 
   function receive(s: State, from: NodeId, message: TokenLockMessage<M>, context: Context): Next {
@@ -102,26 +103,26 @@ export function oneToken<S, M extends Message, T extends string>(
       case 'mutex.renewed':
         return handleRenewed(s, message as Renewed, context);
       default:
-        return applyMove(recordArrival(s, message as Dated<M>), epochs.receive(s.runs, from, message as Dated<M>, context));
+        return applyMove(recordArrival(s, message as Dated<M>), epochs.receive(s.epochState, from, message as Dated<M>, context));
     }
   }
 
   /** Records the arrival of this epoch's token. Ignores any other message. */
   function recordArrival(s: State, message: Dated<M>): State {
-    if (!isTransfer(message) || s.runs.epoch === undefined || compareTerms(message.epoch, s.runs.epoch) !== 0) return s;
+    if (!isTransfer(message) || s.epochState.epoch === undefined || compareTerms(message.epoch, s.epochState.epoch) !== 0) return s;
     const { hop, count } = message;
-    return { ...s, place: { hop, count, at: selfOf(s), ended: false } };
+    return { ...s, location: { hop, count, at: selfOf(s), ended: false } };
   }
 
   /** Applies a step of the lock. Each transfer of the token adds one hop. */
   function applyMove(s: State, [epochState, ...effects]: Move<Epochs<S, M>, Dated<M>, T>): Next {
-    let { place: location } = s;
+    let { location } = s;
     const stamped = effects.map((effect) => {
       if (!('to' in effect) || effect.message.kind !== transfer) return effect;
       location = { hop: location.hop + 1, count: location.count, at: effect.to, ended: false };
       return { to: effect.to, message: { ...effect.message, hop: location.hop, count: location.count } };
     });
-    return [{ ...s, runs: epochState, place: location }, ...stamped];
+    return [{ ...s, epochState, location }, ...stamped];
   }
 
   /** If the token was sent to this node, start the epoch only if it has arrived. It may have gone to an earlier incarnation. */
@@ -132,10 +133,10 @@ export function oneToken<S, M extends Message, T extends string>(
 
   /** Restarts the lock in a later epoch. The token may have arrived before the announcement of its epoch. */
   function begin(s: State, epoch: Term, location: TokenLocation, context: Context): Next {
-    const move = epochs.begin(s.runs, epoch, location.at ?? epoch.node, context);
-    if (move[0] === s.runs) return [s];
+    const move = epochs.begin(s.epochState, epoch, location.at ?? epoch.node, context);
+    if (move[0] === s.epochState) return [s];
     const earlyToken = findEarlyTransfer(s, epoch);
-    const next: State = { ...s, runs: { ...s.runs, epoch }, place: location };
+    const next: State = { ...s, epochState: { ...s.epochState, epoch }, location };
     return applyMove(earlyToken === undefined ? next : recordArrival(next, earlyToken.message), move);
   }
 
@@ -151,7 +152,7 @@ export function oneToken<S, M extends Message, T extends string>(
     if (leader?.id !== selfOf(s)) return [{ ...s, reports: undefined }];
     const number = s.searches + 1;
     const message = { kind: 'mutex.locate', term: leader.term, number } as const;
-    const queries: Effects = s.runs.others.filter((id) => !suspects.has(id)).map((to) => ({ to, message }));
+    const queries: Effects = s.epochState.others.filter((id) => !suspects.has(id)).map((to) => ({ to, message }));
     const [next, ...effects] = concludeSearch({ ...s, searches: number, reports: new Map() }, context);
     return [next, ...queries, ...(next.reports === undefined ? [] : ([{ set: 'mutex.locate', after: retryAfter }] as const)), ...effects];
   }
@@ -162,7 +163,7 @@ export function oneToken<S, M extends Message, T extends string>(
    */
   function repeatSearch(s: State, context: Context): Next {
     const { leader, suspects } = context;
-    const missing = s.runs.others.filter((id) => !suspects.has(id) && s.reports?.has(id) === false);
+    const missing = s.epochState.others.filter((id) => !suspects.has(id) && s.reports?.has(id) === false);
     if (leader?.id !== selfOf(s) || missing.length === 0) return startSearch(s, context);
     const message = { kind: 'mutex.locate', term: leader.term, number: s.searches } as const;
     return [s, ...missing.map((to) => ({ to, message })), { set: 'mutex.locate', after: sum(retryAfter, retryAfter, retryAfter, retryAfter) }];
@@ -172,11 +173,11 @@ export function oneToken<S, M extends Message, T extends string>(
   function concludeSearch(s: State, context: Context): Next {
     const { reports } = s;
     const { leader, suspects } = context;
-    if (reports === undefined || leader === undefined || s.runs.others.some((id) => !suspects.has(id) && !reports.has(id))) return [s];
+    if (reports === undefined || leader === undefined || s.epochState.others.some((id) => !suspects.has(id) && !reports.has(id))) return [s];
     const all = new Map(reports).set(selfOf(s), reportOf(s, s.searches));
-    const { kind, last, by: reporter, doubt: suspectedLoss } = findingOf(all, suspects, s.doubt);
+    const { kind, last, reporter, suspectedLoss } = findingOf(all, suspects, s.suspectedLoss);
     const open = kind === 'open';
-    const concluded: Next = open ? [{ ...s, doubt: suspectedLoss }] : [{ ...s, reports: undefined, doubt: undefined }, { clear: 'mutex.locate' }];
+    const concluded: Next = open ? [{ ...s, suspectedLoss }] : [{ ...s, reports: undefined, suspectedLoss: undefined }, { clear: 'mutex.locate' }];
     if (kind === 'lost' || last === undefined || reporter === undefined)
       return andThen(concluded, (next) => regenerate(next, last?.epoch ?? null, leader.term, context));
     if (suspectedLoss !== undefined) return concluded;
@@ -186,8 +187,8 @@ export function oneToken<S, M extends Message, T extends string>(
   function regenerate(s: State, lostEpoch: Term | null, { incarnation }: Term, context: Context): Next {
     const at = selfOf(s);
     const epoch: Term = { number: (lostEpoch?.number ?? 0) + 1, node: at, incarnation };
-    const announcements: Effects = s.runs.others.map((to) => ({ to, message: { kind: 'mutex.renewed', epoch, hop: 0, at } }));
-    const event: Effects[number] = { tell: { kind: 'mutex.regenerated', term: epoch, instead: lostEpoch } };
+    const announcements: Effects = s.epochState.others.map((to) => ({ to, message: { kind: 'mutex.renewed', epoch, hop: 0, at } }));
+    const event: Effects[number] = { emit: { kind: 'mutex.regenerated', term: epoch, instead: lostEpoch } };
     return andThen([s, event, ...announcements], (next) => begin(next, epoch, { hop: 0, count: 0, at, ended: false }, context));
   }
 
@@ -217,7 +218,7 @@ export function oneToken<S, M extends Message, T extends string>(
   }
 }
 
-const reportOf = <S, M>({ runs: { epoch }, place: { hop, at, ended } }: HandOver<S, M>, number: number): Report => ({
+const reportOf = <S, M>({ epochState: { epoch }, location: { hop, at, ended } }: HandOver<S, M>, number: number): Report => ({
   kind: 'mutex.report',
   number,
   epoch: epoch ?? null,

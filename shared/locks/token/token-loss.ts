@@ -11,17 +11,17 @@ export interface Finding {
   readonly kind: 'held' | 'lost' | 'open';
   /** The most recent report and its sender. Undefined if no node knows of any token. */
   readonly last: Report | undefined;
-  readonly by: NodeId | undefined;
+  readonly reporter: NodeId | undefined;
   /** Identifies a possible loss, by epoch and hop, that the next search may confirm. */
-  readonly doubt: string | undefined;
+  readonly suspectedLoss: string | undefined;
 }
 
 export function findingOf(reports: ReadonlyMap<NodeId, Report>, suspects: ReadonlySet<NodeId>, suspectedLoss: string | undefined): Finding {
   const known = [...reports].filter(([, { epoch }]) => epoch !== null);
   const [newest] = known.toSorted(([a, one], [b, other]) => compareReports(other, one) || rank(other, b) - rank(one, a));
-  if (newest === undefined) return { kind: 'lost', last: undefined, by: undefined, doubt: undefined };
+  if (newest === undefined) return { kind: 'lost', last: undefined, reporter: undefined, suspectedLoss: undefined };
   const [reporter, last] = newest;
-  const result = (kind: Finding['kind'], next?: string): Finding => ({ kind, last, by: reporter, doubt: next });
+  const result = (kind: Finding['kind'], next?: string): Finding => ({ kind, last, reporter, suspectedLoss: next });
   if (last.at === reporter) return result('held');
   if (last.at !== null && suspects.has(last.at)) return result('lost');
   if (!last.ended) return result('open');

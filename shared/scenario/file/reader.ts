@@ -80,7 +80,7 @@ const readLinks = ({ links = [], seed = 1 }: Fields, nodes: readonly ScenarioNod
   links.flatMap((line, i) => {
     const parsed = parseLinkLine(line, { nodes, seed, messages: messageKinds });
     if (!parsed.ok) report(['links', i], `${quote(line)}: ${parsed.error}`);
-    return parsed.ok ? [parsed.deed] : [];
+    return parsed.ok ? [parsed.fault] : [];
   });
 
 /** `isComplete` is false if some field was rejected. A section may then seem absent although it is there. */
@@ -88,7 +88,7 @@ function readTimeline(fields: Fields, nodes: readonly ScenarioNode[], isComplete
   const { timeline = [], seed = 1, span } = fields;
   const context = { nodes, seed, messages: messageKinds, ...(span !== undefined && { span }) };
   const parsed = timeline.map((line) => parseTimelineLine(line, context));
-  const entries = parsed.flatMap((result) => (result.ok ? result.deeds : []));
+  const entries = parsed.flatMap((result) => (result.ok ? result.entries : []));
   const lockFrom = entries.reduce((min, entry) => (entry.verb === 'switch' && entry.choice.mutex ? Math.min(min, entry.at) : min), Infinity);
   const conflictOf = (entry: Deed): string | undefined => {
     if (span !== undefined && entry.at > span)
@@ -99,7 +99,7 @@ function readTimeline(fields: Fields, nodes: readonly ScenarioNode[], isComplete
     return needsElection && !fields.election ? 'there is no election: add a line such as "election: bully"' : undefined;
   };
   for (const [i, result] of parsed.entries()) {
-    const error = result.ok ? result.deeds.map(conflictOf).find(Boolean) : result.error;
+    const error = result.ok ? result.entries.map(conflictOf).find(Boolean) : result.error;
     if (error !== undefined) report(['timeline', i], `${quote(timeline[i])}: ${error}`);
   }
   return entries;

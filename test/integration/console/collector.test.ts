@@ -61,9 +61,9 @@ const begin = (withKey = key): void => {
   collector = collect(cluster, withKey, room, {
     nowUs: () => performance.now() * 1_000,
     bootId: 'b',
-    isOfHosts: false,
+    usesHostClocks: false,
     wallUs: () => Date.now() * 1_000,
-    chance: () => 0,
+    random: () => 0,
     pingMs: 500,
     warn: (_, message) => warned.push(message),
   });
@@ -148,7 +148,7 @@ describe('a line to a node', () => {
     lines[0]?.socket.send('{');
     say(0, hello());
     say(0, { type: 'upto', trueUs: 5, messages: {} });
-    await expect.poll(() => room.nodes[0]?.upto).toBe(5);
+    await expect.poll(() => room.nodes[0]?.watermark).toBe(5);
     expect(warned).toEqual([expect.stringMatching(/^ignored an unreadable event from kmc: no header, /), 'rejected a malformed message from kmc']);
   });
 
@@ -165,7 +165,7 @@ describe('a command for a node', () => {
     begin();
     await line(0).toBeDefined();
     const node = room.nodes[0] ?? expect.fail();
-    const told = collector.tell(node, 'drift', ['200ppm']);
+    const told = collector.sendCommand(node, 'drift', ['200ppm']);
     await expect.poll(() => lines[0]?.heard[1]).toMatchObject({ type: 'command', verb: 'drift', args: ['200ppm'] });
     say(0, { type: 'result', id: lines[0]?.heard[1]?.id, ok: false, error: 'too fast' });
     expect(await told).toEqual({ ok: false, error: 'too fast' });
@@ -173,6 +173,6 @@ describe('a command for a node', () => {
 
   it('fails where the node is down', async () => {
     begin();
-    expect(await collector.tell(room.nodes[0] ?? expect.fail(), 'drift', [])).toEqual({ ok: false, error: 'kmc is down' });
+    expect(await collector.sendCommand(room.nodes[0] ?? expect.fail(), 'drift', [])).toEqual({ ok: false, error: 'kmc is down' });
   });
 });

@@ -57,7 +57,7 @@ describe('a page', () => {
   it('hears the whole state when somebody goes down', async () => {
     const page = await admitted();
     goOn(200_000);
-    served.room.lost(cast.kmc?.node ?? expect.fail());
+    served.room.handleDisconnect(cast.kmc?.node ?? expect.fail());
     goOn(300_000);
     const frame = await page.hears((f) => f.type === 'state' && f.atUs === 300_000);
     expect(frame).toMatchObject({ state: { nodes: expect.arrayContaining([expect.objectContaining({ name: 'kmc', up: false })]) } });
@@ -68,7 +68,7 @@ describe('a page', () => {
     const page = await admitted();
     await page.hears(({ type }) => type === 'state');
     expect(page.frames.slice(0, 3).map(({ type }) => type)).toEqual(['hello', 'past', 'state']);
-    const { atUs } = served.room.past.frame();
+    const { atUs } = served.room.recentCurves.frame();
     expect(atUs.at(-1)).toBe(200_000);
     expect(page.frames[1]).toMatchObject({ atUs, nodes: { length: 4, 0: { errorUs: { length: atUs.length } } } });
   });
@@ -145,10 +145,10 @@ describe('a page', () => {
     page.say({ type: 'rate', hz: 10 });
     page.say({ type: 'resume', seq: 0 });
     // Heard once the frame before it was: the events that only the resume asks for.
-    served.room.note(cast.kmc?.node ?? expect.fail(), 'command.result', {});
+    served.room.recordNote(cast.kmc?.node ?? expect.fail(), 'command.result', {});
     await expect.poll(() => afterTick(() => page.frames.some(({ type }) => type === 'events')), { interval: 20 }).toBe(true);
     for (let at = 1; at <= 20; at += 1) goOn(200_000 + at * 1_000);
-    served.room.lost(cast.kmc?.node ?? expect.fail());
+    served.room.handleDisconnect(cast.kmc?.node ?? expect.fail());
     goOn(300_000);
     await page.hears((frame) => frame.type === 'state' && frame.atUs === 300_000);
     expect(page.frames.filter((frame) => frame.type === 'tick' && frame.atUs > 200_000)).toHaveLength(8);
@@ -176,11 +176,11 @@ describe('a page', () => {
     page.say({ type: 'rate', hz: 2 });
     page.say({ type: 'resume', seq: 0 });
     // Heard once the frame before it was: the events that only the resume asks for.
-    served.room.note(cast.kmc?.node ?? expect.fail(), 'command.result', {});
+    served.room.recordNote(cast.kmc?.node ?? expect.fail(), 'command.result', {});
     await expect.poll(() => afterTick(() => page.frames.some(({ type }) => type === 'events')), { interval: 20 }).toBe(true);
     const before = page.frames.filter(({ type }) => type === 'tick').length;
     for (let at = 1; at <= 20; at += 1) goOn(200_000 + at * 1_000);
-    served.room.lost(cast.kmc?.node ?? expect.fail());
+    served.room.handleDisconnect(cast.kmc?.node ?? expect.fail());
     goOn(300_000);
     await page.hears((frame) => frame.type === 'state' && frame.atUs === 300_000);
     const ticks = page.frames.filter(({ type }) => type === 'tick').length - before;
@@ -262,14 +262,14 @@ describe('a page is sent away', () => {
     const text = 'x'.repeat(1_000);
     const viewersAfterMore = (): number => {
       for (let i = 0; i < 200; i += 1) cast.kmc?.event('padding', { text });
-      goOn(served.room.picture.atUs + 1_000);
+      goOn(served.room.snapshot.atUs + 1_000);
       return served.live.viewers();
     };
     await expect.poll(viewersAfterMore, { interval: 5 }).toBe(1);
     expect(served.live.dropped()).toBeGreaterThan(0);
     slow.socket.resume();
     expect([1013, 1006]).toContain(await slow.closed);
-    const at = served.room.picture.atUs + 1_000;
+    const at = served.room.snapshot.atUs + 1_000;
     goOn(at);
     await quick.hears((f) => f.type === 'tick' && f.atUs === at);
   });

@@ -41,7 +41,7 @@ function run(env: Readonly<Record<string, string>>) {
 async function besides(): Promise<{ readonly env: Readonly<Record<string, string>>; readonly console: number; readonly metrics: number }> {
   const own = await choosePorts([], { base: 0, console: 0 });
   const env = {
-    ...consoleEnvironment(nodes, {}, launcher.place),
+    ...consoleEnvironment(nodes, {}, launcher.workspace),
     WORLD: 'docker',
     CONSOLE_PORT: `${own.console}`,
     METRICS_PORT: `${own.base + 100}`,
@@ -110,7 +110,7 @@ describe('the console', () => {
   it('is not ready while no node is up, and reports how many it expects', async () => {
     const { env, metrics } = await besides();
     const absent = await choosePorts(nodes, { base: 0, console: 0 });
-    const { CLUSTER } = consoleEnvironment(nodes, {}, { ...launcher.place, ports: absent });
+    const { CLUSTER } = consoleEnvironment(nodes, {}, { ...launcher.workspace, ports: absent });
     await run({ ...env, CLUSTER }).line(/started, monitoring/);
     const { status, text } = await ask(metrics, '/readyz');
     expect([status, JSON.parse(text)]).toMatchObject([503, { ready: false, ok: false, up: 0, nodes: nodes.length }]);

@@ -63,7 +63,7 @@ export async function serve({ viewerToken, page, pingMs = 1_000, access: other, 
   server.keepAliveTimeout = 200;
   const live = serveLive({
     access,
-    room,
+    monitor: room,
     pingMs,
     wallUs: () => wall.us,
     hello: {
@@ -76,7 +76,7 @@ export async function serve({ viewerToken, page, pingMs = 1_000, access: other, 
       scenarios: [],
       structure: { quorums: {}, tree: [] },
     },
-    can: operates.ways,
+    can: operates.executors,
     guests,
   });
   openDoors(server, access, { '/live': live, '/hands': hands });

@@ -42,7 +42,7 @@ async function guest(): Promise<Guest> {
 
 /** Stops the clock of every rate limiter in this process until the test ends, so that a flood is a flood however slowly it arrives. */
 function freezeRateLimiters(): void {
-  const { take } = Allowance.prototype;
+  const { tryTake: take } = Allowance.prototype;
   const frozenAt = new WeakMap();
   const spy = vi.spyOn(Allowance.prototype, 'take').mockImplementation(function (now) {
     if (!frozenAt.has(this)) frozenAt.set(this, now);

@@ -74,10 +74,10 @@ function speaking(room: ControlRoom, name: string): { tell(events: readonly Hist
     node,
     tell(events) {
       const incarnation = events[0]?.incarnation ?? 0;
-      if (node.incarnation !== incarnation) room.hear(node, { type: 'hello', bootId: 'b', name, role: node.role, incarnation, trueUs: 0 }, 0);
-      room.hear(node, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, 0);
+      if (node.incarnation !== incarnation) room.handleFrame(node, { type: 'hello', bootId: 'b', name, role: node.role, incarnation, trueUs: 0 }, 0);
+      room.handleFrame(node, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, 0);
     },
-    upto: (at) => room.hear(node, { type: 'upto', trueUs: at, messages: {}, awaits: [] }, at),
+    upto: (at) => room.handleFrame(node, { type: 'upto', trueUs: at, messages: {}, awaits: [] }, at),
   };
 }
 
@@ -98,8 +98,8 @@ function hear(algorithm: MutexAlgorithm, told: ReadonlyMap<string, readonly Hist
   return room;
 }
 
-const guilty = (room: ControlRoom) => room.picture.state.verdicts.filter(({ verdict }) => verdict === 'bug');
-const found = (room: ControlRoom, rule: string): string | undefined => room.picture.state.verdicts.find((v) => v.rule === rule)?.verdict;
+const guilty = (room: ControlRoom) => room.snapshot.state.verdicts.filter(({ verdict }) => verdict === 'bug');
+const found = (room: ControlRoom, rule: string): string | undefined => room.snapshot.state.verdicts.find((v) => v.rule === rule)?.verdict;
 
 const returns: readonly Deed[] = [
   { at: seconds(3), verb: 'kill', node: 'master' },
@@ -116,7 +116,7 @@ describe.each(lockNames)('a cluster at work under %s', (algorithm) => {
       expect(found(room, 'mutex.counts')).toBe('holds');
       expect(found(room, 'election.agreement')).toBe('holds');
       const entries = [...told.values()].flat().filter(({ kind }) => kind === 'mutex.entered').length;
-      expect(room.picture.state.verdicts.find(({ rule }) => rule === 'mutex.exclusion')?.detail).toContain(`entries: ${entries}, no overlap`);
+      expect(room.snapshot.state.verdicts.find(({ rule }) => rule === 'mutex.exclusion')?.detail).toContain(`entries: ${entries}, no overlap`);
     }
   });
 

@@ -42,7 +42,7 @@ it('is survived', () => {
         const hello = (id: number): void => {
           const node = room.nodes.find((n) => n.id === id) ?? expect.fail();
           const { name, role } = node;
-          room.hear(node, { type: 'hello', bootId: 'b', name, role, incarnation: incarnations.get(id) ?? 1, trueUs: now }, now);
+          room.handleFrame(node, { type: 'hello', bootId: 'b', name, role, incarnation: incarnations.get(id) ?? 1, trueUs: now }, now);
         };
         for (const id of roles.keys()) hello(id);
         for (const { by, after, start, event } of course) {
@@ -74,8 +74,8 @@ it('is survived', () => {
           });
           if (frame?.type !== 'events') throw new Error('no events');
           for (const node of room.nodes) {
-            if (node.id === by) room.hear(node, frame, now);
-            room.hear(node, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
+            if (node.id === by) room.handleFrame(node, frame, now);
+            room.handleFrame(node, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
           }
           room.tick(now);
         }

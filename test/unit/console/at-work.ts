@@ -60,7 +60,7 @@ export class Watched {
   kill(name: string): this {
     const one = this.room.nodes.find((n) => n.name === name) ?? expect.fail(name);
     this.#sim.process(one.id).crash();
-    this.room.lost(one);
+    this.room.handleDisconnect(one);
     return this;
   }
 
@@ -80,9 +80,9 @@ export class Watched {
       const at = this.#sim.now();
       const incarnation = 1_000 as Incarnation;
       const header = { seq: 1, node: one.id, incarnation, trueUs: at, clockUs: at, lamport: 1, vector: {}, hybrid: { l: at, c: 0 } };
-      this.room.hear(one, { type: 'hello', bootId: 'b', name, role: one.role, incarnation, trueUs: at }, at);
-      this.room.hear(one, { type: 'events', events: [{ ...header, kind: 'node.started', name, role: one.role }] }, at);
-      this.room.hear(one, { type: 'upto', trueUs: at, messages: {}, awaits: [] }, at);
+      this.room.handleFrame(one, { type: 'hello', bootId: 'b', name, role: one.role, incarnation, trueUs: at }, at);
+      this.room.handleFrame(one, { type: 'events', events: [{ ...header, kind: 'node.started', name, role: one.role }] }, at);
+      this.room.handleFrame(one, { type: 'upto', trueUs: at, messages: {}, awaits: [] }, at);
       this.room.tick(at);
       this.#tell();
     }
@@ -92,12 +92,12 @@ export class Watched {
   /** The raw clock of a node jumps. */
   step(name: string, ms: number): this {
     const one = this.room.nodes.find((n) => n.name === name) ?? expect.fail(name);
-    this.#sim.process(one.id).disturb({ fault: 'step', by: milliseconds(ms) });
+    this.#sim.process(one.id).applyClockFault({ fault: 'step', by: milliseconds(ms) });
     return this;
   }
 
   bugs(): readonly string[] {
-    return this.room.picture.state.verdicts.flatMap(({ rule, verdict, detail }) => (verdict === 'bug' ? [`${rule}: ${detail}`] : []));
+    return this.room.snapshot.state.verdicts.flatMap(({ rule, verdict, detail }) => (verdict === 'bug' ? [`${rule}: ${detail}`] : []));
   }
 
   switch(mutex: MutexAlgorithm): this {
@@ -106,13 +106,13 @@ export class Watched {
   }
 
   verdict(rule: string) {
-    return this.room.picture.state.verdicts.find((v) => v.rule === rule);
+    return this.room.snapshot.state.verdicts.find((v) => v.rule === rule);
   }
 
   /** The control room stands still while the cluster runs on; then it hears of that from one node after the other, in this order. */
   sleep(s: number, order = names): this {
     this.#sim.run(milliseconds(1_000 * s));
-    this.room.woke(1e6 * s);
+    this.room.handleStall(1e6 * s);
     this.room.tick(this.#sim.now());
     for (const name of [...order, 'ledger']) {
       this.#sim.run(milliseconds(50));
@@ -132,10 +132,10 @@ export class Watched {
       const gap = draw() < 0.1 ? 8e6 * draw() : 1e5;
       this.#sim.run(microseconds(Math.round(gap)));
       const now = this.#sim.now();
-      if (gap > drowsyUs) this.room.woke(gap);
+      if (gap > drowsyUs) this.room.handleStall(gap);
       for (const one of this.room.nodes) {
         if (draw() < 0.02) {
-          if (draw() < 0.7) this.room.lost(one, draw() < 0.2);
+          if (draw() < 0.7) this.room.handleDisconnect(one, draw() < 0.2);
           deaf.set(one.id, now + 8e6 * draw());
         }
         if ((deaf.get(one.id) ?? 0) <= now) this.#hear(one, now - (draw() < 0.1 ? 2e6 * draw() : 1e3));
@@ -151,9 +151,9 @@ export class Watched {
     const { incarnation } = this.#sim.process(one.id);
     const events = this.#untold.filter((event) => event.node === one.id && event.trueUs <= upto);
     this.#untold = this.#untold.filter((event) => event.node !== one.id || event.trueUs > upto);
-    if (!one.connected) this.room.hear(one, { type: 'hello', bootId: 'b', name: one.name, role: one.role, incarnation, trueUs: now }, now);
-    this.room.hear(one, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, now);
-    if (upto >= (one.upto ?? 0)) this.room.hear(one, { type: 'upto', trueUs: upto, messages: {}, awaits: [] }, now);
+    if (!one.connected) this.room.handleFrame(one, { type: 'hello', bootId: 'b', name: one.name, role: one.role, incarnation, trueUs: now }, now);
+    this.room.handleFrame(one, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, now);
+    if (upto >= (one.watermark ?? 0)) this.room.handleFrame(one, { type: 'upto', trueUs: upto, messages: {}, awaits: [] }, now);
   }
 
   #tell(only?: ReadonlySet<string>): void {
@@ -162,9 +162,9 @@ export class Watched {
       const { up, incarnation } = this.#sim.process(one.id);
       const events = this.#untold.filter((event) => event.node === one.id && event.kind !== 'node.stopped');
       if ((one.incarnation !== incarnation || !one.connected) && up)
-        this.room.hear(one, { type: 'hello', bootId: 'b', name: one.name, role: one.role, incarnation, trueUs: 0 }, now);
-      this.room.hear(one, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, now);
-      if (up) this.room.hear(one, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
+        this.room.handleFrame(one, { type: 'hello', bootId: 'b', name: one.name, role: one.role, incarnation, trueUs: 0 }, now);
+      this.room.handleFrame(one, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, now);
+      if (up) this.room.handleFrame(one, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
     }
     this.#untold = this.#untold.filter((event) => only !== undefined && !this.room.nodes.some((n) => n.id === event.node && only.has(n.name)));
     this.room.tick(now);

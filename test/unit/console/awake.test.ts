@@ -22,7 +22,7 @@ describe('a control room that stood still for five seconds', () => {
   });
   it('says so meanwhile', () => {
     const watched = new Watched('central-lease').run(6);
-    watched.room.woke(5e6);
+    watched.room.handleStall(5e6);
     watched.room.tick(6e6);
     expect(watched.verdict('election.agreement')).toMatchObject({
       verdict: 'inconclusive',

@@ -68,21 +68,21 @@ export function speaker(room: ControlRoom, name: string): Speaker {
       ...fields,
       kind,
     };
-    room.hear(node, { type: 'events', events: [said as ConsoleEvent] }, now);
+    room.handleFrame(node, { type: 'events', events: [said as ConsoleEvent] }, now);
   };
   return {
     node,
     hello(incarnation = 1, bootId = 'boot') {
       is = incarnation;
       seq = 0;
-      room.hear(node, { type: 'hello', bootId, name, role: node.role, incarnation, trueUs: now }, now);
+      room.handleFrame(node, { type: 'hello', bootId, name, role: node.role, incarnation, trueUs: now }, now);
     },
     event,
     bend: (change) => event('clock.line', line(change)),
     upto(trueUs, nowUs = trueUs, messages = {}, awaits = []) {
       now = trueUs;
       const counts = Object.entries(messages).map(([kind, n]) => [kind, { attempted: n, delivered: n, dropped: 0, unanswered: 0 }]);
-      room.hear(node, { type: 'upto', trueUs, messages: Object.fromEntries(counts), awaits }, nowUs);
+      room.handleFrame(node, { type: 'upto', trueUs, messages: Object.fromEntries(counts), awaits }, nowUs);
     },
   };
 }

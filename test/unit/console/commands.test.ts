@@ -57,7 +57,7 @@ describe('an outside verb', () => {
       acts.push(args);
       return Promise.resolve({ ok: true });
     };
-    expect(await operator(newRoom(), act, nobody).perform(command('pause', node))).toEqual({ ok: true, understood: true });
+    expect(await operator(newRoom(), act, nobody).execute(command('pause', node))).toEqual({ ok: true, understood: true });
     // Nobody forgets a paused node for ever.
     expect(acts).toEqual([['pause', 'master', 600_000_000]]);
   });
@@ -68,7 +68,7 @@ describe('an outside verb', () => {
       told.push([node.name, verb, ...args]);
       return Promise.resolve({ ok: node.name !== 'mit', error: 'mit is down' });
     };
-    const { perform, ways } = operator(new ControlRoom(cluster, 'docker', { rho: ppm(200) }), undefined, tell);
+    const { execute: perform, executors: ways } = operator(new ControlRoom(cluster, 'docker', { rho: ppm(200) }), undefined, tell);
     expect(ways()).toMatchObject({ kill: 'inside', restart: 'inside', pause: 'inside', resume: 'line', elect: 'inside', heal: 'inside' });
     expect(await perform(command('resume', 'kmc'))).toMatchObject({ ok: false, error: 'run: docker compose unpause kmc' });
     expect(await perform(command('restart', 'mit'))).toMatchObject({ ok: false, error: 'run: docker compose restart mit' });
@@ -89,7 +89,7 @@ describe('an outside verb', () => {
     const room = newRoom();
     const { kmc, mit } = steady(room, {});
     const faults = (nowUs: number) => room.tick(nowUs).state.faults.map(({ verb, args, untilUs }) => [verb, ...args, untilUs]);
-    const { perform } = operator(room, () => Promise.resolve({ ok: true }), nobody);
+    const { execute: perform } = operator(room, () => Promise.resolve({ ok: true }), nobody);
     await perform(command('pause', 'kmc', '5s'));
     await perform(command('kill', 'mit', '30s'));
     await perform(command('pause', 'master'));
@@ -109,15 +109,16 @@ describe('an outside verb', () => {
 
   it('leaves a mark in the history', async () => {
     const room = newRoom();
-    await operator(room, () => Promise.resolve({ ok: true }), nobody).perform(command('kill', 'kmc'));
+    await operator(room, () => Promise.resolve({ ok: true }), nobody).execute(command('kill', 'kmc'));
     expect(room.history.after(0, 10).events).toMatchObject([{ kind: 'command.result', node: 1, verb: 'kill', ok: true }]);
   });
 });
 
 it('what lasts inside a node is in force until it is undone, each with the command for that', async () => {
   const room = newRoom();
-  const { perform } = operator(room, undefined, () => Promise.resolve({ ok: true }));
-  const faults = () => room.inForce.at(0).map(({ verb, args, untilUs, undo }) => [verb, ...args, untilUs, '/', undo.verb, ...undo.args].join(' '));
+  const { execute: perform } = operator(room, undefined, () => Promise.resolve({ ok: true }));
+  const faults = () =>
+    room.activeFaults.at(0).map(({ verb, args, untilUs, undo }) => [verb, ...args, untilUs, '/', undo.verb, ...undo.args].join(' '));
   for (const asked of [
     command('freeze', 'kmc'),
     command('lie', 'mit', '500ms', 'kmc'),
@@ -130,7 +131,7 @@ it('what lasts inside a node is in force until it is undone, each with the comma
     'lie mit 500000us kmc 600000000 / lie mit 0us',
     'strobe kmc 50000us 30000000 / steady kmc',
   ]);
-  for (const { undo } of room.inForce.at(0)) await perform(command(undo.verb, ...undo.args));
+  for (const { undo } of room.activeFaults.at(0)) await perform(command(undo.verb, ...undo.args));
   expect(faults()).toEqual([]);
 });
 
@@ -139,7 +140,7 @@ it('a command for another term than the one that lasts is not carried out', asyn
   steady(room, {});
   room.tick(100_000);
   const acts: string[] = [];
-  const { perform } = operator(room, (verb) => Promise.resolve({ ok: acts.push(verb) > 0 }), nobody);
+  const { execute: perform } = operator(room, (verb) => Promise.resolve({ ok: acts.push(verb) > 0 }), nobody);
   const refused = { ok: false, understood: true, outdated: true };
   expect(await perform({ ...command('kill', 'master'), when: { term: '1.2.7' } })).toEqual({
     ...refused,
@@ -156,12 +157,12 @@ it('an inside verb is told to the node, without its name', async () => {
     told.push([node.name, verb, args]);
     return Promise.resolve({ ok: true });
   };
-  await operator(newRoom(), undefined, tell).perform(command('drift', 'kmc', '200ppm'));
+  await operator(newRoom(), undefined, tell).execute(command('drift', 'kmc', '200ppm'));
   expect(told).toEqual([['kmc', 'drift', ['200ppm']]]);
 });
 
 it('what is done to links needs no node', async () => {
-  expect(await operator(newRoom(), undefined, nobody).perform(command('heal'))).toEqual({ ok: true, understood: true });
+  expect(await operator(newRoom(), undefined, nobody).execute(command('heal'))).toEqual({ ok: true, understood: true });
 });
 
 it.each([
@@ -176,13 +177,13 @@ it.each([
   [command('elect', 'mobile'), 'mobile is a device: elect is for members'],
   [command('switch', 'kmc', 'election=ring', 'mode=safe'), 'there is no safe variant of ring'],
 ])('%o is not understood', async (asked, error) => {
-  const result = await operator(newRoom(), () => expect.fail('was tried'), nobody).perform(asked);
+  const result = await operator(newRoom(), () => expect.fail('was tried'), nobody).execute(asked);
   expect(result).toMatchObject({ ok: false, understood: false, error: expect.stringContaining(error) });
 });
 
 it('does once what is asked twice under one id', async () => {
   const answers = [{ ok: true }];
-  const { perform } = operator(newRoom(), () => Promise.resolve(answers.pop() ?? { ok: false }), nobody);
+  const { execute: perform } = operator(newRoom(), () => Promise.resolve(answers.pop() ?? { ok: false }), nobody);
   const twice = command('kill', 'kmc');
   expect(await Promise.all([perform(twice), perform(twice)])).toEqual([
     { ok: true, understood: true },
@@ -193,7 +194,7 @@ it('does once what is asked twice under one id', async () => {
 
 it('does nothing for another command under an id that was used, and says so', async () => {
   const acts: string[] = [];
-  const { perform } = operator(newRoom(), (verb) => Promise.resolve({ ok: acts.push(verb) > 0 }), nobody);
+  const { execute: perform } = operator(newRoom(), (verb) => Promise.resolve({ ok: acts.push(verb) > 0 }), nobody);
   const first = command('pause', 'kmc');
   await perform(first);
   for (const other of [command('resume', 'kmc'), command('pause', 'mit')])
@@ -217,36 +218,36 @@ describe('a timeline', () => {
 
   it('of misfortunes is the same for the same seed, and all is undone when its time is over', async () => {
     const runs = [begin(), begin()];
-    for (const { perform } of runs) expect(await perform(command('nemesis', 7, '60s'))).toEqual({ ok: true, understood: true });
+    for (const { execute: perform } of runs) expect(await perform(command('nemesis', 7, '60s'))).toEqual({ ok: true, understood: true });
     const [{ room, told }, other] = runs as [(typeof runs)[0], (typeof runs)[0]];
-    expect(room.inForce.at(0)).toMatchObject([{ verb: 'nemesis', args: ['7'], untilUs: 60e6, undo: { verb: 'calm' } }]);
+    expect(room.activeFaults.at(0)).toMatchObject([{ verb: 'nemesis', args: ['7'], untilUs: 60e6, undo: { verb: 'calm' } }]);
     await vi.advanceTimersByTimeAsync(59_000);
     expect(told.length).toBeGreaterThan(5);
     await vi.advanceTimersByTimeAsync(1_000);
-    expect(room.inForce.at(0)).toEqual([]);
+    expect(room.activeFaults.at(0)).toEqual([]);
     const before = told.length;
     await vi.advanceTimersByTimeAsync(60_000);
     expect([told.length, told]).toEqual([before, other.told]);
   });
 
   it('ends at once where somebody calms it, and only one runs at a time', async () => {
-    const { room, told, perform } = begin();
+    const { room, told, execute: perform } = begin();
     await perform(command('nemesis', 7, '60s'));
     await perform(command('nemesis', 8, '10s'));
-    expect(room.inForce.at(0)).toMatchObject([{ args: ['8'] }]);
+    expect(room.activeFaults.at(0)).toMatchObject([{ args: ['8'] }]);
     await perform(command('calm'));
     await vi.advanceTimersByTimeAsync(60_000);
-    expect([told, room.inForce.at(0)]).toEqual([[], []]);
+    expect([told, room.activeFaults.at(0)]).toEqual([[], []]);
   });
 
   it.each([
     [['x'], 'nemesis needs a seed'],
     [[7, '11min'], '11min is no time that nemesis may last'],
   ])('of nemesis %j is refused', async (args, error) =>
-    expect(await begin().perform(command('nemesis', ...args))).toMatchObject({ ok: false, error: expect.stringContaining(error) }),
+    expect(await begin().execute(command('nemesis', ...args))).toMatchObject({ ok: false, error: expect.stringContaining(error) }),
   );
   it('of a scenario is there where its nodes are', async () => {
-    expect(await begin().perform(command('scenario', 'split-classic'))).toMatchObject({
+    expect(await begin().execute(command('scenario', 'split-classic'))).toMatchObject({
       ok: false,
       error: expect.stringContaining('whose nodes are here'),
     });
@@ -267,7 +268,7 @@ describe('scramble', () => {
     room.tick(200_000);
     const tell = vi.fn<Tell>(({ name }) => Promise.resolve(name === failing ? { ok: false, error: `${name} does not answer` } : { ok: true }));
     return {
-      perform: operator(room, undefined, tell).perform,
+      perform: operator(room, undefined, tell).execute,
       told: () => tell.mock.calls.map(([{ name }, verb, args]) => [verb, name, ...args].join(' ')),
     };
   }
@@ -297,7 +298,7 @@ describe('scramble', () => {
     }));
 
   it('is refused without a leader', async () =>
-    expect(await operator(newRoom(), undefined, nobody).perform(command('scramble'))).toMatchObject({
+    expect(await operator(newRoom(), undefined, nobody).execute(command('scramble'))).toMatchObject({
       ok: false,
       error: expect.stringContaining('there is no leader'),
     }));
@@ -317,6 +318,6 @@ it.each([
   [['switch', 'master', '--mutex', 'Ricart_Agrawala'], 'master switch mutex=ricart-agrawala'],
 ])('the API reads %j as a timeline does', async ([verb = '', ...args], expected) => {
   const tell = vi.fn<Tell>(() => Promise.resolve({ ok: true }));
-  expect(await operator(newRoom(), undefined, tell).perform(command(verb, ...args))).toEqual({ ok: true, understood: true });
+  expect(await operator(newRoom(), undefined, tell).execute(command(verb, ...args))).toEqual({ ok: true, understood: true });
   expect(tell.mock.calls.map(([{ name }, told, values]) => [name, told, ...values].join(' '))).toEqual([expected]);
 });

@@ -7,7 +7,7 @@ import { newRoom, type Speaker, speaker } from './cast.ts';
 const names = ['kmc', 'mit', 'master'] as const;
 type Cast = Readonly<Record<(typeof names)[number], Speaker>>;
 
-const found = (room: ControlRoom, rule: string): VerdictView | undefined => room.picture.state.verdicts.find((v) => v.rule === rule);
+const found = (room: ControlRoom, rule: string): VerdictView | undefined => room.snapshot.state.verdicts.find((v) => v.rule === rule);
 const termOf = (node: number, number = 1) => ({ number, node, incarnation: 1 });
 
 /** All members follow master from 50 ms on. */
@@ -43,7 +43,7 @@ describe('a cluster that agrees', () => {
   it('agrees on somebody else once its leader was killed, which is no bug of anybody', () => {
     const room = newRoom();
     const { kmc, mit, master } = following(room);
-    room.lost(master.node);
+    room.handleDisconnect(master.node);
     // It was suspected before the next picture, and that was right.
     kmc.event('heartbeat.suspected', { trueUs: 4_100_000, peer: 5, silent: 100_000, why: 'unreachable' });
     mit.event('election.elected', { trueUs: 4_300_000, leader: 2, term: termOf(2, 2) });
@@ -66,7 +66,7 @@ describe('a cluster that agrees', () => {
     const room = newRoom();
     const { kmc, mit, master } = following(room);
     kmc.event('clock.status', { trueUs: 4_400_000, status: 'synchronized', why: 'a reading' });
-    room.lost(kmc.node);
+    room.handleDisconnect(kmc.node);
     pass(room, [mit, master], 5_000_000);
     kmc.node.connected = true;
     pass(room, [kmc, mit, master], 5_100_000);
@@ -77,7 +77,7 @@ describe('a cluster that agrees', () => {
   it('agrees still when the line to one was lost for a while', () => {
     const room = newRoom();
     const { kmc, mit, master } = following(room);
-    room.lost(kmc.node);
+    room.handleDisconnect(kmc.node);
     pass(room, [mit, master], 5_000_000);
     expect(found(room, 'election.agreement')?.detail).toContain('all 2 who live');
     kmc.node.connected = true;
@@ -89,7 +89,7 @@ describe('a cluster that agrees', () => {
 });
 
 describe('the last election', () => {
-  const last = (room: ControlRoom) => room.picture.state.elections.last;
+  const last = (room: ControlRoom) => room.snapshot.state.elections.last;
   const frame = (kind: string, number: number) => (kind === 'bully.coordinator' ? { kind, term: termOf(2, number) } : { kind, number });
 
   /** From one to the other, and there a millisecond later. */
@@ -102,7 +102,7 @@ describe('the last election', () => {
     const room = newRoom();
     const { kmc, mit, master } = following(room);
     expect(last(room)).toBeNull();
-    room.lost(master.node);
+    room.handleDisconnect(master.node);
     kmc.event('election.started', { trueUs: 4_900_000, number: 2, why: '5 is suspected' });
     for (const to of [2, 5]) kmc.event('message.sent', { trueUs: 4_900_000, to, message: frame('bully.election', 2) });
     kmc.event('message.unanswered', { trueUs: 4_900_000, to: 5, message: frame('bully.election', 2) });

@@ -25,8 +25,8 @@ it('is a bug without a fault', () => expect(verdictAfter(() => undefined)).toBe(
 
 it.each([
   ['stays open', () => undefined],
-  ['times out', (mit, room) => room.lost(mit.node, false)],
-  ['is refused', (mit, room) => room.lost(mit.node)],
+  ['times out', (mit, room) => room.handleDisconnect(mit.node, false)],
+  ['is refused', (mit, room) => room.handleDisconnect(mit.node)],
 ] satisfies [string, Parameters<typeof verdictAfter>[0]][])('is no bug during an endless pause, if the connection %s', (_, disturb) =>
   expect(verdictAfter(disturb, true)).toBe('no bug'),
 );

@@ -15,7 +15,7 @@ describe('a node that was paused', () => {
     ['an instant a second later', 'kmc', 11_000_000, false],
   ])('after %s: %s up to %i us, is paused: %s', (_, node, uptoUs, isPaused) => {
     const faults = paused();
-    faults.heard(node, uptoUs);
-    expect(faults.paused('kmc')).toBe(isPaused);
+    faults.handleWatermark(node, uptoUs);
+    expect(faults.isPaused('kmc')).toBe(isPaused);
   });
 });

@@ -5,7 +5,7 @@ import type { VerdictView } from '../../../services/console/protocol/live-frames
 import { nodeId } from '../../../shared/protocol.ts';
 import { newRoom, type Speaker, steady } from './cast.ts';
 
-const verdict = (room: ControlRoom, rule: string): VerdictView | undefined => room.picture.state.verdicts.find((v) => v.rule === rule);
+const verdict = (room: ControlRoom, rule: string): VerdictView | undefined => room.snapshot.state.verdicts.find((v) => v.rule === rule);
 
 function all(speakers: Readonly<Record<string, Speaker>>, room: ControlRoom, at: number): void {
   for (const { node, upto } of Object.values(speakers)) if (node.connected) upto(at);
@@ -89,7 +89,7 @@ describe('clock.bound of a node that told nothing for a while', () => {
       for (const speaker of Object.values(cast)) if (speaker !== silent) speaker.upto(at);
       room.tick(at);
     }
-    expect(silent && room.picture.up.has(silent.node.id)).toBe(false);
+    expect(silent && room.snapshot.up.has(silent.node.id)).toBe(false);
   }
 
   /** kmc follows one line from the start: it claims that it shows the leader's time, and knows how fast that may change. */
@@ -101,7 +101,7 @@ describe('clock.bound of a node that told nothing for a while', () => {
     all(cast, room, 100_000);
     silence(room, cast, cast.kmc);
     all(cast, room, 5_600_000);
-    expect(room.picture.up.has(cast.kmc?.node.id ?? nodeId(0))).toBe(true);
+    expect(room.snapshot.up.has(cast.kmc?.node.id ?? nodeId(0))).toBe(true);
     return verdict(room, rule);
   }
 
@@ -149,7 +149,7 @@ it('takes the clock of a device that starts late as it is by then', () => {
     mobile?.upto(at);
     all(cast, room, at);
   }
-  expect(room.picture.state.verdicts.filter((v) => v.verdict === 'bug' || v.verdict === 'inconclusive')).toEqual([]);
+  expect(room.snapshot.state.verdicts.filter((v) => v.verdict === 'bug' || v.verdict === 'inconclusive')).toEqual([]);
   mobile?.bend({ trueUs: 810_000, errorUs: -500 });
   mobile?.upto(900_000);
   all(cast, room, 900_000);
@@ -166,7 +166,7 @@ it('is not in doubt about what a device did before anything was judged, and tell
   mobile?.upto(500_000);
   all(cast, room, 500_000);
   all({ ...cast, ...(mobile && { mobile }) }, room, 600_000);
-  expect(room.picture.state.verdicts.filter((v) => v.verdict === 'bug' || v.verdict === 'inconclusive')).toEqual([]);
+  expect(room.snapshot.state.verdicts.filter((v) => v.verdict === 'bug' || v.verdict === 'inconclusive')).toEqual([]);
 });
 
 it('names a device whose start it never heard of', () => {
@@ -201,7 +201,7 @@ describe('doubt', () => {
     cast.kmc?.bend({ offsetUs: null, boundUs: null });
     all(cast, room, 200_000);
     // What those who share a host claim of each other is as sure as ever, and whether a clock runs back its own host knows.
-    const sure = room.picture.state.verdicts.filter((v) => v.verdict !== 'inconclusive').map((v) => `${v.rule} ${v.verdict}`);
+    const sure = room.snapshot.state.verdicts.filter((v) => v.verdict !== 'inconclusive').map((v) => `${v.rule} ${v.verdict}`);
     expect(sure).toEqual(['clock.bound holds', 'clock.monotonic holds']);
   });
 });

@@ -67,7 +67,8 @@ function talking(members: number) {
     ][i % 5] as object;
   };
 
-  for (const node of room.nodes) room.hear(node, { type: 'hello', bootId: 'boot', name: node.name, role: 'member', incarnation: 1, trueUs: 0 }, 0);
+  for (const node of room.nodes)
+    room.handleFrame(node, { type: 'hello', bootId: 'boot', name: node.name, role: 'member', incarnation: 1, trueUs: 0 }, 0);
   return {
     room,
     /** So many events of each member, at the pace of a cluster at work. */
@@ -89,8 +90,8 @@ function talking(members: number) {
             isNewer: false,
           });
           if (frame?.type !== 'events') throw new Error('no events');
-          room.hear(node, frame, now);
-          room.hear(node, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
+          room.handleFrame(node, frame, now);
+          room.handleFrame(node, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
         }
         room.tick(now);
       }
@@ -119,6 +120,6 @@ it('keeps little of a node that never says how far it has told', () => {
     kmc.bend({ trueUs: i });
     kmc.event(i % 2 === 0 ? 'mutex.requested' : 'mutex.exited', { request: i });
   }
-  expect(kmc.node.lines.length).toBeLessThan(1_100);
-  expect(kmc.node.sections.told.length).toBeLessThan(2_100);
+  expect(kmc.node.segments.length).toBeLessThan(1_100);
+  expect(kmc.node.sections.changes.length).toBeLessThan(2_100);
 });

@@ -13,7 +13,7 @@ beforeEach(() => {
 
 const say = (kind: string, node: number, trueUs: number, fields: Readonly<Record<string, unknown>>, message = 'bully.election'): void => {
   id += 1;
-  rows.take(
+  rows.addEvent(
     {
       seq: id,
       node,

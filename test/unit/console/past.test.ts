@@ -22,7 +22,7 @@ const drawn = (at: number, nodes: number): Picture => ({
 });
 
 describe('the past of a room', () => {
-  it('is empty before the first picture', () => expect(newRoom().past.frame()).toEqual({ atUs: [], nodes: [] }));
+  it('is empty before the first picture', () => expect(newRoom().recentCurves.frame()).toEqual({ atUs: [], nodes: [] }));
 
   it('has for each instant what a chart draws of each node, in the order of the cluster', () => {
     const room = newRoom();
@@ -30,7 +30,7 @@ describe('the past of a room', () => {
     room.tick(100_000);
     cast.kmc?.bend({ trueUs: 150_000, errorUs: 0, offsetUs: 40, boundUs: 900 });
     reach(room, cast, 200_000);
-    const { atUs, nodes } = room.past.frame();
+    const { atUs, nodes } = room.recentCurves.frame();
     expect(atUs).toEqual([100_000, 200_000]);
     expect(nodes.map(({ errorUs }) => errorUs)).toEqual([
       [700, 0],
@@ -46,9 +46,9 @@ describe('the past of a room', () => {
     const cast = steady(room, {});
     cast.mit?.bend({ offsetUs: null, boundUs: null });
     room.tick(100_000);
-    room.lost(cast.kmc?.node ?? expect.fail());
+    room.handleDisconnect(cast.kmc?.node ?? expect.fail());
     reach(room, cast, 200_000);
-    const { nodes } = room.past.frame();
+    const { nodes } = room.recentCurves.frame();
     expect(nodes[0]).toEqual({ errorUs: [0, null], deviationUs: [0, null], boundUs: [1_000, null] });
     expect(nodes[1]).toEqual({ errorUs: [0, 0], deviationUs: [null, null], boundUs: [null, null] });
   });
@@ -57,14 +57,14 @@ describe('the past of a room', () => {
     const room = newRoom();
     steady(room, {});
     for (const now of [100_000, 200_000, 300_000]) room.tick(now);
-    expect(room.past.frame().atUs).toEqual([100_000]);
+    expect(room.recentCurves.frame().atUs).toEqual([100_000]);
   });
 });
 
 describe('a long past', () => {
   it('is a minute long', () => {
     const past = new Past();
-    for (let at = 100_000; at <= 90_000_000; at += 100_000) past.take(drawn(at, 1));
+    for (let at = 100_000; at <= 90_000_000; at += 100_000) past.addSnapshot(drawn(at, 1));
     const { atUs, nodes } = past.frame();
     expect([atUs[0], atUs.at(-1), atUs.length]).toEqual([30_000_000, 90_000_000, 601]);
     expect(nodes[0]?.errorUs).toEqual(atUs);
@@ -72,7 +72,7 @@ describe('a long past', () => {
 
   it('is forgotten where nothing was drawn for a minute', () => {
     const past = new Past();
-    for (const at of [1, 2, 100_000_000]) past.take(drawn(at, 1));
+    for (const at of [1, 2, 100_000_000]) past.addSnapshot(drawn(at, 1));
     expect(past.frame().atUs).toEqual([100_000_000]);
   });
 
@@ -82,8 +82,8 @@ describe('a long past', () => {
     [100, 7],
   ])('of %i nodes is sent with every moment of %i, the newest among them, and is far below what may be sent', (nodes, every) => {
     const past = new Past();
-    for (let at = 1_000_000_000_000; at < 1_000_060_000_000; at += 100_000) past.take(drawn(at, nodes));
-    past.take(drawn(1_000_060_000_000, nodes));
+    for (let at = 1_000_000_000_000; at < 1_000_060_000_000; at += 100_000) past.addSnapshot(drawn(at, nodes));
+    past.addSnapshot(drawn(1_000_060_000_000, nodes));
     const { atUs } = past.frame();
     expect(atUs.at(-1)).toBe(1_000_060_000_000);
     expect(new Set(atUs.slice(1).map((at, i) => at - (atUs[i] ?? 0)))).toEqual(new Set([every * 100_000]));

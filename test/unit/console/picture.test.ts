@@ -23,17 +23,17 @@ describe('the instant of a picture', () => {
   it('never goes back: a node that is behind it has to catch up before it is up', () => {
     const room = newRoom();
     const { kmc, ...others } = steady(room, {});
-    room.lost(kmc?.node ?? expect.fail());
+    room.handleDisconnect(kmc?.node ?? expect.fail());
     for (const s of Object.values(others)) s.upto(900_000);
     expect(room.tick(900_000)).toMatchObject({ atUs: 900_000 });
 
     kmc?.hello();
     kmc?.upto(850_000, 900_000);
     expect(of('kmc', room.tick(900_000).state.nodes).up).toBe(false);
-    expect(room.picture.atUs).toBe(900_000);
+    expect(room.snapshot.atUs).toBe(900_000);
     kmc?.upto(950_000);
     expect(of('kmc', room.tick(950_000).state.nodes).up).toBe(true);
-    expect(room.picture.atUs).toBe(900_000);
+    expect(room.snapshot.atUs).toBe(900_000);
   });
 
   it('is held back by a node that falls silent, until that node counts as down', () => {
@@ -42,7 +42,7 @@ describe('the instant of a picture', () => {
     for (const s of Object.values(others)) s.upto(1_600_000);
     expect(room.tick(1_599_999)).toMatchObject({ atUs: 100_000 });
     expect(room.tick(1_600_001)).toMatchObject({ atUs: 1_600_000 });
-    expect(of('kmc', room.picture.state.nodes)).toMatchObject({
+    expect(of('kmc', room.snapshot.state.nodes)).toMatchObject({
       up: false,
       leader: null,
       term: null,
@@ -62,15 +62,15 @@ describe('the instant of a picture', () => {
       kmc?.upto(100_000 + turn * step, now);
       room.tick(now);
     }
-    expect(room.picture.atUs).toBe(2_100_000);
-    expect(of('kmc', room.picture.state.nodes).up).toBe(false);
+    expect(room.snapshot.atUs).toBe(2_100_000);
+    expect(of('kmc', room.snapshot.state.nodes).up).toBe(false);
     kmc?.upto(2_200_000);
     expect(of('kmc', room.tick(2_200_000).state.nodes).up).toBe(true);
   });
 
   it('stays where it was when nobody is up', () => {
     const room = newRoom();
-    for (const s of Object.values(steady(room, {}))) room.lost(s.node);
+    for (const s of Object.values(steady(room, {}))) room.handleDisconnect(s.node);
     expect(room.tick(9_000_000)).toMatchObject({ atUs: 0, state: { leader: null, term: null, spreadUs: null } });
   });
 });
@@ -129,7 +129,7 @@ describe('a clock', () => {
     expect(of('kmc', room.tick(100_000).state.nodes).clock.trueOffsetUs).toBeNull();
     kmc?.bend({ trueUs: 60_000 });
     expect(of('kmc', room.tick(100_000).state.nodes).clock.trueOffsetUs).toBe(0);
-    room.lost(master?.node ?? expect.fail());
+    room.handleDisconnect(master?.node ?? expect.fail());
     expect(of('kmc', room.tick(100_000).state.nodes).clock).toMatchObject({ trueOffsetUs: null, errorUs: 0 });
   });
 
@@ -164,7 +164,7 @@ describe('the cluster', () => {
     mit?.bend({ trueUs: 1, term: '10.2.1', leader: 2 });
     mobile?.bend({ trueUs: 1, term: null, leader: null });
     expect(room.tick(100_000).state).toMatchObject({ leader: 'mit', term: '10.2.1' });
-    room.lost(mit?.node ?? expect.fail());
+    room.handleDisconnect(mit?.node ?? expect.fail());
     expect(room.tick(100_000).state).toMatchObject({ leader: 'master', term: '9.5.7' });
   });
 

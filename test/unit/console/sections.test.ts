@@ -110,7 +110,7 @@ describe('an overlap', () => {
     killed.upto(100_000);
     killed.enter('kmc', 1, 1);
     killed.upto(200_000);
-    killed.room.lost(killed.say('kmc').node);
+    killed.room.handleDisconnect(killed.say('kmc').node);
     for (const name of names.filter((n) => n !== 'kmc')) killed.say(name).upto(3_000_000);
     killed.room.tick(3_000_000);
     killed.enter('mit', 1, 2);

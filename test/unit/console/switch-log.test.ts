@@ -17,7 +17,7 @@ function consoleThatStartsAfter(number) {
     setup: { number, ...choice },
     generation: 1,
   };
-  room.hear(room.nodes[0], hello, 9_000);
+  room.handleFrame(room.nodes[0], hello, 9_000);
   return room;
 }
 

@@ -8,7 +8,7 @@ const judged = (watched: Watched): number => Number(/over (\d+) entries/.exec(wa
 describe('after a switch', () => {
   it.each(lockNames)('to %s, entries are counted, and nobody is found guilty', (algorithm) => {
     const watched = new Watched(algorithm === 'lamport' ? 'central' : 'lamport').run(5).switch(algorithm).run(8);
-    expect(watched.room.picture.state.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+    expect(watched.room.snapshot.state.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
     expect(watched.verdict('mutex.exclusion')?.verdict).toBe('holds');
     expect(watched.verdict('mutex.counts')?.verdict).toBe('holds');
     expect(judged(watched)).toBeGreaterThan(30);
@@ -31,6 +31,6 @@ describe('after a switch', () => {
       verdict: 'expected-violation',
       detail: expect.stringContaining('waits for mit'),
     });
-    expect(watched.room.picture.state.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+    expect(watched.room.snapshot.state.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
   });
 });

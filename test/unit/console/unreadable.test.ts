@@ -58,7 +58,7 @@ describe.each(kinds)('%s', (kind) => {
         const frame = decodeNodeFrame(JSON.stringify({ type: 'events', events: [altered] }), kmc);
         if (frame?.type !== 'events') throw new Error('events are a frame, whatever is wrong with them');
         left += frame.unreadable?.length ?? 0;
-        known.hear(node, frame, now);
+        known.handleFrame(node, frame, now);
       }
     }
     // The checkers take what lies before the instant that all nodes have reached.
@@ -68,7 +68,7 @@ describe.each(kinds)('%s', (kind) => {
     }
     expect(left).toBeGreaterThan(0);
     expect(node.unreadable).toBe(left);
-    expect(known.picture.state.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+    expect(known.snapshot.state.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
   });
 });
 

@@ -116,7 +116,7 @@ it('the report has the same number of lines for any names and titles, and no con
     const { events: history, nodes } = renamed(names);
     const scenario = { ...run.scenario, nodes, name: names[0], title: names[1], labSheet: undefined };
     const verdicts = judgement.verdicts.map((verdict) => ({ ...verdict, detail: names.join() }));
-    return report({ ...run, scenario, history }, { ...judgement, verdicts }, { course: true });
+    return report({ ...run, scenario, history }, { ...judgement, verdicts }, { withTranscript: true });
   };
   const { length } = reportOf(plainNames);
   forAllNames((names) => {

@@ -38,7 +38,7 @@ it('sends a timed fault to the console with the token, which only its owner can 
   const cluster = clusterOfService(env);
   expect([cluster?.nameOf('KMC'), cluster?.nameOf('2')]).toEqual(['kmc', 'mit']);
   expect(() => cluster?.nameOf('sols')).toThrow('there is no node sols: use one of kmc, mit, console');
-  await expect(cluster?.act('pause', 'kmc', seconds(3))).resolves.toEqual({ ok: true });
+  await expect(cluster?.control('pause', 'kmc', seconds(3))).resolves.toEqual({ ok: true });
   expect(requests).toMatchObject([{ authorization: 'Bearer sixteen-characters', body: { verb: 'pause', args: ['kmc', '3000000us'] } }]);
 });
 

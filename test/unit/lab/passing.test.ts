@@ -37,7 +37,7 @@ it.each(pairs.flatMap((pair) => [[...pair, 2, 10] as const, [...pair, 10, 2] as 
   '%s and %s leave the node %s until the later end, of %i s and %i s',
   async (first, second, state, a, b) => {
     const node = fakeNode();
-    const { act } = passing(node.act);
+    const { control: act } = passing(node.act);
     expect([await act(first, 'kmc', seconds(a)), await act(second, 'kmc', seconds(b))]).toEqual([{ ok: true }, { ok: true }]);
     expect([await node.stateAfter(9), await node.stateAfter(1)]).toEqual([state, 'running']);
     expect(node.wipes).toBe(Number([first, second].includes('wipe')));
@@ -46,7 +46,7 @@ it.each(pairs.flatMap((pair) => [[...pair, 2, 10] as const, [...pair, 10, 2] as 
 
 it('a timed pause does not end an endless one', async () => {
   const node = fakeNode();
-  const { act, over } = passing(node.act);
+  const { control: act, undoAll: over } = passing(node.act);
   await act('pause', 'kmc');
   await act('pause', 'kmc', seconds(1));
   expect(await node.stateAfter(5)).toBe('paused');
@@ -55,7 +55,7 @@ it('a timed pause does not end an endless one', async () => {
 
 it('the end of a pause does not touch a node that was killed meanwhile', async () => {
   const node = fakeNode();
-  const { act } = passing(node.act);
+  const { control: act } = passing(node.act);
   await act('pause', 'kmc', seconds(1));
   await act('kill', 'kmc', seconds(5));
   expect([await node.stateAfter(4), await node.stateAfter(1)]).toEqual(['down', 'running']);
@@ -64,16 +64,16 @@ it('the end of a pause does not touch a node that was killed meanwhile', async (
 it('over ends its own faults early, once, and not a longer one of another program', async () => {
   const [node, store] = [fakeNode(), new Map()];
   const [short, long] = [passing(node.act, store), passing(node.act, store)];
-  await short.act('kill', 'kmc', seconds(2));
-  await long.act('kill', 'kmc', seconds(10));
-  expect([await short.over(), node.state]).toEqual([[{ ok: true, remains: true }], 'down']);
-  expect([await long.over(), node.state]).toEqual([[{ ok: true, undid: true }], 'running']);
-  expect(await long.over()).toEqual([{ ok: true }]);
+  await short.control('kill', 'kmc', seconds(2));
+  await long.control('kill', 'kmc', seconds(10));
+  expect([await short.undoAll(), node.state]).toEqual([[{ ok: true, remains: true }], 'down']);
+  expect([await long.undoAll(), node.state]).toEqual([[{ ok: true, undid: true }], 'running']);
+  expect(await long.undoAll()).toEqual([{ ok: true }]);
 });
 
 it('a refused fault is not undone', async () => {
   const node = fakeNode();
   node.state = 'down';
-  expect(await passing(node.act).act('kill', 'kmc', seconds(1))).toEqual({ ok: false, error: 'kmc is down' });
+  expect(await passing(node.act).control('kill', 'kmc', seconds(1))).toEqual({ ok: false, error: 'kmc is down' });
   expect(await node.stateAfter(5)).toBe('down');
 });

@@ -69,7 +69,7 @@ describe('wrong usage has exit code 2, and is told what is right', () => {
   });
 });
 
-it.each(verbSources)('$verbs are looked for where they are described', async ({ verbs, register }) => {
+it.each(verbSources)('$verbs are looked for where they are described', async ({ commands: verbs, register }) => {
   const program = new Command();
   (await register())(program);
   expect(program.commands.map((command) => command.name())).toEqual(verbs);

@@ -54,12 +54,12 @@ it('goes on with an election while something else is switched, and gives it up w
   const duration = async (what: 'sum' | 'count') =>
     Number(new RegExp(`duration_seconds_${what}\\{algorithm="ring"\\} ([\\d.]+)`).exec(await m.text())?.[1]);
   meter.observe(at(1_000_000, 'election.started', { number: 1 }));
-  meter.run(['ring'], 'classic');
+  meter.switchTo(['ring'], 'classic');
   meter.observe(at(1_500_000, 'election.elected', { leader: 5 }));
   expect([await duration('count'), await duration('sum')]).toEqual([1, 0.5]);
 
   meter.observe(at(2_000_000, 'election.started', { number: 2 }));
-  meter.run(['ring'], 'safe');
+  meter.switchTo(['ring'], 'safe');
   meter.observe(at(2_500_000, 'election.elected', { leader: 5 }));
   expect(await duration('count')).toBe(1);
 });

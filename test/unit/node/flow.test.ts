@@ -4,7 +4,7 @@ import { Allowance, Inbox } from '../../../services/node/mesh/flow.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 
 const taken = (allowance: Allowance, at: number, tries: number): number =>
-  Array.from({ length: tries }, () => allowance.take(at as TrueTime)).filter(Boolean).length;
+  Array.from({ length: tries }, () => allowance.tryTake(at as TrueTime)).filter(Boolean).length;
 
 describe('the allowance of a socket', () => {
   it('is a burst of a thousand, then five hundred a second, and never more than a burst', () => {
@@ -19,7 +19,7 @@ describe('the inbox', () => {
   it('handles two hundred frames in a turn, and the rest in later ones, in order', async () => {
     const inbox = new Inbox();
     const handled: number[] = [];
-    for (let i = 0; i < 450; i++) inbox.take(() => handled.push(i));
+    for (let i = 0; i < 450; i++) inbox.enqueue(() => handled.push(i));
     const turns = [handled.length];
     while (handled.length < 450) {
       await new Promise(setImmediate);

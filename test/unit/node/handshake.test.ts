@@ -15,7 +15,7 @@ const nonce = (n: number): string => n.toString(16).padStart(64, '0');
 function meet(from: Identity, to: Identity, admits: (id: number) => boolean = anyone): { readonly dialled: Move; readonly accepted: Move } {
   const d = dialler(from, 2, 'peer');
   const a = acceptor(to, admits, new SeenNonces());
-  let accepted = a.receive(d.opening ?? '');
+  let accepted = a.receive(d.firstFrame ?? '');
   const dialled = accepted.send === undefined ? {} : d.receive(accepted.send);
   if (dialled.send !== undefined) accepted = a.receive(dialled.send);
   return { dialled, accepted };
@@ -40,7 +40,7 @@ describe('a handshake', () => {
   it('is refused by the acceptor where the dialler holds another key', () => {
     const a = acceptor(two, anyone, new SeenNonces());
     const d = dialler({ ...one, key: Buffer.alloc(32, 8) }, 2, 'peer');
-    a.receive(d.opening ?? '');
+    a.receive(d.firstFrame ?? '');
     expect(reason(a.receive(JSON.stringify({ type: 'proof', proof: nonce(1) })))).toBe('bad_proof');
   });
 
@@ -52,18 +52,18 @@ describe('a handshake', () => {
     { least: most + 1, most: most + 2 },
     { least: 0, most: 0 },
   ])('is refused without a common version: $least to $most', (versions) => {
-    const hello = changed(dialler(one, 2, 'peer').opening, { versions });
+    const hello = changed(dialler(one, 2, 'peer').firstFrame, { versions });
     expect(reason(acceptor(two, anyone, new SeenNonces()).receive(hello))).toBe('version');
   });
 
   it('is refused where the acceptor chose a version that was not offered', () => {
     const d = dialler(one, 2, 'peer');
-    const { send } = acceptor(two, anyone, new SeenNonces()).receive(d.opening ?? '');
+    const { send } = acceptor(two, anyone, new SeenNonces()).receive(d.firstFrame ?? '');
     expect(reason(d.receive(changed(send, { version: 0 })))).toBe('version');
   });
 
   it('listens to a later version that also speaks this one', () => {
-    const hello = changed(dialler(one, 2, 'peer').opening, { versions: { least: 1, most: 9 }, colour: 'blue' });
+    const hello = changed(dialler(one, 2, 'peer').firstFrame, { versions: { least: 1, most: 9 }, colour: 'blue' });
     expect(acceptor(two, anyone, new SeenNonces()).receive(hello).send).toContain(`"version":${most}`);
   });
 
@@ -82,7 +82,7 @@ describe('a handshake', () => {
 
   it('is refused to a recorded hello', () => {
     const seen = new SeenNonces();
-    const hello = dialler(one, 2, 'peer').opening ?? '';
+    const hello = dialler(one, 2, 'peer').firstFrame ?? '';
     expect(acceptor(two, anyone, seen).receive(hello).send).toBeDefined();
     expect(reason(acceptor(two, anyone, seen).receive(hello))).toBe('replay');
   });
@@ -90,17 +90,17 @@ describe('a handshake', () => {
   it('is refused to a recorded proof: the acceptor says something new each time', () => {
     const d = dialler(one, 2, 'peer');
     const first = acceptor(two, anyone, new SeenNonces());
-    const proof = d.receive(first.receive(d.opening ?? '').send ?? '').send ?? '';
+    const proof = d.receive(first.receive(d.firstFrame ?? '').send ?? '').send ?? '';
     expect(first.receive(proof).outcome?.ok).toBe(true);
     // An acceptor that restarted has forgotten the nonces it saw.
     const second = acceptor(two, anyone, new SeenNonces());
-    second.receive(d.opening ?? '');
+    second.receive(d.firstFrame ?? '');
     expect(reason(second.receive(proof))).toBe('bad_proof');
   });
 
   it("is refused to a reflection: an acceptor's proof does not pass for a dialler's", () => {
     const a = acceptor(two, anyone, new SeenNonces(), nonce(5));
-    const { send } = a.receive(changed(dialler(one, 2, 'peer').opening, { nonce: nonce(5) }));
+    const { send } = a.receive(changed(dialler(one, 2, 'peer').firstFrame, { nonce: nonce(5) }));
     const { proof } = JSON.parse(send ?? '{}');
     expect(reason(a.receive(JSON.stringify({ type: 'proof', proof })))).toBe('bad_proof');
   });
@@ -112,7 +112,7 @@ describe('a handshake', () => {
     ['id', { from: 3 }],
   ])('is refused where the %s of the hello was changed on its way', (_, change) => {
     const d = dialler(one, 2, 'peer');
-    const hello = changed(d.opening, change);
+    const hello = changed(d.firstFrame, change);
     const { send } = acceptor({ ...two, cluster: JSON.parse(hello).cluster }, anyone, new SeenNonces()).receive(hello);
     expect(reason(d.receive(send ?? ''))).toBe('bad_proof');
   });
@@ -124,7 +124,7 @@ describe('a handshake', () => {
 
   it('takes nothing but a proof after the hello', () => {
     const a = acceptor(two, anyone, new SeenNonces());
-    const hello = dialler(one, 2, 'peer').opening ?? '';
+    const hello = dialler(one, 2, 'peer').firstFrame ?? '';
     a.receive(hello);
     expect(reason(a.receive(hello))).toBe('malformed');
   });

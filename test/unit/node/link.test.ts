@@ -17,12 +17,12 @@ beforeEach(() => {
   link = new Link(
     socket.socket,
     { peer: 2, incarnation: 1, version: 1, isNewer: false },
-    { inbox: new Inbox(), allowance: new Allowance(trueNow()), pingMs: 500 },
+    { inbox: new Inbox(), rateLimit: new Allowance(trueNow()), pingMs: 500 },
     {
-      hear: (frame) => heard.push(frame.type),
-      left: (fields) => heard.push(`${fields} left out`),
-      rejected: (reason) => heard.push(reason),
-      closed: (why) => closed.push(why),
+      onFrame: (frame) => heard.push(frame.type),
+      onIgnoredFields: (fields) => heard.push(`${fields} left out`),
+      onRejected: (reason) => heard.push(reason),
+      onClosed: (why) => closed.push(why),
     },
   );
 });

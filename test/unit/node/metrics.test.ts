@@ -82,13 +82,13 @@ describe('what is exported', () => {
     const m = meters('member', own);
     const entered = { metric: 'lockstep_mutex_entries_total', labels: { algorithm: 'maekawa' }, value: 2 } as const;
     m.add(entered);
-    m.run(labelsOf('member', { ...running, mutex: 'raymond' }));
+    m.setLabels(labelsOf('member', { ...running, mutex: 'raymond' }));
     const between = await m.text();
     expect(between).toContain('lockstep_messages_total{kind="raymond.token",outcome="delivered"} 0\n');
     expect(between).toContain('lockstep_mutex_entries_total{algorithm="raymond"} 0\n');
     expect(between).not.toContain('maekawa');
     m.add(entered);
-    m.run(labelsOf('member', running));
+    m.setLabels(labelsOf('member', running));
     expect(await m.text()).toContain('lockstep_mutex_entries_total{algorithm="maekawa"} 4\n');
   });
 

@@ -32,7 +32,7 @@ const start: Start = {
   seed: 1,
 };
 const raw = ({ clock }: Restored, at: number): number => {
-  clock.pass(at as TrueTime);
+  clock.advanceTo(at as TrueTime);
   return clock.reading(at as TrueTime, 0 as MonoTime, 0).raw;
 };
 
@@ -63,8 +63,8 @@ describe('a node that starts', () => {
     const frequency = (found: Restored): number => found.clock.reading(start.now, 0 as MonoTime, 0).frequency;
     const first = restore(folder, start);
     expect(frequency(first)).toBe(0);
-    first.keepFrequency(ppm(-98.5));
-    first.keep({ term: null });
+    first.persistFrequency(ppm(-98.5));
+    first.persist({ term: null });
     expect(frequency(restore(folder, start))).toBe(-98.5);
     expect(frequency(restore(folder, { ...start, bootId: 'b' }))).toBe(0);
   });
@@ -92,7 +92,7 @@ describe('a node that starts', () => {
     const before = readFileSync(join(folder, 'node.json'), 'utf8');
     symlinkSync('/dev/full', join(folder, 'node.json.new'));
     const full = `STATE_DIR=${folder} has no space left; set STATE_DIR to a directory that has room`;
-    expect(() => first.keep({ term: null })).toThrow(full);
+    expect(() => first.persist({ term: null })).toThrow(full);
     expect(() => restore(folder, start)).toThrow(full);
     expect(readFileSync(join(folder, 'node.json'), 'utf8')).toBe(before);
   });
@@ -100,7 +100,7 @@ describe('a node that starts', () => {
   it('again finds the newest term that it kept, and its oscillator beside it', () => {
     const first = restore(folder, start);
     expect(first.stored).toBeUndefined();
-    for (const number of [3, 4]) first.keep({ term: { number, node: nodeId(5), incarnation: incarnation(8_000) } });
+    for (const number of [3, 4]) first.persist({ term: { number, node: nodeId(5), incarnation: incarnation(8_000) } });
     expect(restore(folder, start)).toMatchObject({ found: 'the same oscillator', stored: { term: { number: 4, node: 5, incarnation: 8_000 } } });
     // A start that agreed to nothing forgets nothing.
     expect(restore(folder, start).stored?.term?.number).toBe(4);
@@ -110,27 +110,27 @@ describe('a node that starts', () => {
     const term = { number: 3, node: nodeId(2), incarnation: incarnation(5) };
     const first = restore(folder, start);
     rmSync(folder, { recursive: true });
-    first.keep({ term });
+    first.persist({ term });
     expect(restore(folder, start)).toMatchObject({ found: 'the same oscillator', stored: { term } });
   });
 
   it('again finds the register that it kept last, and the highest token beside it', () => {
     const term = { number: 3, node: nodeId(5), incarnation: incarnation(8_000) };
     const first = restore(folder, start);
-    for (const value of [6, 7]) first.keep({ term: null, register: { value, generation: 1, highest: { term, count: value } } });
+    for (const value of [6, 7]) first.persist({ term: null, register: { value, generation: 1, highest: { term, count: value } } });
     const register = { value: 7, generation: 1, highest: { term, count: 7 } };
     expect(restore(folder, start).stored).toEqual({ term: null, register });
     // A start that wrote nothing forgets nothing.
     const third = restore(folder, start);
     expect(third.stored).toEqual({ term: null, register });
-    third.keep({ term: null, register: { value: 0, generation: 2, highest: null } });
+    third.persist({ term: null, register: { value: 0, generation: 2, highest: null } });
     expect(restore(folder, start).stored?.register).toEqual({ value: 0, generation: 2, highest: null });
   });
 
   it.each(['{"value":-1,"generation":0,"highest":null}', '{"value":1}', '{"value":1,"generation":0,"highest":{"count":1}}'])(
     'beside a register that makes no sense starts afresh: %s',
     (register) => {
-      restore(folder, start).keep({ term: null, register: { value: 7, generation: 0, highest: null } });
+      restore(folder, start).persist({ term: null, register: { value: 7, generation: 0, highest: null } });
       const file = join(folder, 'node.json');
       writeFileSync(file, readFileSync(file, 'utf8').replace(/"register":\{.*\}\}$/, `"register":${register}}`));
       expect(restore(folder, start)).toMatchObject({ found: 'an unreadable file', stored: undefined });
@@ -139,9 +139,9 @@ describe('a node that starts', () => {
 
   it('does not go on from a number without room above it', () => {
     const last = Number.MAX_SAFE_INTEGER;
-    restore(folder, start).keep({ term: { number: last, node: nodeId(1), incarnation: incarnation(1) } });
+    restore(folder, start).persist({ term: { number: last, node: nodeId(1), incarnation: incarnation(1) } });
     expect(restore(folder, start)).toMatchObject({ found: 'an unreadable file', stored: undefined });
-    restore(folder, start).keep({ term: null, register: { value: 1, generation: last, highest: null } });
+    restore(folder, start).persist({ term: null, register: { value: 1, generation: last, highest: null } });
     expect(restore(folder, start)).toMatchObject({ found: 'an unreadable file', stored: undefined });
   });
 

@@ -12,14 +12,14 @@ beforeEach(() => {
   vi.useFakeTimers();
   history = new History();
   watchers = new Watchers({
-    greeting: () => ({ version: '1', wire: 1, bootId: 'b', name: 'kmc', role: 'member', incarnation: 7 }),
+    hello: () => ({ version: '1', wire: 1, bootId: 'b', name: 'kmc', role: 'member', incarnation: 7 }),
     history,
-    recorded: () => 5 as TrueTime,
+    recordedUpTo: () => 5 as TrueTime,
     host: () => ({ source: 'counter', estimatedUs: null, maximumUs: null }),
     counts: () => ({}),
     awaits: () => [],
     pingMs: 500,
-    obey: (verb) => ({ ok: verb === 'step' }),
+    handleCommand: (verb) => ({ ok: verb === 'step' }),
   });
 });
 afterEach(() => {

@@ -56,8 +56,8 @@ function begin(): void {
       broadcast: (frame) => void (frame.type === 'line' && told.push(frame.line.leader)),
     },
     counts,
-    found: undefined,
-    keep: (keep) => void kept.push(keep),
+    stored: undefined,
+    persist: (keep) => void kept.push(keep),
     record: (event) => void events.push(event),
   });
 }
@@ -72,7 +72,7 @@ describe('a frame that is passed on', () => {
   ])('goes past a neighbour %s', async (_, lose) => {
     begin();
     lose();
-    world.obey({ kind: 'command', command: { kind: 'election.call' } });
+    world.runCommand({ kind: 'command', command: { kind: 'election.call' } });
     await expect.poll(() => forwards().length > 0).toBe(true);
     expect(forwards()).toEqual([3]);
     expect(events.filter(({ kind }) => kind === 'election.skipped')).toEqual([expect.objectContaining({ past: 2 })]);
@@ -83,7 +83,7 @@ describe('a frame that is passed on', () => {
   it('and that nobody takes ends with whoever began: it leads, and that is kept before anybody hears of it', async () => {
     begin();
     up.clear();
-    world.obey({ kind: 'command', command: { kind: 'election.call' } });
+    world.runCommand({ kind: 'command', command: { kind: 'election.call' } });
     await expect.poll(() => kinds().includes('election.elected')).toBe(true);
     expect(kept).toEqual([{ term: { number: 1, node: 1, incarnation: 7 } }]);
     expect(counts.all()['ring.election']).toMatchObject({ attempted: 2, delivered: 0, unanswered: 2 });
@@ -103,8 +103,8 @@ describe('heartbeats', () => {
 describe('a connection that is lost and cannot be opened again', () => {
   it('is a reason to suspect a member, and nobody else', () => {
     begin();
-    world.unreachable(nodeId(3));
-    world.unreachable(nodeId(101));
+    world.handleUnreachable(nodeId(3));
+    world.handleUnreachable(nodeId(101));
     expect(events.filter(({ kind }) => kind === 'heartbeat.suspected')).toEqual([expect.objectContaining({ peer: 3, why: 'unreachable' })]);
   });
 });
@@ -112,7 +112,7 @@ describe('a connection that is lost and cannot be opened again', () => {
 describe('a message', () => {
   it('departs when it is handed over, but for the delay of its link: that this process was busy is no part of the way', async () => {
     begin();
-    world.obey({ kind: 'command', command: { kind: 'election.call' } });
+    world.runCommand({ kind: 'command', command: { kind: 'election.call' } });
     // Busy for longer than the link delays: what is due by then departs late.
     const busyUntil = trueNow() + 60_000;
     while (trueNow() < busyUntil);
@@ -127,7 +127,7 @@ describe('the line of a clock', () => {
     expect(kinds()).toContain('clock.line');
     expect(told).toEqual([]);
     up.clear();
-    world.obey({ kind: 'command', command: { kind: 'election.call' } });
+    world.runCommand({ kind: 'command', command: { kind: 'election.call' } });
     await expect.poll(() => kinds().includes('election.elected')).toBe(true);
     expect(new Set(told)).toEqual(new Set([1]));
   });

@@ -42,7 +42,7 @@ it('follows messages, and nothing else', () => {
     received(3, 1, 5, 6),
   ];
   const [, , first, apart, , chosen, , last] = history.map((event) => event.seq);
-  const of: Message = { id: chosen ?? 0, kind: 'bully.ok', from: 2, to: 3, sentUs: 3_000, delayUs: 1_000, fate: 'received' };
+  const of: Message = { id: chosen ?? 0, kind: 'bully.ok', from: 2, to: 3, sentUs: 3_000, delayUs: 1_000, outcome: 'received' };
   const cone = coneAround(of, [...history, told(1, 0, 'node.silent', {})]);
   expect([...(cone?.past ?? [])]).toEqual([first]);
   expect([...(cone?.future ?? [])]).toEqual([last]);
@@ -60,15 +60,15 @@ it('follows heartbeats too, and marks where one takes it to another lane', () =>
     { ...sent(3, 1, 8), vector: { 1: 2, 2: 2, 3: 5 } },
     { ...received(3, 1, 8, 9), vector: { 1: 3, 2: 2, 3: 5 } },
   ];
-  const of: Message = { id: history[3]?.seq ?? 0, kind: 'bully.ok', from: 1, to: 2, sentUs: 4_000, delayUs: 1_000, fate: 'received' };
+  const of: Message = { id: history[3]?.seq ?? 0, kind: 'bully.ok', from: 1, to: 2, sentUs: 4_000, delayUs: 1_000, outcome: 'received' };
   expect(coneAround(of, history)).toMatchObject({ counts: { past: 1, future: 2, concurrent: 1 }, ghosts: [history[0], history[4]] });
   expect(coneAround(of, history, true)).toMatchObject({ counts: { past: 0, future: 0, concurrent: 4 }, ghosts: undefined });
   // Started anew, 3 would seem to be in the past of what was before.
-  expect(coneAround(of, [...history, told(3, 10, 'mutex.requested', { vector: { 3: 1 }, incarnation: 2 })])?.ghosts).toBeUndefined();
+  expect(coneAround(of, [...history, told(3, 10, 'mutex.requested', { vector: { 3: 1 }, incarnation: 2 })])?.hiddenEntries).toBeUndefined();
 });
 
 it('holds with heartbeats all that it holds without, and never leads back in time', () => {
-  const { history } = play({ ...anyCluster(3, { most: 0, mutex: 'central' }), span: seconds(8) });
+  const { history } = play({ ...anyCluster(3, { maxFaults: 0, mutex: 'central' }), span: seconds(8) });
   for (const chosen of history.filter((_, i) => i % 200 === 100)) {
     const [drawn, whole] = [coneOf(history, chosen, chosen), coneByVectors(history, chosen, chosen) ?? expect.fail()];
     expect([...drawn.past].filter((event) => !whole.past.has(event))).toEqual([]);
@@ -78,7 +78,7 @@ it('holds with heartbeats all that it holds without, and never leads back in tim
 });
 
 it('is not there for a message that is kept no more', () => {
-  const of: Message = { id: 9_999, kind: 'bully.ok', from: 2, to: 3, sentUs: 3_000, delayUs: 1_000, fate: 'received' };
+  const of: Message = { id: 9_999, kind: 'bully.ok', from: 2, to: 3, sentUs: 3_000, delayUs: 1_000, outcome: 'received' };
   expect(coneAround(of, [])).toBeUndefined();
 });
 

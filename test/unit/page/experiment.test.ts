@@ -62,19 +62,19 @@ describe('an experiment', () => {
     'is the same whether it goes on from where it was, or begins anew: %s',
     (line) => {
       const ready = new Ready(calm, scenarios);
-      expect(ready.follow(3.3e6 - behindUs, () => true)).toBe(true);
+      expect(ready.advance(3.3e6 - behindUs, () => true)).toBe(true);
       const next = { ...calm, edits: [line] };
-      const { cluster } = ready.continued(next) ?? {};
+      const { cluster } = ready.continueWith(next) ?? {};
       while (cluster?.isOver === false) cluster.tick();
       expect(cluster && digestOf(cluster.history)).toBe(digestOf(played(next).history));
-      expect(new Ready(calm, scenarios).continued({ ...next, seed: 5 })).toBeUndefined();
+      expect(new Ready(calm, scenarios).continueWith({ ...next, seed: 5 })).toBeUndefined();
     },
   );
 
   it('goes on from what was computed before it was asked for', () => {
     const ready = new Ready(calm, scenarios);
-    ready.follow(1e6, () => true);
-    const { cluster, frames = [] } = ready.continued(calm) ?? {};
+    ready.advance(1e6, () => true);
+    const { cluster, frames = [] } = ready.continueWith(calm) ?? {};
     const anew = new SimulatedCluster(prepared(calm, scenarios) as Prepared);
     const told = [...frames];
     while (cluster?.isOver === false) told.push(...cluster.tick());

@@ -11,7 +11,7 @@ import { catalogue } from '../../../shared/node/catalogue.ts';
 import { isHousekeeping } from '../../../shared/node/routing.ts';
 import { messageKinds } from '../../../shared/wire.ts';
 
-const message: Message = { id: 1, kind: 'bully.ok', from: 1, to: 2, sentUs: 1_000_000, delayUs: 5_000, fate: 'received' };
+const message: Message = { id: 1, kind: 'bully.ok', from: 1, to: 2, sentUs: 1_000_000, delayUs: 5_000, outcome: 'received' };
 
 describe('a message in slow motion', () => {
   it('is within a pixel of the part of its way that it has come, at any instant and speed', () => {
@@ -25,7 +25,7 @@ describe('a message in slow motion', () => {
         (delayUs, part, speed) => {
           const flight = flightAt({ ...message, delayUs }, message.sentUs + delayUs * part, speed, false);
           expect(flight?.is).toBe('dot');
-          const drawn = along(from, to, flight?.part ?? Number.NaN);
+          const drawn = along(from, to, flight?.progress ?? Number.NaN);
           expect(Math.hypot(drawn.x - (from.x + 760 * part), drawn.y - (from.y - 240 * part))).toBeLessThan(1);
         },
       ),
@@ -41,7 +41,7 @@ describe('a message in slow motion', () => {
 describe('a message at full speed', () => {
   it('is a streak that fades within 350 ms of the viewer’s', () => {
     expect(flightAt(message, 1_000_000, 1, false)).toEqual({ is: 'streak', part: 1, strength: 1 });
-    expect(flightAt(message, 1_175_000, 1, false)?.strength).toBeCloseTo(0.5);
+    expect(flightAt(message, 1_175_000, 1, false)?.opacity).toBeCloseTo(0.5);
     expect(flightAt(message, 1_350_000, 1, false)).toBeUndefined();
   });
 
@@ -55,8 +55,8 @@ describe('a message at full speed', () => {
 });
 
 it('shows where a message ended that never arrived', () => {
-  const ends = (['lost', 'cut', 'unanswered'] as const).map((fate) => flightAt({ ...message, delayUs: 0, fate }, 1_000_000, 1, false));
-  expect(ends.map((flight) => [flight?.is, flight?.part])).toEqual([
+  const ends = (['lost', 'cut', 'unanswered'] as const).map((fate) => flightAt({ ...message, delayUs: 0, outcome: fate }, 1_000_000, 1, false));
+  expect(ends.map((flight) => [flight?.is, flight?.progress])).toEqual([
     ['lost', 0.6],
     ['cut', 0.5],
     ['unanswered', 1],

@@ -42,7 +42,7 @@ describe('the rates of a clock', () => {
 
   it('bend where a line was laid through fewer exchanges than the one before', () => {
     const told = [128, 136, 32, 40].map((exchanges, i) => fitted(1, 5, i * 2e6, { exchanges }));
-    expect(ratesOf(told, 1, 5, [], 6e6).bendsS).toEqual([2]);
+    expect(ratesOf(told, 1, 5, [], 6e6).breakpointsS).toEqual([2]);
   });
 });
 

@@ -9,7 +9,8 @@ beforeEach(() => {
   lanes = new Lanes();
 });
 
-const at = (trueUs: number, kind: string, fields: Readonly<Record<string, unknown>> = {}): void => lanes.take({ ...event(1, kind, fields), trueUs });
+const at = (trueUs: number, kind: string, fields: Readonly<Record<string, unknown>> = {}): void =>
+  lanes.addEvent({ ...event(1, kind, fields), trueUs });
 const bars = (kind: BarKind) => lanes.bars(1, kind).map(({ fromUs, toUs, label }) => [fromUs, toUs, label]);
 const forever = Number.POSITIVE_INFINITY;
 const term = { number: 2, node: 1, incarnation: 7 };
@@ -26,12 +27,12 @@ describe('the critical section', () => {
 
   it('is held by nobody of whom a page that has just come hears only that it once entered', () => {
     lanes.catchUp(9);
-    lanes.see(stateView({ nodes: [nodeView('kmc')] }), 5_000, 0);
-    lanes.take({ ...event(7, 'mutex.entered', { token: null }), trueUs: 100 });
-    lanes.take({ ...event(8, 'clock.status'), trueUs: 140 });
+    lanes.addSnapshot(stateView({ nodes: [nodeView('kmc')] }), 5_000, 0);
+    lanes.addEvent({ ...event(7, 'mutex.entered', { token: null }), trueUs: 100 });
+    lanes.addEvent({ ...event(8, 'clock.status'), trueUs: 140 });
     expect([120, 5_000].map((us) => lanes.at(1, 'held', us) !== undefined)).toEqual([true, false]);
     expect(lanes.between(1, 'held', 0, 5_000)).toMatchObject([{ fromUs: 100, toUs: 140 }]);
-    lanes.take({ ...event(9, 'clock.status'), trueUs: 4_900 });
+    lanes.addEvent({ ...event(9, 'clock.status'), trueUs: 4_900 });
     expect(standingOf(lanes, 1, 5_000).is).toBe('inside');
   });
 
@@ -41,13 +42,13 @@ describe('the critical section', () => {
     at(900, 'heartbeat.stalled', { gap: 500 });
     expect([300, 500, 950].map((us) => standingOf(lanes, 1, us).is)).toEqual(['inside', 'down', 'inside']);
     at(1_000, 'node.silent');
-    lanes.take({ ...event(1, 'clock.status'), trueUs: 1_200, incarnation: 2_000 });
+    lanes.addEvent({ ...event(1, 'clock.status'), trueUs: 1_200, incarnation: 2_000 });
     expect(standingOf(lanes, 1, 1_300).is).toBe('idle');
   });
 
   it('ends with the process, where it was last heard of', () => {
     at(100, 'mutex.entered', { token: null });
-    lanes.see(stateView({ nodes: [nodeView('kmc', {}, { up: false })] }), 900, 0);
+    lanes.addSnapshot(stateView({ nodes: [nodeView('kmc', {}, { up: false })] }), 900, 0);
     at(400, 'node.silent');
     expect(bars('held')).toEqual([[100, 400, '']]);
     expect(standingOf(lanes, 1, 500).is).toBe('down');
@@ -69,7 +70,7 @@ describe('a leader', () => {
   });
 
   it('is known to whoever comes later, and since when once the history tells', () => {
-    lanes.see(stateView({ nodes: [nodeView('kmc', {}, { leader: 'kmc', term: '2.1.7' })] }), 5_000, 0);
+    lanes.addSnapshot(stateView({ nodes: [nodeView('kmc', {}, { leader: 'kmc', term: '2.1.7' })] }), 5_000, 0);
     expect(bars('leads')).toEqual([[5_000, forever, 'term 2']]);
     at(130, 'election.elected', { leader: 1, term });
     expect(bars('leads')).toEqual([[130, forever, 'term 2']]);
@@ -77,7 +78,7 @@ describe('a leader', () => {
 });
 
 it('shows a process that was started anew as two, with a gap between them', () => {
-  lanes.see(stateView({ nodes: [nodeView('kmc', {}, { incarnation: 5_650 })] }), 9_000, 5_000);
+  lanes.addSnapshot(stateView({ nodes: [nodeView('kmc', {}, { incarnation: 5_650 })] }), 9_000, 5_000);
   expect(bars('up')).toEqual([[650, forever, '']]);
   for (const [us, kind] of [
     [100, 'node.started'],
@@ -96,12 +97,13 @@ it('shows a process that was started anew as two, with a gap between them', () =
 it('has a fault begin when it did, and not when the page was told', () => {
   const lanes = new Lanes();
   const fault = { id: 1, verb: 'partition', args: ['kmc/mit'], sinceUs: 4_000_000, untilUs: null, undo: { verb: 'heal', args: [1] } };
-  lanes.see(stateView({ faults: [fault] }), 4_900_000, 0);
+  lanes.addSnapshot(stateView({ faults: [fault] }), 4_900_000, 0);
   expect(lanes.faults.get(1)?.fromUs).toBe(4_000_000);
 });
 
 describe('a page that comes late, and hears of the past between its pictures,', () => {
-  const pictured = (atUs: number, leader: string): void => lanes.see(stateView({ nodes: [{ ...nodeView('kmc'), leader, term: '4.1.7' }] }), atUs, 0);
+  const pictured = (atUs: number, leader: string): void =>
+    lanes.addSnapshot(stateView({ nodes: [{ ...nodeView('kmc'), leader, term: '4.1.7' }] }), atUs, 0);
 
   it('ends a leadership when it ended, and not when a picture first showed another', () => {
     at(100, 'election.elected', { leader: 1, term });

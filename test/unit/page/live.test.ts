@@ -36,7 +36,7 @@ function start(token?: string): Line {
       return line;
     },
     nowMs: () => nowMs,
-    chance: () => 0.5,
+    random: () => 0.5,
     after: (ms, run) => void timers.push({ atMs: nowMs + ms, run }),
   });
   return current();
@@ -119,12 +119,12 @@ describe('the line to the control room', () => {
     line.hear(events(9_000, 9_001));
     expect(line.said.at(-1)).toEqual({ type: 'resume', seq: 2_999 });
     line.hear(events(9_002));
-    expect(store.seen()).toBe(0);
+    expect(store.lastSeq()).toBe(0);
     line.hear(events(3_000, 3_001));
-    expect(store.seen()).toBe(3_001);
+    expect(store.lastSeq()).toBe(3_001);
     line.hear(events(9_000));
     expect(line.said.filter((f) => (f as { type: string }).type === 'resume')).toHaveLength(1);
-    expect(store.seen()).toBe(9_000);
+    expect(store.lastSeq()).toBe(9_000);
   });
 
   it('takes nothing that its past began for what goes on, until it has heard of the present', () => {
@@ -144,12 +144,12 @@ describe('the line to the control room', () => {
     line.hear(hello);
     line.hear(tick(1_000_000));
     line.hear({ v: 1, seq: 3, type: 'messages', uptoUs: 900_000, kinds: [], rows: [], more: [] });
-    store.isSeen.value = false;
+    store.isVisible.value = false;
     expect(line.said.slice(-2)).toEqual([
       { type: 'rate', hz: 1 },
       { type: 'want', messagesSinceUs: Number.MAX_SAFE_INTEGER },
     ]);
-    store.isSeen.value = true;
+    store.isVisible.value = true;
     expect(line.said.slice(-2)).toEqual([
       { type: 'rate', hz: 10 },
       { type: 'want', messagesSinceUs: 900_000 },

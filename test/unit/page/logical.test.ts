@@ -14,7 +14,7 @@ learn(catalogue);
 function messages(kind: string, ...sent: readonly (readonly [from: number, to: number, sentUs: number, delayUs: number])[]): Messages {
   const kept = new Messages();
   const rows = sent.flatMap(([from, to, sentUs, delayUs], i) => [i + 1, 0, from, to, sentUs, delayUs, delayUs === 0 ? 1 : 0]);
-  kept.take({ uptoUs: 1_000_000, kinds: [kind], rows, more: [] });
+  kept.addFrame({ uptoUs: 1_000_000, kinds: [kind], rows, more: [] });
   return kept;
 }
 const lanes = [1, 2, 3].map((id) => ({ id, name: `p${id}`, hue: id, y: 40 * id }));
@@ -35,7 +35,7 @@ describe('by Lamport time', () => {
   it('every message points to the right, also one that is lost or has yet to arrive', () => {
     for (const atUs of [100_000, 30_000, 9_000])
       for (const { from, to } of logicalScene(view, atUs, lanes, said).arrows) expect(to[0]).toBeGreaterThan(from[0]);
-    expect(logicalScene(view, 9_000, lanes, said).arrows.map(({ message }) => message.fate)).toContain('flying');
+    expect(logicalScene(view, 9_000, lanes, said).arrows.map(({ message }) => message.outcome)).toContain('flying');
   });
 });
 

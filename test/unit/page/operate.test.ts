@@ -27,7 +27,7 @@ const all: readonly deeds.Deed[] = [
   deeds.change({ election: 'ring', mutex: 'raymond' }, state),
 ];
 
-it.each(all.flatMap((deed) => [deed, ...(deed.undo === undefined ? [] : [deed.undo.deed])]).map((deed) => [deed.says, deed] as const))(
+it.each(all.flatMap((deed) => [deed, ...(deed.undo === undefined ? [] : [deed.undo.command])]).map((deed) => [deed.summary, deed] as const))(
   'a node understands: %s',
   (_, { verb, args }) => {
     if (verb === 'resume') return;

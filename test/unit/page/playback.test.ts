@@ -6,7 +6,7 @@ let time: TrueTime;
 let playback: Playback;
 /** True time begins at 10 s where the browser's clock shows nought, and ticks come ten times a second. */
 const pass = (fromMs: number, untilMs: number): void => {
-  for (let ms = fromMs; ms <= untilMs; ms += 100) time.see(10_000_000 + ms * 1_000, ms);
+  for (let ms = fromMs; ms <= untilMs; ms += 100) time.addTick(10_000_000 + ms * 1_000, ms);
 };
 beforeEach(() => {
   time = trueTime();

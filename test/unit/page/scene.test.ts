@@ -14,8 +14,8 @@ const from = (fromUs: number, source: Source) => sceneOf({ fromUs, usPerPx: 1, w
 it('marks each section that overlaps another, and none that only touches one', () => {
   const source = empty();
   const inside = (node: number, fromUs: number, toUs: number): void => {
-    source.lanes.take({ node, incarnation: 1, seq: 1, kind: 'mutex.entered', trueUs: fromUs } as ConsoleEvent);
-    source.lanes.take({ node, incarnation: 1, seq: 1, kind: 'mutex.exited', trueUs: toUs } as ConsoleEvent);
+    source.lanes.addEvent({ node, incarnation: 1, seq: 1, kind: 'mutex.entered', trueUs: fromUs } as ConsoleEvent);
+    source.lanes.addEvent({ node, incarnation: 1, seq: 1, kind: 'mutex.exited', trueUs: toUs } as ConsoleEvent);
   };
   inside(1, 10, 100);
   inside(2, 20, 30);
@@ -27,7 +27,7 @@ it('marks each section that overlaps another, and none that only touches one', (
 it('gives faults that begin together a line each, the same in every tile', () => {
   const source = empty();
   for (const [id, fromUs] of [150, 400, 400, 900].entries()) source.lanes.faults.set(id, { verb: 'lose', label: `${id}`, fromUs, toUs: fromUs + 80 });
-  const levels = (fromUs: number) => from(fromUs, source).spells.map(({ label, level }) => `${label} on ${level}`);
+  const levels = (fromUs: number) => from(fromUs, source).faults.map(({ label, level }) => `${label} on ${level}`);
   expect(levels(0)).toEqual(['0 on 0', '1 on 1', '2 on 2']);
   expect(levels(500)).toEqual(['1 on 1', '2 on 2', '3 on 0']);
 });
@@ -35,16 +35,16 @@ it('gives faults that begin together a line each, the same in every tile', () =>
 it('takes a tile of which little is told yet for as crowded as the time before it', () => {
   const source = empty();
   const sent = Array.from({ length: 52 }, (_, i) => [i, 0, 1, 2, 10 * i + 1, 1, 0]);
-  source.messages.take({ uptoUs: 520, kinds: ['bully.ok'], rows: sent.flat(), more: [] });
-  const { arrows, crowd } = from(500, source);
+  source.messages.addFrame({ uptoUs: 520, kinds: ['bully.ok'], rows: sent.flat(), more: [] });
+  const { arrows, expectedArrows: crowd } = from(500, source);
   expect([arrows.length, crowd]).toEqual([2, 50]);
 });
 
 it('takes the tile in which messages begin for as crowded as the time after it', () => {
   const source = empty();
   const sent = Array.from({ length: 60 }, (_, i) => [i, 0, 1, 2, 10 * i + 481, 1, 0]);
-  source.messages.take({ uptoUs: 1_100, kinds: ['bully.ok'], rows: sent.flat(), more: [] });
-  expect(from(0, source).crowd).toBe(50);
+  source.messages.addFrame({ uptoUs: 1_100, kinds: ['bully.ok'], rows: sent.flat(), more: [] });
+  expect(from(0, source).expectedArrows).toBe(50);
 });
 
 it('draws the lane of a killed node up to its last message, and not up to those of its next start', () => {
@@ -54,12 +54,12 @@ it('draws the lane of a killed node up to its last message, and not up to those 
     ['node.silent', 100, 1],
     ['node.started', 300, 2],
   ] as const;
-  for (const [kind, trueUs, incarnation] of told) source.lanes.take({ node: 1, incarnation, seq: 1, kind, trueUs } as ConsoleEvent);
+  for (const [kind, trueUs, incarnation] of told) source.lanes.addEvent({ node: 1, incarnation, seq: 1, kind, trueUs } as ConsoleEvent);
   const sent = [
     [1, 150],
     [3, 200],
     [1, 350],
   ].flatMap(([node = 0, atUs = 0], i) => [i, 0, node, 2, atUs, 1, 0]);
-  source.messages.take({ uptoUs: 400, kinds: ['bully.ok'], rows: sent, more: [] });
+  source.messages.addFrame({ uptoUs: 400, kinds: ['bully.ok'], rows: sent, more: [] });
   expect(from(0, source).spans.map(({ bar }) => bar.toUs)).toEqual([150, Number.POSITIVE_INFINITY]);
 });

@@ -46,7 +46,7 @@ it('is a sorted list, in whichever order items come and go', () => {
           list = [...list, { atUs: n, id }].sort((a, b) => a.atUs - b.atUs);
           expect(list[series.insert({ atUs: n, id })]?.id).toBe(id);
         } else if (verb === 'forget') {
-          const gone = series.forget(n).flatMap(({ items }) => items());
+          const gone = series.prune(n).flatMap(({ items }) => items());
           expect(gone).toEqual(list.splice(0, gone.length).filter(({ atUs }) => atUs < n));
         } else if (list.splice(n, 1).length > 0) series.remove(n);
         expect(series.between(n - 5, n)).toEqual(list.filter(({ atUs }) => atUs > n - 5 && atUs <= n));
@@ -59,7 +59,7 @@ it('is a sorted list, in whichever order items come and go', () => {
 it('keeps as many as it is to, and less than a block more', () => {
   const series = new Series<number>((atUs) => atUs, 10);
   for (let atUs = 1; atUs <= 105; atUs += 1) series.insert(atUs);
-  series.forget(0, 50);
+  series.prune(0, 50);
   expect([series.length, series.firstUs]).toEqual([55, 51]);
 });
 

@@ -10,7 +10,7 @@ beforeEach(() => {
 });
 
 /** As long after the newest picture as live is behind it: then all that was told is shown. */
-const catchUp = (): void => store.look(1e9);
+const catchUp = (): void => store.updateDisplay(1e9);
 const events = (...list: ReturnType<typeof event>[]) => ({ v: 1, seq: 3, type: 'events', events: list }) as const;
 const texts = (): readonly string[] => {
   catchUp();
@@ -23,12 +23,12 @@ describe('ticks', () => {
     for (let i = 0; i < 5; i += 1) store.apply(tick(1_000_000 + i * 100_000, stateView({ spreadUs: i })), 1_000 + i * 100);
     expect(curve('kmc', 'error')).toEqual([1, 1, 1, 1, 1]);
     expect(store.shown.value?.spreadUs).toBe(0);
-    store.look(1_650);
+    store.updateDisplay(1_650);
     expect(store.shown.value?.spreadUs).toBe(3);
     expect(store.shownUs()).toBe(1_300_000);
-    store.look(1_800);
+    store.updateDisplay(1_800);
     expect(store.shown.value?.spreadUs).toBe(3);
-    store.look(1_900);
+    store.updateDisplay(1_900);
     expect(store.shown.value?.spreadUs).toBe(4);
     expect(store.nodeAt('kmc', 1_150_000)?.clock.errorUs).toBe(1_000);
   });
@@ -49,17 +49,17 @@ describe('ticks', () => {
     store.apply(tick(1_000_000), 0);
     store.apply({ v: 1, seq: 3, type: 'totals', state: { ...totals, truth: 'several-hosts' } }, 100);
     store.apply({ v: 1, seq: 4, type: 'tick', atUs: 1_300_000, state: moment }, 300);
-    store.look(800);
+    store.updateDisplay(800);
     expect(store.shown.value).toEqual(stateView({ spreadUs: 7, truth: 'several-hosts' }));
   });
 
   it('are kept since the beginning of a run whose first picture is there, and otherwise since the first that is', () => {
     store.apply(tick(100_000), 0);
-    expect(store.moments.sinceUs).toBe(0);
+    expect(store.snapshots.sinceUs).toBe(0);
     const later = createStore();
     later.apply(hello, 0);
     later.apply(tick(9_000_000), 0);
-    expect(later.moments.sinceUs).toBe(9_000_000);
+    expect(later.snapshots.sinceUs).toBe(9_000_000);
   });
 
   it('give a node that is down no curve, whatever was last known of it', () => {
@@ -118,7 +118,7 @@ describe('events', () => {
     store.apply(frame, 0);
     store.apply(tick(1_000_000), 0);
     expect(texts()).toEqual(['kmc is synchronized', 'kmc started']);
-    expect(store.seen()).toBe(2);
+    expect(store.lastSeq()).toBe(2);
   });
 
   it('of a clock fault are marked on the charts where they happened, in the order of time', () => {
@@ -139,12 +139,12 @@ describe('a control room that was started anew', () => {
   it('numbers its events anew: those that are new are taken, and those that were known are not told again', () => {
     store.apply(events(told(80, 1_000, 'node.started'), told(90, 2_000, 'node.stopped')), 0);
     store.apply(anew, 0);
-    expect(store.seen()).toBe(0);
+    expect(store.lastSeq()).toBe(0);
     store.apply(events(told(1, 1_000, 'node.started'), told(2, 2_000, 'node.stopped'), told(3, 3_000, 'node.started')), 0);
     store.apply(events({ ...told(4, 1_500, 'node.started'), node: 2 }), 0);
     store.apply(tick(1_000_000), 0);
     expect(texts()).toEqual(['kmc started', 'kmc crashed', 'mit started', 'kmc started']);
-    expect(store.seen()).toBe(4);
+    expect(store.lastSeq()).toBe(4);
   });
 
   it('does not yet know who is up: that is no news', () => {

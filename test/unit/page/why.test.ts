@@ -24,7 +24,7 @@ it('cites a paper by surnames and year', () => {
 
 describe('a reason', () => {
   it('is the rule, the message that had just arrived, and the paper', () => {
-    const cause: Message = { id: 1, kind: 'bully.election', from: 1, to: 4, sentUs: 0, delayUs: 3_100, fate: 'received' };
+    const cause: Message = { id: 1, kind: 'bully.election', from: 1, to: 4, sentUs: 0, delayUs: 3_100, outcome: 'received' };
     expect(
       why(event(1, 'election.started', { node: 4, number: 2, why: 'somebody lower called' }), { nameOf, cause, setup })?.replaceAll('\u00a0', ' '),
     ).toBe(

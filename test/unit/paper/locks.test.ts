@@ -20,7 +20,7 @@ const here = (phase: Context['phase']): Context => ({
   now: 0 as MonoTime,
   time: 5,
   late: false,
-  reaches: () => true,
+  isReachable: () => true,
 });
 const wanted = here('wanted');
 
@@ -32,12 +32,12 @@ describe("Lamport's lock", () => {
     return [two, three].reduce((s, from) => lamport.receive(s, from, ack, wanted)[0], asked);
   };
   it('rule 5: lets a process in whose request comes before any other, and was acknowledged by all', () => {
-    const after = (time: number) => lamport.awaits(lamport.receive(acknowledged(), two, { kind: 'lamport.request', time }, wanted)[0], wanted);
+    const after = (time: number) => lamport.waitingFor(lamport.receive(acknowledged(), two, { kind: 'lamport.request', time }, wanted)[0], wanted);
     expect([4, 6].map(after)).toEqual([[two], []]);
   });
   it('asks a process again that has started anew', () => {
-    const [met, ...said] = lamport.met(acknowledged(), two, 'newcomer', wanted);
-    expect([lamport.awaits(met, wanted), said]).toEqual([[two], [{ to: two, message: { kind: 'lamport.request', time: 5 } }]]);
+    const [met, ...said] = lamport.onSessionStart(acknowledged(), two, 'newcomer', wanted);
+    expect([lamport.waitingFor(met, wanted), said]).toEqual([[two], [{ to: two, message: { kind: 'lamport.request', time: 5 } }]]);
   });
 });
 
@@ -54,10 +54,10 @@ describe('the lock of Ricart and Agrawala', () => {
   });
   it('takes no word of an earlier start, and owes it none', () => {
     const [replied] = ricartAgrawala.receive(asked, two, reply, wanted);
-    expect(ricartAgrawala.awaits(replied, wanted)).toEqual([three]);
-    expect(ricartAgrawala.awaits(ricartAgrawala.met(replied, two, 'newcomer', wanted)[0], wanted)).toEqual([two, three]);
+    expect(ricartAgrawala.waitingFor(replied, wanted)).toEqual([three]);
+    expect(ricartAgrawala.waitingFor(ricartAgrawala.onSessionStart(replied, two, 'newcomer', wanted)[0], wanted)).toEqual([two, three]);
     const [deferred] = ricartAgrawala.receive(asked, two, request(6), wanted);
-    const [met] = ricartAgrawala.met(deferred, two, 'newcomer', wanted);
+    const [met] = ricartAgrawala.onSessionStart(deferred, two, 'newcomer', wanted);
     expect(ricartAgrawala.release(met, here('idle')).slice(1)).toEqual([]);
   });
 });
@@ -75,7 +75,7 @@ describe('the lock of Roucairol and Carvalho', () => {
       { to: two, message: reply },
       { to: two, message: request(5) },
     ]);
-    expect(lock.awaits(given, wanted)).toEqual([two, three]);
+    expect(lock.waitingFor(given, wanted)).toEqual([two, three]);
   });
   it('keeps the permissions that nobody has asked for as it leaves', () => {
     const all = lock.receive(asked, three, reply, wanted)[0];

@@ -56,7 +56,7 @@ describe('the selection', () => {
           const liars = broken.slice(0, Math.floor((n - 1) / 2));
           const selection = chosen(n, ...sound.slice(0, n - liars.length), ...liars);
           if (selection.kind === 'refused') expect.fail('most servers are sound');
-          expect(selection.sure.low <= 0 && 0 <= selection.sure.high).toBe(true);
+          expect(selection.guaranteed.low <= 0 && 0 <= selection.guaranteed.high).toBe(true);
         },
       ),
     );

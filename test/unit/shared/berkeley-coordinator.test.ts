@@ -228,7 +228,7 @@ describe('a Berkeley coordinator', () => {
     report(one, 4, { incarnation: incarnation(1), probe: 1 });
     expect(coordinator.events).toEqual([{ kind: 'berkeley.ignored', reason: 'stale-round', from: one }]);
     report(one, 6, { incarnation: incarnation(3) });
-    expect([coordinator.events, coordinator.state.gathering?.starts.get(one)]).toEqual([[], incarnation(3)]);
+    expect([coordinator.events, coordinator.state.gathering?.incarnations.get(one)]).toEqual([[], incarnation(3)]);
   });
 
   it('leaves out a peer whose clock jumped in the middle of the round', () => {

@@ -21,18 +21,18 @@ const read = (line: string) => {
 const ids = (deed: LinkDeed<string>): LinkDeed<NodeId> => renamed(deed, (name) => nodeId(names.indexOf(name) + 1));
 const deed = (line: string): LinkDeed<NodeId> => {
   const parsed = read(line);
-  return parsed.ok ? ids(parsed.deed) : expect.fail(parsed.error);
+  return parsed.ok ? ids(parsed.fault) : expect.fail(parsed.error);
 };
 
 const all = [1, 2, 3, 4].map(nodeId);
 /** The links on which a frame meets another fate than that it arrives at once, as `from>to`. */
 function shaped(links: Links, now = 0): readonly string[] {
   const pairs = all.flatMap((from) => all.filter((to) => to !== from).map((to) => ({ from, to, kind: 'bully.ok' })));
-  return pairs.filter((pair) => `${links.fate(pair, now as TrueTime)}` !== `${now}`).map(({ from, to }) => `${from}>${to}`);
+  return pairs.filter((pair) => `${links.decideOutcome(pair, now as TrueTime)}` !== `${now}`).map(({ from, to }) => `${from}>${to}`);
 }
 const suffering = (...lines: readonly string[]): Links => {
   const links = new Links(1, []);
-  for (const line of lines) links.suffer(deed(line), 0 as TrueTime);
+  for (const line of lines) links.applyFault(deed(line), 0 as TrueTime);
   return links;
 };
 
@@ -70,7 +70,7 @@ describe('a deed', () => {
   it('is told in a sentence', () => {
     const told = (line: string) => {
       const parsed = read(line);
-      return parsed.ok ? linkSentence(parsed.deed) : parsed.error;
+      return parsed.ok ? linkSentence(parsed.fault) : parsed.error;
     };
     expect(['partition kmc,mit/sols 30s', 'partition kmc:mit', 'delay kmc:mit constant:5ms', 'lose all 0.25', 'heal'].map(told)).toEqual([
       'kmc and mit are cut off from sols, for 30 s',
@@ -112,8 +112,8 @@ describe('what was done to links', () => {
   it('adds up, the newest first, until all is healed', () => {
     const links = suffering('delay kmc:mit constant:5ms', 'delay kmc:mit constant:9ms', 'partition sols/tapmi');
     expect(shaped(links)).toEqual(['1>2', '3>4', '4>3']);
-    expect(links.fate({ from: nodeId(1), to: nodeId(2), kind: 'bully.ok' }, 0 as TrueTime)).toEqual([9_000]);
-    links.suffer({ verb: 'heal' }, 0 as TrueTime);
+    expect(links.decideOutcome({ from: nodeId(1), to: nodeId(2), kind: 'bully.ok' }, 0 as TrueTime)).toEqual([9_000]);
+    links.applyFault({ verb: 'heal' }, 0 as TrueTime);
     expect(shaped(links)).toEqual([]);
   });
 
@@ -134,7 +134,7 @@ describe('what was done to links', () => {
 
   it('duplicates before it delays, and each copy takes its own time', () => {
     const links = suffering('delay all uniform:1ms:9ms', 'duplicate all 1');
-    const [first, second, ...others] = links.fate({ from: nodeId(1), to: nodeId(2), kind: 'bully.ok' }, 0 as TrueTime);
+    const [first, second, ...others] = links.decideOutcome({ from: nodeId(1), to: nodeId(2), kind: 'bully.ok' }, 0 as TrueTime);
     expect([first === second, others]).toEqual([false, []]);
   });
 

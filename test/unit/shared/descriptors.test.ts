@@ -32,7 +32,7 @@ it.each(all)('$title says of each of its kinds what it is for, and the kind bear
 });
 
 it.each(Object.values(locks))('$title hands a token over if it lets in by one, and not otherwise', (about) => {
-  expect(kindFor(about, 'token') !== undefined).toBe(about.by === 'token');
+  expect(kindFor(about, 'token') !== undefined).toBe(about.basis === 'token');
 });
 
 it.each<[name: string, form: string, of: (n: number) => number]>([

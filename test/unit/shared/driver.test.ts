@@ -29,7 +29,7 @@ const reading = (raw: number): ClockReadings => ({
   pending: milliseconds(0),
   slewing: ppm(0),
   frequency: ppm(0),
-  chance: 0.5,
+  random: 0.5,
 });
 
 const at = (clock: number): ClockTime => clock as ClockTime;

@@ -29,7 +29,7 @@ describe('a call that was put off', () => {
     const timed = led();
     const bully = process();
     const calls = { streak: 2, last: 500_000 as MonoTime, putOff: undefined };
-    const { state, effects } = election({ ...electionDefaults, algorithm: 'bully' }).succeed({ ...timed.state, calls }, reading(600_000));
+    const { state, effects } = election({ ...electionDefaults, algorithm: 'bully' }).takeOver({ ...timed.state, backoff: calls }, reading(600_000));
     expect(effects).toEqual([expect.objectContaining({ kind: 'set-timer', timer: 'election.retry' })]);
     bully.state = state;
     return bully;
@@ -44,7 +44,7 @@ describe('a call that was put off', () => {
   });
   it('is let be where any may lead, and somebody does', () => {
     const timed = led();
-    timed.state = { ...timed.state, calls: { streak: 2, last: 500_000 as MonoTime, putOff: { why: 'a call', followed: undefined } } };
+    timed.state = { ...timed.state, backoff: { streak: 2, last: 500_000 as MonoTime, postponed: { why: 'a call', followed: undefined } } };
     expect(timed.ring('election.retry', 9_000_000).effects).toEqual([]);
   });
 });
@@ -80,7 +80,7 @@ describe('calls that follow each other closely', () => {
 });
 
 describe('an answer of somebody above', () => {
-  const page = bully({ answerWithin: milliseconds(100), coordinatorWithin: milliseconds(300), detects: false });
+  const page = bully({ answerWithin: milliseconds(100), coordinatorWithin: milliseconds(300), hasDetector: false });
   it('counts for the election in which it was asked, and for no later one', () => {
     const after = (number: number): string =>
       page.receive({ number: 5, phase: 'asking' }, three, { kind: 'bully.ok', number, highest: 5 }, process().state.leadership)[0].phase;

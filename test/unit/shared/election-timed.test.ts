@@ -5,12 +5,12 @@ import { timed } from '../../../shared/elections/timed/timed.ts';
 import { milliseconds } from '../../../shared/time.ts';
 import { member, one, term, three, two } from './given.ts';
 
-const page = timed({ answerWithin: milliseconds(100), yieldsFor: milliseconds(300), standsWithin: (members) => milliseconds(200 * members) });
+const page = timed({ answerWithin: milliseconds(100), yieldsFor: milliseconds(300), maxCandidacyDelay: (members) => milliseconds(200 * members) });
 const view = leaderless(member(one), undefined);
 const candidate = { ...page.initial, phase: 'candidate', number: 5 } as const;
 
 it('each waits for a time of its own before it stands, and stands above whatever it has heard of', () => {
-  const [waiting, ...acts] = page.call(page.initial, view, 'it was told to', 0.5);
+  const [waiting, ...acts] = page.startElection(page.initial, view, 'it was told to', 0.5);
   expect(acts).toEqual([{ set: 'timed.wait', after: milliseconds(300) }]);
   expect(page.expire(waiting, 'timed.wait', { ...view, highest: 8 })[0].number).toBe(9);
 });

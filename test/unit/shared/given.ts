@@ -18,7 +18,7 @@ export const reading = (raw: number, applied = 0, pending = 0, slewing = 0): Rea
   pending: us(pending),
   slewing: ppm(slewing),
   frequency: ppm(0),
-  chance: 0.5,
+  random: 0.5,
   lamport: 0,
 });
 

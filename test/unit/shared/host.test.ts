@@ -48,7 +48,7 @@ class Begun {
         now: () => this.now,
         wakeAt: (instant, wake) => this.#agenda.at(instant, wake),
         transmit: (envelope, instant) => this.transmitted.push({ envelope, at: instant }),
-        keep: () => undefined,
+        persist: () => undefined,
         publish: (event) => this.events.push(event),
       },
     );
@@ -57,7 +57,7 @@ class Begun {
   /** True time goes on to `us`, and whatever is due by then is run then, however late. */
   moveTo(us: number): this {
     this.now = at(us);
-    for (let next = this.#agenda.next; next !== undefined && next <= this.now; next = this.#agenda.next) this.#agenda.take()?.happen();
+    for (let next = this.#agenda.next; next !== undefined && next <= this.now; next = this.#agenda.next) this.#agenda.take()?.run();
     return this;
   }
 
@@ -118,7 +118,7 @@ describe('an input', () => {
   });
   it('that arrived before the last one is taken at the instant of that one', () => {
     const begun = new Begun(right());
-    begun.host.take(() => undefined, at(3_000_000));
+    begun.host.handleInput(() => undefined, at(3_000_000));
     const message = { kind: 'ledger.accepted' } as Node['message'];
     const envelope = { from: nodeId(2), message, told: message, stamp: begun.events[0] as HistoryEvent };
     begun.host.receive({ ...envelope, departed: 1_500_000 as RawTime, sent: at(1_500_000) }, at(2_000_000));
@@ -157,9 +157,9 @@ describe('a message', () => {
   it('that nobody takes comes back, where it was to be passed on, but not to a process that has ended', () => {
     const begun = new Begun(right(), [[sending, sending]]);
     const [first, second] = begun.transmitted.map(({ envelope }) => envelope);
-    begun.host.handed(first as Envelope, false);
+    begun.host.reportDelivery(first as Envelope, false);
     begun.host.end('crashed');
-    begun.host.handed(second as Envelope, false);
+    begun.host.reportDelivery(second as Envelope, false);
     expect(begun.heard).toHaveLength(1);
     expect(begun.events.filter(({ kind }) => kind === 'message.unanswered')).toHaveLength(1);
     expect(begun.counts.all()).toEqual({ 'ring.coordinator': { attempted: 2, delivered: 0, dropped: 0, unanswered: 2 } });

@@ -18,5 +18,5 @@ it('the lease of a leader counts from when it asked for the votes, and ends its 
   // With its own, the first vote is a majority of three.
   bench.hear(two, { kind: 'bully.accept', term }, 40 * ms);
   expect(bench.event('election.lease')).toMatchObject({ lasts: usable - 40 * ms });
-  expect([usable - 1, usable].map((after) => safe.lapsed(bench.state, reading(after)))).toEqual([undefined, 'bully.lease']);
+  expect([usable - 1, usable].map((after) => safe.expiredLeaseTimer(bench.state, reading(after)))).toEqual([undefined, 'bully.lease']);
 });

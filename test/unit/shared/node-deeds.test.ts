@@ -11,7 +11,7 @@ const read = (line: string) => {
 };
 const deed = (line: string): NodeDeed<string> => {
   const parsed = read(line);
-  return parsed.ok ? parsed.deed : expect.fail(parsed.error);
+  return parsed.ok ? parsed.fault : expect.fail(parsed.error);
 };
 
 describe('a deed to a node', () => {

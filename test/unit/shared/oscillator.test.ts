@@ -16,7 +16,7 @@ describe('a steady oscillator', () => {
   });
 
   it('never bends', () => {
-    expect(steady.bendsAt).toBeUndefined();
+    expect(steady.nextBreakpoint).toBeUndefined();
     expect(advance(steady, at(1e6))).toBe(steady);
   });
 });
@@ -27,7 +27,7 @@ describe('an oscillator that wanders', () => {
   it('bends every second, and is joined there to the microsecond', () => {
     let o = wanderer(5);
     for (let i = 1; i <= 1_000; i++) {
-      expect(o.bendsAt).toBe(at(i));
+      expect(o.nextBreakpoint).toBe(at(i));
       const before = read(o, at(i));
       o = advance(o, at(i));
       expect(read(o, at(i))).toBe(before);

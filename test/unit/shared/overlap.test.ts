@@ -34,7 +34,7 @@ it.each(pairs(linkFaults))('%s and a shorter %s both apply, and the first outlas
     [short, 200_000, 300_000],
   ] as const;
   for (const deed of read(faults.map(([line, from, until]) => `${from}us ${line} ${until - from}us`)).timeline)
-    links.suffer(
+    links.applyFault(
       renamed(deed as never, (name) => nodeId(name === 'kmc' ? 1 : 2)),
       deed.at as number as TrueTime,
     );
@@ -44,7 +44,7 @@ it.each(pairs(linkFaults))('%s and a shorter %s both apply, and the first outlas
     const delay = Number(/(\d)us/.exec(has('delay').at(-1)?.[0] ?? '')?.[1] ?? 0);
     const arrival = Math.max(now + delay, ...has('hold').map(([, , until]) => until));
     const drop = Object.entries({ partition: 'cut', lose: 'lost', burst: 'lost', corrupt: 'corrupted' }).find(([verb]) => has(verb).length > 0)?.[1];
-    const fate = links.fate({ from: nodeId(1), to: nodeId(2), kind: 'bully.ok' }, now as TrueTime);
+    const fate = links.decideOutcome({ from: nodeId(1), to: nodeId(2), kind: 'bully.ok' }, now as TrueTime);
     expect(fate, `at ${now}`).toEqual(drop ?? (has('duplicate').length > 0 ? [arrival, arrival] : [arrival]));
   }
 });
@@ -53,7 +53,7 @@ function stateAt(timeline: readonly string[], ms: number) {
   const sim = staged(read(timeline), { seed: 1, observe: () => undefined });
   sim.run(milliseconds(ms));
   const { up, paused, clock } = sim.process(nodeId(1));
-  return { up, paused, frozen: clock.oscillator.frozen, wobble: clock.oscillator.wobble?.kind, lies: sim.shared.links.lies.map(({ by }) => by) };
+  return { up, paused, frozen: clock.oscillator.frozen, wobble: clock.oscillator.variation?.kind, lies: sim.shared.links.lies.map(({ by }) => by) };
 }
 const nodeFaults = [
   'kill 1',

@@ -37,7 +37,7 @@ describe('a scenario in a file', () => {
     },
   );
 
-  it.each([anyCluster(3), anyCluster(1, { slower: 2 })])('$name plays the same once it is written and read', (whole) => {
+  it.each([anyCluster(3), anyCluster(1, { slowdown: 2 })])('$name plays the same once it is written and read', (whole) => {
     const span = seconds(14);
     const scenario = { ...whole, span, timeline: whole.timeline.filter(({ at }) => at < span) };
     const again = scenarioOf(JSON.parse(JSON.stringify(fileOf(scenario))));

@@ -42,7 +42,7 @@ describe('what is known of another clock if crystals are steady', () => {
     fc.assert(
       fc.property(crystal, crystal, fc.array(fc.tuple(way, way), { minLength: 1, maxLength: 60 }), (ours, theirs, delays) => {
         const all = exchanges(ours, theirs, delays);
-        const sure = all.reduce((track, exchange) => heard(track, exchange, rho), begun(raw(0), ppm(0))).sure;
+        const sure = all.reduce((track, exchange) => heard(track, exchange, rho), begun(raw(0), ppm(0))).bounds;
         const steady = steadily(all, rho);
         const last = (all.length - 1) * 1e6 + (delays.at(-1)?.[0] ?? 0) + (delays.at(-1)?.[1] ?? 0);
         for (const after of [0, 1e6, 10e6, 60e6]) {

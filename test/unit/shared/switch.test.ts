@@ -57,10 +57,10 @@ describe('a new lock', () => {
 
   it('is used once everybody has left the old one', () => {
     const bench = switched();
-    expect(state(says(bench, ordered(bench))).turnover.open).toBe(true);
+    expect(state(says(bench, ordered(bench))).switchProgress.open).toBe(true);
   });
   it('is not used for what others say of another change of the same number', () => {
-    expect(state(says(switched(), term(two, 1, 9))).turnover.open).toBe(false);
+    expect(state(says(switched(), term(two, 1, 9))).switchProgress.open).toBe(false);
   });
 });
 

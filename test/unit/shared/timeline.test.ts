@@ -12,7 +12,7 @@ const context = { nodes, seed: 9, messages: messageKinds };
 
 function deeds(line: string, more = {}) {
   const parsed = parseTimelineLine(line, { ...context, ...more });
-  return parsed.ok ? parsed.deeds : expect.fail(parsed.error);
+  return parsed.ok ? parsed.entries : expect.fail(parsed.error);
 }
 const canonical = (line: string) => deeds(line).map((deed) => [`${deed.at / 1e6}s`, commandOf(deed).verb, ...commandOf(deed).args].join(' '));
 

@@ -56,9 +56,9 @@ describe('what is sure of another clock', () => {
           now = t4;
           const truth = other.at(now) + ahead - own.at(now);
           expect(track.contradicted).toBe(false);
-          expect(track.sure.low).toBeLessThanOrEqual(truth);
-          expect(track.sure.high).toBeGreaterThanOrEqual(truth);
-          const later = aged(track.sure, raw(own.at(now + 2e6)), ppm(rho));
+          expect(track.bounds.low).toBeLessThanOrEqual(truth);
+          expect(track.bounds.high).toBeGreaterThanOrEqual(truth);
+          const later = aged(track.bounds, raw(own.at(now + 2e6)), ppm(rho));
           const then = other.at(now + 2e6) + ahead - own.at(now + 2e6);
           expect(later.low <= then && then <= later.high).toBe(true);
         }
@@ -69,8 +69,8 @@ describe('what is sure of another clock', () => {
   it('is the narrower the more is heard', () => {
     const one = hearing(nothing, 0, 9_000, -1_000);
     const two = hearing(one, 250_000, 2_000, -8_000);
-    expect([one.sure.low, one.sure.high].map(Math.round)).toEqual([-1_001, 9_005]);
-    expect([two.sure.low, two.sure.high].map(Math.round)).toEqual([-1_101, 2_005]);
+    expect([one.bounds.low, one.bounds.high].map(Math.round)).toEqual([-1_001, 9_005]);
+    expect([two.bounds.low, two.bounds.high].map(Math.round)).toEqual([-1_101, 2_005]);
   });
 });
 
@@ -93,8 +93,8 @@ describe('an exchange that contradicts what was sure', () => {
 
   it('makes others wait the longer the more often it happens, until a clock was sound for a minute', () => {
     const again = hearing(jumped, 1.1e7, 5_000, -5_000);
-    expect(again.doubts).toBe(16);
+    expect(again.probation).toBe(16);
     const sound = agreeing(again, 1.2e7, 256);
-    expect(hearing(sound, 1e8, 905_000, 895_000).doubts).toBe(8);
+    expect(hearing(sound, 1e8, 905_000, 895_000).probation).toBe(8);
   });
 });

@@ -31,7 +31,7 @@ describe('the instruments of a node', () => {
   });
 
   it('show the raw clock alone once the process is gone that corrected it', () => {
-    clock.forget();
+    clock.resetCorrections();
     const { raw, clock: disciplined, pending } = shown(clock, at(3e6));
     expect([disciplined - raw, pending]).toEqual([0, 0]);
   });
@@ -40,26 +40,26 @@ describe('the instruments of a node', () => {
 describe('the next bend of a clock', () => {
   it('is the end of its slew, told in true time', () => {
     const clock = new VirtualClock(oscillator(at(0), milliseconds(0), ppm(-200)));
-    expect(clock.nextBend()).toBeUndefined();
+    expect(clock.nextBreakpoint()).toBeUndefined();
     clock.adjust(at(0), slew(100));
-    expect(clock.nextBend()).toBe(2_000_401);
-    clock.pass(at(2_000_401));
-    expect(clock.nextBend()).toBeUndefined();
+    expect(clock.nextBreakpoint()).toBe(2_000_401);
+    clock.advanceTo(at(2_000_401));
+    expect(clock.nextBreakpoint()).toBeUndefined();
   });
 
   it('is where the oscillator bends, if that comes first', () => {
     const clock = new VirtualClock(oscillator(at(0), milliseconds(0), ppm(0), wander(ppm(5), stream(1))));
     clock.adjust(at(0), slew(100));
-    expect(clock.nextBend()).toBe(1e6);
+    expect(clock.nextBreakpoint()).toBe(1e6);
   });
 
   it('is none for one that is frozen in the middle of a slew', () => {
     const clock = new VirtualClock(oscillator(at(0), milliseconds(0), ppm(0)));
     clock.adjust(at(0), slew(100));
-    clock.disturb(at(1e6), { fault: 'freeze' });
-    expect(clock.nextBend()).toBeUndefined();
-    clock.disturb(at(5e6), { fault: 'thaw' });
-    expect(clock.nextBend()).toBe(6e6);
+    clock.applyFault(at(1e6), { fault: 'freeze' });
+    expect(clock.nextBreakpoint()).toBeUndefined();
+    clock.applyFault(at(5e6), { fault: 'thaw' });
+    expect(clock.nextBreakpoint()).toBe(6e6);
   });
 });
 
@@ -88,14 +88,14 @@ function perform(clock: VirtualClock, now: TrueTime, { what }: Deed): void {
       clock.adjust(now, { how: 'step', by: milliseconds(what.ms) });
       break;
     case 'jump':
-      clock.disturb(now, { fault: 'step', by: milliseconds(what.ms) });
+      clock.applyFault(now, { fault: 'step', by: milliseconds(what.ms) });
       break;
     case 'drift':
-      clock.disturb(now, { fault: 'drift', rate: ppm(what.rate) });
+      clock.applyFault(now, { fault: 'drift', rate: ppm(what.rate) });
       break;
     case 'freeze':
     case 'thaw':
-      clock.disturb(now, { fault: what.how });
+      clock.applyFault(now, { fault: what.how });
       break;
   }
 }
@@ -109,15 +109,15 @@ describe('the line that the oracle is told', () => {
         let now = at(0);
         for (const deed of all) {
           perform(clock, now, deed);
-          let line: ClockLine = clock.line(now, unheard);
+          let line: ClockLine = clock.segment(now, unheard);
           for (const ahead of deed.reads) {
             const until = at(now + ahead);
-            for (let bend = clock.nextBend(); bend !== undefined && bend <= until; bend = clock.nextBend()) {
+            for (let bend = clock.nextBreakpoint(); bend !== undefined && bend <= until; bend = clock.nextBreakpoint()) {
               expect(Math.abs(errorAt(line, bend) - (shown(clock, bend).clock - bend))).toBeLessThanOrEqual(2);
-              clock.pass(bend);
-              line = clock.line(bend, unheard);
+              clock.advanceTo(bend);
+              line = clock.segment(bend, unheard);
             }
-            clock.pass(until);
+            clock.advanceTo(until);
             expect(Math.abs(errorAt(line, until) - (shown(clock, until).clock - until))).toBeLessThanOrEqual(2);
             now = until;
           }
@@ -129,11 +129,11 @@ describe('the line that the oracle is told', () => {
 
   it('is joined to the one before, unless the clock was stepped or the oscillator jumped', () => {
     const clock = new VirtualClock(oscillator(at(0), milliseconds(5), ppm(150)));
-    const before = clock.line(at(0), unheard);
+    const before = clock.segment(at(0), unheard);
     clock.adjust(at(7e6), slew(90));
-    expect(errorAt(before, at(7e6))).toBe(clock.line(at(7e6), unheard).errorUs);
-    clock.disturb(at(8e6), { fault: 'step', by: microseconds(-700) });
+    expect(errorAt(before, at(7e6))).toBe(clock.segment(at(7e6), unheard).errorUs);
+    clock.applyFault(at(8e6), { fault: 'step', by: microseconds(-700) });
     const slewing = 150 * 8 + 5_000 + 50_008;
-    expect(Math.abs(clock.line(at(8e6), unheard).errorUs - (slewing - 700))).toBeLessThanOrEqual(2);
+    expect(Math.abs(clock.segment(at(8e6), unheard).errorUs - (slewing - 700))).toBeLessThanOrEqual(2);
   });
 });

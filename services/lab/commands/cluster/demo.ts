@@ -58,7 +58,7 @@ interface DemoResult {
 }
 
 async function runDemo(launcher: Launcher, log: (line: string) => void): Promise<DemoResult> {
-  const endpoint = { consoleUrl: launcher.consoleUrl, token: launcher.place.token };
+  const endpoint = { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token };
   const waitForState = <T>(failureMessage: string, test: (state: StateView) => T | false): Promise<T> =>
     eventually(timeoutMs, failureMessage, async () => test(await fetchState(endpoint)));
 
@@ -70,7 +70,7 @@ async function runDemo(launcher: Launcher, log: (line: string) => void): Promise
   const synchronised = await waitForState('the clocks did not synchronise', (state) => isSynchronised(state) && state);
   log(`Berkeley's algorithm has synchronised the clocks: they are ${formatLength(synchronised.spreadUs)} apart.`);
 
-  const { ok, error } = await launcher.act('kill', oldLeader);
+  const { ok, error } = await launcher.control('kill', oldLeader);
   if (!ok) throw new Error(error);
   log(`${oldLeader} is killed, as in a power cut. The other nodes are not notified.`);
 

@@ -41,7 +41,7 @@ async function elect(console: Place, from: string | undefined): Promise<Done> {
     return isRequested && last.leader !== null && last;
   });
   return {
-    said: {
+    fields: {
       verb: 'elect',
       node: initiator,
       leader: election.leader,

@@ -56,7 +56,7 @@ async function enter(endpoint: Place, nameOrId: string, timeoutMs: number, logPr
   if (outcome?.kind === 'mutex.unwritten') throw new Failure(`${left}, and the ledger did not answer`);
   const value = outcome?.value ?? null;
   return {
-    said: { verb: 'enter', node: name, waitedUs: entered.waited, token, heldUs: held, write: outcome === undefined ? null : 'written', value },
+    fields: { verb: 'enter', node: name, waitedUs: entered.waited, token, heldUs: held, write: outcome === undefined ? null : 'written', value },
     text: `${left}${value === null ? '' : `, and the ledger holds ${value}`}`,
   };
 }

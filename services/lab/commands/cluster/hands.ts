@@ -35,8 +35,8 @@ export function registerHands(program: Command): void {
 
 async function runAgent(project: string | undefined): Promise<void> {
   const cluster = findCluster(project);
-  if (cluster.world !== 'docker') throw misused(`${cluster.name} runs as processes, so it needs no agent: its launcher does this job`);
-  const { act: control, undoTimedFaults } = cluster;
+  if (cluster.runtime !== 'docker') throw misused(`${cluster.name} runs as processes, so it needs no agent: its launcher does this job`);
+  const { control, undoTimedFaults } = cluster;
   const stopSignal = interruption();
   for (let failures = 0; !stopSignal.aborted; ) {
     const wasConnected = await serve(findCluster(project), control, stopSignal);
@@ -45,11 +45,11 @@ async function runAgent(project: string | undefined): Promise<void> {
   }
   console.log('ending timed faults: paused nodes resume and killed nodes restart');
   await undoTimedFaults?.();
-  process.exit(stopSignal.reason === 'SIGTERM' ? exitCodes.held : exitCodes.interrupted);
+  process.exit(stopSignal.reason === 'SIGTERM' ? exitCodes.success : exitCodes.interrupted);
 }
 
 /** Executes the console's commands until the connection closes. Resolves to whether the connection was ever open. */
-function serve(cluster: Cluster, control: Passing['act'], stopSignal: AbortSignal, route = '/agent'): Promise<boolean> {
+function serve(cluster: Cluster, control: Passing['control'], stopSignal: AbortSignal, route = '/agent'): Promise<boolean> {
   const { consoleUrl, token } = cluster.console;
   const socket = new WebSocket(`${consoleUrl.replace(/^http/, 'ws')}${route}`, {
     headers: { authorization: `Bearer ${token}` },
@@ -64,7 +64,7 @@ function serve(cluster: Cluster, control: Passing['act'], stopSignal: AbortSigna
   });
   socket.on('message', async (data) => {
     const { id, verb: command, node, lasts: duration } = JSON.parse(String(data)) as ActMessage;
-    const result = await control(command, node, duration as Parameters<Passing['act']>[2]).catch((error: Error) => ({
+    const result = await control(command, node, duration as Parameters<Passing['control']>[2]).catch((error: Error) => ({
       ok: false,
       error: error.message,
     }));

@@ -37,7 +37,7 @@ export function registerStatus(program: Command): void {
     });
 }
 
-function createPrinter({ world: runtime, name }: Cluster, watch: boolean): (state: StateView) => void {
+function createPrinter({ runtime, name }: Cluster, watch: boolean): (state: StateView) => void {
   const heading = `  ${runtime}, ${name}`;
   if (!watch || !isInteractive()) return (state) => console.log([heading, ...tableOf(state, coloured)].join('\n'));
   const window = screen(process.stdout);

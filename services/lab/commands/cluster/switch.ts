@@ -41,7 +41,7 @@ export function registerSwitch(program: Command): void {
       const setup = await switchSetup(console, choice, node);
       const { number, election, mode, clock, discipline, mutex } = setup;
       const text = `change ${number}: election ${election} (${mode}), clock ${clock} (${discipline}), mutual exclusion ${mutex ?? 'off'}`;
-      return { said: { verb: 'switch', setup }, text };
+      return { fields: { verb: 'switch', setup }, text };
     });
   });
 }

@@ -87,7 +87,7 @@ async function up({ nodes, hosts, portBase, consolePort, json, ...settings }: Fl
   const view = json === true || !isInteractive() ? createPipedView(json === true) : createTerminalView();
   const members = clusterOf(nodes);
   const scaled = stretched(members.filter(({ role }) => role === 'member').length, env);
-  if (scaled !== undefined) view.log(scaled.says);
+  if (scaled !== undefined) view.log(scaled.notice);
   let launcher: Launcher | undefined;
   let isStopping = false;
   const stop = (exitCode: number): void => {
@@ -97,20 +97,20 @@ async function up({ nodes, hosts, portBase, consolePort, json, ...settings }: Fl
     if (!isStopping) view.log('stopping the cluster; press Ctrl-C again to stop it immediately');
     isStopping = true;
   };
-  onInterrupt((signal) => stop(signal === 'SIGINT' ? exitCodes.interrupted : exitCodes.held));
+  onInterrupt((signal) => stop(signal === 'SIGINT' ? exitCodes.interrupted : exitCodes.success));
   launcher = await launch({
     ...settings,
     nodes: hosts === undefined ? members : onHosts(members, hosts),
     ports,
     // Long enough for the user to see the clock offsets before the first correction.
     env: { SETTLE_MS: settingOf(env, 'SETTLE_MS') ?? '3000', ...scaled?.env, ...(hosts === undefined ? {} : { TRUE_TIME: playedHost(0) }) },
-    died: (exit) => view.log(formatUnexpectedExit(exit)),
+    onUnexpectedExit: (exit) => view.log(formatUnexpectedExit(exit)),
   });
 
   try {
     await view.showStart(launcher, performance.now() - began);
     void webBuild.then((buildError) => buildError !== undefined && view.log(`the web UI could not be built: ${buildError}`));
-    view.bindKeys(launcher, () => stop(exitCodes.held));
+    view.bindKeys(launcher, () => stop(exitCodes.success));
     await followState(launcher, view, () => isStopping);
   } catch (error) {
     // Otherwise an unreachable cluster would run forever.
@@ -134,7 +134,7 @@ interface View {
   log(line: string): void;
 }
 
-async function followState({ consoleUrl, place: workspace }: Launcher, view: View, isStopped: () => boolean): Promise<void> {
+async function followState({ consoleUrl, workspace }: Launcher, view: View, isStopped: () => boolean): Promise<void> {
   let before: StateView | undefined;
   while (!isStopped()) {
     const state = await fetchState({ consoleUrl, token: workspace.token }).catch(() => undefined);
@@ -146,7 +146,7 @@ async function followState({ consoleUrl, place: workspace }: Launcher, view: Vie
 }
 
 async function formatStartReport(launcher: Launcher, totalMs: number): Promise<readonly string[]> {
-  const { publicUrl: consoleUrl, place: workspace, readyMs } = launcher;
+  const { publicUrl: consoleUrl, workspace, readyMs } = launcher;
   const state = await fetchFirstState(launcher);
   const suggestion = `npx lockstep kill ${state.leader ?? launcher.nodes[0]?.name}`;
   const urlLines = [...placesLines({ consoleUrl, token: workspace.token }), ...ntpLines(launcher, state.leader)];
@@ -160,7 +160,7 @@ function ntpLines({ nodes, ports }: Launcher, leader: string | null): readonly s
 }
 
 /** Returns the state as soon as the members' clocks can be compared, or after one second. */
-async function fetchFirstState({ consoleUrl, place: workspace }: Launcher): Promise<StateView> {
+async function fetchFirstState({ consoleUrl, workspace }: Launcher): Promise<StateView> {
   const deadline = performance.now() + 1_000;
   for (;;) {
     const state = await fetchState({ consoleUrl, token: workspace.token });
@@ -196,12 +196,12 @@ function createTerminalView(): View {
     async showStart(launcher, totalMs) {
       console.log((await formatStartReport(launcher, totalMs)).join('\n'));
       // In a small window the start report scrolls away, so the URL is repeated above the table.
-      urlLines = placesLines({ consoleUrl: launcher.publicUrl, token: launcher.place.token });
+      urlLines = placesLines({ consoleUrl: launcher.publicUrl, token: launcher.workspace.token });
     },
     bindKeys(launcher, quit) {
       keyboard(launcher, {
         quit,
-        say: (lines) => {
+        show: (lines) => {
           messages = lines;
         },
         clear: () => {
@@ -226,10 +226,10 @@ const maxMessageLines = 6;
 
 const describeCluster = (launcher: Launcher, totalMs: number): object => ({
   ok: true,
-  url: controlRoomUrl({ consoleUrl: launcher.publicUrl, token: launcher.place.token }),
+  url: controlRoomUrl({ consoleUrl: launcher.publicUrl, token: launcher.workspace.token }),
   consoleUrl: launcher.consoleUrl,
-  token: launcher.place.token,
-  folder: launcher.place.folder,
+  token: launcher.workspace.token,
+  folder: launcher.workspace.folder,
   nodes: launcher.nodes.map(({ id, name, role }) => {
     const port = portOf(launcher.ports, id);
     return { id, name, role, port, ntpPort: port, pid: launcher.pidOf(name) };

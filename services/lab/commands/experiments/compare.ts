@@ -76,7 +76,7 @@ export function registerCompare(program: Command): void {
         ...sideBySide(runs),
       ];
       console.log(json === true ? JSON.stringify({ seed: flags.seed, runs: Object.fromEntries(runs) }) : lines.join('\n'));
-      process.exitCode = runs.some(([, { verdicts }]) => Object.values(verdicts).includes('bug')) ? exitCodes.failed : exitCodes.held;
+      process.exitCode = runs.some(([, { verdicts }]) => Object.values(verdicts).includes('bug')) ? exitCodes.failed : exitCodes.success;
     });
 }
 

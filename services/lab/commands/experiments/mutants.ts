@@ -32,7 +32,7 @@ export function registerMutants(program: Command): void {
       const alarms = trials.flatMap((result) => result.alarms).length;
       if (json) console.log(JSON.stringify({ planted: trials.length, caught, alarms, mutants: trials }));
       else console.log(`\n${caught} of ${trials.length} mutants were caught by the expected invariant; false alarms without a mutant: ${alarms}`);
-      process.exitCode = caught === trials.length ? exitCodes.held : exitCodes.failed;
+      process.exitCode = caught === trials.length ? exitCodes.success : exitCodes.failed;
     });
 }
 

@@ -36,8 +36,8 @@ export function registerReplay(program: Command): void {
       const replay = replayAs(file, of);
       const result = judgeReplay(replay);
       if (json === true) console.log(JSON.stringify({ events: file.events.length, ...result }));
-      else console.log(report(withNotes(replay.run, file), result, { course: transcript }).join('\n'));
-      process.exitCode = result.held ? exitCodes.held : exitCodes.failed;
+      else console.log(report(withNotes(replay.run, file), result, { withTranscript: transcript }).join('\n'));
+      process.exitCode = result.held ? exitCodes.success : exitCodes.failed;
     });
   program
     .command('diff <history> <other>')

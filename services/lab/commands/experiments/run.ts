@@ -55,12 +55,12 @@ export function registerRun(program: Command): void {
       const run = flags.on === 'simulator' ? playWithinLimits(scenario, runSeed) : await perform(scenario, flags.on, runSeed);
       const result = judge(run);
       const writeError = output && saveHistory(output, formatHistory(run, result, flags.on, runSeed));
-      const detail = { course: flags.transcript === true || flags.stamps === true, stamps: flags.stamps === true };
+      const detail = { withTranscript: flags.transcript === true || flags.stamps === true, stamps: flags.stamps === true };
       if (flags.json === true) console.log(formatJson(run, result, flags.on, runSeed));
       else console.log([`Ran ${runtimePhrases[flags.on]}, seed ${runSeed}`, '', ...report(run, result, detail)].join('\n'));
       if (writeError !== undefined) console.error(writeError);
       if (command.getOptionValueSource('on') === 'default' && process.env.npm_lifecycle_event === 'lab') console.error(formatNpmHint(name));
-      process.exitCode = result.held && writeError === undefined ? exitCodes.held : exitCodes.failed;
+      process.exitCode = result.held && writeError === undefined ? exitCodes.success : exitCodes.failed;
     });
 }
 

@@ -93,7 +93,7 @@ export function registerSearch(program: Command): void {
       if (flags.scenario !== undefined && violation !== null) writeScenario(flags.scenario, name, flags, violation.rule, timelines);
       if (flags.scenario !== undefined && violation === null) console.error(`${flags.scenario} was not written: no violation was found`);
       if (flags.json === true) console.log(JSON.stringify(found));
-      process.exitCode = violation === null && complete ? exitCodes.held : exitCodes.failed;
+      process.exitCode = violation === null && complete ? exitCodes.success : exitCodes.failed;
     });
 }
 
@@ -114,7 +114,7 @@ function runSearch(name: string, { states: maxStates, mode, ...flags }: Flags): 
   if (lockOption !== undefined && !isOneOf(choices.mutex, name)) throw misused(`--${lockOption[0]} applies only to locks, and ${name} is not a lock`);
   if (flags.mutant !== undefined && flags.scenario !== undefined) throw misused('--scenario: a scenario cannot run a mutant');
   if (name === 'register') {
-    const { way, ...found } = searchRegister({ nodes, crashes, fencing: flags.unfenced !== true, mostStates: maxStates });
+    const { path: way, ...found } = searchRegister({ nodes, crashes, fencing: flags.unfenced !== true, mostStates: maxStates });
     return found;
   }
   if (isOneOf(choices.election, name)) {

@@ -35,20 +35,20 @@ export function registerActs(program: Command): void {
         await controlNode(cluster, commandName, node, duration);
         const undo = endOf(fault);
         if (undo === undefined || duration === undefined || cluster.undoTimedFaults === undefined)
-          return { said: { verb: commandName, node }, text: `${node} ${nodeSentence(fault)}` };
+          return { fields: { verb: commandName, node }, text: `${node} ${nodeSentence(fault)}` };
         logProgress(`${node} ${nodeSentence(fault)}`);
         await sleepUntilInterrupted(duration);
         const [expiry] = await cluster.undoTimedFaults();
         if (expiry?.ok === false) throw new Failure(expiry.error ?? `${undo.verb} ${node} failed`);
         const outcome = expiry?.remains ? `stays ${commandName === 'pause' ? 'paused' : 'down'}: another fault lasts longer` : nodeSentence(undo);
-        return { said: { verb: commandName, node, lastedUs: duration }, text: `${node} ${outcome}` };
+        return { fields: { verb: commandName, node, lastedUs: duration }, text: `${node} ${outcome}` };
       });
     });
   }
 }
 
 async function controlNode(cluster: Cluster, commandName: OutsideVerb, node: string, duration?: Duration): Promise<void> {
-  const { ok, error } = await cluster.act(commandName, node, duration);
+  const { ok, error } = await cluster.control(commandName, node, duration);
   if (!ok) throw new Failure(error ?? `${commandName} ${node} failed`);
 }
 

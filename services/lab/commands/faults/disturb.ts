@@ -108,5 +108,5 @@ async function injectNodeFault(
   if (!parsed.ok) throw misused(parsed.error);
   await order(console, commandName, [name, ...args]);
   const summary = commandName === 'crash' ? 'crashes' : nodeSentence(parsed.command as NodeDeed<string>);
-  return { said: { verb: commandName, node: name, args }, text: `${name}: ${summary}` };
+  return { fields: { verb: commandName, node: name, args }, text: `${name}: ${summary}` };
 }

@@ -108,5 +108,5 @@ async function injectLinkFault(console: Place, words: readonly string[]): Promis
   const fault = parsed.command as LinkDeed<string>;
   const args = deedArguments(fault);
   await order(console, fault.verb, args);
-  return { said: { verb: fault.verb, args }, text: linkSentence(fault) };
+  return { fields: { verb: fault.verb, args }, text: linkSentence(fault) };
 }

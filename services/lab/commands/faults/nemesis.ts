@@ -64,17 +64,17 @@ async function runPlan(typed: FaultPlan, { plan }: Flags, cluster: Cluster, logP
   const state = await fetchState(cluster.console);
   const timeline = planFaults(typed.verb === 'profile' ? { ...typed, node: nodeNamed(state, typed.node).name } : typed, state.nodes);
   const lines = timeline.map((entry) => describeEntry(entry));
-  if (plan === true) return { said: { seed, plan: lines }, text: [...lines, `${lines.length} faults planned, none injected`].join('\n') };
+  if (plan === true) return { fields: { seed, plan: lines }, text: [...lines, `${lines.length} faults planned, none injected`].join('\n') };
   const failed: string[] = [];
   const interrupted = interruption();
   const onStep = (entry: Deed, error: string | undefined): void => {
     if (error !== undefined) failed.push(`${describeEntry(entry)}: ${error}`);
     logProgress(`${describeEntry(entry)}${error === undefined ? '' : `: ${error}`}`);
   };
-  await carryOut({ from: trueNow(), timeline, span, done: onStep, signal: interrupted }, cluster);
+  await carryOut({ from: trueNow(), timeline, span, onStep, signal: interrupted }, cluster);
   const summary = interrupted.aborted ? 'interrupted' : `${lines.length} faults`;
   const failureNote = failed.length === 0 ? '' : `, of which ${failed.length} could not be injected`;
-  return { said: { seed, plan: lines, failed }, text: `${summary} with seed ${seed}${failureNote}; all faults are undone` };
+  return { fields: { seed, plan: lines, failed }, text: `${summary} with seed ${seed}${failureNote}; all faults are undone` };
 }
 
 function describeEntry(entry: Deed): string {

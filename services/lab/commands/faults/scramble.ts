@@ -19,7 +19,7 @@ export function registerScramble(program: Command): void {
       return onCluster(flags, async ({ console }) => {
         const { steps = [] } = await order(console, verb, []);
         const lines = steps.map(({ node, byUs }) => `${node}: clock stepped by ${byUs > 0 ? '+' : ''}${byUs / 1_000} ms`);
-        return { said: { verb, steps }, text: [...lines, note].join('\n') };
+        return { fields: { verb, steps }, text: [...lines, note].join('\n') };
       });
     },
   );

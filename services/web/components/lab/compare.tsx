@@ -54,7 +54,7 @@ export const Knobs = () => (
 export interface Place {
   readonly atUs: number;
   readonly speed: number;
-  readonly isStill: boolean;
+  readonly isPaused: boolean;
 }
 const other = signal<Outcome | undefined>(undefined);
 /** The iframe advances its own playhead. The parent corrects it at this interval. */
@@ -73,7 +73,7 @@ export function Beside() {
     });
     const { playback } = store;
     const sendPlayhead = (): void => {
-      const position: Place = { atUs: playback.at(performance.now()), speed: playback.speed.peek(), isStill: playback.motion.peek() === 'still' };
+      const position: Place = { atUs: playback.at(performance.now()), speed: playback.speed.peek(), isPaused: playback.motion.peek() === 'still' };
       frame.current?.contentWindow?.postMessage(position, location.origin);
     };
     const handleMessage = ({ source, data }: MessageEvent<Outcome>): void => {

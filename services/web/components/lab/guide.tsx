@@ -100,7 +100,7 @@ export function Told({ guide, prediction, at }: GuideProgress) {
         <p class="soft">Loading…</p>
       ) : prediction === undefined ? (
         <div class="asks">
-          <p class="question">{guide.ask}</p>
+          <p class="question">{guide.question}</p>
           {guide.options.map((option) => (
             <button key={option} type="button" onClick={() => goTo(1, option)}>
               {option}
@@ -114,7 +114,7 @@ export function Told({ guide, prediction, at }: GuideProgress) {
         <Answer guide={guide} prediction={prediction} />
       ) : (
         <div role="status">
-          <p class="question">{stop?.station.says}</p>
+          <p class="question">{stop?.station.text}</p>
           {stop !== undefined && <p class="soft">{describe(stop.event, nameOf)?.text}</p>}
         </div>
       )}
@@ -136,8 +136,8 @@ export function Told({ guide, prediction, at }: GuideProgress) {
 function Answer({ guide, prediction }: Pick<GuideProgress, 'guide'> & { readonly prediction: string | null }) {
   const result = outcome.value;
   if (result === undefined) return null;
-  const states = store.moments.between(0, result.spanUs).map(({ state }) => state);
-  const { is, because } = guide.answer({ outcome: result, states, told: store.events.between(0, Number.POSITIVE_INFINITY) });
+  const states = store.snapshots.between(0, result.spanUs).map(({ state }) => state);
+  const { is, because } = guide.answer({ outcome: result, states, events: store.events.between(0, Number.POSITIVE_INFINITY) });
   const isRight = is === prediction;
   const Shape = prediction === null ? shapes.plain : isRight ? shapes.good : shapes.warn;
   return (

@@ -10,7 +10,7 @@ import './lab.css';
 /** The playhead is not corrected if it is this close to the parent's playhead (at normal speed). */
 const toleranceUs = 50_000;
 
-function followParentPlayhead({ source, data: { atUs, speed, isStill } }: MessageEvent<Place>): void {
+function followParentPlayhead({ source, data: { atUs, speed, isPaused: isStill } }: MessageEvent<Place>): void {
   if (source !== parent) return;
   const { playback } = store;
   const nowMs = performance.now();

@@ -7,7 +7,7 @@ import { worded } from '../../text/faults.ts';
 
 /** Returns the command that undoes a fault, or `undefined` if the console cannot run that command. */
 const undoCommandOf = ({ undo }: FaultView): Deed | undefined =>
-  undo.verb === 'resume' && can.peek()?.resume === 'line' ? undefined : { ...undo, says: `${undo.verb} ${undo.args.join(' ')}: done` };
+  undo.verb === 'resume' && can.peek()?.resume === 'line' ? undefined : { ...undo, summary: `${undo.verb} ${undo.args.join(' ')}: done` };
 
 /** Undoes every fault that can be undone. */
 export function undoAll(): void {

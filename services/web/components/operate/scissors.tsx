@@ -11,7 +11,7 @@ import { type Meaning, meaningOf, type Stroke } from '../../control/stroke.ts';
 import { store } from '../../state/model.ts';
 import type { Layout, Point } from '../../topology/layout.ts';
 
-export function Scissors({ layout: { places, radius } }: { readonly layout: Layout }) {
+export function Scissors({ layout: { positions: places, radius } }: { readonly layout: Layout }) {
   const stroke = useSignal<Stroke | undefined>(undefined);
   const canvas = useRef<SVGSVGElement>(null);
   if (!armed.value) return null;

@@ -3,7 +3,7 @@ import { dismiss, perform, toasts } from '../../control/operator.ts';
 
 export const Toasts = () => (
   <ul class="toasts" aria-live="polite">
-    {toasts.value.map(({ id, ok, text, line, undo }) => (
+    {toasts.value.map(({ id, ok, text, shellCommand: line, undo }) => (
       <li key={id} class={ok ? '' : 'refused'}>
         <span>{line === undefined ? text : 'The console cannot do this. Run in a terminal:'}</span>
         {line !== undefined && <code>{line}</code>}
@@ -12,7 +12,7 @@ export const Toasts = () => (
             type="button"
             onClick={() => {
               dismiss(id);
-              perform(undo.deed);
+              perform(undo.command);
             }}
           >
             {undo.label}

@@ -27,7 +27,7 @@ export function ClaimPanel() {
       series: [edge, edge, { colour: `hue-${hue}`, width: 2 }],
       band: 'claim',
       initial: [-10, 10],
-      narrowest: 1,
+      minRange: 1,
     });
     const columns = [store.column(selected, 'bound'), store.column(selected, 'deviation')];
     const stop = everyFrame(

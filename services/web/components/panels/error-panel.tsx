@@ -42,7 +42,7 @@ export function ErrorPanel() {
     const chart = createChart(host.current, {
       series: clocks.peek().map(({ hue, role }) => ({ colour: `hue-${hue}`, width: 1.75, isDashed: role === 'device' })),
       initial: [-500, 500],
-      narrowest: 4,
+      minRange: 4,
       onPoint: (values) => {
         hovered.value = values;
       },

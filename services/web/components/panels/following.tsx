@@ -69,7 +69,7 @@ function computeFigures(): FigureData {
 
 /** Returns the true drift of the node and of its leader, for each snapshot in which both were up. */
 function driftsOf(name: string | undefined, leader: string | undefined, atUs: number): readonly Drifts[] {
-  return store.moments.between(atUs - 2 * minuteUs, atUs).flatMap(({ atUs, state: { nodes } }) => {
+  return store.snapshots.between(atUs - 2 * minuteUs, atUs).flatMap(({ atUs, state: { nodes } }) => {
     const [own, leaders] = [name, leader].map((each) => nodes.find((n) => n.name === each)?.clock.driftPpm ?? undefined);
     return own === undefined || leaders === undefined ? [] : [{ atUs, own, leaders }];
   });
@@ -147,12 +147,14 @@ function RatesFigure({ rates }: { readonly rates: Rates | undefined }) {
   const path = (dots: readonly Dot[]): string => dots.map(([agoS, ppm], i) => `${i === 0 ? 'M' : 'L'}${x(agoS)} ${y(ppm)}`).join('');
   const truth = rates.true.at(-1)?.[1];
   const rateChanges =
-    rates.bendsS.length === 0 ? '' : ` The fit detected a rate change ${rates.bendsS.length === 1 ? 'once' : `${rates.bendsS.length} times`}.`;
+    rates.breakpointsS.length === 0
+      ? ''
+      : ` The fit detected a rate change ${rates.breakpointsS.length === 1 ? 'once' : `${rates.breakpointsS.length} times`}.`;
   const caption = `The leader’s oscillator gains an estimated ${newest[1].toFixed(1)} ppm${truth === undefined ? '' : ` (true value: ${truth.toFixed(1)})`}.${rateChanges}`;
   return (
     <figure>
       <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>
-        {rates.bendsS.map((agoS) => (
+        {rates.breakpointsS.map((agoS) => (
           <path key={agoS} class="guide" d={`M${x(agoS)} 0V${figureHeight}`} />
         ))}
         <path class="true" d={path(rates.true)} />

@@ -6,7 +6,7 @@ import { everybody } from '../../state/model.ts';
 
 const faultLabels = { drop: 'Drop it', delay: 'Delay it', duplicate: 'Duplicate it' } as const;
 
-export function Meddle({ message: { kind, from, to, sentUs, delayUs, fate } }: { readonly message: Message }) {
+export function Meddle({ message: { kind, from, to, sentUs, delayUs, outcome: fate } }: { readonly message: Message }) {
   const nameOf = (id: number): string => everybody.value.find((node) => node.id === id)?.name ?? `${id}`;
   if (fate !== 'received') return null;
   const injectFault = (command: string): void => {

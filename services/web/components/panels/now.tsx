@@ -25,7 +25,7 @@ export function sentenceShown(): Sentence | undefined {
 }
 
 export function Now() {
-  const isBeforeFirstSnapshot = usePlayhead((atUs) => store.playback.motion.peek() !== 'live' && atUs < store.moments.sinceUs, []);
+  const isBeforeFirstSnapshot = usePlayhead((atUs) => store.playback.motion.peek() !== 'live' && atUs < store.snapshots.sinceUs, []);
   const sentence = isBeforeFirstSnapshot ? noSnapshot : sentenceShown();
   const changes = changesIn(store.log.value).slice(0, maxChanges);
   const wallUs = store.hello.value?.wallUs ?? 0;

@@ -96,7 +96,7 @@ export function useOutcome({ question, since, sinceUs }: Pick<PendingPrediction,
   store.playback.moved.value;
   const atUs = store.playback.at(performance.now());
   // An event at exactly this time appears in the next snapshot.
-  const state = store.moments.between(atUs, atUs).at(-1)?.state;
+  const state = store.snapshots.between(atUs, atUs).at(-1)?.state;
   const known = cached.value.sinceUs === sinceUs ? cached.value.answer : undefined;
   const answer = known ?? (state && question.answer(since, state, store.events.between(sinceUs, atUs), nameOf));
   if (answer !== known) cached.value = { sinceUs, answer };

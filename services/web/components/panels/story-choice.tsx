@@ -19,12 +19,12 @@ export function StoryChoice() {
       <ul>
         {state !== undefined &&
           stories.map((story) => {
-            const obstacle = state.leader === null ? 'there is no leader now' : story.unfit?.(state);
+            const obstacle = state.leader === null ? 'there is no leader now' : story.whyUnavailable?.(state);
             return (
               <li key={story.name}>
                 <button type="button" disabled={obstacle !== undefined} onClick={() => begin(story)}>
                   <strong>{story.title}</strong>
-                  <span class="soft">{obstacle ?? `${story.stations.length} steps, about ${story.minutes} min`}</span>
+                  <span class="soft">{obstacle ?? `${story.steps.length} steps, about ${story.minutes} min`}</span>
                 </button>
               </li>
             );

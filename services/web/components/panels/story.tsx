@@ -16,19 +16,19 @@ export function Story() {
 }
 
 function StoryStepPanel(progress: Telling) {
-  const { story, at, reached, phase } = progress;
+  const { story, stepIndex: at, results: reached, phase } = progress;
   const number = phase === 'seen' ? at : reached.length;
-  const isLast = phase === 'seen' && at === story.stations.length - 1;
+  const isLast = phase === 'seen' && at === story.steps.length - 1;
   return (
     <section class="panel story" aria-labelledby="story-title" ref={useFocus(phase, at)}>
       <h2 id="story-title">
         {story.title}{' '}
         <span class="soft">
-          {number + 1} of {story.stations.length}
+          {number + 1} of {story.steps.length}
         </span>
       </h2>
       <div class="said" role="status">
-        {phase === 'seen' && <p class="sentence">{reached[at]?.says}</p>}
+        {phase === 'seen' && <p class="sentence">{reached[at]?.text}</p>}
         {phase === 'asks' && <StepQuestion {...progress} />}
         {phase === 'awaited' && <PendingStep {...progress} />}
         {progress.guess !== undefined && phase === 'seen' && <PredictionStatus {...progress.guess} />}
@@ -49,7 +49,7 @@ function StoryStepPanel(progress: Telling) {
 }
 
 function StepQuestion(progress: Telling) {
-  const state = store.moments.last?.state;
+  const state = store.snapshots.last?.state;
   const asked = state && nextStation(progress)?.question?.ask(state);
   return (
     <>
@@ -69,12 +69,12 @@ function StepQuestion(progress: Telling) {
 function PendingStep(progress: Telling) {
   const step = nextStation(progress);
   if (step === undefined) return null;
-  const needsOperator = step.deeds !== undefined && !armed.value;
+  const needsOperator = step.commands !== undefined && !armed.value;
   return (
     <>
       <p class="sentence plain">
         <shapes.plain />
-        {step.ahead(progress.cast)}
+        {step.preview(progress.roles)}
       </p>
       {needsOperator && can.value === null && <p class="soft">Wait for the cluster’s operator to do this.</p>}
       {needsOperator && can.value !== null && (
@@ -94,7 +94,7 @@ function PendingStep(progress: Telling) {
   );
 }
 
-function PredictionStatus({ question, said: prediction, since, sinceUs }: NonNullable<Telling['guess']>) {
+function PredictionStatus({ question, prediction, since, sinceUs }: NonNullable<Telling['guess']>) {
   const outcome = useOutcome({ question, since, sinceUs });
   return outcome === undefined ? <p class="soft">You predicted: {prediction}.</p> : <Found {...outcome} prediction={prediction} />;
 }

@@ -86,7 +86,7 @@ export function Strip() {
 /** If the pointer is closer to the top than this, in pixels, the tooltip goes below it. */
 const tooltipClearance = 40;
 
-function Tooltip({ x, y, xFraction, message: { kind, from, to, fate, delayUs } }: Hover) {
+function Tooltip({ x, y, xFraction, message: { kind, from, to, outcome: fate, delayUs } }: Hover) {
   const nameOf = (id: number): string => everybody.value.find((node) => node.id === id)?.name ?? `${id}`;
   return (
     <p class={y < tooltipClearance ? 'tip beneath' : 'tip'} style={{ left: `${x}px`, top: `${y}px`, translate: `${-100 * xFraction}%` }}>
@@ -112,7 +112,7 @@ function CausalitySummary() {
   );
 }
 
-const Counts = ({ counts: { past, future, concurrent }, ghosts }: Cone) => (
+const Counts = ({ counts: { past, future, concurrent }, hiddenEntries: ghosts }: Cone) => (
   <>
     <span class="past">{count(past)} events happened before it</span>, <span class="future">{count(future)} after it</span>, {count(concurrent)} are
     concurrent
@@ -137,7 +137,7 @@ function layersOf(diagram: HTMLElement): Layers {
 
 /** Draws on every frame and handles pointer events. Returns a function that stops both. */
 function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, isLogical: ReadonlySignal<boolean>): () => void {
-  const { playback, messages, lanes, moments } = store;
+  const { playback, messages, lanes, snapshots: moments } = store;
   const drawing = new StripCanvas(layersOf(diagram), () => ({ messages, lanes, moments, wallUs: store.hello.peek()?.wallUs ?? 0 }));
   let pace = 1;
   let shownUs = 0;
@@ -169,7 +169,7 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
   };
   const stop = everyFrame(draw);
 
-  const positionOf = ({ offsetX, offsetY }: MouseEvent): readonly [number, number] => drawing.placeOf(offsetX, offsetY);
+  const positionOf = ({ offsetX, offsetY }: MouseEvent): readonly [number, number] => drawing.toDrawingPosition(offsetX, offsetY);
   const messageUnder = (event: MouseEvent): Message | undefined =>
     drawing.messageAt(strip.view, playback.at(performance.now()), ...positionOf(event));
   const scrub = (event: PointerEvent): void => playback.seek(Math.min(instantAt(strip.view, positionOf(event)[0]), playback.live(performance.now())));

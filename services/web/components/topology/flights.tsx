@@ -77,7 +77,7 @@ export function Flights({ layout, width, height }: { readonly layout: Layout; re
 }
 
 /** For users who prefer reduced motion: a message is fully visible or hidden, and does not fade. */
-const withoutFade = (drawn: Drawn): Drawn => ({ ...drawn, flight: { ...drawn.flight, strength: 1 } });
+const withoutFade = (drawn: Drawn): Drawn => ({ ...drawn, flight: { ...drawn.flight, opacity: 1 } });
 
 function MessageList({ visible: { drawn, atUs }, layout }: { readonly visible: VisibleMessages; readonly layout: Layout }) {
   const nameOf = (id: number): string => store.hello.value?.cluster.find((node) => node.id === id)?.name ?? `${id}`;
@@ -88,13 +88,13 @@ function MessageList({ visible: { drawn, atUs }, layout }: { readonly visible: V
         const { x, y } = wayOf(layout, item)?.at ?? {};
         const progress =
           flight.is === 'dot'
-            ? `${Math.round(flight.part * 100)} % of the way`
+            ? `${Math.round(flight.progress * 100)} % of the way`
             : flight.is === 'streak'
               ? `arrived after ${span(message.delayUs)}`
               : flight.is;
         // Use one text node per item and reuse the elements. The layout of this hidden list costs as much as that of everything visible.
         return (
-          <li key={i} data-id={message.id} data-part={flight.part} data-at={atUs} data-x={x} data-y={y}>
+          <li key={i} data-id={message.id} data-part={flight.progress} data-at={atUs} data-x={x} data-y={y}>
             {`${message.kind} from ${nameOf(message.from)} to ${nameOf(message.to)}: ${progress}`}
           </li>
         );

@@ -15,7 +15,7 @@ const renderKey = computed(() => {
   return JSON.stringify([leader, setup, faults, nodes?.map(({ up }) => up)]);
 });
 
-export function Links({ layout: { places, radius } }: { readonly layout: Layout }) {
+export function Links({ layout: { positions: places, radius } }: { readonly layout: Layout }) {
   renderKey.value;
   const state = store.shown.peek();
   if (state === undefined) return null;

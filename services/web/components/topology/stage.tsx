@@ -72,7 +72,7 @@ interface TopologyNodeProps {
   readonly layout: Layout;
 }
 
-function TopologyNode({ node: { id, name, role }, layout: { places, radius } }: TopologyNodeProps) {
+function TopologyNode({ node: { id, name, role }, layout: { positions: places, radius } }: TopologyNodeProps) {
   const activity = usePlayhead((atUs) => standingOf(store.lanes, id, atUs, sectionsAt(atUs)).is, [id]);
   const isLeader = usePlayhead((atUs) => standingOf(store.lanes, id, atUs).leads, [id]);
   // Reusing the same element lets Preact skip the diff of the clock face.

@@ -20,11 +20,11 @@ const refreshMs = 1_000;
 
 const formatters = {
   event: (event: ConsoleEvent): string => describe(event, nameOf)?.text ?? why(event, { nameOf, cause: undefined, setup: null }) ?? '',
-  message: ({ to, delayUs, fate }: Message): string => `to ${nameOf(to)}, ${fate === 'received' ? `arrived after ${span(delayUs)}` : fate}`,
+  message: ({ to, delayUs, outcome: fate }: Message): string => `to ${nameOf(to)}, ${fate === 'received' ? `arrived after ${span(delayUs)}` : fate}`,
 };
 
 /** Rows are rebuilt whenever the playhead moves, so they are compared by key. */
-const keyOf = ({ event, message }: Row): string => (event ? `e${event.seq}` : `m${message?.id} ${message?.fate}`);
+const keyOf = ({ event, message }: Row): string => (event ? `e${event.seq}` : `m${message?.id} ${message?.outcome}`);
 
 export function History() {
   const text = useSignal('');

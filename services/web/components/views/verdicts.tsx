@@ -47,7 +47,7 @@ export function Verdicts() {
               <strong>{rule}</strong> <span class="word">{text}</span>
               {Object.hasOwn(rules, rule) && (
                 <span class="demands">
-                  {rules[rule]?.demands} <span class="soft">{rules[rule]?.source}</span>
+                  {rules[rule]?.statement} <span class="soft">{rules[rule]?.source}</span>
                 </span>
               )}
               {detail !== '' && <span class="detail">{shortTerms(detail)}</span>}

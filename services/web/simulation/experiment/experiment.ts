@@ -61,11 +61,15 @@ export const interventions =
   (packet, now, outcome) => {
     const [arrives] = typeof outcome === 'string' ? [] : outcome;
     const fault = faults.find(
-      ({ sent, kind, from, to, took }) =>
+      ({ sent, kind, from, to, latency: took }) =>
         sent === now && kind === packet.kind && from === packet.from && to === packet.to && arrives === later(sent, took),
     );
     if (fault === undefined || arrives === undefined) return outcome;
-    return fault.does === 'drop' ? 'lost' : fault.does === 'delay' ? [later(arrives, fault.by)] : [arrives, later(arrives, fault.by)];
+    return fault.action === 'drop'
+      ? 'lost'
+      : fault.action === 'delay'
+        ? [later(arrives, fault.extraDelay)]
+        : [arrives, later(arrives, fault.extraDelay)];
   };
 
 function applyOverrides(
@@ -90,15 +94,15 @@ function applyOverrides(
 /** A fault for one message. */
 export interface Frame {
   readonly sent: TrueTime;
-  readonly does: 'drop' | 'delay' | 'duplicate';
+  readonly action: 'drop' | 'delay' | 'duplicate';
   readonly kind: string;
   readonly from: number;
   readonly to: number;
-  readonly took: Duration;
+  readonly latency: Duration;
   /** The extra delay of the message, or of its duplicate. */
-  readonly by: Duration;
+  readonly extraDelay: Duration;
 }
-export type Edit = { readonly frame: Frame } | { readonly deeds: readonly Deed[] } | { readonly order: LeaderCommand };
+export type Edit = { readonly messageFault: Frame } | { readonly entries: readonly Deed[] } | { readonly leaderCommand: LeaderCommand };
 
 const messageFaultPattern = /^(\S+) (drop|delay|duplicate) ([\w-]+\.[\w-]+) ([\w-]+):([\w-]+) (\S+)(?: (\S+))?$/;
 const defaultDelay = '100ms';
@@ -111,10 +115,10 @@ export function editOf(line: string, scenario: Scenario): Edit | string {
   const at = parseDuration(when) as Duration & TrueTime;
   if (command === 'switch' && at !== undefined && args.every((arg) => /^\w+=/.test(arg))) {
     const parsed = parseSwitch(args);
-    return parsed.ok ? { order: { at, command: parsed.command } } : `${line}: ${parsed.error}`;
+    return parsed.ok ? { leaderCommand: { at, command: parsed.command } } : `${line}: ${parsed.error}`;
   }
   const parsed = parseTimelineLine(line, scenario);
-  return parsed.ok ? { deeds: parsed.deeds } : `${line}: ${parsed.error}`;
+  return parsed.ok ? { entries: parsed.entries } : `${line}: ${parsed.error}`;
 }
 
 function parseMessageFault(
@@ -127,6 +131,6 @@ function parseMessageFault(
   if (sent === undefined || latency === undefined || extraDelay === undefined || sender === undefined || receiver === undefined)
     return `${line}: there is no such message`;
   return {
-    frame: { sent: sent as number as TrueTime, does: does as Frame['does'], kind, from: sender, to: receiver, took: latency, by: extraDelay },
+    messageFault: { sent: sent as number as TrueTime, action: does as Frame['action'], kind, from: sender, to: receiver, latency, extraDelay },
   };
 }

@@ -12,12 +12,12 @@ export interface Seen {
   readonly outcome: Outcome;
   /** One state for every 100 ms. */
   readonly states: readonly StateView[];
-  readonly told: readonly ConsoleEvent[];
+  readonly events: readonly ConsoleEvent[];
 }
 
 export interface Station {
-  readonly says: string;
-  readonly reached: (event: ConsoleEvent, nameOf: (id: number) => string) => boolean;
+  readonly text: string;
+  readonly matches: (event: ConsoleEvent, nameOf: (id: number) => string) => boolean;
 }
 
 export interface Guide {
@@ -25,15 +25,15 @@ export interface Guide {
   readonly name: string;
   readonly title: string;
   readonly minutes: number;
-  readonly ask: string;
+  readonly question: string;
   readonly options: readonly string[];
   /** Returns the option that the run shows (or another answer, if none fits), and the reason. */
   readonly answer: (result: Seen) => { readonly is: string; readonly because: string };
-  readonly stations: readonly Station[];
+  readonly steps: readonly Station[];
 }
 
 const matchEvent =
-  (wanted: string, nodeName?: string, extraCheck: (event: ConsoleEvent) => boolean = () => true): Station['reached'] =>
+  (wanted: string, nodeName?: string, extraCheck: (event: ConsoleEvent) => boolean = () => true): Station['matches'] =>
   (event, nameOf) =>
     event.kind === wanted && (nodeName === undefined || nameOf(event.node) === nodeName) && extraCheck(event);
 const isWinner = (event: ConsoleEvent): boolean => event.leader === event.node;
@@ -47,7 +47,7 @@ export const guides: readonly Guide[] = [
     name: 'holdover',
     title: 'A clock without corrections',
     minutes: 3,
-    ask: 'A device is cut off from its server. What error bound does it report a minute later?',
+    question: 'A device is cut off from its server. What error bound does it report a minute later?',
     options: ['the same bound', 'a wider bound', 'no bound'],
     answer({ states }) {
       const bounds = states.map((state) => clockOf(state, 'mobile')?.boundUs ?? null);
@@ -55,24 +55,24 @@ export const guides: readonly Guide[] = [
       const is = bounds.at(-1) === null ? 'no bound' : (bounds.at(-1) ?? 0) > (first ?? 0) ? 'a wider bound' : 'the same bound';
       return { is, because: `The bound grew from ${span(first ?? 0)} to ${span(widest)}, and it always contained the true offset.` };
     },
-    stations: [
-      { says: 'The device reads the clock of its server and reports an error bound.', reached: matchEvent('clock.status', 'mobile') },
+    steps: [
+      { text: 'The device reads the clock of its server and reports an error bound.', matches: matchEvent('clock.status', 'mobile') },
       {
-        says: 'The network is cut. The clock of the device keeps running, slightly too fast or too slow.',
-        reached: matchEvent('link.shaped', 'mobile'),
+        text: 'The network is cut. The clock of the device keeps running, slightly too fast or too slow.',
+        matches: matchEvent('link.shaped', 'mobile'),
       },
       {
-        says: 'Three readings in a row have failed. The clock runs without corrections, and its bound grows.',
-        reached: matchEvent('clock.status', 'mobile'),
+        text: 'Three readings in a row have failed. The clock runs without corrections, and its bound grows.',
+        matches: matchEvent('clock.status', 'mobile'),
       },
-      { says: 'The bound is too wide to be useful, so the device withdraws it.', reached: matchEvent('clock.status', 'mobile') },
+      { text: 'The bound is too wide to be useful, so the device withdraws it.', matches: matchEvent('clock.status', 'mobile') },
     ],
   },
   {
     name: 'asymmetry',
     title: 'The path that is slower one way',
     minutes: 3,
-    ask: 'Replies take 20 ms longer than requests. How much of that becomes clock error under Cristian’s algorithm?',
+    question: 'Replies take 20 ms longer than requests. How much of that becomes clock error under Cristian’s algorithm?',
     options: ['none of it', 'about half of it', 'all of it'],
     answer({ states }) {
       const errors = states.slice(states.length >> 1).map((state) => Math.abs(clockOf(state, 'mobile')?.errorUs ?? 0));
@@ -80,20 +80,20 @@ export const guides: readonly Guide[] = [
       const is = mean < 5_000 ? 'none of it' : mean < 15_000 ? 'about half of it' : 'all of it';
       return { is, because: `The clock was off by ${span(mean)} on average. A round-trip time does not show how long each direction took.` };
     },
-    stations: [
-      { says: 'The device sends eight requests and uses the fastest reply.', reached: matchEvent('cristian.read', 'mobile') },
+    steps: [
+      { text: 'The device sends eight requests and uses the fastest reply.', matches: matchEvent('cristian.read', 'mobile') },
       {
-        says: 'The device sets its clock. The clock is still off, but the error is within the reported bound.',
-        reached: matchEvent('clock.status', 'mobile'),
+        text: 'The device sets its clock. The clock is still off, but the error is within the reported bound.',
+        matches: matchEvent('clock.status', 'mobile'),
       },
-      { says: 'The next reading has the same error. No filter can detect it.', reached: matchEvent('cristian.read', 'mobile') },
+      { text: 'The next reading has the same error. No filter can detect it.', matches: matchEvent('cristian.read', 'mobile') },
     ],
   },
   {
     name: 'outlier',
     title: 'One clock is a minute ahead',
     minutes: 3,
-    ask: 'Berkeley’s algorithm averages four clocks. One of them is a minute ahead. How far do the other three move towards it?',
+    question: 'Berkeley’s algorithm averages four clocks. One of them is a minute ahead. How far do the other three move towards it?',
     options: ['a quarter of the way', 'not at all'],
     answer({ states }) {
       const errors = (states.at(-1)?.nodes ?? []).map(({ clock }) => Math.abs(clock.errorUs ?? 0)).sort((a, b) => a - b);
@@ -103,35 +103,35 @@ export const guides: readonly Guide[] = [
         because: `Three of them end within ${span(third)} of true time. Only clocks near the majority are averaged.`,
       };
     },
-    stations: [
-      { says: 'All clocks agree.', reached: matchEvent('berkeley.round-finished') },
-      { says: 'The clocks are set apart, one of them by a minute.', reached: matchEvent('clock.fault', 'tapmi') },
-      { says: 'The coordinator reads all clocks and averages those near the majority.', reached: matchEvent('berkeley.round-finished') },
-      { says: 'Only the clock that was ahead needs a large correction. It steps back.', reached: matchEvent('berkeley.adjusted', 'tapmi') },
+    steps: [
+      { text: 'All clocks agree.', matches: matchEvent('berkeley.round-finished') },
+      { text: 'The clocks are set apart, one of them by a minute.', matches: matchEvent('clock.fault', 'tapmi') },
+      { text: 'The coordinator reads all clocks and averages those near the majority.', matches: matchEvent('berkeley.round-finished') },
+      { text: 'Only the clock that was ahead needs a large correction. It steps back.', matches: matchEvent('berkeley.adjusted', 'tapmi') },
     ],
   },
   {
     name: 'bully-10-crashed',
     title: 'Bully: the highest node crashes',
     minutes: 4,
-    ask: 'There are ten nodes. Node 10 has crashed, and node 5 notices. How many messages are delivered until all nodes know the new leader?',
+    question: 'There are ten nodes. Node 10 has crashed, and node 5 notices. How many messages are delivered until all nodes know the new leader?',
     options: ['9', '14', '28', '45'],
     answer: (result) => ({
       is: `${countDelivered(result, 'bully')}`,
       because: 'Every node above the initiator starts an election too. The higher the initiator, the fewer messages are needed.',
     }),
-    stations: [
-      { says: 'Node 10 crashes.', reached: matchEvent('node.stopped') },
-      { says: 'Node 5 sends ELECTION to all higher nodes.', reached: matchEvent('election.started') },
-      { says: 'They answer OK, and each starts its own election.', reached: matchEvent('election.started', 'p9') },
-      { says: 'Node 9 gets no answer and becomes the leader.', reached: matchEvent('election.elected', undefined, isWinner) },
+    steps: [
+      { text: 'Node 10 crashes.', matches: matchEvent('node.stopped') },
+      { text: 'Node 5 sends ELECTION to all higher nodes.', matches: matchEvent('election.started') },
+      { text: 'They answer OK, and each starts its own election.', matches: matchEvent('election.started', 'p9') },
+      { text: 'Node 9 gets no answer and becomes the leader.', matches: matchEvent('election.elected', undefined, isWinner) },
     ],
   },
   {
     name: 'ring-678-crashed',
     title: 'Ring: the three highest nodes crash',
     minutes: 4,
-    ask: 'Eight nodes form a ring. Nodes 6, 7 and 8 have crashed, and node 5 (master) notices. Which node becomes the leader?',
+    question: 'Eight nodes form a ring. Nodes 6, 7 and 8 have crashed, and node 5 (master) notices. Which node becomes the leader?',
     options: ['kmc, the lowest', 'master', 'p8'],
     answer({ states, ...result }) {
       const leader = states.at(-1)?.leader ?? 'none';
@@ -141,18 +141,18 @@ export const guides: readonly Guide[] = [
         because: `The highest node on the list wins. One lap collects the list and one announces the leader: ${sum} messages.`,
       };
     },
-    stations: [
-      { says: 'Three nodes crash.', reached: matchEvent('node.stopped', 'p8') },
-      { says: 'Node 5 sends a list with its own id round the ring.', reached: matchEvent('election.started') },
-      { says: 'A node that does not answer is skipped.', reached: matchEvent('election.skipped', undefined) },
-      { says: 'The list returns, and the highest node on it becomes the leader.', reached: matchEvent('election.elected', undefined, isWinner) },
+    steps: [
+      { text: 'Three nodes crash.', matches: matchEvent('node.stopped', 'p8') },
+      { text: 'Node 5 sends a list with its own id round the ring.', matches: matchEvent('election.started') },
+      { text: 'A node that does not answer is skipped.', matches: matchEvent('election.skipped', undefined) },
+      { text: 'The list returns, and the highest node on it becomes the leader.', matches: matchEvent('election.elected', undefined, isWinner) },
     ],
   },
   {
     name: 'split-classic',
     title: 'Split brain',
     minutes: 4,
-    ask: 'The network is partitioned into three nodes and two nodes. How many leaders are there during the partition?',
+    question: 'The network is partitioned into three nodes and two nodes. How many leaders are there during the partition?',
     options: ['none', 'one', 'two'],
     answer({ states }) {
       const maxLeaders = Math.max(...states.map(({ nodes }) => nodes.filter(({ name, up, leader }) => up && leader === name).length));
@@ -162,51 +162,52 @@ export const guides: readonly Guide[] = [
           'Neither side can distinguish a partition from a crash. The leaders have different terms, and after the partition the higher term wins.',
       };
     },
-    stations: [
-      { says: 'The network is partitioned.', reached: matchEvent('link.shaped') },
-      { says: 'The larger side suspects that the leader has crashed.', reached: matchEvent('heartbeat.suspected', 'kmc') },
-      { says: 'It elects a new leader, with a higher term.', reached: matchEvent('election.elected', undefined, isWinner) },
-      { says: 'The partition heals. The old leader sees the higher term and steps down.', reached: matchEvent('election.stepped-down') },
-      { says: 'The highest node wins a new election, and the other leader steps down.', reached: matchEvent('election.stepped-down') },
+    steps: [
+      { text: 'The network is partitioned.', matches: matchEvent('link.shaped') },
+      { text: 'The larger side suspects that the leader has crashed.', matches: matchEvent('heartbeat.suspected', 'kmc') },
+      { text: 'It elects a new leader, with a higher term.', matches: matchEvent('election.elected', undefined, isWinner) },
+      { text: 'The partition heals. The old leader sees the higher term and steps down.', matches: matchEvent('election.stepped-down') },
+      { text: 'The highest node wins a new election, and the other leader steps down.', matches: matchEvent('election.stepped-down') },
     ],
   },
   {
     name: 'mutual-exclusion-ricart-agrawala',
     title: 'Permission from every node',
     minutes: 4,
-    ask: 'There are five nodes and no coordinator. To enter the critical section, a node asks all the others. How many messages does one entry take?',
+    question:
+      'There are five nodes and no coordinator. To enter the critical section, a node asks all the others. How many messages does one entry take?',
     options: ['3', '4', '8', '20'],
     answer(result) {
       const { entries } = result.outcome.figures;
       const each = countDelivered(result, 'ricart-agrawala') / Math.max(1, entries);
       return { is: `${+each.toFixed(1)}`, because: `${entries} entries, each with one request to every other node and one reply from it.` };
     },
-    stations: [
-      { says: 'All nodes request the critical section at the same time.', reached: matchEvent('mutex.requested') },
-      { says: 'One node has all the replies and enters.', reached: matchEvent('mutex.entered') },
-      { says: 'It leaves and sends the replies that it deferred.', reached: matchEvent('mutex.exited') },
-      { says: 'The next node enters.', reached: matchEvent('mutex.entered') },
+    steps: [
+      { text: 'All nodes request the critical section at the same time.', matches: matchEvent('mutex.requested') },
+      { text: 'One node has all the replies and enters.', matches: matchEvent('mutex.entered') },
+      { text: 'It leaves and sends the replies that it deferred.', matches: matchEvent('mutex.exited') },
+      { text: 'The next node enters.', matches: matchEvent('mutex.entered') },
     ],
   },
   {
     name: 'holder-paused',
     title: 'A pause is not a crash',
     minutes: 4,
-    ask: 'kmc holds the lock with a lease of 2 s and is paused for 5 s. Then it resumes and writes to the ledger. What happens to the write?',
+    question: 'kmc holds the lock with a lease of 2 s and is paused for 5 s. Then it resumes and writes to the ledger. What happens to the write?',
     options: ['it is accepted', 'it is refused'],
-    answer({ told: events }) {
+    answer({ events }) {
       const refused = events.find(({ kind: eventKind }) => eventKind === 'mutex.fenced');
       return {
         is: refused === undefined ? 'it is accepted' : 'it is refused',
         because: 'The ledger has already seen a higher fencing token. Compare the same run without fencing: there an update is lost.',
       };
     },
-    stations: [
-      { says: 'kmc enters the critical section.', reached: matchEvent('mutex.entered', 'kmc') },
-      { says: 'kmc is paused. To the other nodes this looks like a crash.', reached: matchEvent('heartbeat.suspected') },
-      { says: 'Its lease expires, and the next node enters with a higher fencing token.', reached: matchEvent('mutex.entered', 'mit') },
-      { says: 'kmc resumes and believes that it still holds the lock.', reached: matchEvent('heartbeat.stalled', 'kmc') },
-      { says: 'Its late write reaches the ledger.', reached: matchEvent('mutex.fenced') },
+    steps: [
+      { text: 'kmc enters the critical section.', matches: matchEvent('mutex.entered', 'kmc') },
+      { text: 'kmc is paused. To the other nodes this looks like a crash.', matches: matchEvent('heartbeat.suspected') },
+      { text: 'Its lease expires, and the next node enters with a higher fencing token.', matches: matchEvent('mutex.entered', 'mit') },
+      { text: 'kmc resumes and believes that it still holds the lock.', matches: matchEvent('heartbeat.stalled', 'kmc') },
+      { text: 'Its late write reaches the ledger.', matches: matchEvent('mutex.fenced') },
     ],
   },
 ];
@@ -216,13 +217,13 @@ export const afterUs = 2_000;
 
 /** Returns the time of each step, in order. Steps that the run never reaches are left out. */
 export function instantsOf(
-  { stations: steps }: Guide,
+  { steps }: Guide,
   events: readonly ConsoleEvent[],
   nameOf: (id: number) => string,
 ): readonly { readonly atUs: number; readonly station: Station; readonly event: ConsoleEvent }[] {
   let from = 0;
   return steps.flatMap((step) => {
-    const index = events.findIndex((event, i) => i >= from && step.reached(event, nameOf));
+    const index = events.findIndex((event, i) => i >= from && step.matches(event, nameOf));
     const event = events[index];
     if (event === undefined) return [];
     from = index + 1;

@@ -15,7 +15,7 @@ export interface Outcome extends Judgement {
 
 export function outcomeOf(source: Pick<Played, 'run' | 'judge'>): Outcome {
   const { run } = source;
-  const checked = source.judge();
+  const checked = source.check();
   const { title, span } = run.scenario;
   return { title, spanUs: span, digest: digestOf(run.history), figures: figuresOf(run, checked), ...checked };
 }

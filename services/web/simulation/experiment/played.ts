@@ -11,7 +11,7 @@ export interface Played {
   readonly run: Run;
   /** The header of a history that is saved from this run. */
   readonly header: HistoryHeader<RunInfo>;
-  judge(): Judgement;
+  check(): Judgement;
   hello(epoch: number, eastMinutes: number): ServerFrame;
   /** Advances by up to 100 ms and returns the frames for the web UI. */
   tick(): readonly ServerFrame[];

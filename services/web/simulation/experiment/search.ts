@@ -29,7 +29,7 @@ const isElection = (name: string): name is Algorithm => (choices.election as rea
 function scenarioOf(experiment: Experiment): Scenario {
   const found = prepared(experiment, []);
   if (!found.ok) throw new Error(found.errors.join('\n'));
-  return { ...found.scenario, timeline: found.edits.flatMap((edit) => ('deeds' in edit ? edit.deeds : [])) };
+  return { ...found.scenario, timeline: found.edits.flatMap((edit) => ('entries' in edit ? edit.entries : [])) };
 }
 
 export function search({ name, mode, nodes, timers, yields }: Wanted): Found {

@@ -39,26 +39,26 @@ export class SimulatedCluster implements Played {
     };
     this.#sim = staged(scenario, { seed, vectors: true, intervene: interventions(this.#messageFaults), observe });
     this.#trackFaults(timeline);
-    for (const edit of edits) this.suffer(edit);
+    for (const edit of edits) this.applyEdit(edit);
   }
 
   /** Schedules an edit. Its time must be in the future; the result is then the same as if it had been there from the start. */
-  suffer(edit: Edit): void {
-    if ('frame' in edit) this.#messageFaults.push(edit.frame);
-    else if ('deeds' in edit) {
-      intrude(this.#sim, this.#scenario, edit.deeds);
-      this.#trackFaults(edit.deeds);
+  applyEdit(edit: Edit): void {
+    if ('messageFault' in edit) this.#messageFaults.push(edit.messageFault);
+    else if ('entries' in edit) {
+      intrude(this.#sim, this.#scenario, edit.entries);
+      this.#trackFaults(edit.entries);
     } else {
-      const { at, command } = edit.order;
-      this.#sim.intrude(at, () => {
-        const leader = this.#scenario.nodes.find(({ name }) => name === this.#feed.room.picture.state.leader);
+      const { at, command } = edit.leaderCommand;
+      this.#sim.scheduleFirst(at, () => {
+        const leader = this.#scenario.nodes.find(({ name }) => name === this.#feed.monitor.snapshot.state.leader);
         if (leader !== undefined) this.#sim.process(leader.id).deliver({ kind: 'command', command });
       });
     }
   }
 
   #trackFaults(entries: readonly Deed[]): void {
-    for (const entry of entries) this.#sim.intrude(later(0 as TrueTime, entry.at), () => this.#trackFault(entry));
+    for (const entry of entries) this.#sim.scheduleFirst(later(0 as TrueTime, entry.at), () => this.#trackFault(entry));
   }
 
   get uptoUs(): number {
@@ -74,10 +74,10 @@ export class SimulatedCluster implements Played {
   }
 
   get header(): Played['header'] {
-    return headerOf(this.#feed.room.runInfo);
+    return headerOf(this.#feed.monitor.runInfo);
   }
 
-  judge(): Judgement {
+  check(): Judgement {
     return judge(this.run);
   }
 
@@ -97,11 +97,11 @@ export class SimulatedCluster implements Played {
     sim.run(none);
     for (; this.#deliveredCount < this.history.length; this.#deliveredCount += 1) {
       const event = this.history[this.#deliveredCount] as HistoryEvent;
-      this.#feed.hear(event, event.kind === 'node.started' ? this.#setupOf(event.node) : undefined);
+      this.#feed.deliver(event, event.kind === 'node.started' ? this.#setupOf(event.node) : undefined);
     }
-    for (const node of this.#feed.room.nodes) {
+    for (const node of this.#feed.monitor.nodes) {
       const { up, paused, state } = sim.process(node.id);
-      if (up && !paused) this.#feed.vouch(node, sim.now(), state && this.#awaits(state));
+      if (up && !paused) this.#feed.reportWatermark(node, sim.now(), state && this.#awaits(state));
     }
     return this.#feed.frames(sim.now(), sim.counts);
   }
@@ -115,14 +115,14 @@ export class SimulatedCluster implements Played {
 
   /** Records a fault in the monitor's list of active faults. */
   #trackFault(entry: Deed): void {
-    const { room } = this.#feed;
+    const { monitor: room } = this.#feed;
     const { verb, args } = commandOf(entry);
     const shownArgs = (untilUs: number | null) => (untilUs === null ? args : args.filter((arg) => !/^\d+us$/.test(arg))).map(shorter);
     const untilUs = 'lasts' in entry && entry.lasts !== undefined ? later(this.#sim.now(), entry.lasts) : null;
     const outside = outsideVerbs.find((name) => name === verb);
     if (outside !== undefined && !isUse(entry) && 'node' in entry) remember(room, outside, entry.node, untilUs);
-    else if (verb === 'heal') room.inForce.end(({ undo }) => undo.verb === 'heal');
+    else if (verb === 'heal') room.activeFaults.end(({ undo }) => undo.verb === 'heal');
     else if (!isUse(entry) && !('node' in entry) && verb !== 'break')
-      room.inForce.begin({ verb, args: shownArgs(untilUs), untilUs }, overlapOf(entry));
+      room.activeFaults.begin({ verb, args: shownArgs(untilUs), untilUs }, overlapOf(entry));
   }
 }

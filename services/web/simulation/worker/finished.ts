@@ -5,7 +5,7 @@ import type { Outcome } from '../experiment/outcome.ts';
 import type { Played } from '../experiment/played.ts';
 
 interface CachedRun {
-  readonly played: Played;
+  readonly source: Played;
   /** All frames of the run after the hello frame. */
   readonly frames: readonly ServerFrame[];
   readonly outcome: Outcome;
@@ -17,7 +17,7 @@ const maxRuns = 4;
 export class Finished {
   readonly #runs = new Map<string, CachedRun>();
 
-  keep(experiment: Experiment, run: CachedRun): void {
+  add(experiment: Experiment, run: CachedRun): void {
     this.#runs.set(JSON.stringify(experiment), run);
     for (const oldest of this.#runs.keys()) if (this.#runs.size > maxRuns) this.#runs.delete(oldest);
   }

@@ -49,7 +49,7 @@ const midnight = 86_400_000_000;
 type Qualify = (verdicts: readonly VerdictView[]) => readonly VerdictView[];
 
 export class Listener {
-  readonly room: ControlRoom;
+  readonly monitor: ControlRoom;
   readonly #scenario: Scenario;
   readonly #qualify: Qualify;
   /** The position in the monitor's history, and the time of the last message, that have been sent to the web UI. */
@@ -64,43 +64,50 @@ export class Listener {
     const electionConfig: ElectionConfig | undefined = election && electionOf(scenario);
     this.#scenario = scenario;
     this.#qualify = qualify;
-    this.room = new ControlRoom(nodes, 'browser', assumedBy(scenario), electionConfig, mutex && { ...mutexOf(mutex, delaysOf(scenario)), fencing }, {
-      history: new WholeHistory(),
-      origin: { release, config: scenarioConfigOf(scenario) },
-    });
+    this.monitor = new ControlRoom(
+      nodes,
+      'browser',
+      assumedBy(scenario),
+      electionConfig,
+      mutex && { ...mutexOf(mutex, delaysOf(scenario)), fencing },
+      {
+        history: new WholeHistory(),
+        origin: { release, config: scenarioConfigOf(scenario) },
+      },
+    );
   }
 
   /** `setup` holds the node's algorithms, for a `node.started` event. */
-  hear(event: HistoryEvent, setup?: SetupView): void {
-    const { room: monitor } = this;
+  deliver(event: HistoryEvent, setup?: SetupView): void {
+    const { monitor } = this;
     const node = monitor.nodes.find(({ id }) => id === event.node);
     if (node === undefined) return;
     const { incarnation, trueUs } = event;
     if (isNote(event.kind)) {
-      monitor.note(node, event.kind as Note, { ...event }, trueUs);
+      monitor.recordNote(node, event.kind as Note, { ...event }, trueUs);
       return;
     }
     if (event.kind === 'node.started') {
       const { name, role } = node;
-      monitor.hear(node, { type: 'hello', bootId: 'browser', name, role, incarnation, trueUs, ...(setup && { setup }) }, trueUs);
+      monitor.handleFrame(node, { type: 'hello', bootId: 'browser', name, role, incarnation, trueUs, ...(setup && { setup }) }, trueUs);
     }
     // The simulator numbers events across all nodes, but the monitor expects each node to number its own.
-    monitor.hear(node, { type: 'events', events: [{ ...event, seq: node.seq + 1 }] }, trueUs);
+    monitor.handleFrame(node, { type: 'events', events: [{ ...event, seq: node.seq + 1 }] }, trueUs);
     if (event.kind !== 'node.stopped') return;
-    this.vouch(node, trueUs);
-    monitor.lost(node);
+    this.reportWatermark(node, trueUs);
+    monitor.handleDisconnect(node);
   }
 
   /** Reports that all events of the node up to `trueUs` have been delivered. `awaits` are the nodes whose replies it waits for. */
-  vouch(node: Watched, trueUs: TrueTime, awaits: readonly number[] = []): void {
-    this.room.hear(node, { type: 'upto', trueUs, messages: {}, awaits }, trueUs - backdateUs);
+  reportWatermark(node: Watched, trueUs: TrueTime, awaits: readonly number[] = []): void {
+    this.monitor.handleFrame(node, { type: 'upto', trueUs, messages: {}, awaits }, trueUs - backdateUs);
   }
 
   hello(epoch: number, eastMinutes: number, can: HelloFrame['can']): ServerFrame {
     const cluster = this.#scenario.nodes.map(({ id, name, role }) => ({ id, name, role }));
     const wallUs = midnight - eastMinutes * 60_000_000;
     const structure = structureOf(
-      this.room.lock,
+      this.monitor.lock,
       this.#scenario.nodes.flatMap(({ id, role }) => (role === 'member' ? [id] : [])),
     );
     const fields = {
@@ -120,7 +127,7 @@ export class Listener {
 
   /** Returns the snapshot at `now` and the events since the last call. `counts` are the message totals up to `now`. */
   frames(now: TrueTime, counts: ReadonlyMap<string, MessageCount>): readonly ServerFrame[] {
-    const { room: monitor } = this;
+    const { monitor } = this;
     const { atUs, state: snapshotState } = monitor.tick(now);
     const state = { ...snapshotState, verdicts: this.#qualify(snapshotState.verdicts), messages: Object.fromEntries(counts) };
     const summary = JSON.stringify([state.nodes.map(({ up }) => up), state.faults.length]);
@@ -139,7 +146,7 @@ export class Listener {
 
   /** Returns all events in a span of true time, including messages and clock segments. */
   between(fromUs: number, toUs: number): readonly ConsoleEvent[] {
-    return this.room.history.between(fromUs, toUs, 0, Number.POSITIVE_INFINITY).events;
+    return this.monitor.history.between(fromUs, toUs, 0, Number.POSITIVE_INFINITY).events;
   }
 
   #frame(frame: Unnumbered): ServerFrame {

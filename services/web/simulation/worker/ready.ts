@@ -29,7 +29,7 @@ export class Ready {
   }
 
   /** Advances towards `untilUs` while `hasTime` returns true. Returns whether it got there. */
-  follow(untilUs: number, hasTime: () => boolean): boolean {
+  advance(untilUs: number, hasTime: () => boolean): boolean {
     while (this.uptoUs < untilUs && !this.#cluster.isOver) {
       if (!hasTime()) return false;
       this.#frames.push(...this.#cluster.tick());
@@ -38,16 +38,16 @@ export class Ready {
   }
 
   /** Returns the cluster and its frames if `next` is the same experiment, or adds one edit at a time that has not been reached yet. */
-  continued(next: Experiment): { readonly cluster: SimulatedCluster; readonly frames: readonly ServerFrame[] } | undefined {
+  continueWith(next: Experiment): { readonly cluster: SimulatedCluster; readonly frames: readonly ServerFrame[] } | undefined {
     if (JSON.stringify(next) === JSON.stringify(this.#experiment)) return { cluster: this.#cluster, frames: this.#frames };
     const line = next.edits.at(-1);
     if (line === undefined || JSON.stringify({ ...next, edits: next.edits.slice(0, -1) }) !== JSON.stringify(this.#experiment)) return undefined;
     const edit = editOf(line, this.#cluster.run.scenario);
     if (typeof edit === 'string' || startTimeOf(edit) <= this.uptoUs) return undefined;
-    this.#cluster.suffer(edit);
+    this.#cluster.applyEdit(edit);
     return { cluster: this.#cluster, frames: this.#frames };
   }
 }
 
 const startTimeOf = (edit: Exclude<ReturnType<typeof editOf>, string>): number =>
-  'frame' in edit ? edit.frame.sent : 'order' in edit ? edit.order.at : Math.min(...edit.deeds.map(({ at }) => at));
+  'messageFault' in edit ? edit.messageFault.sent : 'leaderCommand' in edit ? edit.leaderCommand.at : Math.min(...edit.entries.map(({ at }) => at));

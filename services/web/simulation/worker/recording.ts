@@ -57,7 +57,7 @@ export class Recording implements Played {
     return { version, run: { release, runtime, config, switches: this.#switches, caveats: this.#replay.caveats } };
   }
 
-  judge(): Judgement {
+  check(): Judgement {
     return judgeReplay(this.#replay);
   }
 
@@ -89,12 +89,12 @@ export class Recording implements Played {
     for (; (history[this.#deliveredCount]?.trueUs ?? Number.POSITIVE_INFINITY) <= this.#now; this.#deliveredCount += 1) {
       const event = history[this.#deliveredCount] as HistoryEvent;
       if (isTurn(event)) this.#now = event.trueUs;
-      this.#feed.hear(event, event.kind === 'node.started' && event.role === 'member' ? this.#setup : undefined);
+      this.#feed.deliver(event, event.kind === 'node.started' && event.role === 'member' ? this.#setup : undefined);
       this.#count(event);
       if (event.kind === 'node.started') this.#running.add(event.node);
       if (event.kind === 'node.stopped') this.#running.delete(event.node);
     }
-    for (const node of this.#feed.room.nodes) if (this.#running.has(node.id)) this.#feed.vouch(node, this.#now);
+    for (const node of this.#feed.monitor.nodes) if (this.#running.has(node.id)) this.#feed.reportWatermark(node, this.#now);
     return this.#feed.frames(this.#now, this.#counts);
   }
 

@@ -83,7 +83,7 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
 function precompute(run: Ready, untilUs: number): void {
   if (standby !== run) return;
   const endMs = performance.now() + sliceMs;
-  if (!run.follow(untilUs, () => performance.now() < endMs)) setTimeout(() => precompute(run, untilUs));
+  if (!run.advance(untilUs, () => performance.now() < endMs)) setTimeout(() => precompute(run, untilUs));
 }
 
 /** Defers `then` until the web UI has drawn. Otherwise the web UI would process all further frames before it draws anything. */
@@ -94,12 +94,12 @@ function afterDrawn(run: number, then: () => void): void {
     if (run === currentRun) then();
   };
   clearTimeout(deferred?.timer);
-  deferred = { resume: resume, timer: setTimeout(resume, drawTimeoutMs) };
+  deferred = { resume, timer: setTimeout(resume, drawTimeoutMs) };
 }
 
 function runExperiment(request: Extract<ToWorker, { is: 'run' }>): void {
   withErrorReport(request.run, () => {
-    const continued = standby?.continued(request.experiment);
+    const continued = standby?.continueWith(request.experiment);
     startRun(request, continued?.cluster ?? createCluster(request.experiment), continued?.frames);
   });
 }
@@ -129,7 +129,7 @@ function startRun({ run, untilUs, eastMinutes }: Beginning, found: Played | read
 /** Sends a finished run from the cache. */
 function sendCachedRun({ run, untilUs, eastMinutes }: Beginning, before: NonNullable<ReturnType<Finished['find']>>): void {
   const { frames, outcome } = before;
-  source = before.played;
+  source = before.source;
   // Send the frames that are shown first on their own, so that they do not wait for the rest.
   const isSnapshot = (frame: ServerFrame): boolean => 'atUs' in frame && typeof frame.atUs === 'number' && frame.atUs >= untilUs;
   const last = frames.findIndex(isSnapshot);
@@ -157,7 +157,7 @@ function advanceStandby(): void {
   if (experiment === undefined || !isIdle || shownUs < standbyFromUs) return;
   if (standby === undefined || standby.uptoUs > shownUs) standby = new Ready(experiment, scenarios);
   const endMs = performance.now() + sliceMs;
-  if (standby.follow(shownUs - behindUs, () => performance.now() < endMs)) return;
+  if (standby.advance(shownUs - behindUs, () => performance.now() < endMs)) return;
   isIdle = false;
   const run = currentRun;
   setTimeout(() => {
@@ -195,7 +195,7 @@ function computeSlice(run: number, runSource: Played, before: readonly ServerFra
   }
   const outcome = outcomeOf(runSource);
   send({ is: 'over', run, outcome });
-  if (experiment !== undefined) cache.keep(experiment, { played: runSource, frames: sentFrames, outcome });
+  if (experiment !== undefined) cache.add(experiment, { source: runSource, frames: sentFrames, outcome });
   isIdle = true;
   advanceStandby();
 }

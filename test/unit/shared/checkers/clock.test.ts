@@ -37,7 +37,7 @@ class Clocks {
   }
   /** As of `s`, at which everything is judged once more. */
   found(rule: 'clock.bound' | 'clock.monotonic' | 'berkeley.average', s: number) {
-    this.#judge.bound.judge(at(s));
+    this.#judge.bound.check(at(s));
     return this.#judge.verdicts(at(s)).find((v) => v.rule === rule) ?? { verdict: 'unchecked', detail: '' };
   }
 }

@@ -176,7 +176,7 @@ describe('a lease', () => {
     });
   });
   it('is not over where its holder leaves in time, whoever entered meanwhile', () => {
-    expect(second(inside().after(900)).leaves(1).judge.observer.breaches.ever('unexpired-lease')).toBeUndefined();
+    expect(second(inside().after(900)).leaves(1).judge.observer.brokenAssumptions.findFirst('unexpired-lease')).toBeUndefined();
   });
   it('is longer where it was renewed', () => {
     const granted = { kind: 'central-lease.grant', incarnation: 1, request: 1, term: term(1), count: 1 };

@@ -15,7 +15,7 @@ class Rule {
 
   breaks(assumption: Assumption, from: number, until = from, of: readonly number[] = []): this {
     const end = until === Number.POSITIVE_INFINITY ? forever : at(until);
-    this.#breaches.add({ assumption, of: of.map(nodeId), from: at(from), until: end, says: `${assumption} broke at ${from}`, proof: [] });
+    this.#breaches.add({ assumption, of: of.map(nodeId), from: at(from), until: end, description: `${assumption} broke at ${from}`, proof: [] });
     return this;
   }
   ends(assumption: Assumption, when: number): this {
@@ -23,7 +23,7 @@ class Rule {
     return this;
   }
   violated(when: number, more: Partial<Violation> = {}): this {
-    this.findings.violated({ at: at(when), since: at(when), says: `violated at ${when}`, proof: [], ...more });
+    this.findings.record({ at: at(when), since: at(when), description: `violated at ${when}`, proof: [], ...more });
     return this;
   }
   found(when: number, now?: Violation): string {
@@ -72,11 +72,11 @@ describe('a violation', () => {
     const link = (more: Partial<Violation>): string => new Rule().breaks('fifo', 9, 9, [1, 2]).violated(10, more).found(10);
     expect([[1, 2, 3], [1], [3]].map((of) => link({ of: of.map(nodeId) }))).toEqual(['expected-violation', 'bug', 'bug']);
     expect([[1], [3]].map((about) => link({ about: about.map(nodeId) }))).toEqual(['expected-violation', 'bug']);
-    expect(link({ rests: ['no-loss'] })).toBe('bug');
+    expect(link({ assumptions: ['no-loss'] })).toBe('bug');
   });
   it('stays, also where its excuse is long over', () => expect(new Rule().breaks('fifo', 9).violated(10).found(9_000)).toBe('expected-violation'));
   it('of this moment is gone in the next', () => {
-    const now: Violation = { at: at(10), since: at(10), says: 'now', proof: [] };
+    const now: Violation = { at: at(10), since: at(10), description: 'now', proof: [] };
     const rule = new Rule();
     expect([rule.found(10, now), rule.found(11)]).toEqual(['bug', 'holds']);
     expect(rule.breaks('fifo', 10).found(10, now)).toBe('expected-violation');
@@ -90,10 +90,10 @@ describe('a violation', () => {
   it('is blamed on what was in force rather than on what was over', () => {
     const breaches = new Breaches(seconds(2));
     const findings = new Findings('a.rule', ['no-long-pause', 'no-loss'], breaches);
-    breaches.add({ assumption: 'no-long-pause', of: [], from: at(8), until: at(9), says: 'it stood still', proof: [] });
+    breaches.add({ assumption: 'no-long-pause', of: [], from: at(8), until: at(9), description: 'it stood still', proof: [] });
     const now = { at: at(10), since: at(10), says: 'violated', proof: [] };
     expect(findings.verdict(at(10), '', now).detail).toBe('violated; it stood still');
-    breaches.add({ assumption: 'no-loss', of: [], from: at(9), until: at(11), says: 'the link is cut', proof: [] });
+    breaches.add({ assumption: 'no-loss', of: [], from: at(9), until: at(11), description: 'the link is cut', proof: [] });
     expect(findings.verdict(at(10), '', now).detail).toBe('violated; the link is cut');
   });
   it.each(['awake-observer', 'complete-history'] as const)('is blamed on what is known to be broken rather than on %s', (missed) =>
@@ -103,11 +103,12 @@ describe('a violation', () => {
   it('is blamed on the first that the rule names, as soon as that is known', () => {
     const breaches = new Breaches(seconds(2));
     const findings = new Findings('a.rule', ['no-long-pause', 'accurate-detector'], breaches);
-    const broke = (assumption: Assumption): void => breaches.add({ assumption, of: [], from: at(1), until: at(1), says: assumption, proof: [] });
+    const broke = (assumption: Assumption): void =>
+      breaches.add({ assumption, of: [], from: at(1), until: at(1), description: assumption, proof: [] });
     broke('accurate-detector');
-    findings.violated({ at: at(1), since: at(1), says: 'violated', proof: [] });
+    findings.record({ at: at(1), since: at(1), description: 'violated', proof: [] });
     expect(findings.verdict(at(1), '').detail).toBe('violated; accurate-detector');
-    breaches.add({ assumption: 'no-long-pause', of: [], from: at(0.5), until: at(0.5), says: 'an earlier one', proof: [] });
+    breaches.add({ assumption: 'no-long-pause', of: [], from: at(0.5), until: at(0.5), description: 'an earlier one', proof: [] });
     expect(findings.verdict(at(1), '').detail).toBe('violated; an earlier one');
     broke('no-long-pause');
     expect(findings.verdict(at(1), '').detail).toBe('violated; no-long-pause');

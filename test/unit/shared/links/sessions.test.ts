@@ -37,7 +37,7 @@ class End {
     return this;
   }
   trusts(start: number): this {
-    return this.#done(links.trusted(this.state, this.#peer, incarnation(start), this.#now));
+    return this.#done(links.onTrusted(this.state, this.#peer, incarnation(start), this.#now));
   }
   get(...frames: readonly Sent[]): this {
     for (const frame of frames) this.#done(links.receive(this.state, this.#peer, frame, this.#now));
@@ -51,9 +51,14 @@ class End {
   take(): readonly Sent[] {
     return this.out.splice(0);
   }
-  #done({ sessions: state, effects, news = [], refused }: Partial<Received<Word>> & Pick<Received<Word>, 'sessions' | 'effects'>): this {
+  #done({
+    sessions: state,
+    effects,
+    notifications: news = [],
+    refused,
+  }: Partial<Received<Word>> & Pick<Received<Word>, 'sessions' | 'effects'>): this {
     this.state = state;
-    this.heard.push(...news.map((item: News<Word>) => ('met' in item ? item.met : item.message.text)));
+    this.heard.push(...news.map((item: News<Word>) => ('met' in item ? item.sessionStart : item.message.text)));
     if (refused !== undefined) this.refused.push(refused);
     this.out.push(...effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : [])));
     return this;
@@ -79,12 +84,12 @@ describe('a session', () => {
   it('sends again what is due first, also while another peer has been silent for long', () => {
     const at = (ms: number): MonoTime => later(0 as MonoTime, milliseconds(ms));
     const rings = (ms: number) => [{ kind: 'set-timer', timer: 'session.resend', after: milliseconds(ms) }];
-    let { sessions: state } = links.trusted(noSessions<Word>(incarnation(1)), b, incarnation(1), at(0));
+    let { sessions: state } = links.onTrusted(noSessions<Word>(incarnation(1)), b, incarnation(1), at(0));
     for (const ms of [250, 750, 1_750]) state = links.expire(state, 'session.resend', at(ms)).sessions;
-    const silent = links.settle(state, at(1_750));
+    const silent = links.armTimers(state, at(1_750));
     expect(silent.effects).toEqual(rings(2_000));
-    const met = links.trusted(silent.sessions, nodeId(3), incarnation(1), at(1_760)).sessions;
-    expect(links.settle(met, at(1_760)).effects).toEqual(rings(250));
+    const met = links.onTrusted(silent.sessions, nodeId(3), incarnation(1), at(1_760)).sessions;
+    expect(links.armTimers(met, at(1_760)).effects).toEqual(rings(250));
   });
 
   it('begins once both have heard of each other, whoever says hello, and both are told once', () => {
@@ -108,7 +113,7 @@ describe('a session', () => {
     other.get(frame, frame);
     expect(other.heard).toEqual(['first', 'x']);
     expect(other.refused).toEqual(['duplicate']);
-    expect(sessionWith(other.state, a)?.ahead.size).toBe(0);
+    expect(sessionWith(other.state, a)?.outOfOrder.size).toBe(0);
   });
 
   it('measures no round trip on what was sent twice, since nobody knows which is answered', () => {

@@ -16,20 +16,20 @@ const here = (phase: Context['phase']): Context => ({
   now: 0 as MonoTime,
   time: 1,
   late: false,
-  reaches: () => true,
+  isReachable: () => true,
 });
 
 it('the renewal of a grant that comes after its holder has left does not let it in again', () => {
   const grant = (count: number) => ({ kind: 'central-lease.grant', count }) as const;
   const [asking] = lock.request(lock.init(self, [coordinator], coordinator), 1, here('wanted'));
   const [inside] = lock.receive(asking, coordinator, grant(1), here('wanted'));
-  expect(lock.awaits(inside, here('wanted'))).toEqual([]);
+  expect(lock.waitingFor(inside, here('wanted'))).toEqual([]);
   const [left] = lock.release(inside, here('idle'));
   const [again] = lock.request(left, 2, here('wanted'));
   const [renewed, ...said] = lock.receive(again, coordinator, grant(1), here('wanted'));
-  expect([lock.awaits(renewed, here('wanted')), said]).toEqual([[coordinator], []]);
+  expect([lock.waitingFor(renewed, here('wanted')), said]).toEqual([[coordinator], []]);
   const [granted] = lock.receive(renewed, coordinator, grant(2), here('wanted'));
-  expect(lock.awaits(granted, here('wanted'))).toEqual([]);
+  expect(lock.waitingFor(granted, here('wanted'))).toEqual([]);
 });
 
 it('the coordinator renews the lease that runs, and none that it has taken back', () => {

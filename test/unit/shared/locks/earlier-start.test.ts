@@ -15,7 +15,7 @@ const here = (phase: Context['phase']): Context => ({
   now: 0 as MonoTime,
   time: 1,
   late: false,
-  reaches: () => true,
+  isReachable: () => true,
 });
 
 it.each([
@@ -27,7 +27,7 @@ it.each([
     let [state] = lock.request(lock.init(self, [peer], self), 1, here('wanted'));
     [state] = lock.receive(state, peer, { kind: `${name}.reply` }, here('wanted'));
     [state] = lock.receive(state, peer, asked, here('held'));
-    if (restarts) [state] = lock.met(state, peer, 'survivor', here('held'));
+    if (restarts) [state] = lock.onSessionStart(state, peer, 'survivor', here('held'));
     return lock.release(state, here('idle')).slice(1).length;
   };
   expect([replies(false), replies(true)]).toEqual([1, 0]);

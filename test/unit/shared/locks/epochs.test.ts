@@ -15,7 +15,7 @@ const here: Context = {
   now: 0 as MonoTime,
   time: 1,
   late: false,
-  reaches: () => true,
+  isReachable: () => true,
 };
 const request = { kind: 'central.request', inside: false } as const;
 

@@ -18,13 +18,13 @@ const here: Context = {
   now: 0 as MonoTime,
   time: 1,
   late: false,
-  reaches: () => true,
+  isReachable: () => true,
 };
 const lost = term(three, 1, 4);
 const report = (number: number) => ({ kind: 'mutex.report', number, epoch: lost, hop: 2, at: three, ended: true }) as const;
 
 it('answers to an earlier search are no answers to this one', () => {
-  const look = (s: ReturnType<typeof lock.init>) => lock.led?.(s, here)[0] ?? s;
+  const look = (s: ReturnType<typeof lock.init>) => lock.onLeaderChange?.(s, here)[0] ?? s;
   const asked = look(look(lock.init(one, [two, three], one)));
   expect(lock.receive(asked, two, report(1), here)).toEqual([asked]);
   const [, ...done] = lock.receive(asked, two, report(2), here);
@@ -40,7 +40,7 @@ describe('a token on its way from two, while three and four have started anew', 
   /** What the leader says once all have answered. */
   function announced(handedTo: NodeId) {
     const [knowing] = tree.receive(tree.init(one, [two, three, four], one), two, news(1, two), calm);
-    const [asked] = tree.led?.(knowing, calm) ?? [knowing];
+    const [asked] = tree.onLeaderChange?.(knowing, calm) ?? [knowing];
     const nothing = { kind: 'mutex.report', number: 1, epoch: null, hop: 0, at: null, ended: false } as const;
     const waiting = [three, four].reduce((s, id) => tree.receive(s, id, nothing, calm)[0], asked);
     return tree.receive(waiting, two, { ...nothing, epoch, hop: 7, at: handedTo }, calm).slice(1);

@@ -14,7 +14,7 @@ const here = (phase: Context['phase'], isReached: boolean): Context => ({
   now: 0 as MonoTime,
   time: 1,
   late: false,
-  reaches: () => isReached,
+  isReachable: () => isReached,
 });
 
 it.each([

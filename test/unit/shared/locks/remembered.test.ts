@@ -21,7 +21,7 @@ const here = (leader: Context['leader']): Context => ({
   now: 0 as MonoTime,
   time: 1,
   late: false,
-  reaches: () => true,
+  isReachable: () => true,
 });
 
 /** How many values there are in `state`. */
@@ -43,7 +43,7 @@ it.each(lockNames)('%s remembers only so much of it', (name) => {
     ] as const) {
       let state = lock.init(self, [peer, third], self);
       for (const leads of [{ id: self, term }, leader]) {
-        [state] = lock.led?.(state, here(leads)) ?? [state];
+        [state] = lock.onLeaderChange?.(state, here(leads)) ?? [state];
         // Who waited for the end of that time is served.
         for (const timer of locks[name].timers.filter((one) => one.endsWith('.open'))) [state] = lock.expire?.(state, timer, here(leads)) ?? [state];
       }
