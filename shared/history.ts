@@ -6,17 +6,17 @@
  * outcome of a message.
  */
 import type { ClockFault } from './clocks/oscillator.ts';
-import type { Shaped } from './faults/link-event.ts';
-import type { Loss } from './faults/rules.ts';
+import type { LinkFaultRecord } from './faults/link-event.ts';
+import type { DropReason } from './faults/rules.ts';
 import type { LamportTime } from './logical/lamport.ts';
 import type { Stamp } from './logical/stamp.ts';
 import type { Node } from './node.ts';
-import type { ClockLine } from './oracle.ts';
+import type { ClockSegment } from './oracle.ts';
 import type { Incarnation, NodeId } from './protocol.ts';
 import type { ClockTime, Duration, TrueTime } from './time.ts';
 
 /** The node and the time of an event, on every timescale. */
-export interface Header extends Stamp {
+export interface EventHeader extends Stamp {
   /** Increases by one with each event of a node's incarnation. In a history collected by the console, it counts all events. */
   readonly seq: number;
   readonly node: NodeId;
@@ -26,18 +26,18 @@ export interface Header extends Stamp {
 }
 
 /** The events that the runtime records, in addition to those that protocols emit. */
-export type WorldEvent =
+export type RuntimeEvent =
   | { readonly kind: 'node.started'; readonly name: string; readonly role: string }
   | { readonly kind: 'node.stopped'; readonly how: 'left' | 'crashed' }
   | ({ readonly kind: 'clock.fault' } & ClockFault)
   /** From now on the node reports a clock that is `by` ahead of its own, to the nodes in `to`, or to all if `to` is empty. */
   | { readonly kind: 'node.lies'; readonly by: Duration; readonly to: readonly NodeId[] }
   /** A link fault starts on the node's outgoing messages to the listed peers, or to all peers if none is listed. */
-  | ({ readonly kind: 'link.shaped' } & Shaped)
+  | ({ readonly kind: 'link.shaped' } & LinkFaultRecord)
   /** A transaction takes the latest possible time as its timestamp, and commits once that time has certainly passed. */
   | { readonly kind: 'transaction.stamped'; readonly timestamp: ClockTime; readonly bound: Duration }
   | { readonly kind: 'transaction.committed'; readonly timestamp: ClockTime; readonly waited: Duration }
-  | ({ readonly kind: 'clock.line' } & Omit<ClockLine, 'trueUs'>)
+  | ({ readonly kind: 'clock.line' } & Omit<ClockSegment, 'trueUs'>)
   | { readonly kind: 'message.sent'; readonly to: NodeId; readonly message: Node['message'] }
   /** `sentLamport` is the Lamport time of the send event, and identifies that event. */
   | {
@@ -47,15 +47,15 @@ export type WorldEvent =
       readonly delayUs: number;
       readonly sentLamport: LamportTime;
     }
-  | { readonly kind: 'message.dropped'; readonly to: NodeId; readonly message: Node['message']; readonly why: Loss }
+  | { readonly kind: 'message.dropped'; readonly to: NodeId; readonly message: Node['message']; readonly why: DropReason }
   | { readonly kind: 'message.unanswered'; readonly to: NodeId; readonly message: Node['message'] };
 
-export type Happening = Node['event'] | WorldEvent;
+export type EventBody = Node['event'] | RuntimeEvent;
 /** Event fields that clash with header fields. If there are any, `HistoryEvent` becomes `never` and the code does not compile. */
-type ClashingFields = Happening extends infer H ? (H extends unknown ? Extract<keyof H, keyof Header> : never) : never;
+type ClashingFields = EventBody extends infer H ? (H extends unknown ? Extract<keyof H, keyof EventHeader> : never) : never;
 /** Merges an intersection into one object type, which is assignable to a type with an index signature. */
 type Merged<T> = { [K in keyof T]: T[K] };
-export type HistoryEvent = [ClashingFields] extends [never] ? Merged<Header & Happening> : never;
+export type HistoryEvent = [ClashingFields] extends [never] ? Merged<EventHeader & EventBody> : never;
 /** Events of one kind, or of several. */
 export type EventOf<K extends HistoryEvent['kind']> = Extract<HistoryEvent, { kind: K }>;
 

@@ -5,7 +5,7 @@
  * fields as an object need about four times as much memory.
  */
 
-export interface Page {
+export interface LinePage {
   readonly lines: readonly string[];
   /** The number of the last line scanned. If there are no newer lines, the requested number, capped at the newest line. */
   readonly last: number;
@@ -16,7 +16,7 @@ const overhead = 32;
 /** The buffer may exceed its budget by this factor. Old lines are then evicted in bulk, because removing the first element moves all the others. */
 const overshootFactor = 1.1;
 
-export class KeptLines {
+export class LineBuffer {
   readonly #budget: number;
   #lines: string[] = [];
   /** The number of the oldest retained line. */
@@ -43,7 +43,7 @@ export class KeptLines {
    * Returns the first `wanted` lines after line number `since`, up to `count` lines and `characters` in total. The first line may exceed
    * `characters`.
    */
-  after(since: number, characters: number, count = Number.POSITIVE_INFINITY, wanted: (line: string) => boolean = () => true): Page {
+  after(since: number, characters: number, count = Number.POSITIVE_INFINITY, wanted: (line: string) => boolean = () => true): LinePage {
     const from = Math.max(since + 1, this.#first) - this.#first;
     const lines: string[] = [];
     let to = from;

@@ -45,22 +45,22 @@ export const clockStates: Readonly<Record<Status, string>> = {
 };
 
 /** The roles of a node in elections. */
-export const electionParts = ['follower', 'candidate', 'leader'] as const;
-export type ElectionPart = (typeof electionParts)[number];
+export const electionRoles = ['follower', 'candidate', 'leader'] as const;
+export type ElectionRole = (typeof electionRoles)[number];
 
 /** The states of a node with respect to the critical section. */
 export const mutexStates = ['idle', 'wanted', 'held'] as const;
 
 /** The faults that a node injects into itself, by command or by configuration. A node cannot report its own pause or crash. */
 const faults = ['drift', 'freeze', 'strobe', 'wander', 'sine', 'lie', 'loss'] as const;
-export type Fault = (typeof faults)[number];
+export type ActiveFaultLabel = (typeof faults)[number];
 
 /** The faults of a raw clock, counted when they are injected. A step is instantaneous, so no scrape would see it as active. */
 const clockFaults = ['step', 'flip', 'drift', 'freeze', 'strobe', 'wander', 'sine'] as const;
 
 /** The values of the message cost formula for one entry: minimum, maximum, and the means under light and saturated load. */
 const edges = ['least', 'most', 'light', 'saturated'] as const;
-export type Edge = (typeof edges)[number];
+export type CostEdge = (typeof edges)[number];
 
 /** Unusual events around a critical section. `asked-again` is a deprecated alias of `recovered`: leave it out of sums. */
 const incidents = ['blocked', 'recovered', 'asked-again', 'skipped', 'lapsed', 'reclaimed', 'regenerated', 'fenced', 'unwritten'] as const;
@@ -189,7 +189,7 @@ export const metrics = {
   lockstep_election_is_leader: gauge(members, '1 if this node is the leader.'),
   lockstep_election_has_leader: gauge(clockNodes, '1 if this node knows a leader.'),
   lockstep_election_term: gauge(clockNodes, 'Number part of the accepted term; terms compare as (number, node id, incarnation).'),
-  lockstep_election_state: gauge(members, 'Role of this node in elections; 1 for the current role.', { state: electionParts }),
+  lockstep_election_state: gauge(members, 'Role of this node in elections; 1 for the current role.', { state: electionRoles }),
   lockstep_election_started_total: counter(members, 'Elections that this node started or joined.', { algorithm: 'election' }),
   lockstep_election_duration_seconds: histogram(
     members,

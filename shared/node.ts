@@ -3,8 +3,8 @@
  * client of the leader's clock. The ledger stores the register that critical sections write to. Each role is composed in its own file in
  * `shared/node/`.
  */
-import { type SyncState, unheard } from './clocks/sync-state.ts';
-import { isPassedOn } from './elections/index.ts';
+import { initialSyncState, type SyncState } from './clocks/sync-state.ts';
+import { isForwardedKind } from './elections/index.ts';
 import { device } from './node/device.ts';
 import { member } from './node/member.ts';
 import { register } from './node/register.ts';
@@ -12,7 +12,7 @@ import { isHousekeeping } from './node/routing.ts';
 import type { Node, NodeConfig, State } from './node/words.ts';
 import type { Protocol } from './protocol.ts';
 
-export type { Choice, ClockRule } from './node/setup.ts';
+export type { Choice, ClockAlgorithmName } from './node/setup.ts';
 export type { MemberState, Node, NodeConfig, Role, State } from './node/words.ts';
 
 export function node(config: NodeConfig): Protocol<Node> {
@@ -41,10 +41,10 @@ function inRole<R extends State['role']>(role: R, { start, step }: RoleProtocol<
 }
 
 /** The node's synchronisation state. A ledger does not synchronise, and always has the initial state. */
-export const syncStateOf = (state: State): SyncState => (state.role === 'ledger' ? unheard : state.clock.state.sync);
+export const syncStateOf = (state: State): SyncState => (state.role === 'ledger' ? initialSyncState : state.clock.state.sync);
 
 /** Whether a message is forwarded from node to node, and returned to its sender if it cannot be delivered. */
-export const isForwarded = ({ kind }: Node['message']): boolean => isPassedOn(kind);
+export const isForwarded = ({ kind }: Node['message']): boolean => isForwardedKind(kind);
 
 /** The kind of a message for matching link rules. A resent message has the kind of the original. */
 export const carriedKind = (message: Node['message']): string => (message.kind === 'session.resent' ? message.message.kind : message.kind);
@@ -57,4 +57,5 @@ function stripLinkField(message: Node['message']): Node['message'] {
 }
 
 /** The form in which a history records a message. Returns `null` for housekeeping messages, which are too frequent to record or count. */
-export const toldOf = (message: Node['message']): Node['message'] | null => (isHousekeeping(message.kind) ? null : stripLinkField(message));
+export const toRecordedMessage = (message: Node['message']): Node['message'] | null =>
+  isHousekeeping(message.kind) ? null : stripLinkField(message);

@@ -6,10 +6,10 @@
  */
 import type { Status } from './clocks/sync-state.ts';
 import type { NodeId } from './protocol.ts';
-import { type Duration, elapsed, gained, type Ppm, ppm, type TrueTime } from './time.ts';
+import { type Duration, driftOver, elapsed, type Ppm, ppm, type TrueTime } from './time.ts';
 
 /** One node's clock from `trueUs` until its next segment. Times are in microseconds, and rates are relative to true time. */
-export interface ClockLine {
+export interface ClockSegment {
   readonly trueUs: TrueTime;
   /** The disciplined clock minus true time. Positive means that the clock is ahead. */
   readonly errorUs: Duration;
@@ -45,18 +45,18 @@ export interface ClockAt {
 }
 
 /** The correction that remains to be slewed at `at`. The slew rate is the part of the clock's rate that drift and frequency do not explain. */
-export function pendingAt(segment: ClockLine, at: TrueTime): Duration {
+export function pendingAt(segment: ClockSegment, at: TrueTime): Duration {
   const { driftPpm: drift, frequencyPpm: frequency, ratePpm } = segment;
   return extrapolate(segment, segment.pendingUs, ppm(drift + frequency * (1 + drift / 1e6) - ratePpm), at);
 }
 
-export const errorAt = (segment: ClockLine, at: TrueTime): Duration => extrapolate(segment, segment.errorUs, segment.ratePpm, at);
+export const errorAt = (segment: ClockSegment, at: TrueTime): Duration => extrapolate(segment, segment.errorUs, segment.ratePpm, at);
 
 /**
  * Evaluates `segment` at `at`. `leader` is the current segment of the node's leader, which may be the node itself. An error bound applies to one term
  * only, so there is no true offset if the terms differ.
  */
-export function clockAt(segment: ClockLine, leader: ClockLine | undefined, at: TrueTime): ClockAt {
+export function clockAt(segment: ClockSegment, leader: ClockSegment | undefined, at: TrueTime): ClockAt {
   return {
     errorUs: errorAt(segment, at),
     offsetUs: segment.offsetUs === null ? null : extrapolate(segment, segment.offsetUs, segment.offsetPpm, at),
@@ -73,12 +73,12 @@ export function clockAt(segment: ClockLine, leader: ClockLine | undefined, at: T
  * Whether the true offset is within the error bound, or `undefined` if either is unknown. Each of the three values is rounded to a microsecond, so
  * the comparison tolerates three microseconds.
  */
-export function holds({ offsetUs, trueOffsetUs, boundUs }: Pick<ClockAt, 'offsetUs' | 'trueOffsetUs' | 'boundUs'>): boolean | undefined {
+export function isWithinBound({ offsetUs, trueOffsetUs, boundUs }: Pick<ClockAt, 'offsetUs' | 'trueOffsetUs' | 'boundUs'>): boolean | undefined {
   if (offsetUs === null || trueOffsetUs === null || boundUs === null) return undefined;
   return Math.abs(offsetUs - trueOffsetUs) <= boundUs + rounding;
 }
 
 const rounding = 3;
 
-const extrapolate = (segment: ClockLine, value: Duration, rate: Ppm, at: TrueTime): Duration =>
-  (value + gained(elapsed(segment.trueUs, at), rate)) as Duration;
+const extrapolate = (segment: ClockSegment, value: Duration, rate: Ppm, at: TrueTime): Duration =>
+  (value + driftOver(elapsed(segment.trueUs, at), rate)) as Duration;

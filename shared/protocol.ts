@@ -13,7 +13,7 @@ export type NodeId = number & { readonly [brand]: 'NodeId' };
 export type Incarnation = number & { readonly [brand]: 'Incarnation' };
 
 /** The largest number of members that a message can list. */
-export const mostMembers = 64;
+export const maxMembers = 64;
 
 export const nodeId = (n: number): NodeId => n as NodeId;
 export const incarnation = (n: number): Incarnation => n as Incarnation;
@@ -49,7 +49,7 @@ export const compareTokens = (a: FencingToken, b: FencingToken): number => compa
 export const formatToken = ({ term, count }: FencingToken): string => `${formatTerm(term)}/${count}`;
 
 /** The five types of a protocol. Each kind is prefixed with the protocol's name, so protocols can be composed as unions. */
-export interface Vocabulary {
+export interface ProtocolTypes {
   readonly state: unknown;
   readonly message: { readonly kind: string };
   readonly timer: string;
@@ -106,13 +106,13 @@ export interface PersistentState {
 }
 
 /** Every input that a protocol can receive. */
-export type Input<P extends Vocabulary> =
+export type Input<P extends ProtocolTypes> =
   /** `departed` is the sender's raw clock when the message left, read as late as the runtime can. */
   | { readonly kind: 'message'; readonly from: NodeId; readonly message: P['message']; readonly departed: RawTime }
   | { readonly kind: 'timer'; readonly timer: P['timer'] }
   | { readonly kind: 'command'; readonly command: P['command'] }
   | Signal
-  | Returned<P>;
+  | Undelivered<P>;
 
 /** A notification from another part of the same node, or from the link layer, that is not about a message. */
 export type Signal =
@@ -131,7 +131,7 @@ export type Signal =
   | { readonly kind: 'unreachable'; readonly peer: NodeId };
 
 /** A message that could not be delivered, returned to its sender. */
-export interface Returned<P extends Vocabulary> {
+export interface Undelivered<P extends ProtocolTypes> {
   readonly kind: 'undelivered';
   readonly to: NodeId;
   readonly message: P['message'];
@@ -147,7 +147,7 @@ export type Adjustment = { readonly by: Duration; readonly frequency?: Ppm } & (
 );
 
 /** Every action that a protocol can request from its driver. */
-export type Effect<P extends Vocabulary> =
+export type Effect<P extends ProtocolTypes> =
   | { readonly kind: 'send'; readonly to: NodeId; readonly message: P['message'] }
   | { readonly kind: 'set-timer'; readonly timer: P['timer']; readonly after: Duration }
   | { readonly kind: 'clear-timer'; readonly timer: P['timer'] }
@@ -156,28 +156,28 @@ export type Effect<P extends Vocabulary> =
   | { readonly kind: 'persist'; readonly keep: PersistentState }
   | { readonly kind: 'emit'; readonly event: P['event'] };
 
-export interface Step<P extends Vocabulary> {
+export interface Step<P extends ProtocolTypes> {
   readonly state: P['state'];
   readonly effects: readonly Effect<P>[];
 }
 
 /** Like `Step`, for a part of a protocol that has its own effect type. */
-export interface Turn<S, E> {
+export interface Transition<S, E> {
   readonly state: S;
   readonly effects: readonly E[];
 }
 
 /** A transition to `state` without effects. */
-export const unchanged = <S>(state: S): Turn<S, never> => ({ state, effects: [] });
+export const unchanged = <S>(state: S): Transition<S, never> => ({ state, effects: [] });
 
 /** Applies `next` to the state after `first`, and concatenates the effects. Most transitions have no effects, so it avoids allocating a list. */
-export function inTurn<S, E>(first: Turn<S, E>, next: (state: S) => Turn<S, E>): Turn<S, E> {
+export function chainTransition<S, E>(first: Transition<S, E>, next: (state: S) => Transition<S, E>): Transition<S, E> {
   const after = next(first.state);
   if (first.effects.length === 0) return after;
   return { state: after.state, effects: after.effects.length === 0 ? first.effects : [...first.effects, ...after.effects] };
 }
 
-export interface Protocol<P extends Vocabulary> {
+export interface Protocol<P extends ProtocolTypes> {
   /** `stored` is the state that an earlier incarnation persisted, if there is any. */
   start(member: Member, now: Reading, stored?: PersistentState): Step<P>;
   step(state: P['state'], input: Input<P>, now: Reading): Step<P>;

@@ -48,12 +48,12 @@ export const shortest = (...ds: readonly Duration[]): Duration => Math.min(...ds
 export const longest = (...ds: readonly Duration[]): Duration => Math.max(...ds) as Duration;
 
 /** The time that a clock with a rate error of `rate` gains over `span`, rounded to the nearest microsecond. */
-export const gained = (span: Duration, rate: Ppm): Duration => microseconds((span * rate) / 1e6);
+export const driftOver = (span: Duration, rate: Ppm): Duration => microseconds((span * rate) / 1e6);
 /** Like `driftOver`, but for error bounds: it uses the magnitude of `span` and rounds up. */
-export const atMost = (span: Duration, rate: Ppm): Duration => Math.ceil((Math.abs(span) * rate) / 1e6) as Duration;
+export const maxDriftOver = (span: Duration, rate: Ppm): Duration => Math.ceil((Math.abs(span) * rate) / 1e6) as Duration;
 
 /** Formats as `+1.250ms`: always signed and in milliseconds, so that columns of offsets line up. */
-export const format = (d: Duration): string => `${d < 0 ? '-' : '+'}${(Math.abs(d) / 1_000).toFixed(3)}ms`;
+export const formatOffset = (d: Duration): string => `${d < 0 ? '-' : '+'}${(Math.abs(d) / 1_000).toFixed(3)}ms`;
 /** Formats as `±0.850ms`. */
 export const formatBound = (d: Duration): string => `±${(d / 1_000).toFixed(3)}ms`;
 

@@ -2,12 +2,12 @@
 import { type Config as BerkeleyConfig, defaults as berkeleyDefaults } from './clocks/berkeley/berkeley.ts';
 import { type Config as CristianConfig, defaults as cristianDefaults } from './clocks/cristian/cristian.ts';
 import { type Config as MarzulloConfig, defaults as marzulloDefaults } from './clocks/marzullo/marzullo.ts';
-import { allowingFor, answeredWithin, type ElectionConfig, electionDefaults } from './elections/config.ts';
-import type { LinkDeed } from './faults/deeds.ts';
-import { type Delay, longestOf, usualOf } from './faults/delay.ts';
+import { answerTimeoutFor, type ElectionConfig, electionDefaults, scaleTimeouts } from './elections/config.ts';
+import type { LinkFault } from './faults/deeds.ts';
+import { type Delay, maxDelayOf, p90DelayOf } from './faults/delay.ts';
 import { type MutexConfig, mutexDefaults } from './locks/config.ts';
 import { matchName } from './names.ts';
-import type { ClockRule, NodeConfig, Role } from './node.ts';
+import type { ClockAlgorithmName, NodeConfig, Role } from './node.ts';
 import { type Duration, longest, microseconds, none } from './time.ts';
 
 /** A cluster's overrides of the default clock settings. */
@@ -22,7 +22,7 @@ export interface Tuning {
 /** Scenarios use the same defaults as a live cluster, so that their results apply to it. */
 export const nodeConfig = (
   role: Role,
-  clock: ClockRule,
+  clock: ClockAlgorithmName,
   { cristian, berkeley, marzullo, servers = 'leader' }: Tuning = {},
   election?: ElectionConfig,
 ): NodeConfig => ({
@@ -38,7 +38,7 @@ export const nodeConfig = (
 /** The links of a cluster as configured: the default delay, and the exceptions to it. */
 export interface Network {
   readonly delay?: Delay | undefined;
-  readonly links?: readonly LinkDeed<unknown>[] | undefined;
+  readonly links?: readonly LinkFault<unknown>[] | undefined;
 }
 
 /**
@@ -57,8 +57,8 @@ const maxDelay = (delays: Delays, measure: (delay: Delay) => Duration): Duration
  * Lengthens the timeouts and periods of the clock algorithms to suit the usual delay of the slowest link. Values set in `tuning` take precedence.
  * Nothing changes if the links are fast.
  */
-export function atPaceOf(delays: Delays, tuning: Tuning = {}): Tuning {
-  const wait = answeredWithin(maxDelay(delays, usualOf));
+export function tuneForDelays(delays: Delays, tuning: Tuning = {}): Tuning {
+  const wait = answerTimeoutFor(maxDelay(delays, p90DelayOf));
   if (wait <= cristianDefaults.acceptWithin) return tuning;
   const { cristian, berkeley, marzullo } = tuning;
   const periodFor = (defaults: { readonly period: Duration }, requests: number): Duration => longest(defaults.period, microseconds(requests * wait));
@@ -76,16 +76,16 @@ export function atPaceOf(delays: Delays, tuning: Tuning = {}): Tuning {
 }
 
 /** The election configuration. Timeouts are lengthened to suit the links, unless `answerWithin` is set. */
-export function electionOf({ election, ...network }: Network & { readonly election?: Partial<ElectionConfig> }): ElectionConfig {
+export function electionConfigOf({ election, ...network }: Network & { readonly election?: Partial<ElectionConfig> }): ElectionConfig {
   const config = { ...electionDefaults, ...election };
-  return election?.answerWithin !== undefined ? config : allowingFor(maxDelay(delaysOf(network), longestOf), config);
+  return election?.answerWithin !== undefined ? config : scaleTimeouts(maxDelay(delaysOf(network), maxDelayOf), config);
 }
 
 /**
  * The lock configuration. The lease margin must exceed the longest delay, or a late grant would stay valid after the coordinator reclaims the lock.
  */
-export function mutexOf(mutex: Partial<MutexConfig>, delays: Delays = []): MutexConfig {
-  const margin = microseconds(1.25 * maxDelay(delays, longestOf));
+export function mutexConfigOf(mutex: Partial<MutexConfig>, delays: Delays = []): MutexConfig {
+  const margin = microseconds(1.25 * maxDelay(delays, maxDelayOf));
   return { ...mutexDefaults, leaseMargin: longest(mutexDefaults.leaseMargin, margin), ...mutex };
 }
 

@@ -1,6 +1,6 @@
 /** Read-only queries on a node's state, for displays and metrics. */
 import { type Drift, estimateDrift } from './clocks/estimation/drift.ts';
-import { type Interval, interval } from './clocks/estimation/interval.ts';
+import { type Interval, leaderInterval } from './clocks/estimation/interval.ts';
 import type { MutexAlgorithm, MutexConfig } from './locks/config.ts';
 import { type MutexProtocol, mutex } from './locks/contention.ts';
 import { quorumsOf } from './locks/maekawa/quorums.ts';
@@ -9,7 +9,7 @@ import { type State, syncStateOf } from './node.ts';
 import type { ClockReadings, NodeId } from './protocol.ts';
 
 /** An interval that contains the leader's time, or `undefined` if the node has no error bound. */
-export const leaderTimeOf = (state: State, now: ClockReadings): Interval | undefined => interval(syncStateOf(state), now);
+export const leaderTimeOf = (state: State, now: ClockReadings): Interval | undefined => leaderInterval(syncStateOf(state), now);
 
 /** The estimated drift of the node's raw clock against the leader's. */
 export const driftOf = (state: State): Drift | undefined => estimateDrift(syncStateOf(state).samples);

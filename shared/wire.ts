@@ -7,15 +7,15 @@
  */
 import { z } from 'zod';
 import type { Stamp } from './logical/stamp.ts';
-import { count, whole } from './model/schema.ts';
+import { count, integer } from './model/schema.ts';
 import type { Node } from './node.ts';
-import type { ClockLine } from './oracle.ts';
+import type { ClockSegment } from './oracle.ts';
 import type { RawTime, TrueTime } from './time.ts';
 import { vector } from './wire/event-schema.ts';
-import { knownPart } from './wire/known.ts';
+import { dropUnknownFields } from './wire/known.ts';
 import { message, messages } from './wire/messages.ts';
-import { clockLine } from './wire/node-events.ts';
-import { beyond, furthest, type Roles, type Sender, says, stranger } from './wire/plausible.ts';
+import { clockSegmentFields } from './wire/node-events.ts';
+import { findIdentityError, findImplausibleNumber, maxPlausibleNumber, maySend, type Roles, type Sender } from './wire/plausible.ts';
 
 export type Frame =
   | {
@@ -28,7 +28,7 @@ export type Frame =
       readonly oracle: { readonly sentUs: TrueTime };
     }
   /** The sender's clock segment for the oracle, sent at every breakpoint. */
-  | { readonly type: 'line'; readonly line: ClockLine };
+  | { readonly type: 'line'; readonly line: ClockSegment };
 
 export type Decoded =
   /** `left` is the number of fields that were dropped because only a newer version knows them. */
@@ -36,7 +36,7 @@ export type Decoded =
   | { readonly ok: false; readonly reason: 'malformed' | 'unknown_kind'; readonly detail: string };
 
 /** The maximum size of a frame between peers, in bytes. */
-export const largestFrame = 64 * 1024;
+export const maxFrameBytes = 64 * 1024;
 const maxDepth = 6;
 /** Error details are truncated to this length, because they may quote a long frame. */
 const maxDetailLength = 200;
@@ -44,7 +44,7 @@ const maxDetailLength = 200;
 export const encode = (frame: Frame): string => JSON.stringify(frame);
 
 /** Serialises a message frame, and returns a function that adds the departure time. That time is read last, because serialising takes time. */
-export function unstamped(frame: Omit<Extract<Frame, { type: 'message' }>, 'departed'>): (departed: RawTime) => string {
+export function prepareFrame(frame: Omit<Extract<Frame, { type: 'message' }>, 'departed'>): (departed: RawTime) => string {
   const text = JSON.stringify(frame).slice(1);
   return (departed) => `{"departed":${departed},${text}`;
 }
@@ -61,7 +61,7 @@ export function decode(text: string, isNewer = false): Decoded {
   if (hasProtoField(value)) return { ok: false, reason: 'malformed', detail: 'a field is called __proto__' };
   const parsed = frame.safeParse(value);
   if (parsed.success) return { ok: true, frame: parsed.data as Frame };
-  const known = isNewer ? knownPart(value, parsed.error.issues) : undefined;
+  const known = isNewer ? dropUnknownFields(value, parsed.error.issues) : undefined;
   const reparsed = known && frame.safeParse(known.value);
   if (reparsed?.success === true) return { ok: true, frame: reparsed.data as Frame, left: known?.left ?? 0 };
   const kind = unknownKind(value);
@@ -76,15 +76,15 @@ export const messageKinds = Object.keys(messages) as readonly Node['message']['k
 
 export { quorumsOf } from './locks/maekawa/quorums.ts';
 export { choices, isVariant, whichIsSafe } from './node/switching.ts';
-export { furthest, type Roles } from './wire/plausible.ts';
-export { common, type Versions, wireVersions } from './wire/version.ts';
+export { maxPlausibleNumber, type Roles } from './wire/plausible.ts';
+export { negotiateVersion, type Versions, wireVersions } from './wire/version.ts';
 
-const segmentSchema = z.strictObject({ trueUs: whole, ...clockLine });
+const segmentSchema = z.strictObject({ trueUs: integer, ...clockSegmentFields });
 
 const stamp = z.strictObject({
   lamport: count,
   vector,
-  hybrid: z.strictObject({ l: whole, c: count }),
+  hybrid: z.strictObject({ l: integer, c: count }),
 });
 
 export const frame = z.discriminatedUnion('type', [
@@ -93,7 +93,7 @@ export const frame = z.discriminatedUnion('type', [
     seq: count,
     stamp,
     message,
-    departed: whole,
+    departed: integer,
     oracle: z.strictObject({ sentUs: count }),
   }),
   z.strictObject({ type: z.literal('line'), line: segmentSchema }),
@@ -112,15 +112,15 @@ function unknownKind(value: unknown): string | undefined {
  * Returns a reason if a well-formed frame has impossible contents: see `shared/wire/plausible.ts`. `from` is the authenticated sender, and `wallUs`
  * is the host's wall clock in microseconds since 1970.
  */
-export function implausible(frame: Frame, cluster: Roles, from: Sender, wallUs: number): string | undefined {
-  const tooLarge = beyond(frame, furthest(wallUs));
+export function findImplausibility(frame: Frame, cluster: Roles, from: Sender, wallUs: number): string | undefined {
+  const tooLarge = findImplausibleNumber(frame, maxPlausibleNumber(wallUs));
   if (tooLarge !== undefined) return `the number ${tooLarge} is implausibly large`;
-  if (frame.type === 'line') return stranger(segmentSchema, frame.line, cluster, from);
+  if (frame.type === 'line') return findIdentityError(segmentSchema, frame.line, cluster, from);
   if (frame.type !== 'message') return undefined;
   const { kind } = frame.message;
   const role = cluster.get(from.id);
-  if (!says(role, kind)) return `a ${role} must not send ${kind}`;
-  return stranger(stamp, frame.stamp, cluster, from) ?? stranger(messages[kind], frame.message, cluster, from);
+  if (!maySend(role, kind)) return `a ${role} must not send ${kind}`;
+  return findIdentityError(stamp, frame.stamp, cluster, from) ?? findIdentityError(messages[kind], frame.message, cluster, from);
 }
 
 const field = (value: unknown, name: string): unknown =>

@@ -8,17 +8,17 @@ import { colour } from './colours.ts';
 import { dashboard } from './dashboard.ts';
 import {
   algorithmOf,
-  counted,
+  exactIncrease,
+  neutralSteps,
   node,
-  none,
-  orNobody,
+  orNone,
   percentileName,
-  plain,
   quantile,
   stateOf,
   verdictStates,
   verdictsDescription,
   verdictsOn,
+  zeroExpectedSteps,
 } from './expressions.ts';
 import { leader, term } from './headline.ts';
 import { dashed, heatmap, repeated, stat, timeline, timeSeries } from './panels.ts';
@@ -63,13 +63,13 @@ const headline = [
     title: 'Nodes up',
     description: 'The number of nodes (members, devices and the ledger) that answered the last Prometheus scrape.',
     queries: [{ expr: 'sum(up{job="lockstep",role!="console"})', legend: 'up' }],
-    steps: plain,
+    steps: neutralSteps,
   }),
   stat({
     title: 'Lock holder',
     description: 'The member that is in the critical section.',
-    queries: [{ expr: orNobody('lockstep_mutex_state{state="held"} == 1'), legend: '{{node}}' }],
-    steps: plain,
+    queries: [{ expr: orNone('lockstep_mutex_state{state="held"} == 1'), legend: '{{node}}' }],
+    steps: neutralSteps,
     shows: 'name',
   }),
   stat({
@@ -77,7 +77,7 @@ const headline = [
     description: 'The number of invariant violations that the checkers found in the last five minutes.',
     queries: [{ expr: 'sum(increase(lockstep_rule_violations_total[5m]))', legend: 'violations' }],
     decimals: 0,
-    steps: none,
+    steps: zeroExpectedSteps,
   }),
 ];
 
@@ -87,7 +87,7 @@ const boundFigures = [
     description: 'Each node reports a bound on the error of its estimated offset. This is the largest of these bounds.',
     queries: [{ expr: 'max(lockstep_clock_offset_bound_seconds < Inf)', legend: 'bound' }],
     unit: 's',
-    steps: plain,
+    steps: neutralSteps,
   }),
   stat({
     title: 'Worst error / bound',
@@ -227,7 +227,7 @@ const measuredOffsets = timeSeries({
 const rounds = timeSeries({
   title: 'Synchronisation rounds',
   description: 'Berkeley rounds, Cristian readings and Marzullo surveys that ended in the last ten seconds, by result.',
-  queries: [{ expr: counted(`lockstep_sync_rounds_total{${node},${algorithm}}`, 'algorithm, result'), legend: '{{algorithm}} {{result}}' }],
+  queries: [{ expr: exactIncrease(`lockstep_sync_rounds_total{${node},${algorithm}}`, 'algorithm, result'), legend: '{{algorithm}} {{result}}' }],
   min: 0,
 });
 
@@ -235,7 +235,7 @@ const discarded = timeSeries({
   title: 'Discarded samples',
   description:
     'Clock readings discarded in the last ten seconds, by reason: outlier (outside the largest group of clocks that agree), slow (arrived too late) or stale (from an earlier round).',
-  queries: [{ expr: counted(`lockstep_sync_samples_discarded_total{${node}}`, 'reason'), legend: '{{reason}}' }],
+  queries: [{ expr: exactIncrease(`lockstep_sync_samples_discarded_total{${node}}`, 'reason'), legend: '{{reason}}' }],
   min: 0,
 });
 
@@ -282,7 +282,7 @@ const age = timeSeries({
 const corrected = timeSeries({
   title: 'Time corrected by slewing',
   description: 'The time that each clock was slewed in the last ten seconds. Solid: forward. Dashed: backward.',
-  queries: [{ expr: counted(`lockstep_clock_slewed_seconds_total{${node}}`, 'node, direction'), legend: '{{node}} {{direction}}' }],
+  queries: [{ expr: exactIncrease(`lockstep_clock_slewed_seconds_total{${node}}`, 'node, direction'), legend: '{{node}} {{direction}}' }],
   unit: 's',
   min: 0,
   axis: 'symlog',
@@ -293,7 +293,7 @@ const steps = timeSeries({
   title: 'Clock steps',
   description:
     'Corrections applied as one jump in the last ten seconds. A node steps its clock only if it is far off at the start. Solid: forward. Dashed: backward.',
-  queries: [{ expr: counted(`lockstep_clock_steps_total{${node}}`, 'node, direction'), legend: '{{node}} {{direction}}' }],
+  queries: [{ expr: exactIncrease(`lockstep_clock_steps_total{${node}}`, 'node, direction'), legend: '{{node}} {{direction}}' }],
   min: 0,
   overrides: [dashed('/ backward$/')],
 });

@@ -1,7 +1,7 @@
 /** The settings that all dashboards share: time range, refresh interval, variables, annotations and links. */
 import { electionNames } from '../../shared/elections/index.ts';
 import { lockNames } from '../../shared/locks/index.ts';
-import type { Choice } from './expressions.ts';
+import type { AlgorithmVariable } from './expressions.ts';
 import { layout, type Row, type Section } from './layout.ts';
 import type { Dashboard, Link, Variable } from './schema.ts';
 
@@ -17,7 +17,7 @@ interface DashboardSpec {
   readonly title: string;
   readonly description: string;
   /** The algorithm selector, if the dashboard has one. Its values come from the `algorithm` label of `counter`. */
-  readonly algorithms?: { readonly choice: Choice; readonly label: string; readonly counter: string };
+  readonly algorithms?: { readonly choice: AlgorithmVariable; readonly label: string; readonly counter: string };
   readonly rows: readonly Row[];
   readonly sections?: readonly Section[];
 }

@@ -3,17 +3,17 @@ import { colour, electionKindOverrides } from './colours.ts';
 import { dashboard } from './dashboard.ts';
 import {
   algorithmOf,
-  counted,
+  exactIncrease,
   kindOf,
+  neutralSteps,
   node,
-  none,
   percentileName,
-  plain,
   quantile,
   stateOf,
   verdictStates,
   verdictsDescription,
   verdictsOn,
+  zeroExpectedSteps,
 } from './expressions.ts';
 import { leader, term } from './headline.ts';
 import { dashed, stat, timeline, timeSeries } from './panels.ts';
@@ -40,21 +40,21 @@ const headline = [
     title: 'Nodes with a leader',
     description: 'The number of members and devices that know a leader.',
     queries: [{ expr: 'sum(lockstep_election_has_leader)', legend: 'nodes' }],
-    steps: plain,
+    steps: neutralSteps,
   }),
   stat({
     title: 'Leader changes',
     description: 'Changes of leader in the last five minutes, counted by the node that saw the most.',
     queries: [{ expr: 'max(increase(lockstep_election_leader_changes_seen_total[5m]))', legend: 'changes' }],
     decimals: 0,
-    steps: plain,
+    steps: neutralSteps,
   }),
   stat({
     title: 'False suspicions',
     description: 'How often a running node was suspected of having failed in the last five minutes. A shorter timeout causes more false suspicions.',
     queries: [{ expr: 'sum(increase(lockstep_false_suspicions_total[5m]))', legend: 'false' }],
     decimals: 0,
-    steps: none,
+    steps: zeroExpectedSteps,
   }),
 ];
 
@@ -89,7 +89,7 @@ const terms = timeSeries({
 const started = timeSeries({
   title: 'Elections started',
   description: 'Elections that each member started or joined in the last ten seconds.',
-  queries: [{ expr: counted(`lockstep_election_started_total{${node},${algorithm}}`, 'node'), legend: '{{node}}' }],
+  queries: [{ expr: exactIncrease(`lockstep_election_started_total{${node},${algorithm}}`, 'node'), legend: '{{node}}' }],
   min: 0,
 });
 
@@ -109,7 +109,7 @@ const messages = timeSeries({
   description:
     "Messages delivered in the last ten seconds. Dashed: the number that the algorithm's formula predicts for the last election to which the formula applied.",
   queries: [
-    { expr: counted(`lockstep_messages_total{outcome="delivered",${kind}}`, 'kind'), legend: '{{kind}}' },
+    { expr: exactIncrease(`lockstep_messages_total{outcome="delivered",${kind}}`, 'kind'), legend: '{{kind}}' },
     { expr: `lockstep_messages_expected{${kind}}`, legend: '{{kind}} expected' },
   ],
   min: 0,
@@ -119,7 +119,7 @@ const messages = timeSeries({
 const outcomes = timeSeries({
   title: 'Election messages by outcome',
   description: 'Messages in the last ten seconds: delivered, dropped by the network, or unanswered because the receiver had crashed.',
-  queries: [{ expr: counted(`lockstep_messages_total{${kind}}`, 'outcome'), legend: '{{outcome}}' }],
+  queries: [{ expr: exactIncrease(`lockstep_messages_total{${kind}}`, 'outcome'), legend: '{{outcome}}' }],
   min: 0,
 });
 
@@ -128,8 +128,8 @@ const suspicions = timeSeries({
   description:
     'Peers that each member began to suspect in the last ten seconds. Solid: missed heartbeats. Dashed: the peer was unreachable. A suspicion is false if the peer was running.',
   queries: [
-    { expr: counted(`lockstep_suspicions_total{${node}}`, 'node, why'), legend: '{{node}} {{why}}' },
-    { expr: counted('lockstep_false_suspicions_total'), legend: 'false suspicions' },
+    { expr: exactIncrease(`lockstep_suspicions_total{${node}}`, 'node, why'), legend: '{{node}} {{why}}' },
+    { expr: exactIncrease('lockstep_false_suspicions_total'), legend: 'false suspicions' },
   ],
   min: 0,
   overrides: [dashed('/ unreachable$/'), colour('/^false suspicions$/', 'red')],

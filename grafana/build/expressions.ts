@@ -7,13 +7,13 @@ export const node = 'node=~"$node"';
  * The names of the algorithm variables. Each dashboard has its own, because Grafana passes selections on to the other dashboards, and an election
  * algorithm is not a valid lock.
  */
-export type Choice = 'clock' | 'election' | 'mutex';
-export const algorithmOf = (choice: Choice): string => `algorithm=~"$${choice}"`;
+export type AlgorithmVariable = 'clock' | 'election' | 'mutex';
+export const algorithmOf = (choice: AlgorithmVariable): string => `algorithm=~"$${choice}"`;
 /** Matches the message kinds of the selected algorithms. A kind starts with the name of its algorithm. */
-export const kindOf = (choice: Choice): string => `kind=~"$${choice}[.].+"`;
+export const kindOf = (choice: AlgorithmVariable): string => `kind=~"$${choice}[.].+"`;
 
-export const plain: readonly Step[] = [{ color: 'text', value: null }];
-export const none: readonly Step[] = [
+export const neutralSteps: readonly Step[] = [{ color: 'text', value: null }];
+export const zeroExpectedSteps: readonly Step[] = [
   { color: 'green', value: null },
   { color: 'red', value: 1 },
 ];
@@ -25,7 +25,7 @@ export const none: readonly Step[] = [
  * If a graph step is longer than a second, the result is the maximum over the step, so that zooming out hides nothing. The query then runs for every
  * second, so it sums early and uses only functions of a single series.
  */
-export function counted(counter: string, by?: string): string {
+export function exactIncrease(counter: string, by?: string): string {
   const sum = by === undefined ? 'sum' : `sum by (${by})`;
   const wasRunning = '(last_over_time(process_start_time_seconds[11s]) < bool time() - 10)';
   const before = `${sum} (min_over_time(${counter}[11s]) * on (node) group_left() ${wasRunning})`;
@@ -33,10 +33,10 @@ export function counted(counter: string, by?: string): string {
 }
 
 /** Averages an expression over every second of a graph step. Otherwise only the last second would be shown. */
-export const averaged = (expr: string): string => `avg_over_time((${expr})[$__interval:1s])`;
+export const averageOverStep = (expr: string): string => `avg_over_time((${expr})[$__interval:1s])`;
 
 /** Falls back to a series named `none` if no node matches, because a stat panel without a series stays empty. */
-export const orNobody = (expr: string): string => `${expr} or on () label_replace(vector(0), "node", "none", "", "")`;
+export const orNone = (expr: string): string => `${expr} or on () label_replace(vector(0), "node", "none", "", "")`;
 
 /** The quantile `q` of a histogram over the last minute. */
 export const quantile = (q: number, histogram: string, by = 'le', matchers = node): string =>

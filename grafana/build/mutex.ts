@@ -2,19 +2,19 @@
 import { dashboard } from './dashboard.ts';
 import {
   algorithmOf,
-  averaged,
-  counted,
+  averageOverStep,
+  exactIncrease,
   kindOf,
+  neutralSteps,
   node,
-  none,
-  orNobody,
+  orNone,
   percentileName,
-  plain,
   quantile,
   stateOf,
   verdictStates,
   verdictsDescription,
   verdictsOn,
+  zeroExpectedSteps,
 } from './expressions.ts';
 import { dashed, stat, timeline, timeSeries } from './panels.ts';
 
@@ -27,29 +27,29 @@ const headline = [
     title: 'Lock holder',
     description:
       'The member that is in the critical section. Two names do not prove an overlap, because Prometheus scrapes the nodes at different times.',
-    queries: [{ expr: orNobody('lockstep_mutex_state{state="held"} == 1'), legend: '{{node}}' }],
-    steps: plain,
+    queries: [{ expr: orNone('lockstep_mutex_state{state="held"} == 1'), legend: '{{node}}' }],
+    steps: neutralSteps,
     shows: 'name',
   }),
   stat({
     title: 'Waiting members',
     description: 'The number of members that are waiting to enter the critical section.',
     queries: [{ expr: 'sum(lockstep_mutex_state{state="wanted"})', legend: 'waiting' }],
-    steps: plain,
+    steps: neutralSteps,
   }),
   stat({
     title: 'Entries',
     description: 'Entries into the critical section in the last five minutes, by all members.',
     queries: [{ expr: 'sum(increase(lockstep_mutex_entries_total[5m]))', legend: 'entries' }],
     decimals: 0,
-    steps: plain,
+    steps: neutralSteps,
   }),
   stat({
     title: 'Overlaps',
     description: 'Critical sections that overlapped in true time in the last five minutes. Each one violates mutual exclusion.',
     queries: [{ expr: 'sum(increase(lockstep_mutex_overlaps_total[5m]))', legend: 'overlaps' }],
     decimals: 0,
-    steps: none,
+    steps: zeroExpectedSteps,
   }),
   stat({
     title: 'Stale writes rejected',
@@ -66,7 +66,7 @@ const headline = [
     description: 'Writes with an out-of-date fencing token that the ledger accepted in the last five minutes. This happens when fencing is off.',
     queries: [{ expr: 'sum(increase(lockstep_ledger_writes_total{result="stale_accepted"}[5m]))', legend: 'accepted' }],
     decimals: 0,
-    steps: none,
+    steps: zeroExpectedSteps,
   }),
 ];
 
@@ -86,14 +86,14 @@ const entries = timeSeries({
   title: 'Entries per second',
   description:
     'Entries into the critical section by each member, averaged over ten seconds. Under equal load, a fair algorithm gives every member the same rate.',
-  queries: [{ expr: averaged(`sum by (node) (rate(lockstep_mutex_entries_total{${node},${algorithm}}[10s]))`), legend: '{{node}}' }],
+  queries: [{ expr: averageOverStep(`sum by (node) (rate(lockstep_mutex_entries_total{${node},${algorithm}}[10s]))`), legend: '{{node}}' }],
   min: 0,
 });
 
 const total = timeSeries({
   title: 'Entries by algorithm',
   description: 'Entries by all members in the last ten seconds. A new line starts when the algorithm is switched.',
-  queries: [{ expr: counted(`lockstep_mutex_entries_total{${algorithm}}`, 'algorithm'), legend: '{{algorithm}}' }],
+  queries: [{ expr: exactIncrease(`lockstep_mutex_entries_total{${algorithm}}`, 'algorithm'), legend: '{{algorithm}}' }],
   min: 0,
 });
 
@@ -122,7 +122,7 @@ const cost = timeSeries({
   description:
     "Delivered messages per entry into the critical section, over 30 seconds. Dashed: the values from the algorithm's formula, namely the minimum (least), the maximum (most), and the means under light and saturated load.",
   queries: [
-    { expr: averaged(`algorithm:lockstep_mutex_messages_per_entry:ratio30s{${algorithm}}`), legend: '{{algorithm}}' },
+    { expr: averageOverStep(`algorithm:lockstep_mutex_messages_per_entry:ratio30s{${algorithm}}`), legend: '{{algorithm}}' },
     { expr: `lockstep_mutex_messages_per_entry_expected{${algorithm}}`, legend: '{{algorithm}}: {{edge}}' },
   ],
   min: 0,
@@ -132,7 +132,7 @@ const cost = timeSeries({
 const kinds = timeSeries({
   title: 'Lock messages by type',
   description: 'Messages delivered in the last ten seconds, from all members.',
-  queries: [{ expr: counted(`lockstep_messages_total{outcome="delivered",${kind}}`, 'kind'), legend: '{{kind}}' }],
+  queries: [{ expr: exactIncrease(`lockstep_messages_total{outcome="delivered",${kind}}`, 'kind'), legend: '{{kind}}' }],
   min: 0,
 });
 
@@ -140,14 +140,14 @@ const outcomes = timeSeries({
   title: 'Lock messages by outcome',
   description:
     'Messages in the last ten seconds: delivered, dropped by the network, or unanswered because the receiver had crashed. A request can wait forever unless a lost message is sent again.',
-  queries: [{ expr: counted(`lockstep_messages_total{${kind}}`, 'outcome'), legend: '{{outcome}}' }],
+  queries: [{ expr: exactIncrease(`lockstep_messages_total{${kind}}`, 'outcome'), legend: '{{outcome}}' }],
   min: 0,
 });
 
 const writes = timeSeries({
   title: 'Ledger writes',
   description: 'Writes to the ledger, the resource that the lock protects, in the last ten seconds, by result.',
-  queries: [{ expr: counted('lockstep_ledger_writes_total', 'result'), legend: '{{result}}' }],
+  queries: [{ expr: exactIncrease('lockstep_ledger_writes_total', 'result'), legend: '{{result}}' }],
   min: 0,
 });
 
@@ -156,14 +156,14 @@ const incidents = timeSeries({
   description:
     'Events in the last ten seconds: waiting for a suspected node (blocked), a repeated request (recovered), a node passed over (skipped), a lease that expired in the critical section (lapsed), a revoked grant (reclaimed), a new token (regenerated), a rejected write (fenced), an abandoned write (unwritten).',
   // `asked-again` is an alias of `recovered`, and would show each of those incidents twice.
-  queries: [{ expr: counted(`lockstep_mutex_incidents_total{${node}, what!="asked-again"}`, 'what'), legend: '{{what}}' }],
+  queries: [{ expr: exactIncrease(`lockstep_mutex_incidents_total{${node}, what!="asked-again"}`, 'what'), legend: '{{what}}' }],
   min: 0,
 });
 
 const overlaps = timeSeries({
   title: 'Overlaps over time',
   description: 'Critical sections that overlapped another in true time in the last ten seconds.',
-  queries: [{ expr: counted('lockstep_mutex_overlaps_total'), legend: 'overlaps' }],
+  queries: [{ expr: exactIncrease('lockstep_mutex_overlaps_total'), legend: 'overlaps' }],
   min: 0,
 });
 

@@ -4,7 +4,7 @@
  * The link panels come last, because they are repeated for each node and would push other panels down.
  */
 import { dashboard } from './dashboard.ts';
-import { averaged, counted, node, none, plain } from './expressions.ts';
+import { averageOverStep, exactIncrease, neutralSteps, node, zeroExpectedSteps } from './expressions.ts';
 import { dashed, heatmap, repeated, stat, timeline, timeSeries } from './panels.ts';
 
 const delay = 'lockstep_link_delay_seconds';
@@ -14,21 +14,21 @@ const headline = [
     title: 'Version',
     description: 'The versions of Lockstep and of its wire protocol. Two entries mean that an upgrade is in progress.',
     queries: [{ expr: 'count by (version, wire) (lockstep_build_info)', legend: '{{version}}, wire {{wire}}' }],
-    steps: plain,
+    steps: neutralSteps,
     shows: 'name',
   }),
   stat({
     title: 'Links up',
     description: 'The number of links on which a node considers its peer alive. Each direction is counted separately.',
     queries: [{ expr: 'sum(lockstep_peer_up)', legend: 'links' }],
-    steps: plain,
+    steps: neutralSteps,
   }),
   stat({
     title: 'Messages per second',
     description: 'Messages delivered per second, from all nodes. Heartbeats are not counted.',
     queries: [{ expr: 'sum(cluster:lockstep_messages:rate5s{outcome="delivered"})', legend: 'delivered' }],
     decimals: 1,
-    steps: plain,
+    steps: neutralSteps,
   }),
   stat({
     title: 'Message loss',
@@ -59,7 +59,7 @@ const headline = [
     description: 'How often a process did not run for half a second or more in the last five minutes.',
     queries: [{ expr: 'sum(increase(lockstep_stalls_total[5m]))', legend: 'stalls' }],
     decimals: 0,
-    steps: none,
+    steps: zeroExpectedSteps,
   }),
 ];
 
@@ -78,7 +78,7 @@ const means = timeSeries({
   title: 'One-way delay by link',
   description:
     "The true delay, averaged over ten seconds, in the sender's colour. The two directions of a link can differ, and the nodes cannot measure this difference.",
-  queries: [{ expr: averaged(`rate(${delay}_sum{${node}}[10s]) / (rate(${delay}_count{${node}}[10s]) > 0)`), legend: '{{peer}} to {{node}}' }],
+  queries: [{ expr: averageOverStep(`rate(${delay}_sum{${node}}[10s]) / (rate(${delay}_count{${node}}[10s]) > 0)`), legend: '{{peer}} to {{node}}' }],
   unit: 's',
   min: 0,
 });
@@ -103,7 +103,7 @@ const roundTrips = timeSeries({
 const kinds = timeSeries({
   title: 'Messages by type',
   description: 'Messages delivered per second, from all nodes. Heartbeats are not counted.',
-  queries: [{ expr: averaged('cluster:lockstep_messages:rate5s{outcome="delivered"}'), legend: '{{kind}}' }],
+  queries: [{ expr: averageOverStep('cluster:lockstep_messages:rate5s{outcome="delivered"}'), legend: '{{kind}}' }],
   min: 0,
 });
 
@@ -111,7 +111,9 @@ const lost = timeSeries({
   title: 'Undelivered messages',
   description:
     'Messages in the last ten seconds, by sender. Solid: dropped by packet loss or a cut link. Dashed: unanswered because the receiver had crashed.',
-  queries: [{ expr: counted(`lockstep_messages_total{${node},outcome=~"dropped|unanswered"}`, 'node, outcome'), legend: '{{node}} {{outcome}}' }],
+  queries: [
+    { expr: exactIncrease(`lockstep_messages_total{${node},outcome=~"dropped|unanswered"}`, 'node, outcome'), legend: '{{node}} {{outcome}}' },
+  ],
   min: 0,
   overrides: [dashed('/ unanswered$/')],
 });
@@ -121,8 +123,8 @@ const rejected = timeSeries({
   description:
     'Frames rejected in the last ten seconds, by reason. Stale frames are normal after a change of leader. Malformed frames indicate a fault or an attack.',
   queries: [
-    { expr: counted(`lockstep_frames_rejected_total{${node}}`, 'reason'), legend: '{{reason}}' },
-    { expr: counted(`lockstep_frame_fields_ignored_total{${node}}`), legend: 'unknown fields ignored' },
+    { expr: exactIncrease(`lockstep_frames_rejected_total{${node}}`, 'reason'), legend: '{{reason}}' },
+    { expr: exactIncrease(`lockstep_frame_fields_ignored_total{${node}}`), legend: 'unknown fields ignored' },
   ],
   min: 0,
 });
@@ -131,8 +133,8 @@ const links = timeSeries({
   title: 'Reconnections and failed handshakes',
   description: 'Links that each node reopened in the last ten seconds. Dashed: handshakes that were rejected, by reason.',
   queries: [
-    { expr: counted(`lockstep_peer_reconnects_total{${node}}`, 'node'), legend: '{{node}} reconnections' },
-    { expr: counted('lockstep_peer_auth_failures_total', 'reason'), legend: 'rejected: {{reason}}' },
+    { expr: exactIncrease(`lockstep_peer_reconnects_total{${node}}`, 'node'), legend: '{{node}} reconnections' },
+    { expr: exactIncrease('lockstep_peer_auth_failures_total', 'reason'), legend: 'rejected: {{reason}}' },
   ],
   min: 0,
   overrides: [dashed('/^rejected: /')],
@@ -193,7 +195,7 @@ const memory = timeSeries({
 const ntp = timeSeries({
   title: 'NTP requests',
   description: 'Requests from NTP clients in the last ten seconds, by result. A node answers with its synchronised clock.',
-  queries: [{ expr: counted(`lockstep_ntp_requests_total{${node}}`, 'result'), legend: '{{result}}' }],
+  queries: [{ expr: exactIncrease(`lockstep_ntp_requests_total{${node}}`, 'result'), legend: '{{result}}' }],
   min: 0,
 });
 
@@ -203,8 +205,8 @@ const viewers = timeSeries({
     'The number of connected browsers. Also, for the last ten seconds: updates skipped for slow browsers, and node events that the console could not read.',
   queries: [
     { expr: 'lockstep_console_viewers', legend: 'browsers' },
-    { expr: counted('lockstep_console_frames_dropped_total'), legend: 'skipped updates' },
-    { expr: counted('lockstep_console_events_unreadable_total'), legend: 'unreadable events' },
+    { expr: exactIncrease('lockstep_console_frames_dropped_total'), legend: 'skipped updates' },
+    { expr: exactIncrease('lockstep_console_events_unreadable_total'), legend: 'unreadable events' },
   ],
   min: 0,
 });

@@ -3,14 +3,14 @@
  *
  * Node's timers are not enough: they count whole milliseconds, can fire slightly early, and cannot wait longer than 24 days.
  */
-import { Agenda } from '../../shared/host/agenda.ts';
+import { TaskQueue } from '../../shared/host/agenda.ts';
 import type { TrueTime } from '../../shared/time.ts';
 import { trueNow } from './clock.ts';
 
 const maxTimeoutMs = 2 ** 31 - 1;
 
 export class Alarms {
-  readonly #queue = new Agenda();
+  readonly #queue = new TaskQueue();
   #timer: NodeJS.Timeout | undefined;
   /** The instant for which the timer is set. */
   #armedFor = Number.POSITIVE_INFINITY;

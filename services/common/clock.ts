@@ -16,7 +16,7 @@ let host: string | undefined;
 export const trueNow = (): TrueTime => (Number(process.hrtime.bigint() / 1_000n) + zeroUs) as TrueTime;
 
 /** Sets the origin of true time, and the name that `bootId` returns. Call it once, before any time is measured. */
-export function countFrom(originUs: number, hostId: string): void {
+export function setTrueTimeOrigin(originUs: number, hostId: string): void {
   zeroUs = originUs;
   host = hostId;
 }

@@ -69,7 +69,7 @@ function findDuplicates(peers: readonly Peer[]): readonly string[] {
 }
 
 /** Whether two nodes keep a connection. Members connect to all nodes; devices and the ledger connect only to members. */
-export const linked = (a: Peer, b: Peer): boolean => a.id !== b.id && (a.role === 'member' || b.role === 'member');
+export const needsConnection = (a: Peer, b: Peer): boolean => a.id !== b.id && (a.role === 'member' || b.role === 'member');
 
 /** The id of the ledger; the first one if there are several. */
 export const ledgerOf = (cluster: Cluster): NodeId | undefined => cluster.find(({ role }) => role === 'ledger')?.id;

@@ -10,27 +10,27 @@ export function readKey(file: string): Buffer | string {
     const key = readFileSync(file);
     return key.length === keyBytes ? key : `has ${key.length} bytes, but a key has ${keyBytes}; ${remedy}`;
   } catch (error) {
-    return `${why(error)}; ${remedy}`;
+    return `${describeFileError(error)}; ${remedy}`;
   }
 }
 
 /** Returns an error message if the directory is not writable. Creates the directory if it is missing and its parent exists. */
-export function unwritable(directory: string): string | undefined {
+export function checkWritable(directory: string): string | undefined {
   try {
     if (!existsSync(directory)) mkdirSync(directory);
     if (!statSync(directory).isDirectory()) return 'is not a directory';
     accessSync(directory, constants.W_OK);
     return undefined;
   } catch (error) {
-    return unusableState(error);
+    return describeStateDirError(error);
   }
 }
 
 /** The error message for a failed write to the state directory. */
-export const unusableState = (error: unknown): string => `${why(error)}; set STATE_DIR to a writable directory with free space`;
+export const describeStateDirError = (error: unknown): string => `${describeFileError(error)}; set STATE_DIR to a writable directory with free space`;
 
 /** Describes a file system error as a phrase that follows the path. */
-export function why(error: unknown): string {
+export function describeFileError(error: unknown): string {
   const code = (error as NodeJS.ErrnoException).code;
   if (code === 'ENOENT') return 'does not exist';
   if (code === 'EACCES' || code === 'EPERM') return 'is not accessible to this program';

@@ -9,7 +9,7 @@ import { Agent, get } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { z } from 'zod';
 import type { Node } from '../../shared/node.ts';
-import type { ClockLine } from '../../shared/oracle.ts';
+import type { ClockSegment } from '../../shared/oracle.ts';
 import type { NodeId, Protocol } from '../../shared/protocol.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
 import type { Cluster } from './cluster.ts';
@@ -19,7 +19,7 @@ const pollMs = 500;
 /** Longer than service discovery can take once the console is up: 2 s to refresh, 5 s to pass the targets on, 1 s to the next scrape. */
 const defaultProgressTimeoutMs = 15_000;
 /** The wait never lasts longer, so the invariant `clock.progress` can allow for it. */
-export const longestWait = seconds(60);
+export const maxPrometheusWait = seconds(60);
 const heldTimers: ReadonlySet<Node['timer']> = new Set(['berkeley.round', 'cristian.reading', 'marzullo.survey'] as const);
 const retryAfter = milliseconds(50);
 
@@ -61,7 +61,7 @@ export class FirstSamples {
    * Ends the wait if this peer's clock has been corrected. Under Cristian's algorithm a leader is `synchronized` without any correction,
    * and a former leader is `free-running`, so neither counts. A device never leads.
    */
-  observePeer(id: NodeId, { status, leader }: Pick<ClockLine, 'status' | 'leader'>): void {
+  observePeer(id: NodeId, { status, leader }: Pick<ClockSegment, 'status' | 'leader'>): void {
     if (!this.isWaiting || status === 'unknown') return;
     const isDevice = this.#options.cluster.some((peer) => peer.id === id && peer.role === 'device');
     if (status === 'synchronized' ? leader !== id : status === 'free-running' && isDevice) this.stop();
@@ -92,7 +92,7 @@ export class FirstSamples {
         if (total > best.total) best = { total, at: performance.now() };
         problem = `has fewer than ${samplesNeeded} samples of ${lacking.join(', ')}`;
       }
-      if (performance.now() - best.at > patienceMs || performance.now() - started > longestWait / 1_000) {
+      if (performance.now() - best.at > patienceMs || performance.now() - started > maxPrometheusWait / 1_000) {
         log.warn(`Prometheus at ${url} ${problem}: clock synchronisation starts without it. WAIT_FOR_PROMETHEUS=off skips this wait`);
         return this.stop();
       }

@@ -5,7 +5,7 @@
  * difference is added to the error. Programs on one host agree to within a few microseconds.
  */
 import { execFile } from 'node:child_process';
-import { bootId, countFrom } from './clock.ts';
+import { bootId, setTrueTimeOrigin } from './clock.ts';
 import { WallAnchor } from './wall-anchor.ts';
 
 /** The value of TRUE_TIME: the host's monotonic counter, the hosts' wall clocks, or a simulated host with a given offset and error bound. */
@@ -23,15 +23,15 @@ const pollMs = 16_000;
 const timeoutMs = 1_000;
 
 /** Selects the source of true time for this program. Returns a function that reports the current error of that source. */
-export function reckonBy(source: TrueTimeSource): () => HostClock {
+export function initTrueTime(source: TrueTimeSource): () => HostClock {
   if (source === 'counter') return () => ({ ...unknown, source });
   const wall = new WallAnchor();
   if (typeof source === 'object') {
     const { host, offsetUs, withinUs } = source;
-    countFrom(wall.now() + offsetUs, host);
+    setTrueTimeOrigin(wall.now() + offsetUs, host);
     return () => ({ source: 'played', estimatedUs: withinUs, maximumUs: withinUs });
   }
-  countFrom(wall.now(), `${bootId()} by its wall clock`);
+  setTrueTimeOrigin(wall.now(), `${bootId()} by its wall clock`);
   const anchorShift = new WallAnchor();
   let latest = unknown;
   const poll = (): void => void readHostClock().then((clock) => (latest = clock));
@@ -46,7 +46,9 @@ export function reckonBy(source: TrueTimeSource): () => HostClock {
 
 /** Prefers chronyd to the kernel, whose bound assumes the worst possible drift. Inside a container only the kernel is available. */
 async function readHostClock(): Promise<HostClock> {
-  return byDaemon(await runProgram('chronyc', ['-c', '-n', 'tracking'])) ?? byKernel(await runProgram('perl', ['-e', adjtimex])) ?? unknown;
+  return (
+    parseChronyTracking(await runProgram('chronyc', ['-c', '-n', 'tracking'])) ?? parseAdjtimex(await runProgram('perl', ['-e', adjtimex])) ?? unknown
+  );
 }
 
 /** The system call number of adjtimex(2) on each architecture. With no mode set, the call only reads. Every Debian image includes Perl. */
@@ -54,7 +56,7 @@ const syscallNumbers: Partial<Record<NodeJS.Architecture, number>> = { x64: 159,
 const adjtimex = `$t = pack("x256"); $state = syscall(${syscallNumbers[process.arch] ?? -1}, $t); print join(",", $state, (unpack("LLqqqqi", $t))[4, 5]);`;
 
 /** Parses the output of the `adjtimex` script: clock state, maximum error and estimated error. */
-export function byKernel(text: string): HostClock | undefined {
+export function parseAdjtimex(text: string): HostClock | undefined {
   const [state = Number.NaN, maximumUs = Number.NaN, estimatedUs = Number.NaN] = text.split(',').map(Number);
   // State 5 means unsynchronised. An estimate of zero comes from a client that makes no estimate, such as systemd-timesyncd.
   if (!(state >= 0 && state < 5 && maximumUs >= 0 && estimatedUs > 0)) return undefined;
@@ -62,7 +64,7 @@ export function byKernel(text: string): HostClock | undefined {
 }
 
 /** Parses the output of `chronyc -c tracking`. The maximum error is the last offset plus the root dispersion plus half the root delay. */
-export function byDaemon(text: string): HostClock | undefined {
+export function parseChronyTracking(text: string): HostClock | undefined {
   const fields = text.trim().split(',');
   const [offset = Number.NaN, , rms = Number.NaN, , , , delay = Number.NaN, dispersion = Number.NaN] = fields.slice(4).map(Number);
   const maximum = Math.abs(offset) + dispersion + delay / 2;

@@ -15,10 +15,10 @@ interface Entry {
 const withoutControls = (text: string): string => text.replace(/[\p{Cc}\p{Cf}]/gu, '?');
 
 /** Makes untrusted text safe to log: removes characters that act on a terminal, and limits the length. */
-export const plain = (text: string): string => withoutControls(text).slice(0, 256);
+export const sanitise = (text: string): string => withoutControls(text).slice(0, 256);
 
 /** Turns one JSON log line into `12:00:01.250 INFO  kmc: message`. Most other keys are left out, so each message must stand alone. */
-export function toText(json: string): string {
+export function formatLogLine(json: string): string {
   const { time, level, node, msg, times, event, err } = JSON.parse(json) as Entry;
   const parts = [
     time?.slice(11, 23),
@@ -33,7 +33,7 @@ export function toText(json: string): string {
 }
 
 /** The magnitude of `us` microseconds, with fewer decimals for larger values: `0.31 ms`, `42.5 ms`, `980 ms`. */
-export function inMilliseconds(us: number): string {
+export function formatMilliseconds(us: number): string {
   const ms = Math.abs(us) / 1_000;
   return `${ms.toFixed(ms < 10 ? 2 : ms < 100 ? 1 : 0)} ms`;
 }

@@ -1,9 +1,9 @@
 /** The logger that the node, the console and the key program share, so that their lines have the same shape. */
 import pino, { type Logger } from 'pino';
-import { toText } from './log-text.ts';
+import { formatLogLine } from './log-text.ts';
 import { Printer } from './printer.ts';
 
-export { plain } from './log-text.ts';
+export { sanitise } from './log-text.ts';
 export type { Logger };
 
 export type LogFormat = 'text' | 'json';
@@ -16,7 +16,7 @@ export function createLog(name: string, level: string, format: LogFormat): Logge
     timestamp: pino.stdTimeFunctions.isoTime,
     formatters: { level: (label: string) => ({ level: label }) },
   };
-  return pino(options, new Printer(1, undefined, format === 'text' ? toText : undefined));
+  return pino(options, new Printer(1, undefined, format === 'text' ? formatLogLine : undefined));
 }
 
 const throttleMs = 10_000;
@@ -25,7 +25,9 @@ const throttleMs = 10_000;
  * Returns a rate limiter for log messages, so that a peer cannot fill the disk. The first message with a given `key` is logged at once. Repeats
  * within ten seconds are only counted, and the next message reports the count. Keys must come from a bounded set.
  */
-export function seldom(nowMs: () => number = () => performance.now()): (key: string, write: (repeats: { readonly times?: number }) => void) => void {
+export function createLogThrottle(
+  nowMs: () => number = () => performance.now(),
+): (key: string, write: (repeats: { readonly times?: number }) => void) => void {
   const lastLogged = new Map<string, { readonly atMs: number; times: number }>();
   return (key, write) => {
     const last = lastLogged.get(key);

@@ -26,7 +26,7 @@ export interface Meters {
   readonly contentType: string;
 }
 
-export function meters(exporter: Exporter, own: OwnLabels): Meters {
+export function createMeters(exporter: Exporter, own: OwnLabels): Meters {
   const registry = new Registry();
   const byName = new Map<MetricName, Meter>();
   let labelValues = own;

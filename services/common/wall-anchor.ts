@@ -13,7 +13,7 @@ const maxReadGapUs = 50;
 const tickUs = 1_000;
 
 /** Moves `anchor` into the interval that a reading allows: it starts at `earliest` and is one tick long. */
-export const allowed = (anchor: number, earliest: number): number => Math.min(Math.max(anchor, earliest), earliest + tickUs - 1);
+export const clampAnchor = (anchor: number, earliest: number): number => Math.min(Math.max(anchor, earliest), earliest + tickUs - 1);
 
 export class WallAnchor {
   #anchor = Number.NEGATIVE_INFINITY;
@@ -33,6 +33,6 @@ export class WallAnchor {
   #read(): void {
     const before = trueNow();
     const earliest = wallNow() - before;
-    if (elapsed(before, trueNow()) <= maxReadGapUs) this.#anchor = allowed(this.#anchor, earliest);
+    if (elapsed(before, trueNow()) <= maxReadGapUs) this.#anchor = clampAnchor(this.#anchor, earliest);
   }
 }

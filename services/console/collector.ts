@@ -8,18 +8,18 @@
 import { WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../shared/backoff.ts';
 import { type Cluster, consoleId, fingerprint, type Peer, rolesOf } from '../common/cluster.ts';
-import { plain, seldom } from '../common/log.ts';
-import { dialler, type Identity, type Outcome, shake } from '../common/net/handshake.ts';
-import { keepAlive, patiently } from '../common/net/liveness.ts';
-import { answerMs, dialLimits, payload } from '../common/net/socket-limits.ts';
+import { createLogThrottle, sanitise } from '../common/log.ts';
+import { createDialler, type HandshakeOutcome, type Identity, runHandshake } from '../common/net/handshake.ts';
+import { keepAlive, slowKeepAlive } from '../common/net/liveness.ts';
+import { connectTimeoutMs, dialLimits, payloadLimits } from '../common/net/socket-limits.ts';
 import type { Command } from './control/commands.ts';
-import type { Result, Tell } from './control/outside.ts';
-import type { ControlRoom } from './monitor/control-room.ts';
+import type { Result, SendCommand } from './control/outside.ts';
+import type { Monitor } from './monitor/control-room.ts';
 import type { Unreadable } from './monitor/told.ts';
-import type { Watched } from './monitor/watched.ts';
+import type { NodeRecord } from './monitor/watched.ts';
 import { decodeNodeFrame } from './protocol/node-frames.ts';
 
-export interface Surroundings {
+export interface CollectorOptions {
   /** The console's monotonic clock, in microseconds. All processes with the same boot id share this clock. */
   nowUs(): number;
   readonly bootId: string;
@@ -34,11 +34,11 @@ export interface Surroundings {
   warn(fields: Readonly<Record<string, unknown>>, message: string): void;
   debug?(fields: Readonly<Record<string, unknown>>, message: string): void;
   /** Called when a node has connected or reconnected and can receive commands. */
-  onConnected?(node: Watched): void;
+  onConnected?(node: NodeRecord): void;
 }
 
 export interface Collector {
-  readonly sendCommand: Tell;
+  readonly sendCommand: SendCommand;
   close(): void;
 }
 
@@ -56,7 +56,7 @@ const maxBacklogChars = 8 * 1024 * 1024;
 /** In characters, excluding the backlog. No node sends this much between two watermarks, even on a slow connection. */
 const maxCharsPerWatermark = 1024 * 1024;
 
-export function collect(cluster: Cluster, key: Buffer, monitor: ControlRoom, options: Surroundings): Collector {
+export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, options: CollectorOptions): Collector {
   const { nowUs, bootId, usesHostClocks, wallUs, random, pingMs, warn, debug, onConnected } = options;
   const identity: Identity = { key, cluster: fingerprint(cluster), id: consoleId, incarnation: Math.round(nowUs()) };
   const roles = rolesOf(cluster);
@@ -65,15 +65,15 @@ export function collect(cluster: Cluster, key: Buffer, monitor: ControlRoom, opt
    * The characters of events that each node has sent since its last watermark. These events are buffered until the next watermark, so the amount must
    * be limited in case it never comes. The count survives a reconnect.
    */
-  const charsSinceWatermark = new Map<Watched, number>();
+  const charsSinceWatermark = new Map<NodeRecord, number>();
   /** The unreadable event kinds that were already logged, per node. Each is logged once, so that one node cannot fill the log. */
   const loggedKinds = new Set<string>();
   const sockets = new Set<WebSocket>();
   /** The connections that are open and authenticated. */
-  const connections = new Map<Watched, WebSocket>();
+  const connections = new Map<NodeRecord, WebSocket>();
   const pendingCommands = new Map<string, (result: Result) => void>();
   const reconnectTimers = new Set<NodeJS.Timeout>();
-  const logThrottled = seldom();
+  const logThrottled = createLogThrottle();
   let commandCount = 0;
   let isClosed = false;
 
@@ -82,28 +82,28 @@ export function collect(cluster: Cluster, key: Buffer, monitor: ControlRoom, opt
     if (node !== undefined) dial(peer, node, 0);
   }
 
-  function dial(peer: Peer, node: Watched, attempt: number): void {
-    const socket = new WebSocket(`ws://${peer.host}:${peer.port}/history`, { ...dialLimits(pingMs), ...payload(maxBatchBytes) });
+  function dial(peer: Peer, node: NodeRecord, attempt: number): void {
+    const socket = new WebSocket(`ws://${peer.host}:${peer.port}/history`, { ...dialLimits(pingMs), ...payloadLimits(maxBatchBytes) });
     sockets.add(socket);
     let failures = attempt + 1;
     let closeReason: string | undefined;
-    shake(socket, dialler(identity, peer.id, 'console'), handleHandshake, answerMs(pingMs));
+    runHandshake(socket, createDialler(identity, peer.id, 'console'), handleHandshake, connectTimeoutMs(pingMs));
     socket.on('error', ({ code }: NodeJS.ErrnoException) => {
       if (!connections.has(node) && code !== undefined && unreachableCodes.has(code)) monitor.handleDisconnect(node);
     });
-    function handleHandshake(outcome: Outcome): void {
+    function handleHandshake(outcome: HandshakeOutcome): void {
       if (!outcome.ok) {
         const { reason, detail } = outcome;
         if (reason !== 'closed')
           logThrottled(`${node.name} ${reason}`, (since) =>
-            warn({ peer: node.name, reason, ...since }, `the handshake with ${node.name} failed: ${plain(detail)}`),
+            warn({ peer: node.name, reason, ...since }, `the handshake with ${node.name} failed: ${sanitise(detail)}`),
           );
         return;
       }
       failures = 0;
       connections.set(node, socket);
       listen(socket, node, outcome.session.isNewer);
-      keepAlive(socket, patiently(pingMs), (silence) => {
+      keepAlive(socket, slowKeepAlive(pingMs), (silence) => {
         closeReason ??= silence;
       });
       socket.on('error', ({ message }) => {
@@ -118,7 +118,7 @@ export function collect(cluster: Cluster, key: Buffer, monitor: ControlRoom, opt
       if (connections.get(node) === socket) {
         connections.delete(node);
         if (!isClosed)
-          debug?.({ peer: node.name, code }, `lost the connection to ${node.name}: ${plain(closeReason ?? String(reason)) || 'it was closed'}`);
+          debug?.({ peer: node.name, code }, `lost the connection to ${node.name}: ${sanitise(closeReason ?? String(reason)) || 'it was closed'}`);
         monitor.handleDisconnect(node, false);
       }
       if (!isClosed) scheduleReconnect(() => dial(peer, node, failures), backoffMs(failures, random, clusterBackoff));
@@ -133,7 +133,7 @@ export function collect(cluster: Cluster, key: Buffer, monitor: ControlRoom, opt
     reconnectTimers.add(timer);
   }
 
-  function listen(socket: WebSocket, node: Watched, isNewer: boolean): void {
+  function listen(socket: WebSocket, node: NodeRecord, isNewer: boolean): void {
     /** How far the monotonic clock of the node's host is ahead of the console's. */
     let aheadUs = 0;
     let isElsewhere = false;
@@ -165,14 +165,14 @@ export function collect(cluster: Cluster, key: Buffer, monitor: ControlRoom, opt
     });
   }
 
-  function logUnreadable(node: Watched, { kind, why }: Unreadable): void {
+  function logUnreadable(node: NodeRecord, { kind, why }: Unreadable): void {
     const logKey = `${node.id} ${kind}`;
     if (loggedKinds.has(logKey) || loggedKinds.size >= maxLoggedKinds) return;
     loggedKinds.add(logKey);
-    warn({ peer: node.name }, `ignored an unreadable event from ${node.name}: ${plain(`${kind}, ${why}`)}`);
+    warn({ peer: node.name }, `ignored an unreadable event from ${node.name}: ${sanitise(`${kind}, ${why}`)}`);
   }
 
-  function sendCommand(node: Watched, verb: string, args: Command['args']): Promise<Result> {
+  function sendCommand(node: NodeRecord, verb: string, args: Command['args']): Promise<Result> {
     const socket = connections.get(node);
     if (socket === undefined) return Promise.resolve({ ok: false, error: `${node.name} is down` });
     commandCount += 1;

@@ -5,25 +5,25 @@
  */
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
-import type { Breach } from '../../shared/checkers/breaches.ts';
-import type { Assumed } from '../../shared/checkers/clock.ts';
+import type { BrokenAssumption } from '../../shared/checkers/breaches.ts';
+import type { ClockAssumptions } from '../../shared/checkers/clock.ts';
 import { heartbeatFaults } from '../../shared/checkers/election/heartbeat-faults.ts';
 import type { ElectionConfig } from '../../shared/elections/config.ts';
 import { type ClusterConfig, clusterConfigOf } from '../../shared/formats/run-record.ts';
 import type { MutexConfig } from '../../shared/locks/config.ts';
-import { assumedByNode } from '../../shared/scenario/scenario.ts';
-import { lineOf } from '../../shared/scenario/text.ts';
+import { nodeClockAssumptionsOf } from '../../shared/scenario/scenario.ts';
+import { formatTimelineLine } from '../../shared/scenario/text.ts';
 import type { TrueTime } from '../../shared/time.ts';
 import { type Cluster, parseCluster } from '../common/cluster.ts';
-import { electionConfig, unheld } from '../common/config/elections.ts';
-import { unguarded } from '../common/config/mutexes.ts';
-import { type LinkFault, linkFaultsOf } from '../common/config/network.ts';
+import { electionConfig, validateElection } from '../common/config/elections.ts';
+import { validateQuorums } from '../common/config/mutexes.ts';
+import { type ConfiguredLinkFault, linkFaultsOf } from '../common/config/network.ts';
 import { protocolConfig } from '../common/config/protocol-config.ts';
 import { choice, settingOf, variables as told } from '../common/config/variables.ts';
 import { readKey } from '../common/files.ts';
-import { longestWait } from '../common/first-samples.ts';
+import { maxPrometheusWait } from '../common/first-samples.ts';
 import type { TrueTimeSource } from '../common/hosts.ts';
-import { type LogFormat, plain } from '../common/log.ts';
+import { type LogFormat, sanitise } from '../common/log.ts';
 import { type Access, loopbackHosts } from './server/access.ts';
 
 z.config({ jitless: true });
@@ -36,10 +36,10 @@ export interface Config {
   readonly metricsPort: number;
   readonly runtime: 'processes' | 'docker';
   /** The assumptions under which clocks are checked. */
-  readonly clocks: Assumed;
+  readonly clocks: ClockAssumptions;
   readonly election: ElectionConfig;
   /** The configured losses and delays that can keep heartbeats from arriving. */
-  readonly heartbeatFaults: readonly Breach[];
+  readonly heartbeatFaults: readonly BrokenAssumption[];
   /** The mutual exclusion settings; `undefined` if the cluster runs no lock. */
   readonly mutex: (MutexConfig & { readonly fencing: boolean }) | undefined;
   /** The configuration that saved histories record. */
@@ -56,7 +56,7 @@ export interface Config {
   readonly logFormat: LogFormat;
 }
 
-export type Read = { readonly ok: true; readonly config: Config } | { readonly ok: false; readonly errors: readonly string[] };
+export type ConsoleConfigResult = { readonly ok: true; readonly config: Config } | { readonly ok: false; readonly errors: readonly string[] };
 
 const wholeNumber = (min: number, max: number, fallback: number) =>
   z.string().regex(/^\d+$/).transform(Number).pipe(z.int().min(min).max(max)).default(fallback);
@@ -125,7 +125,7 @@ const variables = {
 type Name = keyof typeof variables;
 type Values = { readonly [N in Name]: z.output<(typeof variables)[N]['type']> };
 
-export function readConfig(env: NodeJS.ProcessEnv): Read {
+export function readConfig(env: NodeJS.ProcessEnv): ConsoleConfigResult {
   const errors: string[] = [];
   const values = Object.fromEntries(
     Object.entries(variables).map(([name, { type, allowed }]) => {
@@ -137,10 +137,10 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
       return [name, parsed.data];
     }),
   ) as Values;
-  errors.push(...unheld(values));
+  errors.push(...validateElection(values));
   const parsed = parseCluster(settingOf(env, 'CLUSTER') ?? '');
   if (!parsed.ok) errors.push(...parsed.errors.map((error) => `CLUSTER ${error}`));
-  errors.push(...unguarded(values, parsed.ok ? parsed.cluster : undefined));
+  errors.push(...validateQuorums(values, parsed.ok ? parsed.cluster : undefined));
   const links = parsed.ok ? linkFaultsOf(values, parsed.cluster) : [];
   if (typeof links === 'string') errors.push(links);
   const keyFile = settingOf(env, 'KEY_FILE') ?? '/run/lockstep/cluster.key';
@@ -150,12 +150,12 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
   return { ok: true, config: buildConfig(values, parsed.cluster, key, links) };
 }
 
-function buildConfig(values: Values, cluster: Cluster, key: Buffer, links: readonly LinkFault[]): Config {
+function buildConfig(values: Values, cluster: Cluster, key: Buffer, links: readonly ConfiguredLinkFault[]): Config {
   // Not `localhost`: the URL carries the token, and `localhost` may resolve to another program on [::1].
   const publicUrl = values.PUBLIC_URL ?? `http://127.0.0.1:${values.CONSOLE_PORT}`;
   const member = protocolConfig(values, 'member', cluster);
   const election = electionConfig(values);
-  const prometheusWait = values.WAIT_FOR_PROMETHEUS ? longestWait : undefined;
+  const prometheusWait = values.WAIT_FOR_PROMETHEUS ? maxPrometheusWait : undefined;
   const network = { nodes: cluster, delay: values.LINK_DELAY, loss: values.LINK_LOSS, links: links.map(withoutDuration), timeline: [] };
   const docker = values.RUNTIME === 'docker';
   const { hostname, origin, pathname } = new URL(publicUrl);
@@ -167,13 +167,13 @@ function buildConfig(values: Values, cluster: Cluster, key: Buffer, links: reado
     consolePort: values.CONSOLE_PORT,
     metricsPort: values.METRICS_PORT,
     runtime: values.RUNTIME,
-    clocks: assumedByNode(member, prometheusWait),
+    clocks: nodeClockAssumptionsOf(member, prometheusWait),
     election,
     heartbeatFaults: heartbeatFaults(network, election.detector, 0 as TrueTime),
     mutex: member.mutex && { ...member.mutex, fencing: values.FENCING },
     recorded: {
       ...clusterConfigOf(cluster, member, network.delay, network.loss),
-      ...(links.length > 0 && { links: network.links.map(lineOf) }),
+      ...(links.length > 0 && { links: network.links.map(formatTimelineLine) }),
       ...(prometheusWait !== undefined && { prometheusWait }),
     },
     access: {
@@ -195,11 +195,11 @@ function buildConfig(values: Values, cluster: Cluster, key: Buffer, links: reado
 }
 
 /** A node applies the faults of LINKS for as long as it runs, whatever duration they state. */
-function withoutDuration(fault: LinkFault): LinkFault {
+function withoutDuration(fault: ConfiguredLinkFault): ConfiguredLinkFault {
   if (!('lasts' in fault) || fault.verb === 'hold') return fault;
   const { lasts, ...endless } = fault;
   return endless;
 }
 
 /** Formats a rejected value for an error message. A token is hidden, because it is secret even if it is invalid. */
-const formatValue = (name: string, given: string | undefined): string => (name.endsWith('_TOKEN') ? '...' : plain(given ?? '').slice(0, 80));
+const formatValue = (name: string, given: string | undefined): string => (name.endsWith('_TOKEN') ? '...' : sanitise(given ?? '').slice(0, 80));

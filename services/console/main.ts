@@ -9,27 +9,27 @@ import { switchable } from '../../shared/node/switching.ts';
 import { structureOf } from '../../shared/view.ts';
 import { bootId, trueNow as nowUs, wallNow } from '../common/clock.ts';
 import { membersOf } from '../common/cluster.ts';
-import { reckonBy } from '../common/hosts.ts';
+import { initTrueTime } from '../common/hosts.ts';
 import { createLog } from '../common/log.ts';
 import { version } from '../common/package.ts';
 import { Printer } from '../common/printer.ts';
 import { WallAnchor } from '../common/wall-anchor.ts';
-import { collect } from './collector.ts';
+import { startCollector } from './collector.ts';
 import { type Config, readConfig } from './config.ts';
-import { operator } from './control/commands.ts';
-import { Hands } from './control/hands.ts';
-import { launcherLine } from './control/launcher-line.ts';
+import { createCommandRouter } from './control/commands.ts';
+import { Agent } from './control/hands.ts';
+import { connectToLauncher } from './control/launcher-line.ts';
 import { LinkFaults } from './control/link-faults.ts';
-import { outside, remember } from './control/outside.ts';
-import { playable } from './control/timelines.ts';
-import { ControlRoom } from './monitor/control-room.ts';
+import { createProcessControl, recordProcessFault } from './control/outside.ts';
+import { runnableScenarios } from './control/timelines.ts';
+import { Monitor } from './monitor/control-room.ts';
 import { progressLogger } from './progress-log.ts';
-import { controlRoomUrl } from './report.ts';
+import { webUiUrl } from './report.ts';
 import { createHealthPort } from './server/health.ts';
 import { createApp, createHttpPort } from './server/http.ts';
 import { serveLive } from './server/live.ts';
 import { consoleMetrics } from './server/metrics.ts';
-import { openDoors } from './server/sockets.ts';
+import { routeWebSockets } from './server/sockets.ts';
 import { writeTokenFile } from './server/token-file.ts';
 import { startReport } from './start-report.ts';
 
@@ -44,14 +44,14 @@ else await run(configResult.config);
 
 async function run(config: Config): Promise<void> {
   const { access, cluster, runtime } = config;
-  reckonBy(config.trueTime);
+  initTrueTime(config.trueTime);
   const printer = new Printer(1);
   const log = createLog('console', config.logLevel, config.logFormat);
-  const monitor = new ControlRoom(cluster, runtime, config.clocks, config.election, config.mutex, {
+  const monitor = new Monitor(cluster, runtime, config.clocks, config.election, config.mutex, {
     origin: { release: version, config: config.recorded },
     heartbeatFaults: config.heartbeatFaults,
   });
-  const collector = collect(cluster, config.key, monitor, {
+  const collector = startCollector(cluster, config.key, monitor, {
     nowUs,
     bootId: bootId(),
     usesHostClocks: config.trueTime !== 'counter',
@@ -63,19 +63,19 @@ async function run(config: Config): Promise<void> {
     onConnected: (node) => void links.syncNode(node),
   });
   const links = new LinkFaults(monitor, collector.sendCommand, nowUs);
-  const launcher = launcherLine(
+  const launcher = connectToLauncher(
     () => process.exit(0),
     ({ type: _, verb, node: name, lasts, ...result }) => {
       const node = monitor.nodes.find((one) => one.name === name);
       if (node === undefined) return;
       monitor.recordNote(node, 'command.result', { verb, args: [name], ...result });
-      if (result.ok) remember(monitor, verb, name, lasts === undefined ? null : nowUs() + lasts);
+      if (result.ok) recordProcessFault(monitor, verb, name, lasts === undefined ? null : nowUs() + lasts);
     },
   );
-  const agent = new Hands(access, config.pingMs);
+  const agent = new Agent(access, config.pingMs);
   const epoch = nowUs();
-  const processControl = outside(monitor, nowUs, collector.sendCommand, launcher?.act, () => agent.act);
-  const commands = operator(monitor, processControl, collector.sendCommand, (verb, args) => links.execute(verb, args), nowUs);
+  const processControl = createProcessControl(monitor, nowUs, collector.sendCommand, launcher?.act, () => agent.act);
+  const commands = createCommandRouter(monitor, processControl, collector.sendCommand, (verb, args) => links.execute(verb, args), nowUs);
   const port = createHttpPort(createApp(access, monitor, commands));
   const wall = new WallAnchor();
   const live = serveLive({
@@ -90,12 +90,12 @@ async function run(config: Config): Promise<void> {
       epoch,
       choices: switchable,
       catalogue,
-      scenarios: playable(cluster),
+      scenarios: runnableScenarios(cluster),
       structure: structureOf(monitor.lock, membersOf(cluster)),
     },
     can: commands.executors,
   });
-  openDoors(port.server, access, { '/live': live, '/agent': agent, '/hands': agent });
+  routeWebSockets(port.server, access, { '/live': live, '/agent': agent, '/hands': agent });
   const health = createHealthPort(cluster, monitor, consoleMetrics(monitor, live, { version, url: config.publicUrl }));
 
   await Promise.all([
@@ -108,7 +108,7 @@ async function run(config: Config): Promise<void> {
   launcher?.ready();
 
   const report = launcher === undefined ? startReport(config, (line) => printer.write(`${line}\n`)) : undefined;
-  const url = launcher === undefined ? controlRoomUrl({ consoleUrl: config.publicUrl, token: access.operatorToken }) : undefined;
+  const url = launcher === undefined ? webUiUrl({ consoleUrl: config.publicUrl, token: access.operatorToken }) : undefined;
   const logProgress = progressLogger(log, url);
   let lastTickUs = nowUs();
   const tickTimer = setInterval(() => {

@@ -3,7 +3,7 @@
  * of each election.
  */
 import type { Logger } from '../common/log.ts';
-import { inMilliseconds } from '../common/log-text.ts';
+import { formatMilliseconds } from '../common/log-text.ts';
 import type { ElectionView, StateView } from './protocol/live-frames.ts';
 
 const statusEveryMs = 10_000;
@@ -58,7 +58,7 @@ function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView): void {
   const down = nodes.filter(({ up }) => !up).map(({ name }) => name);
   const parts = [
     leader === null ? 'there is no leader' : `the leader is ${leader}`,
-    ...(spreadUs === null ? [] : [`the clocks are ${inMilliseconds(spreadUs)} apart (spread)`]),
+    ...(spreadUs === null ? [] : [`the clocks are ${formatMilliseconds(spreadUs)} apart (spread)`]),
     ...(down.length === 0 ? [] : [`down: ${down.join(', ')}`]),
   ];
   log.info({ leader, spreadUs, down }, parts.join('; '));
@@ -70,6 +70,6 @@ function logElection(log: Logger, { algorithm, leader, term, durationUs, message
     leader === null ? `the ${algorithm} election had no winner` : `${leader} won the ${algorithm} election (term ${term?.split('.')[0]})`;
   log.info(
     { algorithm, leader, term, durationUs, sent },
-    `${outcome}; it took ${inMilliseconds(durationUs)} and ${sent} message${sent === 1 ? '' : 's'}`,
+    `${outcome}; it took ${formatMilliseconds(durationUs)} and ${sent} message${sent === 1 ? '' : 's'}`,
   );
 }

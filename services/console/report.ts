@@ -5,7 +5,7 @@
  */
 import type { StateView } from './protocol/live-frames.ts';
 
-export interface Places {
+export interface ClusterUrls {
   readonly consoleUrl: string;
   readonly token: string;
   readonly grafanaUrl?: string | null;
@@ -15,15 +15,15 @@ export interface Places {
 /** How long each node took to become ready, in milliseconds. */
 export type ReadyTimes = readonly (readonly [name: string, ms: number])[];
 
-export const controlRoomUrl = ({ consoleUrl, token }: Pick<Places, 'consoleUrl' | 'token'>): string =>
+export const webUiUrl = ({ consoleUrl, token }: Pick<ClusterUrls, 'consoleUrl' | 'token'>): string =>
   `${consoleUrl.replace(/\/$/, '')}/#token=${token}`;
 
-export const readyLine = (times: ReadyTimes, totalMs: number): string =>
+export const formatReadyLine = (times: ReadyTimes, totalMs: number): string =>
   `  Ready in ${formatSeconds(totalMs)}: ${times.map(([name, ms]) => `${name} ${formatSeconds(ms)}`).join(', ')}`;
 
-export function placesLines(urls: Places): readonly string[] {
+export function formatUrlLines(urls: ClusterUrls): readonly string[] {
   const { grafanaUrl, prometheusUrl } = urls;
-  const lines = [`  Web UI        ${controlRoomUrl(urls)}`];
+  const lines = [`  Web UI        ${webUiUrl(urls)}`];
   const others = [
     ...(grafanaUrl ? [`  Grafana       ${grafanaUrl}`] : []),
     ...(prometheusUrl ? [`${grafanaUrl ? '   ' : ''}  Prometheus  ${prometheusUrl}`] : []),
@@ -34,7 +34,7 @@ export function placesLines(urls: Places): readonly string[] {
 /** Synchronised clocks are never this far apart. */
 const largeSpreadUs = 50_000;
 
-export function leaderLine(state: Pick<StateView, 'leader' | 'term'>, spreadUs: number | null, suggestion: string): string {
+export function formatLeaderLine(state: Pick<StateView, 'leader' | 'term'>, spreadUs: number | null, suggestion: string): string {
   const term = state.term?.split('.')[0] ?? '-';
   const leader = state.leader === null ? 'No leader yet' : `Leader ${state.leader} (term ${term})`;
   const spread = spreadUs === null ? 'not known yet' : `${formatMillis(spreadUs)}${spreadUs > largeSpreadUs ? ' -> watch it fall' : ''}`;

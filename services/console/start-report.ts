@@ -7,7 +7,7 @@
  */
 import type { Config } from './config.ts';
 import type { StateView } from './protocol/live-frames.ts';
-import { leaderLine, placesLines, readyLine } from './report.ts';
+import { formatLeaderLine, formatReadyLine, formatUrlLines } from './report.ts';
 
 const timeoutMs = 5_000;
 
@@ -26,7 +26,7 @@ export function startReport(
     if (printedReport) return;
     for (const { name, up } of state.nodes) if (up && !ready.has(name)) ready.set(name, nowMs() - startMs);
     const { publicUrl: consoleUrl, grafanaUrl, prometheusUrl } = config;
-    const urlLines = placesLines({ consoleUrl, token: config.access.operatorToken, grafanaUrl, prometheusUrl });
+    const urlLines = formatUrlLines({ consoleUrl, token: config.access.operatorToken, grafanaUrl, prometheusUrl });
     const missing = state.nodes.filter(({ up, role, clock }) => !up || (role !== 'ledger' && clock.status !== 'synchronized'));
     if (missing.length > 0) {
       if (printedUrls || nowMs() - startMs < timeoutMs) return;
@@ -38,6 +38,7 @@ export function startReport(
     }
     printedReport = true;
     const suggestion = `docker compose kill ${state.leader ?? state.nodes[0]?.name}`;
-    for (const line of ['', readyLine([...ready], nowMs() - startMs), ...urlLines, leaderLine(state, state.spreadUs, suggestion), '']) print(line);
+    for (const line of ['', formatReadyLine([...ready], nowMs() - startMs), ...urlLines, formatLeaderLine(state, state.spreadUs, suggestion), ''])
+      print(line);
   };
 }

@@ -18,13 +18,13 @@ export const exitCodeOf = (verdicts: readonly Pick<Verdict, 'verdict'>[]): numbe
   verdicts.some(isFailure) ? exitCodes.failed : exitCodes.success;
 
 export const cannotStart = (message: string): Failure => new Failure(message, exitCodes.cannotStart);
-export const misused = (message: string): Failure => new Failure(message, exitCodes.usage);
+export const usageFailure = (message: string): Failure => new Failure(message, exitCodes.usage);
 
 /** Whether the error comes from a system call, and so is not a bug in this program. */
-export const isOfTheSystem = (error: unknown): error is NodeJS.ErrnoException => error instanceof Error && 'errno' in error && 'syscall' in error;
+export const isSystemError = (error: unknown): error is NodeJS.ErrnoException => error instanceof Error && 'errno' in error && 'syscall' in error;
 
 /** Returns the operating system's description of the error, such as `permission denied`. */
 export function reasonOf(error: unknown): string {
-  if (!isOfTheSystem(error)) return error instanceof Error ? error.message : String(error);
+  if (!isSystemError(error)) return error instanceof Error ? error.message : String(error);
   return getSystemErrorMap().get(error.errno ?? 0)?.[1] ?? error.message;
 }

@@ -25,7 +25,7 @@ export function onInterrupt(handler: (signal: Signal, again: boolean) => void): 
 }
 
 /** Returns a signal that the first interrupt aborts, so that the caller can clean up. The second interrupt exits immediately. */
-export function interruption(): AbortSignal {
+export function createInterruptSignal(): AbortSignal {
   const interrupted = new AbortController();
   onInterrupt((signal, again) => (again ? process.exit(exitCodes.interrupted) : interrupted.abort(signal)));
   return interrupted.signal;

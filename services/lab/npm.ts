@@ -11,7 +11,7 @@ const scripts: readonly string[] = ['lab', 'start'];
 export const isRunByNpm = ({ npm_lifecycle_event: script }: NodeJS.ProcessEnv): boolean => script !== undefined && scripts.includes(script);
 
 /** Returns an error message about the options that npm consumed, or `undefined` if there are none. */
-export function eatenByNpm(program: Command, argv: readonly string[], env: NodeJS.ProcessEnv): string | undefined {
+export function detectConsumedOptions(program: Command, argv: readonly string[], env: NodeJS.ProcessEnv): string | undefined {
   const { npm_lifecycle_event: script } = env;
   if (!isRunByNpm(env)) return undefined;
   const options = optionsOf(program).filter((option) => !argv.includes(option) && isConsumed(env, option));

@@ -1,11 +1,11 @@
 /** Parsers for command-line values. Each error states what is allowed, and Commander turns it into exit code 2. */
 import { type Command, InvalidArgumentError } from 'commander';
-import { constant, type Delay, delayExamples, parseDelay } from '../../shared/faults/delay.ts';
+import { constantDelay, type Delay, delayExamples, parseDelay } from '../../shared/faults/delay.ts';
 import { didYouMean, listChoices, matchName, suggestNames } from '../../shared/names.ts';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
 import { type Duration, explainDuration, none, parseDuration, seconds } from '../../shared/time.ts';
 
-export function whole(min: number, max: number): (text: string) => number {
+export function integerIn(min: number, max: number): (text: string) => number {
   return (text) => {
     const n = Number(text);
     if (!/^-?\d+$/.test(text) || n < min || n > max) throw new InvalidArgumentError(`Give a whole number from ${min} to ${max}.`);
@@ -13,7 +13,7 @@ export function whole(min: number, max: number): (text: string) => number {
   };
 }
 
-export function real(min: number, max: number): (text: string) => number {
+export function numberIn(min: number, max: number): (text: string) => number {
   return (text) => {
     const n = Number(text);
     if (text.trim() === '' || !Number.isFinite(n) || n < min || n > max) throw new InvalidArgumentError(`Give a number from ${min} to ${max}.`);
@@ -21,7 +21,7 @@ export function real(min: number, max: number): (text: string) => number {
   };
 }
 
-export function duration(text: string): Duration {
+export function parseDurationOption(text: string): Duration {
   const value = parseDuration(text);
   if (value === undefined || value < 0) throw durationError(text, 'a duration such as 250us, 20ms, 10s or 5min');
   return value;
@@ -30,8 +30,8 @@ export function duration(text: string): Duration {
 const maxSpanHours = 240;
 
 /** Parses the length of a simulated run. */
-export function span(text: string): Duration {
-  const value = duration(text);
+export function parseSpanOption(text: string): Duration {
+  const value = parseDurationOption(text);
   if (value > seconds(maxSpanHours * 3_600)) throw new InvalidArgumentError(`Give a duration of at most ${maxSpanHours}h.`);
   return value;
 }
@@ -41,8 +41,8 @@ function durationError(text: string, allowed: string): InvalidArgumentError {
   return new InvalidArgumentError(`Give ${allowed}${cause === undefined ? '' : ` (${cause})`}.`);
 }
 
-export function delay(text: string): Delay {
-  const value = matchName(text, ['none']) === undefined ? parseDelay(text) : constant(none);
+export function parseDelayOption(text: string): Delay {
+  const value = matchName(text, ['none']) === undefined ? parseDelay(text) : constantDelay(none);
   if (value === undefined) {
     throw durationError(text.split(':').find((part) => part.includes(',')) ?? '', `none, ${delayExamples}`);
   }
@@ -50,13 +50,14 @@ export function delay(text: string): Delay {
 }
 
 /** Parses `5` or `6,7,8`. */
-export function ids(text: string): readonly number[] {
+export function parseIdsOption(text: string): readonly number[] {
   if (!/^\s*\d+\s*(?:,\s*\d+\s*)*$/.test(text)) throw new InvalidArgumentError('Give ids, such as 5 or 6,7,8.');
   return [...new Set(text.split(',').map(Number))];
 }
 
 /** Parses the quorum of each member, starting with member 1: `1,2,3/2,3/3`. */
-export const quorums = (text: string): readonly (readonly NodeId[])[] => text.split('/').map((quorum) => ids(quorum).map(nodeId));
+export const parseQuorumsOption = (text: string): readonly (readonly NodeId[])[] =>
+  text.split('/').map((quorum) => parseIdsOption(quorum).map(nodeId));
 
 /** Returns a parser for a comma-separated list of these names. */
 export const listOf =
@@ -71,7 +72,7 @@ export const listOf =
   };
 
 /** A seed is any unsigned 32-bit number. */
-export const seed = whole(0, 0xffff_ffff);
+export const parseSeedOption = integerIn(0, 0xffff_ffff);
 
 /** Returns a parser for one of `names`, in any letter case. The error suggests the nearest names, or else gives `hint`. */
 export function oneOf(names: readonly string[], hint: string): (text: string) => string {
@@ -97,7 +98,7 @@ export function acceptAnyCase(command: Command): void {
  * Returns a warning for each given option that does not apply to any of the `selected` algorithms. `scopes` lists the algorithms of each option that
  * does not apply to all.
  */
-export function idle(
+export function unusedOptionWarnings(
   command: Command,
   selected: readonly (string | undefined)[],
   scopes: Readonly<Record<string, readonly string[]>>,

@@ -3,7 +3,7 @@
  * that the file is not writable. If the write itself fails, the command still prints its results.
  */
 import { type BigIntStats, closeSync, fstatSync, ftruncateSync, openSync, statSync, writeSync } from 'node:fs';
-import { Failure, misused, reasonOf } from './failure.ts';
+import { Failure, reasonOf, usageFailure } from './failure.ts';
 
 export interface Output {
   /** Returns the error message if the write fails. */
@@ -18,7 +18,7 @@ export function refuseToOverwrite(input: string | number, output: string | numbe
   const [read, written] = [input, output].map(statOf);
   // A terminal or a pipe can be both, and some file systems report no inode numbers.
   if (read?.isFile() !== true || read.ino === 0n || read.dev !== written?.dev || read.ino !== written.ino) return;
-  throw misused(`${typeof output === 'string' ? output : 'standard output'} is also the input, which would be lost. Write to another file.`);
+  throw usageFailure(`${typeof output === 'string' ? output : 'standard output'} is also the input, which would be lost. Write to another file.`);
 }
 
 /** `undefined` if there is no such file. Reading or writing it reports the reason. */

@@ -5,12 +5,12 @@
  * printed only for a bug in Lockstep itself.
  */
 import { Command, CommanderError, Help } from 'commander';
-import { joinWords } from '../../shared/faults/words.ts';
+import { tokenise } from '../../shared/faults/words.ts';
 import { commandNames } from '../../shared/scenario/command-parser.ts';
 import { version } from '../common/package.ts';
-import { registerVerbs } from './commands/index.ts';
-import { exitCodes, Failure, isOfTheSystem, reasonOf } from './failure.ts';
-import { eatenByNpm, isRunByNpm } from './npm.ts';
+import { registerCommands } from './commands/index.ts';
+import { exitCodes, Failure, isSystemError, reasonOf } from './failure.ts';
+import { detectConsumedOptions, isRunByNpm } from './npm.ts';
 import { acceptAnyCase } from './options.ts';
 
 const examples = `
@@ -21,13 +21,17 @@ Examples:
 `;
 
 /** Receives help, usage and error messages. Commands write their results directly to the process's own output. */
-export interface Outlets {
+export interface OutputWriters {
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
 }
 
 /** Runs one command line and returns the exit code, or `undefined` if the command has set it itself. */
-export async function runLab(argv: readonly string[], { out, err }: Outlets, env: NodeJS.ProcessEnv = process.env): Promise<number | undefined> {
+export async function runLab(
+  argv: readonly string[],
+  { out, err }: OutputWriters,
+  env: NodeJS.ProcessEnv = process.env,
+): Promise<number | undefined> {
   const program = new Command('lockstep')
     .description('Lockstep: a lab for clock synchronisation, leader election and mutual exclusion')
     .usage('COMMAND [options]')
@@ -40,18 +44,18 @@ export async function runLab(argv: readonly string[], { out, err }: Outlets, env
     .exitOverride()
     .configureOutput({ writeOut: out, writeErr: err })
     .showHelpAfterError('Try --help.');
-  await registerVerbs(program, isRunByNpm(env) ? undefined : argv[0]);
+  await registerCommands(program, isRunByNpm(env) ? undefined : argv[0]);
   acceptAnyCase(program);
   // The shared parser decides which arguments a cluster command takes.
   for (const command of program.commands) if (commandNames.includes(command.name())) command.allowExcessArguments();
   try {
-    const npmError = eatenByNpm(program, argv, env);
+    const npmError = detectConsumedOptions(program, argv, env);
     if (npmError !== undefined) throw new Failure(npmError, exitCodes.usage);
     await program.parseAsync(joinValues(normaliseCommandName(program, argv)), { from: 'user' });
     return undefined;
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.success : exitCodes.usage;
-    const failure = isOfTheSystem(error) ? new Failure(formatSystemError(error)) : error;
+    const failure = isSystemError(error) ? new Failure(formatSystemError(error)) : error;
     if (!(failure instanceof Failure)) {
       err(`this is a bug in Lockstep: ${error instanceof Error ? error.stack : String(error)}\n`);
       return exitCodes.failed;
@@ -80,7 +84,7 @@ function joinValues(argv: readonly string[]): readonly string[] {
   const rest = typed.map((word) => word.replace(/^--[^=]+/, (option) => option.toLowerCase()));
   const firstOption = rest.findIndex((word) => word.startsWith('--'));
   const from = commandName !== 'lie' ? 0 : firstOption < 0 ? rest.length : firstOption;
-  return [commandName, ...rest.slice(0, from), ...joinWords(rest.slice(from))];
+  return [commandName, ...rest.slice(0, from), ...tokenise(rest.slice(from))];
 }
 
 const formatSystemError = (error: NodeJS.ErrnoException): string =>

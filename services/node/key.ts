@@ -6,8 +6,8 @@
  */
 import { randomBytes } from 'node:crypto';
 import { renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { why } from '../common/files.ts';
-import { createLog, plain } from '../common/log.ts';
+import { describeFileError } from '../common/files.ts';
+import { createLog, sanitise } from '../common/log.ts';
 
 const KEY_BYTES = 32;
 
@@ -18,7 +18,7 @@ function exitWithError(message: string): never {
 
 // Not read through `services/common/config/variables.ts`: every container waits for this program, and that module loads all the algorithms.
 const format = process.env.LOG_FORMAT?.trim().toLowerCase() || 'json';
-if (format !== 'text' && format !== 'json') exitWithError(`LOG_FORMAT=${plain(format)} is invalid: expected text or json`);
+if (format !== 'text' && format !== 'json') exitWithError(`LOG_FORMAT=${sanitise(format)} is invalid: expected text or json`);
 
 const file = process.env.KEY_FILE?.trim() || '/run/lockstep/cluster.key';
 const temporaryFile = `${file}.new`;
@@ -30,7 +30,7 @@ if (!keyExists) {
     writeFileSync(temporaryFile, randomBytes(KEY_BYTES), { mode: 0o400, flag: 'wx', flush: true });
     renameSync(temporaryFile, file);
   } catch (error) {
-    exitWithError(`KEY_FILE=${file} ${why(error)}; set it to a path in a writable directory with free space`);
+    exitWithError(`KEY_FILE=${file} ${describeFileError(error)}; set it to a path in a writable directory with free space`);
   }
 }
 createLog('key', 'info', format).info(

@@ -1,11 +1,11 @@
 /** Runs one node of the cluster, configured by its environment, until it is asked to stop. */
 import closeWithGrace from 'close-with-grace';
 import { readConfig } from '../common/config/node-config.ts';
-import { reckonBy } from '../common/hosts.ts';
+import { initTrueTime } from '../common/hosts.ts';
 import { createLog } from '../common/log.ts';
 import { version } from '../common/package.ts';
 import { Printer } from '../common/printer.ts';
-import { staysDown } from './control/ordered-down.ts';
+import { waitWhileKilled } from './control/ordered-down.ts';
 import { startNode } from './node.ts';
 
 /** The exit code for a configuration error, which a restart does not fix (EX_CONFIG in sysexits). */
@@ -24,9 +24,9 @@ if (!result.ok) exitWithErrors(result.errors);
 
 const { config } = result;
 const { port } = config.self;
-const hostClock = reckonBy(config.trueTime);
+const hostClock = initTrueTime(config.trueTime);
 const log = createLog(config.self.name, config.logLevel, config.logFormat);
-await staysDown(config, log);
+await waitWhileKilled(config, log);
 const node = startNode(config, version, log, hostClock, (reason) => exitWithErrors([reason]));
 
 // Open the NTP port first: a node must not join the cluster or report ready unless it has all its ports.

@@ -6,7 +6,7 @@
  */
 import type { Server } from 'node:http';
 import type { HistoryEvent } from '../../shared/history.ts';
-import { Counts } from '../../shared/host/counts.ts';
+import { MessageCounter } from '../../shared/host/counts.ts';
 import { type NodeConfig, node as nodeProtocol } from '../../shared/node.ts';
 import { stream } from '../../shared/random.ts';
 import { longest, milliseconds, seconds, shortest } from '../../shared/time.ts';
@@ -16,23 +16,23 @@ import { consoleId, fingerprint, membersOf } from '../common/cluster.ts';
 import type { Config } from '../common/config/node-config.ts';
 import { type NodeCommand, parseNodeCommand } from '../common/control/commands.ts';
 import { FirstSamples } from '../common/first-samples.ts';
-import { reckonBy } from '../common/hosts.ts';
-import { type Logger, plain, seldom } from '../common/log.ts';
-import { inMilliseconds } from '../common/log-text.ts';
-import { acceptor, type Identity, type Refusal, SeenNonces, shake } from '../common/net/handshake.ts';
+import { initTrueTime } from '../common/hosts.ts';
+import { createLogThrottle, type Logger, sanitise } from '../common/log.ts';
+import { formatMilliseconds } from '../common/log-text.ts';
+import { createAcceptor, type HandshakeFailure, type Identity, runHandshake, SeenNonces } from '../common/net/handshake.ts';
 import { serve } from '../common/net/http.ts';
 import { History } from './control/history.ts';
-import { prepare } from './control/own-process.ts';
+import { prepareProcessFault } from './control/own-process.ts';
 import { watchStalls } from './control/stalls.ts';
 import { Watchers } from './control/watchers.ts';
 import { eventLogger } from './log/event-log.ts';
 import { Transport } from './mesh/transport.ts';
-import { Exclusion } from './metrics/exclusion.ts';
-import { metering } from './metrics/metering.ts';
-import { generationOf, registerOf, setupOf, shown } from './metrics/shown.ts';
+import { MutexTracker } from './metrics/exclusion.ts';
+import { createNodeMetrics } from './metrics/metering.ts';
+import { describeNodeState, generationOf, registerOf, setupOf } from './metrics/shown.ts';
 import { NtpServer } from './ntp/ntp.ts';
-import { NodeWorld } from './runtime.ts';
-import { type Restored, restore, StateError } from './state.ts';
+import { NodeRuntime } from './runtime.ts';
+import { type RestoredState, restoreState, StateError } from './state.ts';
 
 export interface RunningNode {
   readonly server: Server;
@@ -54,7 +54,7 @@ const persistFrequencyEveryMs = 30_000;
 /** A connection that has not finished closing after this time is terminated. */
 const closeTimeoutMs = 500;
 
-const stateFound: Readonly<Record<Restored['found'], string>> = {
+const stateFound: Readonly<Record<RestoredState['found'], string>> = {
   nothing: 'found no saved state',
   'the same oscillator': 'restored its saved state',
   'another oscillator': 'restored its saved state, but starts a new clock because the host or the clock settings changed',
@@ -82,7 +82,7 @@ export function startNode(
   config: Config,
   version: string,
   log: Logger,
-  host = reckonBy(config.trueTime),
+  host = initTrueTime(config.trueTime),
   exit: (reason: string) => never = fail,
 ): RunningNode {
   const { cluster, self, seed } = config;
@@ -97,7 +97,7 @@ export function startNode(
     }
   };
   const start = { bootId: boot, now: trueNow(), wallUs: wallNow(), oscillator: config.oscillator, seed };
-  const restored = persistOrExit(() => restore(config.stateDir, start));
+  const restored = persistOrExit(() => restoreState(config.stateDir, start));
   log.info({ seed, incarnation: restored.incarnation, mode: config.mode, clock: config.node.clock }, `${stateFound[restored.found]} (SEED=${seed})`);
   if (restored.unreadable !== undefined) {
     const lost = self.role === 'ledger' ? 'term, clock, register and highest fencing token' : 'term and clock';
@@ -107,8 +107,8 @@ export function startNode(
   const identity: Identity = { key: config.key, cluster: fingerprint(cluster), id: self.id, incarnation: restored.incarnation };
   const history = new History();
   const logEvent = eventLogger(log, nameOf, config.node.berkeley.average);
-  const throttle = seldom();
-  const mutexTracker = new Exclusion(config.node.mutex);
+  const throttle = createLogThrottle();
+  const mutexTracker = new MutexTracker(config.node.mutex);
   const firstSamples = new FirstSamples({ url: config.waitForPrometheus, cluster, log });
   const superseded = Promise.withResolvers<string>();
   const transport: Transport = new Transport(self, cluster, identity, stream(seed, 'redial', self.id), config.pingMs, {
@@ -123,7 +123,7 @@ export function startNode(
       runtime.handleConnected(peer.id);
     },
     onDisconnected(peer, reason) {
-      log.debug({ peer: peer.name }, `lost the connection to ${peer.name}: ${plain(reason)}`);
+      log.debug({ peer: peer.name }, `lost the connection to ${peer.name}: ${sanitise(reason)}`);
       nodeMetrics.onDisconnected(peer);
       runtime.handleDisconnected(peer.id);
     },
@@ -132,7 +132,7 @@ export function startNode(
       // A newer version may send many message kinds that this one does not know.
       const level = reason === 'unknown_kind' ? 'debug' : 'warn';
       throttle(`${peer.name} ${reason}`, (repeats) =>
-        log[level]({ peer: peer.name, reason, ...repeats }, `rejected a message from ${peer.name}: ${plain(detail)}`),
+        log[level]({ peer: peer.name, reason, ...repeats }, `rejected a message from ${peer.name}: ${sanitise(detail)}`),
       );
       meters.add({ metric: 'lockstep_frames_rejected_total', labels: { reason }, value: 1 });
     },
@@ -144,13 +144,13 @@ export function startNode(
     },
   });
   const metricsSetup = { config, peers: transport.peers, version, oscillator: () => restored.clock.oscillator, nameOf };
-  const nodeMetrics = metering(metricsSetup, wallNow());
+  const nodeMetrics = createNodeMetrics(metricsSetup, wallNow());
   const { meters } = nodeMetrics;
-  const counts = new Counts(nodeMetrics.kinds, (kind, outcome) =>
+  const counts = new MessageCounter(nodeMetrics.kinds, (kind, outcome) =>
     meters.add({ metric: 'lockstep_messages_total', labels: { kind, outcome }, value: 1 }),
   );
 
-  const runtime = new NodeWorld({
+  const runtime = new NodeRuntime({
     self,
     member: { self: self.id, incarnation: restored.incarnation, members: membersOf(cluster) },
     protocol: firstSamples.hold(nodeProtocol(restored.found === 'nothing' ? configForFirstStart(config.node) : configForRestart(config.node))),
@@ -186,7 +186,7 @@ export function startNode(
     handleCommand(command, args) {
       const parsed = parseNodeCommand(command, args, cluster);
       if (!parsed.ok) return parsed;
-      if (parsed.request.kind === 'process') return prepare(parsed.request, config.stateDir);
+      if (parsed.request.kind === 'process') return prepareProcessFault(parsed.request, config.stateDir);
       const error = checkCommand(parsed.request);
       if (error !== undefined) return { ok: false, error };
       declineReason = undefined;
@@ -212,7 +212,7 @@ export function startNode(
       state() {
         const snapshot = runtime.snapshot();
         return {
-          ...shown(snapshot, nameOf),
+          ...describeNodeState(snapshot, nameOf),
           ...nodeInfo,
           ...(self.role === 'member' ? { mutex: mutexTracker.status(snapshot.state, nameOf) } : {}),
           ...registerOf(snapshot.state, config.node.ledger),
@@ -225,9 +225,9 @@ export function startNode(
     ['/peer', '/history'],
     (path, socket, admit) => {
       if (path === '/peer') return transport.accept(socket, admit);
-      shake(
+      runHandshake(
         socket,
-        acceptor(identity, (from, role) => role === 'console' && from === consoleId, seen),
+        createAcceptor(identity, (from, role) => role === 'console' && from === consoleId, seen),
         (outcome) => {
           if (outcome.ok) {
             admit();
@@ -248,7 +248,7 @@ export function startNode(
           onError: (error) => log.error({ error: error.message }, `NTP socket error: ${error.message}`),
         });
   const unwatch = watchStalls((forUs) => {
-    log.warn({ forUs }, `was paused or too busy to run for ${inMilliseconds(forUs)}`);
+    log.warn({ forUs }, `was paused or too busy to run for ${formatMilliseconds(forUs)}`);
     meters.add({ metric: 'lockstep_stalls_total', labels: {}, value: 1 });
   });
   // Dial only after the port is open: a duplicate process that cannot listen must not replace the running node.
@@ -262,8 +262,8 @@ export function startNode(
     nodeMetrics.observe(event, wallNow());
   }
 
-  function reportHandshakeFailure(peerName: string, reason: Refusal, detail: string): void {
-    throttle(`${peerName} ${reason}`, (repeats) => log.warn({ reason, ...repeats }, `the handshake with ${peerName} failed: ${plain(detail)}`));
+  function reportHandshakeFailure(peerName: string, reason: HandshakeFailure, detail: string): void {
+    throttle(`${peerName} ${reason}`, (repeats) => log.warn({ reason, ...repeats }, `the handshake with ${peerName} failed: ${sanitise(detail)}`));
     meters.add({ metric: 'lockstep_peer_auth_failures_total', labels: { reason }, value: 1 });
   }
 

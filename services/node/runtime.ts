@@ -6,24 +6,24 @@
  */
 import type { Lie } from '../../shared/faults/lies.ts';
 import { Links } from '../../shared/faults/links.ts';
-import type { Rule } from '../../shared/faults/rules.ts';
+import type { LinkRule } from '../../shared/faults/rules.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { commit } from '../../shared/host/commit.ts';
-import type { Counts } from '../../shared/host/counts.ts';
+import type { MessageCounter } from '../../shared/host/counts.ts';
 import { Host } from '../../shared/host/host.ts';
 import type { Envelope, Ports, Sender } from '../../shared/host/ports.ts';
 import type { VirtualClock } from '../../shared/host/virtual-clock.ts';
-import { type Node, syncStateOf, toldOf } from '../../shared/node.ts';
-import { type ClockAt, type ClockLine, clockAt } from '../../shared/oracle.ts';
+import { type Node, syncStateOf, toRecordedMessage } from '../../shared/node.ts';
+import { type ClockAt, type ClockSegment, clockAt } from '../../shared/oracle.ts';
 import type { ClockReadings, Member, NodeId, PersistentState, Protocol } from '../../shared/protocol.ts';
 import { stream } from '../../shared/random.ts';
 import { type Duration, elapsed, later, minus, none, type Ppm, type TrueTime } from '../../shared/time.ts';
-import { encode, type Frame, unstamped } from '../../shared/wire.ts';
+import { encode, type Frame, prepareFrame } from '../../shared/wire.ts';
 import { Alarms } from '../common/alarm.ts';
 import { trueNow } from '../common/clock.ts';
 import type { Peer } from '../common/cluster.ts';
 import type { NodeCommand } from '../common/control/commands.ts';
-import { answeredMs, OwnDeeds } from '../common/control/own-deeds.ts';
+import { LocalFaultInjector, responseDelayMs } from '../common/control/own-deeds.ts';
 
 /** The interface that the runtime needs from the mesh. */
 export interface Mesh {
@@ -32,16 +32,16 @@ export interface Mesh {
   broadcast(frame: Frame): void;
 }
 
-export interface WorldSetup {
+export interface RuntimeSetup {
   readonly self: Peer;
   readonly member: Member;
   readonly protocol: Protocol<Node>;
   readonly clock: VirtualClock;
   readonly drift: Ppm;
-  readonly rules: readonly Rule[];
+  readonly rules: readonly LinkRule[];
   readonly seed: number;
   readonly mesh: Mesh;
-  readonly counts: Counts;
+  readonly counts: MessageCounter;
   /** The state that an earlier incarnation persisted. */
   readonly stored: PersistentState | undefined;
   readonly persist: (state: PersistentState) => void;
@@ -49,22 +49,22 @@ export interface WorldSetup {
 }
 
 /** The node's state at one instant, including the oracle's view of its clock. */
-export interface Glance {
+export interface LocalSnapshot {
   readonly reading: ClockReadings;
-  readonly line: ClockLine;
+  readonly line: ClockSegment;
   readonly clock: ClockAt;
   readonly state: Node['state'];
 }
 
-export class NodeWorld implements Ports {
+export class NodeRuntime implements Ports {
   readonly now = trueNow;
-  readonly #setup: WorldSetup;
+  readonly #setup: RuntimeSetup;
   readonly #links: Links;
   readonly #alarms = new Alarms();
   /** The latest clock segment of each connected peer. Only the oracle reads it. */
-  readonly #peerSegments = new Map<NodeId, ClockLine>();
+  readonly #peerSegments = new Map<NodeId, ClockSegment>();
   readonly #host: Host;
-  readonly #faults = new OwnDeeds({
+  readonly #faults = new LocalFaultInjector({
     applyClockFault: (fault) => this.#host.applyClockFault(fault),
     lie: (by, to) => this.#lie(by, to),
     at: (due, run) => this.#alarms.at(due, run),
@@ -72,7 +72,7 @@ export class NodeWorld implements Ports {
   #sent = 0;
   #wasLeader = false;
 
-  constructor(setup: WorldSetup) {
+  constructor(setup: RuntimeSetup) {
     const { self, seed, rules } = setup;
     this.#setup = setup;
     this.#links = new Links(seed, rules);
@@ -91,7 +91,7 @@ export class NodeWorld implements Ports {
    */
   transmit(envelope: Envelope, at: TrueTime, sender: Sender): void {
     const { to, stamp, message, sent: sentUs } = envelope;
-    const encodeWithDeparture = unstamped({ type: 'message', seq: ++this.#sent, stamp, message, oracle: { sentUs } });
+    const encodeWithDeparture = prepareFrame({ type: 'message', seq: ++this.#sent, stamp, message, oracle: { sentUs } });
     const { mesh, clock } = this.#setup;
     const delay = elapsed(sentUs, at);
     const send = (): boolean => {
@@ -123,7 +123,7 @@ export class NodeWorld implements Ports {
   // Inputs from the mesh and the operator.
 
   receive(from: NodeId, { stamp, message, departed, oracle }: Extract<Frame, { type: 'message' }>, arrived: TrueTime): void {
-    this.#host.receive({ from, message, recorded: toldOf(message), stamp, departed, sent: oracle.sentUs }, arrived);
+    this.#host.receive({ from, message, recorded: toRecordedMessage(message), stamp, departed, sent: oracle.sentUs }, arrived);
   }
 
   /** Sends this node's current clock segment to a peer that has just connected. */
@@ -140,7 +140,7 @@ export class NodeWorld implements Ports {
     if (this.#setup.member.members.includes(peer)) this.#host.deliver({ kind: 'unreachable', peer });
   }
 
-  setPeerSegment(from: NodeId, line: ClockLine): void {
+  setPeerSegment(from: NodeId, line: ClockSegment): void {
     this.#peerSegments.set(from, line);
   }
 
@@ -154,7 +154,7 @@ export class NodeWorld implements Ports {
         this.#faults.applyFault(request.fault);
         break;
       case 'crash':
-        setTimeout(() => process.kill(process.pid, 'SIGKILL'), answeredMs);
+        setTimeout(() => process.kill(process.pid, 'SIGKILL'), responseDelayMs);
         break;
       case 'links':
         this.#links.applyFault(request.deed, trueNow());
@@ -171,7 +171,7 @@ export class NodeWorld implements Ports {
     return this.#host.segment().trueUs;
   }
 
-  snapshot(at: TrueTime = trueNow()): Glance {
+  snapshot(at: TrueTime = trueNow()): LocalSnapshot {
     const reading = this.#host.reading(at);
     const { state } = this.#host;
     const line = this.#host.segment(at);

@@ -7,7 +7,7 @@
 
 import { z } from 'zod';
 import { parseJson } from '../../shared/formats/json.ts';
-import { beyond, furthest } from '../../shared/wire/plausible.ts';
+import { findImplausibleNumber, maxPlausibleNumber } from '../../shared/wire/plausible.ts';
 
 const format = 'lockstep-state';
 /** The version that this build writes, and the newest that it reads. */
@@ -59,7 +59,9 @@ export function parseState(text: string, wallUs: number): ParsedState {
   const later = laterMarker.safeParse(value).data;
   if (later !== undefined) return { kind: 'later-version', version: later.version };
   const state = anyVersion.safeParse(value).data;
-  return state === undefined || beyond(state, furthest(wallUs)) !== undefined ? { kind: 'unreadable' } : { kind: 'state', state };
+  return state === undefined || findImplausibleNumber(state, maxPlausibleNumber(wallUs)) !== undefined
+    ? { kind: 'unreadable' }
+    : { kind: 'state', state };
 }
 
 export const serializeState = (state: NodeState): string => JSON.stringify({ format, version: stateVersion, ...state });

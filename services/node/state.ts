@@ -11,16 +11,16 @@
  */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { oscillator, wander } from '../../shared/clocks/oscillator.ts';
+import { createOscillator, wander } from '../../shared/clocks/oscillator.ts';
 import { VirtualClock } from '../../shared/host/virtual-clock.ts';
 import { type Incarnation, incarnation, type PersistentState } from '../../shared/protocol.ts';
 import { stream } from '../../shared/random.ts';
 import { none, type Ppm, ppm, type TrueTime } from '../../shared/time.ts';
 import type { OscillatorConfig } from '../common/config/node-config.ts';
-import { unusableState, why } from '../common/files.ts';
+import { describeFileError, describeStateDirError } from '../common/files.ts';
 import { type NodeState, parseState, serializeState, stateVersion } from './state-format.ts';
 
-export interface Start {
+export interface StartContext {
   readonly bootId: string;
   readonly now: TrueTime;
   /** The host's wall clock, in microseconds. */
@@ -29,7 +29,7 @@ export interface Start {
   readonly seed: number;
 }
 
-export interface Restored {
+export interface RestoredState {
   readonly incarnation: Incarnation;
   readonly clock: VirtualClock;
   /** The protocol's persisted state; `undefined` if the file is new or damaged. */
@@ -49,7 +49,7 @@ export class StateError extends Error {}
 
 type ProtocolFields = Pick<NodeState, 'term' | 'register'>;
 
-export function restore(directory: string, start: Start): Restored {
+export function restoreState(directory: string, start: StartContext): RestoredState {
   const file = join(directory, 'node.json');
   const saved = readState(file, start.wallUs);
   const previous = typeof saved === 'object' ? saved : undefined;
@@ -88,7 +88,7 @@ const pickProtocolFields = ({ term, register }: ProtocolFields): ProtocolFields 
 });
 
 /** Whether the stored oscillator is still valid: same host, same boot and same settings. */
-const isSameOscillator = (o: NodeState['oscillator'], { bootId, now, oscillator: { offset, drift, wander } }: Start): boolean =>
+const isSameOscillator = (o: NodeState['oscillator'], { bootId, now, oscillator: { offset, drift, wander } }: StartContext): boolean =>
   o.bootId === bootId && o.began <= now && o.offset === offset && o.drift === drift && o.wander === wander;
 
 /** In parts per million. A rate error of this size adds 1 µs in ten seconds. */
@@ -96,10 +96,10 @@ const minFrequencyChange = 0.1;
 
 function restoreClock(
   { oscillator: { began, seed }, frequency }: NodeState,
-  { now, oscillator: { offset, drift, wander: deviation } }: Start,
+  { now, oscillator: { offset, drift, wander: deviation } }: StartContext,
 ): VirtualClock {
   const wobble = deviation === 0 ? undefined : wander(deviation, stream(seed, 'wander'));
-  const clock = new VirtualClock(oscillator(began as TrueTime, offset, drift, wobble));
+  const clock = new VirtualClock(createOscillator(began as TrueTime, offset, drift, wobble));
   clock.advanceTo(now);
   clock.adjust(now, { how: 'slew', by: none, rate: ppm(0), frequency: ppm(frequency) });
   return clock;
@@ -125,7 +125,7 @@ function readText(file: string): string | undefined {
     return readFileSync(file, 'utf8');
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    throw new StateError(`${file} ${why(error)}. The file is unchanged. Make it readable, or ${startEmpty}`);
+    throw new StateError(`${file} ${describeFileError(error)}. The file is unchanged. Make it readable, or ${startEmpty}`);
   }
 }
 
@@ -152,6 +152,6 @@ function runFileOperation(directory: string, change: () => void): void {
   try {
     change();
   } catch (error) {
-    throw new StateError(`STATE_DIR=${directory} ${unusableState(error)}`);
+    throw new StateError(`STATE_DIR=${directory} ${describeStateDirError(error)}`);
   }
 }

@@ -2,10 +2,10 @@
 import { render } from 'preact';
 import './styles/all.css';
 import { App } from './components/app.tsx';
-import { keepLive } from './connection/live.ts';
-import { packedLine } from './connection/packed-line.ts';
+import { connectLive } from './connection/live.ts';
+import { openCompressedSocket } from './connection/packed-line.ts';
 import { takeToken } from './connection/token.ts';
-import { followAddress, store } from './state/model.ts';
+import { store, syncWithUrl } from './state/model.ts';
 import { isSimulated } from './state/simulated.ts';
 import './simulation/workers.ts';
 
@@ -13,12 +13,12 @@ const app = document.getElementById('app') as HTMLElement;
 
 if (isSimulated) void import('./start-simulation.tsx').then(({ start }) => start(app));
 else {
-  keepLive(store, takeToken(), {
-    dial: () => packedLine(new URL(new URL('live', location.href).href.replace(/^http/, 'ws'))),
+  connectLive(store, takeToken(), {
+    dial: () => openCompressedSocket(new URL(new URL('live', location.href).href.replace(/^http/, 'ws'))),
     nowMs: () => performance.now(),
     random: Math.random,
     after: (ms, run) => void setTimeout(run, ms),
   });
-  followAddress();
+  syncWithUrl();
   render(<App />, app);
 }

@@ -1,14 +1,14 @@
 /** Starts the web UI with a simulated cluster: as the landing page, as the iframe of a comparison, or as the full application. */
 import { render } from 'preact';
 import { App } from './components/app.tsx';
-import { beginSlowly, Landing } from './components/lab/landing.tsx';
+import { Landing, startSlowPlayback } from './components/lab/landing.tsx';
 import { OtherRun } from './components/lab/other-run.tsx';
-import { arm } from './control/operator.ts';
-import { front } from './simulation/experiment/front.ts';
-import { cruelties } from './simulation/experiment/presets.ts';
-import { isFront } from './simulation/opening.ts';
-import { followRun, loadHistoryReader, openFile } from './simulation/source.ts';
-import { followAddress, view } from './state/model.ts';
+import { setOperating } from './control/operator.ts';
+import { landingExperiment } from './simulation/experiment/front.ts';
+import { faultLevels } from './simulation/experiment/presets.ts';
+import { isLandingPage } from './simulation/opening.ts';
+import { loadHistoryReader, openFile, syncRunWithUrl } from './simulation/source.ts';
+import { syncWithUrl, view } from './state/model.ts';
 
 /** The remaining views are prefetched after this delay. From then on the web UI needs no network. */
 const prefetchDelayMs = 3_000;
@@ -19,9 +19,9 @@ function prefetchViews(): void {
 
 export function start(app: HTMLElement): void {
   setTimeout(prefetchViews, prefetchDelayMs);
-  if (isFront) beginSlowly();
-  void followRun(isFront ? front : cruelties['No faults']);
-  if (isFront) {
+  if (isLandingPage) startSlowPlayback();
+  void syncRunWithUrl(isLandingPage ? landingExperiment : faultLevels['No faults']);
+  if (isLandingPage) {
     const leave = (): void => {
       removeEventListener('hashchange', leave);
       showApp(app);
@@ -41,9 +41,9 @@ function showApp(app: HTMLElement): void {
     const [file] = event.dataTransfer?.files ?? [];
     if (file !== undefined) void openFile(file);
   });
-  arm(true);
+  setOperating(true);
   const hasNoFragment = location.hash === '';
-  followAddress();
+  syncWithUrl();
   if (hasNoFragment) view.value = 'lab';
   render(<App />, app);
 }

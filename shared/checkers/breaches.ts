@@ -9,7 +9,7 @@ import type { Assumption } from '../model/assumptions.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Duration, later, milliseconds, seconds, type TrueTime } from '../time.ts';
 
-export interface Breach {
+export interface BrokenAssumption {
   readonly assumption: Assumption;
   /** The affected node, or both ends of the affected link. Empty for the whole cluster. */
   readonly of: readonly NodeId[];
@@ -39,18 +39,18 @@ const mergeGap: Duration = milliseconds(100);
 /** Records that ended longer ago than this are dropped: they cannot explain a new violation. */
 const retention: Duration = seconds(120);
 
-export class Breaches {
+export class BrokenAssumptions {
   /** How long after its end a broken assumption can still cause a violation. */
   readonly #aftermath: Duration;
   /** The records by assumption and by affected nodes, in time order. */
-  readonly #records = new Map<Assumption, Map<string, readonly Breach[]>>();
+  readonly #records = new Map<Assumption, Map<string, readonly BrokenAssumption[]>>();
 
   constructor(aftermath: Duration) {
     this.#aftermath = aftermath;
   }
 
-  add(broken: Breach): void {
-    const byNodes = this.#records.get(broken.assumption) ?? new Map<string, readonly Breach[]>();
+  add(broken: BrokenAssumption): void {
+    const byNodes = this.#records.get(broken.assumption) ?? new Map<string, readonly BrokenAssumption[]>();
     this.#records.set(broken.assumption, byNodes);
     const key = broken.of.join();
     const earlier = (byNodes.get(key) ?? []).filter(({ until }) => later(until, retention) >= broken.from);
@@ -71,17 +71,18 @@ export class Breaches {
   end(assumption: Assumption, of: readonly NodeId[], at: TrueTime): void {
     const byNodes = this.#records.get(assumption);
     const records = byNodes?.get(of.join());
-    if (records?.at(-1)?.until === forever) byNodes?.set(of.join(), [...records.slice(0, -1), { ...(records.at(-1) as Breach), until: at }]);
+    if (records?.at(-1)?.until === forever)
+      byNodes?.set(of.join(), [...records.slice(0, -1), { ...(records.at(-1) as BrokenAssumption), until: at }]);
   }
 
   /**
    * Finds a broken assumption that explains the cause. Prefers one that is still broken at `at`, and otherwise follows the order of `assumptions`.
    */
-  findExplanation(assumptions: readonly Assumption[], { since, at, of, about }: Cause): Breach | undefined {
-    const concerns = (broken: Breach): boolean =>
+  findExplanation(assumptions: readonly Assumption[], { since, at, of, about }: Cause): BrokenAssumption | undefined {
+    const concerns = (broken: BrokenAssumption): boolean =>
       broken.of.length === 0 ||
       ((of === undefined || broken.of.every((id) => of.includes(id))) && (about === undefined || broken.of.some((id) => about.includes(id))));
-    let ended: Breach | undefined;
+    let ended: BrokenAssumption | undefined;
     for (const assumption of assumptions)
       for (const records of this.#records.get(assumption)?.values() ?? []) {
         const broken = records.findLast((b) => b.from <= at && later(b.until, this.#aftermath) >= since && concerns(b));
@@ -92,11 +93,11 @@ export class Breaches {
     return ended;
   }
 
-  findFirst(assumption: Assumption): Breach | undefined {
+  findFirst(assumption: Assumption): BrokenAssumption | undefined {
     return [...(this.#records.get(assumption)?.values() ?? [])][0]?.[0];
   }
 }
 
 /** The two nodes in ascending order, for relations that are symmetric. */
-export const pair = (a: NodeId, b: NodeId): readonly NodeId[] => (a < b ? [a, b] : [b, a]);
-export const ms = (us: number): string => `${(us / 1e3).toFixed(1)} ms`;
+export const sortedPair = (a: NodeId, b: NodeId): readonly NodeId[] => (a < b ? [a, b] : [b, a]);
+export const formatMs = (us: number): string => `${(us / 1e3).toFixed(1)} ms`;

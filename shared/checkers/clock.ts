@@ -3,17 +3,17 @@ import type { Average } from '../clocks/agreement.ts';
 import { defaults as berkeleyDefaults } from '../clocks/berkeley/vocabulary.ts';
 import type { HistoryEvent } from '../history.ts';
 import { type Duration, microseconds, none, type Ppm, seconds, type TrueTime } from '../time.ts';
-import { average, unguarded } from './clock/average.ts';
-import { bounds } from './clock/bound.ts';
-import { monotonic } from './clock/monotonic.ts';
-import { type ProgressLimits, progress } from './clock/progress.ts';
+import { averageChecker, rulesWithoutOutlierCheck } from './clock/average.ts';
+import { boundChecker } from './clock/bound.ts';
+import { monotonicChecker } from './clock/monotonic.ts';
+import { type ProgressLimits, progressChecker } from './clock/progress.ts';
 import { Hosts } from './hosts.ts';
 import { Observer } from './observer.ts';
-import { type Hears, type Rules, telling, together } from './rule.ts';
+import { combineCheckers, dispatchTo, type HistoryListener, type InvariantGroup } from './rule.ts';
 import type { Verdict } from './verdict.ts';
 
 /** The assumptions that a run's algorithms make about its clocks and links. */
-export interface Assumed {
+export interface ClockAssumptions {
   readonly rho: Ppm;
   /** The minimum delay of a message. */
   readonly leastDelay?: Duration;
@@ -30,33 +30,40 @@ export interface Assumed {
 const aftermathPeriods = 10;
 
 /** Checks the clock invariants event by event, for one history or several. Each must be in order of true time. */
-export class ClockJudge {
+export class ClockChecker {
   readonly observer: Observer;
   /** The host of each node. By default, all nodes are on one host. */
   readonly hosts = new Hosts();
-  readonly bound: ReturnType<typeof bounds>;
-  readonly #invariants: Rules;
-  readonly #dispatch: Hears;
+  readonly bound: ReturnType<typeof boundChecker>;
+  readonly #invariants: InvariantGroup;
+  readonly #dispatch: HistoryListener;
   #now = 0 as TrueTime;
 
-  constructor({ rho, leastDelay = none, average: rule = 'gamma', gamma = berkeleyDefaults.gamma, period = seconds(2), progress: limits }: Assumed) {
+  constructor({
+    rho,
+    leastDelay = none,
+    average: rule = 'gamma',
+    gamma = berkeleyDefaults.gamma,
+    period = seconds(2),
+    progress: limits,
+  }: ClockAssumptions) {
     const { hosts } = this;
     const observer = new Observer({
       aftermath: microseconds(aftermathPeriods * period),
       drift: rho,
       minDelay: leastDelay,
       timeUncertainty: (from, to) => hosts.uncertaintyBetween(from, to),
-      disabledSafeguards: unguarded.includes(rule) ? { 'guarded-average': `the averaging rule ${rule} does not reject outliers` } : {},
+      disabledSafeguards: rulesWithoutOutlierCheck.includes(rule) ? { 'guarded-average': `the averaging rule ${rule} does not reject outliers` } : {},
     });
     this.observer = observer;
-    this.bound = bounds(observer, hosts);
+    this.bound = boundChecker(observer, hosts);
     const { segments } = this.bound;
-    this.#invariants = together([
-      monotonic(segments, observer),
-      ...(limits === undefined ? [] : [progress(segments, observer, limits)]),
-      average(segments, hosts, observer, { configured: rule, gamma }),
+    this.#invariants = combineCheckers([
+      monotonicChecker(segments, observer),
+      ...(limits === undefined ? [] : [progressChecker(segments, observer, limits)]),
+      averageChecker(segments, hosts, observer, { configured: rule, gamma }),
     ]);
-    this.#dispatch = telling([...observer.handlers, ...this.#invariants.handlers, this.bound.on, observer.cluster.on]);
+    this.#dispatch = dispatchTo([...observer.handlers, ...this.#invariants.handlers, this.bound.on, observer.cluster.on]);
   }
 
   observe(event: HistoryEvent): void {

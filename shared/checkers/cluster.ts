@@ -7,7 +7,7 @@
 import type { ElectionConfig } from '../elections/config.ts';
 import type { EventOf } from '../history.ts';
 import { formatTerm, type NodeId, type Term } from '../protocol.ts';
-import { type Fold, telling } from './rule.ts';
+import { dispatchTo, type EventHandlers } from './rule.ts';
 
 /** The event by which a node accepts a leader, possibly itself. */
 export type Elected = EventOf<'election.elected'>;
@@ -35,7 +35,7 @@ export class Cluster {
   readonly #detectors = new Map<NodeId, { readonly start: number; readonly of: DetectorState }>();
   /** Caches `allTrusted`, which is read on almost every entry. Cleared when a node starts, stops, or suspects or trusts a peer. */
   #allTrusted: boolean | undefined;
-  readonly on: Fold = {
+  readonly on: EventHandlers = {
     'node.started': ({ node, name, role, incarnation }) => {
       this.#clearNode(node);
       this.#names.set(node, name);
@@ -66,7 +66,7 @@ export class Cluster {
     'mutex.entered': (event) => this.inside.set(event.node, event),
     'mutex.exited': ({ node }) => this.inside.delete(node),
   };
-  readonly observe = telling([this.on]);
+  readonly observe = dispatchTo([this.on]);
 
   /** All members, in id order. */
   get ids(): readonly NodeId[] {

@@ -6,54 +6,54 @@
  * worst verdict wins.
  */
 
-import { timeout } from '../detector/heartbeat.ts';
+import { detectorTimeout } from '../detector/heartbeat.ts';
 import { type ElectionConfig, electionDefaults } from '../elections/config.ts';
-import { aboutElection, isElectionKind } from '../elections/index.ts';
+import { electionDescriptorOf, isElectionKind } from '../elections/index.ts';
 import type { HistoryEvent } from '../history.ts';
 import { type Duration, half, microseconds, minus, type TrueTime } from '../time.ts';
-import { type Breach, forever } from './breaches.ts';
+import { type BrokenAssumption, forever } from './breaches.ts';
 import { agreement } from './election/agreement.ts';
-import { elections, type Held, type Setting } from './election/held.ts';
+import { type FinishedElection, type Setting, trackElections } from './election/held.ts';
 import { oneLeader } from './election/one-leader.ts';
 import { oneLease } from './election/one-lease.ts';
-import { rings } from './election/rings.ts';
-import { ShapedLinks } from './election/shaped-links.ts';
-import { suspicions } from './election/suspicions.ts';
-import { terms } from './election/terms.ts';
+import { ringInvariants } from './election/rings.ts';
+import { RecordedLinkFaults } from './election/shaped-links.ts';
+import { detectorInvariant } from './election/suspicions.ts';
+import { termInvariants } from './election/terms.ts';
 import { Observer } from './observer.ts';
-import { type Hears, type Rule, type Rules, telling, together } from './rule.ts';
-import { joined, type Verdict, violated } from './verdict.ts';
+import { combineCheckers, dispatchTo, type HistoryListener, type InvariantChecker, type InvariantGroup } from './rule.ts';
+import { mergeVerdicts, pastViolations, type Verdict } from './verdict.ts';
 
-export class ElectionJudge {
+export class ElectionChecker {
   readonly observer: Observer;
-  readonly #terms: Rule;
-  readonly #elections: ReturnType<typeof elections> | undefined;
+  readonly #terms: InvariantChecker;
+  readonly #elections: ReturnType<typeof trackElections> | undefined;
   readonly #configured: ElectionConfig;
-  readonly #unrecorded: readonly Breach[];
-  readonly #linkFaults: ShapedLinks;
+  readonly #unrecorded: readonly BrokenAssumption[];
+  readonly #linkFaults: RecordedLinkFaults;
   /** The current election configuration and its invariants. */
   #config: ElectionConfig;
-  #invariants: Rules;
-  #dispatch: Hears;
+  #invariants: InvariantGroup;
+  #dispatch: HistoryListener;
   #earlierVerdicts: readonly Verdict[] = [];
   #wasSwitched = false;
   #now = 0 as TrueTime;
 
   /** With a `setting`, message counts are compared with the formulas. `unrecorded` is the result of `heartbeatFaults`. */
-  constructor(config: ElectionConfig = electionDefaults, setting?: Setting, unrecorded: readonly Breach[] = []) {
+  constructor(config: ElectionConfig = electionDefaults, setting?: Setting, unrecorded: readonly BrokenAssumption[] = []) {
     this.#unrecorded = unrecorded;
     this.observer = new Observer({
       // A fault's effects end after the longest time that an election may take.
-      aftermath: (settleOf(config, 0) - 1) as Duration,
+      aftermath: (settlingTimeOf(config, 0) - 1) as Duration,
       maxDelay: half(config.answerWithin),
       // Late heartbeats show up as suspicions instead.
       isAwaited: isElectionKind,
       drift: config.leaseRho,
     });
     for (const id of setting?.members ?? []) this.observer.cluster.members.add(id);
-    this.#linkFaults = new ShapedLinks(config.detector, (id) => this.observer.cluster.name(id));
-    this.#terms = terms(this.observer);
-    this.#elections = setting && elections(this.observer, setting, () => this.#config);
+    this.#linkFaults = new RecordedLinkFaults(config.detector, (id) => this.observer.cluster.name(id));
+    this.#terms = termInvariants(this.observer);
+    this.#elections = setting && trackElections(this.observer, setting, () => this.#config);
     this.#configured = config;
     this.#config = config;
     [this.#invariants, this.#dispatch] = this.#invariantsOf(config);
@@ -74,43 +74,43 @@ export class ElectionJudge {
   /** The verdicts at time `at`, assuming that nothing has happened since the last event. */
   verdicts(at?: TrueTime): readonly Verdict[] {
     const now = Math.max(at ?? this.#now, this.#now) as TrueTime;
-    return joined([...this.#terms.verdicts(now), ...this.#invariants.verdicts(now)], this.#earlierVerdicts);
+    return mergeVerdicts([...this.#terms.verdicts(now), ...this.#invariants.verdicts(now)], this.#earlierVerdicts);
   }
 
   /** The last election that has finished by `at`. */
-  last(at: TrueTime): Held | undefined {
+  last(at: TrueTime): FinishedElection | undefined {
     return this.#elections?.last(at);
   }
 
-  #invariantsOf(config: ElectionConfig): readonly [Rules, Hears] {
+  #invariantsOf(config: ElectionConfig): readonly [InvariantGroup, HistoryListener] {
     const { observer } = this;
-    const settle = (): Duration => settleOf(config, observer.cluster.members.size);
-    const { anyLeads, safety } = aboutElection(config.algorithm, config.mode);
+    const settle = (): Duration => settlingTimeOf(config, observer.cluster.members.size);
+    const { anyLeads, safety } = electionDescriptorOf(config.algorithm, config.mode);
     // With a random wait before each candidacy, there is no leader during the wait. Two leaders last only until one receives QUIT.
-    const overlap = anyLeads === true ? () => settleOf(config, 0) : settle;
-    const invariants = together([
+    const overlap = anyLeads === true ? () => settlingTimeOf(config, 0) : settle;
+    const invariants = combineCheckers([
       config.mode === 'safe' ? oneLease(observer, safety) : oneLeader(observer, safety, overlap),
-      agreement(config, observer, () => minus(settle(), settleOf(config, 0))),
-      rings(observer),
-      suspicions(observer, config.detector, this.#unrecorded, this.#linkFaults),
+      agreement(config, observer, () => minus(settle(), settlingTimeOf(config, 0))),
+      ringInvariants(observer),
+      detectorInvariant(observer, config.detector, this.#unrecorded, this.#linkFaults),
     ]);
     const tracker = this.#elections === undefined ? [] : [this.#elections.on];
-    return [invariants, telling([...observer.handlers, this.#terms.on, ...tracker, ...invariants.handlers, observer.cluster.on])];
+    return [invariants, dispatchTo([...observer.handlers, this.#terms.on, ...tracker, ...invariants.handlers, observer.cluster.on])];
   }
 
   /** Changes the invariants when a node adopts a newer setup. The other nodes follow soon. */
   #switchTo(config: ElectionConfig, found: readonly Verdict[]): void {
     const { algorithm: before, mode: earlier } = this.#config;
     if (config.algorithm === before && config.mode === earlier) return;
-    this.#earlierVerdicts = joined([], [...this.#earlierVerdicts, ...violated(found, earlier === 'safe' ? `${before}, safe` : before)]);
+    this.#earlierVerdicts = mergeVerdicts([], [...this.#earlierVerdicts, ...pastViolations(found, earlier === 'safe' ? `${before}, safe` : before)]);
     this.#config = config;
     [this.#invariants, this.#dispatch] = this.#invariantsOf(config);
   }
 }
 
 /** The single election of a run in which elections start only on command. */
-export function called(history: readonly HistoryEvent[], config: ElectionConfig, equalDelays: boolean): Held | undefined {
-  const checker = new ElectionJudge(config, { equalDelays, quiet: forever as number as Duration });
+export function manualElectionOf(history: readonly HistoryEvent[], config: ElectionConfig, equalDelays: boolean): FinishedElection | undefined {
+  const checker = new ElectionChecker(config, { equalDelays, quiet: forever as number as Duration });
   for (const event of history) checker.observe(event);
   return checker.last(forever);
 }
@@ -119,9 +119,9 @@ export function called(history: readonly HistoryEvent[], config: ElectionConfig,
  * How long an election takes to settle among `members` nodes: failure detection (if automatic), the election twice, and in the safe variant the
  * expiry of old grants.
  */
-export function settleOf(config: ElectionConfig, members: number): Duration {
+export function settlingTimeOf(config: ElectionConfig, members: number): Duration {
   const { algorithm, mode, begins, detector, coordinatorWithin, answerWithin, listen, lease } = config;
-  const { laps } = aboutElection(algorithm, mode);
-  const detection = begins === 'by-itself' ? timeout(detector) + detector.every + listen : 0;
+  const { laps } = electionDescriptorOf(algorithm, mode);
+  const detection = begins === 'by-itself' ? detectorTimeout(detector) + detector.every + listen : 0;
   return microseconds(detection + answerWithin + 2 * coordinatorWithin + laps * members * answerWithin + (mode === 'safe' ? 2 * lease : 0));
 }

@@ -5,7 +5,7 @@
 
 import type { NodeId } from '../protocol.ts';
 import { type Duration, none, sum, type TrueTime } from '../time.ts';
-import type { Breach } from './breaches.ts';
+import type { BrokenAssumption } from './breaches.ts';
 
 interface HostInfo {
   /** Nodes on the same host share its true time. */
@@ -28,7 +28,7 @@ export class Hosts {
 }
 
 /** The broken assumption that makes a check inconclusive if its margin is smaller than the uncertainty between the hosts' clocks. */
-export const withinHosts = (of: readonly NodeId[], at: TrueTime, uncertainty: Duration): Breach => ({
+export const hostClockUncertainty = (of: readonly NodeId[], at: TrueTime, uncertainty: Duration): BrokenAssumption => ({
   assumption: 'common-time',
   of,
   from: at,

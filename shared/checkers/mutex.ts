@@ -7,65 +7,65 @@
 import { detectorDefaults } from '../detector/heartbeat.ts';
 import type { HistoryEvent } from '../history.ts';
 import { type MutexAlgorithm, type MutexConfig, mutexDefaults } from '../locks/config.ts';
-import { isLease, isSpokenBy } from '../locks/index.ts';
+import { isKindOfLock, isLease } from '../locks/index.ts';
 import type { NodeId } from '../protocol.ts';
-import { atMost, type Duration, minus, type TrueTime } from '../time.ts';
-import { type Exclusion, exclusion } from './mutex/exclusion.ts';
-import { fencing } from './mutex/fencing.ts';
-import { type LockRules, lockRules } from './mutex/lock-rules.ts';
+import { type Duration, maxDriftOver, minus, type TrueTime } from '../time.ts';
+import { checkExclusion, type ExclusionChecker } from './mutex/exclusion.ts';
+import { checkFencing } from './mutex/fencing.ts';
+import { createLockCheckers, type LockCheckers } from './mutex/lock-rules.ts';
 import { recoveryTime } from './mutex/run.ts';
-import { running } from './mutex/running.ts';
-import { ledgerValue } from './mutex/value.ts';
+import { trackActiveLocks } from './mutex/running.ts';
+import { checkLedgerValue } from './mutex/value.ts';
 import { Observer } from './observer.ts';
-import { type Fold, type Hears, type Rules, telling, together } from './rule.ts';
-import { joined, type Verdict } from './verdict.ts';
+import { combineCheckers, dispatchTo, type EventHandlers, type HistoryListener, type InvariantGroup } from './rule.ts';
+import { mergeVerdicts, type Verdict } from './verdict.ts';
 
-export interface JudgedMutex extends Partial<MutexConfig> {
+export interface MutexCheckerConfig extends Partial<MutexConfig> {
   /** Whether the ledger refuses stale writes. Defaults to true. */
   readonly fencing?: boolean;
 }
 
-export class MutexJudge {
+export class MutexChecker {
   readonly observer: Observer;
   readonly #config: MutexConfig;
   readonly #heartbeat: Duration;
-  readonly #exclusion: Exclusion;
+  readonly #exclusion: ExclusionChecker;
   /** The checkers that continue across lock switches. */
-  readonly #permanent: Rules;
-  readonly #activeLocks: ReturnType<typeof running>;
-  readonly #dispatch: Hears;
-  #current: LockRules | undefined;
-  #previous: LockRules | undefined;
+  readonly #permanent: InvariantGroup;
+  readonly #activeLocks: ReturnType<typeof trackActiveLocks>;
+  readonly #dispatch: HistoryListener;
+  #current: LockCheckers | undefined;
+  #previous: LockCheckers | undefined;
   #earlier: readonly Verdict[] = [];
   #now = 0 as TrueTime;
 
   /** `config` is the initial lock, or undefined if no lock runs at first. `heartbeat` is the heartbeat interval. */
-  constructor(config: JudgedMutex | undefined, heartbeat: Duration = detectorDefaults.every) {
+  constructor(config: MutexCheckerConfig | undefined, heartbeat: Duration = detectorDefaults.every) {
     const { fencing: isFenced = true, ...lock } = config ?? {};
     this.#heartbeat = heartbeat;
     this.#config = { ...mutexDefaults, ...lock };
     const { generation, algorithm, leaseRho, leaseMargin, lease, yields, links } = this.#config;
-    this.#activeLocks = running({ generation, mutex: config === undefined ? null : algorithm });
+    this.#activeLocks = trackActiveLocks({ generation, mutex: config === undefined ? null : algorithm });
     this.observer = new Observer({
       aftermath: recoveryTime,
       drift: leaseRho,
       countsRestartSuspicion: true,
-      lease: minus(lease, atMost(lease, leaseRho)),
+      lease: minus(lease, maxDriftOver(lease, leaseRho)),
       maxDelay: leaseMargin,
       isAwaited: isLease,
-      isFairLoss: links === 'fair-loss' ? (kind) => isSpokenBy(this.#activeLocks.checked().mutex ?? algorithm, kind) : undefined,
+      isFairLoss: links === 'fair-loss' ? (kind) => isKindOfLock(this.#activeLocks.checked().mutex ?? algorithm, kind) : undefined,
       disabledSafeguards: {
         ...(isFenced ? {} : { fencing: 'fencing is off' }),
         ...(yields ? {} : { inquiry: 'the arbiters do not send INQUIRE' }),
       },
     });
     const algorithmOf = (node: NodeId): MutexAlgorithm => this.#activeLocks.lockOf(node) ?? algorithm;
-    this.#exclusion = exclusion(this.#config, this.observer, algorithmOf, () => this.#current?.tokens);
-    this.#permanent = together([this.#exclusion, fencing(this.observer), ledgerValue(this.observer, this.#exclusion.causeOf)]);
+    this.#exclusion = checkExclusion(this.#config, this.observer, algorithmOf, () => this.#current?.tokens);
+    this.#permanent = combineCheckers([this.#exclusion, checkFencing(this.observer), checkLedgerValue(this.observer, this.#exclusion.causeOf)]);
     this.#current = this.#createLockCheckers();
     const { handlers, cluster } = this.observer;
-    const currentLockHandlers: Fold = { each: (event) => this.#activeLocks.isRelevant(event) && this.#current?.observe(event) };
-    this.#dispatch = telling([...handlers, ...this.#permanent.handlers, currentLockHandlers, cluster.on]);
+    const currentLockHandlers: EventHandlers = { each: (event) => this.#activeLocks.isRelevant(event) && this.#current?.observe(event) };
+    this.#dispatch = dispatchTo([...handlers, ...this.#permanent.handlers, currentLockHandlers, cluster.on]);
   }
 
   get entries(): number {
@@ -96,20 +96,22 @@ export class MutexJudge {
     if (this.observer.cluster.requested.size === 0) return [];
     const now = Math.max(at ?? this.#now, this.#now) as TrueTime;
     const current = [...this.#permanent.verdicts(now), ...(this.#current?.verdicts(now) ?? [])];
-    return joined(current, [...this.#earlier, ...(this.#previous?.pastViolations(now) ?? [])]);
+    return mergeVerdicts(current, [...this.#earlier, ...(this.#previous?.pastViolations(now) ?? [])]);
   }
 
   /** Creates the checkers for the current lock. Undefined if no lock runs. */
-  #createLockCheckers(): LockRules | undefined {
+  #createLockCheckers(): LockCheckers | undefined {
     const lock = this.#activeLocks.checked();
     const { mutex: algorithm, generation } = lock;
     if (algorithm === null) return undefined;
     this.#exclusion.open(algorithm);
-    return lockRules({ ...this.#config, algorithm, generation }, this.observer, this.#heartbeat, (node) => this.#activeLocks.isRunBy(node, lock));
+    return createLockCheckers({ ...this.#config, algorithm, generation }, this.observer, this.#heartbeat, (node) =>
+      this.#activeLocks.isRunBy(node, lock),
+    );
   }
 
   #switchLock(at: TrueTime): void {
-    this.#earlier = joined([], [...this.#earlier, ...(this.#previous?.pastViolations(at) ?? [])]);
+    this.#earlier = mergeVerdicts([], [...this.#earlier, ...(this.#previous?.pastViolations(at) ?? [])]);
     this.#previous = this.#current;
     this.#previous?.close(at);
     this.#current = this.#createLockCheckers();

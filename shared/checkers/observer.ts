@@ -5,16 +5,22 @@
  * jumps are detected from the ground truth that the runtime records, never from an algorithm's own conclusions. Otherwise a lock that revoked a grant
  * too early could explain its own bug.
  */
-import { clocks } from './observer/clocks.ts';
-import { cutsOf } from './observer/cuts.ts';
-import { links } from './observer/links.ts';
-import { Monitor } from './observer/monitor.ts';
-import { processes } from './observer/processes.ts';
-import { sections } from './observer/sections.ts';
-import type { Fold } from './rule.ts';
+import { observeClocks } from './observer/clocks.ts';
+import { trackCuts } from './observer/cuts.ts';
+import { observeLinks } from './observer/links.ts';
+import { AssumptionTracker } from './observer/monitor.ts';
+import { observeNodes } from './observer/processes.ts';
+import { observeSections } from './observer/sections.ts';
+import type { EventHandlers } from './rule.ts';
 
-export class Observer extends Monitor {
-  readonly #cuts = cutsOf(this);
+export class Observer extends AssumptionTracker {
+  readonly #cuts = trackCuts(this);
   /** These handlers must receive each event before the cluster does. */
-  readonly handlers: readonly Fold[] = [this.#cuts.on, processes(this, this.#cuts), links(this), clocks(this), sections(this, this.#cuts)];
+  readonly handlers: readonly EventHandlers[] = [
+    this.#cuts.on,
+    observeNodes(this, this.#cuts),
+    observeLinks(this),
+    observeClocks(this),
+    observeSections(this, this.#cuts),
+  ];
 }

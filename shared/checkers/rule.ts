@@ -3,35 +3,35 @@ import type { EventOf, HistoryEvent } from '../history.ts';
 import type { TrueTime } from '../time.ts';
 import type { Verdict } from './verdict.ts';
 
-export type Fold = {
+export type EventHandlers = {
   readonly [K in HistoryEvent['kind']]?: (event: EventOf<K>) => void;
 } & {
   /** Called for every event, before the handler for its kind. */
   readonly each?: (event: HistoryEvent) => void;
 };
 
-export interface Rule {
-  readonly on: Fold;
+export interface InvariantChecker {
+  readonly on: EventHandlers;
   /** Empty if there was nothing to check. */
   readonly verdicts: (at: TrueTime) => readonly Verdict[];
 }
 
 /** Several checkers combined, in a fixed order. */
-export interface Rules extends Pick<Rule, 'verdicts'> {
-  readonly handlers: readonly Fold[];
+export interface InvariantGroup extends Pick<InvariantChecker, 'verdicts'> {
+  readonly handlers: readonly EventHandlers[];
 }
-export const together = (checkers: readonly Rule[]): Rules => ({
+export const combineCheckers = (checkers: readonly InvariantChecker[]): InvariantGroup => ({
   handlers: checkers.map(({ on }) => on),
   verdicts: (at) => checkers.flatMap((checker) => checker.verdicts(at)),
 });
 
-export type Hears = (event: HistoryEvent) => void;
+export type HistoryListener = (event: HistoryEvent) => void;
 
 /** Returns a listener that passes each event to the handlers in order. Most handlers ignore most kinds, so the list for each kind is cached. */
-export function telling(handlers: readonly Fold[]): Hears {
-  const listenersByKind = new Map<HistoryEvent['kind'], readonly Hears[]>();
-  const findListeners = (kind: HistoryEvent['kind']): readonly Hears[] => {
-    const listeners = handlers.flatMap((on) => [on.each, on[kind] as Hears | undefined]).filter((handler) => handler !== undefined);
+export function dispatchTo(handlers: readonly EventHandlers[]): HistoryListener {
+  const listenersByKind = new Map<HistoryEvent['kind'], readonly HistoryListener[]>();
+  const findListeners = (kind: HistoryEvent['kind']): readonly HistoryListener[] => {
+    const listeners = handlers.flatMap((on) => [on.each, on[kind] as HistoryListener | undefined]).filter((handler) => handler !== undefined);
     listenersByKind.set(kind, listeners);
     return listeners;
   };

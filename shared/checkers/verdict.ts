@@ -8,9 +8,9 @@
 import type { HistoryEvent } from '../history.ts';
 import type { Assumption } from '../model/assumptions.ts';
 import type { TrueTime } from '../time.ts';
-import type { Breach, Breaches, Cause } from './breaches.ts';
+import type { BrokenAssumption, BrokenAssumptions, Cause } from './breaches.ts';
 
-export type Finding = 'holds' | 'at-risk' | 'expected-violation' | 'inconclusive' | 'bug';
+export type VerdictKind = 'holds' | 'at-risk' | 'expected-violation' | 'inconclusive' | 'bug';
 
 /** A reference to an event in the history. `seq` counts within one incarnation of the node. */
 export interface Evidence {
@@ -23,7 +23,7 @@ export interface Evidence {
 
 export interface Verdict {
   readonly rule: string;
-  readonly verdict: Finding;
+  readonly verdict: VerdictKind;
   readonly detail: string;
   /** The events that show the violation and the broken assumption that explains it, earliest first. */
   readonly evidence?: readonly Evidence[] | undefined;
@@ -33,7 +33,7 @@ export interface Violation extends Cause {
   /** A second possible cause, tried if the first explains nothing. */
   readonly or?: Cause | undefined;
   /** If set, the reason why it cannot be decided whether this is a violation. */
-  readonly unsure?: Breach;
+  readonly unsure?: BrokenAssumption;
   readonly description: string;
   readonly proof: readonly HistoryEvent[];
 }
@@ -49,19 +49,19 @@ const orderingAssumptions: readonly Assumption[] = ['unique-ids', 'common-time']
 /** The maximum number of unexplained violations to retain. More would not change the verdict. */
 const maxUnexplained = 50;
 
-const severityOrder: readonly Finding[] = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'];
-export const graver = (a: Verdict | undefined, b: Verdict): Verdict =>
+const severityOrder: readonly VerdictKind[] = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'];
+export const moreSevere = (a: Verdict | undefined, b: Verdict): Verdict =>
   a === undefined || severityOrder.indexOf(b.verdict) > severityOrder.indexOf(a.verdict) ? b : a;
 
 /** Merges current verdicts with those of earlier algorithms, and keeps the most severe for each invariant. */
-export function joined(verdicts: readonly Verdict[], earlier: readonly Verdict[]): readonly Verdict[] {
+export function mergeVerdicts(verdicts: readonly Verdict[], earlier: readonly Verdict[]): readonly Verdict[] {
   const found = new Map(verdicts.map((verdict) => [verdict.rule, verdict]));
-  for (const verdict of earlier) found.set(verdict.rule, graver(found.get(verdict.rule), verdict));
+  for (const verdict of earlier) found.set(verdict.rule, moreSevere(found.get(verdict.rule), verdict));
   return [...found.values()];
 }
 
 /** The verdicts that still matter after the algorithm named `under` was replaced. `holds` and `at-risk` are dropped. */
-export const violated = (verdicts: readonly Verdict[], under: string): readonly Verdict[] =>
+export const pastViolations = (verdicts: readonly Verdict[], under: string): readonly Verdict[] =>
   verdicts.flatMap((found) =>
     found.verdict === 'holds' || found.verdict === 'at-risk' ? [] : [{ ...found, detail: `under ${under}: ${found.detail}` }],
   );
@@ -70,14 +70,14 @@ export const violated = (verdicts: readonly Verdict[], under: string): readonly 
 export class Findings {
   readonly #invariant: string;
   #assumptions: readonly Assumption[];
-  readonly #brokenAssumptions: Breaches;
+  readonly #brokenAssumptions: BrokenAssumptions;
   /** The violations that are not explained yet. An explanation may come later: a pause, for example, is only reported when it ends. */
   #unexplained: readonly Violation[] = [];
   /** The first expected violation and the first inconclusive one. */
-  readonly #explained = new Map<Finding, { readonly violation: Violation; readonly explanation: Breach }>();
+  readonly #explained = new Map<VerdictKind, { readonly violation: Violation; readonly explanation: BrokenAssumption }>();
   #count = 0;
 
-  constructor(invariant: string, assumptions: readonly Assumption[], brokenAssumptions: Breaches) {
+  constructor(invariant: string, assumptions: readonly Assumption[], brokenAssumptions: BrokenAssumptions) {
     this.#invariant = invariant;
     this.#assumptions = assumptions;
     this.#brokenAssumptions = brokenAssumptions;
@@ -127,7 +127,7 @@ export class Findings {
     ];
     const worst = violations
       .map(({ violation, explanation }) => this.#buildVerdict(summary, violation, explanation))
-      .reduce<Verdict | undefined>(graver, undefined);
+      .reduce<Verdict | undefined>(moreSevere, undefined);
     const instant = { since: at, at };
     const risk =
       this.#brokenAssumptions.findExplanation(commonAssumptions, instant) ?? this.#brokenAssumptions.findExplanation(this.#assumptions, instant);
@@ -142,9 +142,9 @@ export class Findings {
   }
 
   /** A broken assumption of the invariant is a better explanation than missing or late events, so it is tried before those. */
-  #explain({ unsure, or, ...violation }: Violation): Breach | undefined {
-    const findBroken = (of?: readonly Assumption[]): Breach | undefined => {
-      const search = (cause: Cause): Breach | undefined =>
+  #explain({ unsure, or, ...violation }: Violation): BrokenAssumption | undefined {
+    const findBroken = (of?: readonly Assumption[]): BrokenAssumption | undefined => {
+      const search = (cause: Cause): BrokenAssumption | undefined =>
         this.#brokenAssumptions.findExplanation(of ?? cause.assumptions ?? this.#assumptions, cause);
       return search(violation) ?? (or && search(or));
     };
@@ -154,21 +154,21 @@ export class Findings {
   #tryExplain(violation: Violation): boolean {
     const explanation = this.#explain(violation);
     if (explanation === undefined) return false;
-    const kind = finding(true, explanation.assumption);
+    const kind = verdictKindOf(true, explanation.assumption);
     if (!this.#explained.has(kind)) this.#explained.set(kind, { violation, explanation });
     return true;
   }
 
-  #buildVerdict(summary: string, violation: Violation | undefined, explanation: Breach | undefined): Verdict {
+  #buildVerdict(summary: string, violation: Violation | undefined, explanation: BrokenAssumption | undefined): Verdict {
     const proof = [...new Set([...(explanation?.proof ?? []), ...(violation?.proof ?? [])])].toSorted((a, b) => a.trueUs - b.trueUs);
     const detail = [summary, violation?.description, explanation?.description].filter((text) => text !== undefined && text !== '').join('; ');
-    const found = { rule: this.#invariant, verdict: finding(violation !== undefined, explanation?.assumption), detail };
+    const found = { rule: this.#invariant, verdict: verdictKindOf(violation !== undefined, explanation?.assumption), detail };
     return proof.length === 0 ? found : { ...found, evidence: proof.map(evidenceOf) };
   }
 }
 
 /** The kind of verdict, given whether the invariant was violated and which of its assumptions was broken, if any. */
-export function finding(isViolated: boolean, broken: string | undefined): Finding {
+export function verdictKindOf(isViolated: boolean, broken: string | undefined): VerdictKind {
   if (broken === undefined) return isViolated ? 'bug' : 'holds';
   if (observerAssumptions.some((assumption) => assumption === broken)) return 'inconclusive';
   return isViolated ? 'expected-violation' : 'at-risk';

@@ -15,13 +15,13 @@ export type Agreement =
   | { readonly kind: 'refused'; readonly reason: string };
 
 /** The number of faulty clocks that the trimmed mean and the median tolerate. */
-export const liars = 1;
+export const toleratedFaults = 1;
 
 /** The minimum number of clocks that the rule needs. */
-export const fewest = (rule: Average): number => (rule === 'median' || rule === 'trimmed' ? 2 * liars + 1 : 1);
+export const minClocksFor = (rule: Average): number => (rule === 'median' || rule === 'trimmed' ? 2 * toleratedFaults + 1 : 1);
 
 /** Averages `offsets` with the given rule, or returns the reason for refusing. `gamma` is the tolerance of the rules `gamma` and `historical`. */
-export function agree(rule: Average, offsets: readonly Duration[], gamma: Duration): Agreement {
+export function averageOffsets(rule: Average, offsets: readonly Duration[], gamma: Duration): Agreement {
   switch (rule) {
     case 'mean':
       return { kind: 'agreed', average: mean(offsets), agreeing: offsets.length };
@@ -32,7 +32,7 @@ export function agree(rule: Average, offsets: readonly Duration[], gamma: Durati
     case 'median':
       return averageIfEnough(rule, offsets, median);
     case 'trimmed':
-      return averageIfEnough(rule, offsets, (all) => mean(sortAscending(all).slice(liars, -liars)));
+      return averageIfEnough(rule, offsets, (all) => mean(sortAscending(all).slice(toleratedFaults, -toleratedFaults)));
   }
 }
 
@@ -64,7 +64,7 @@ function averageMajority(offsets: readonly Duration[], gamma: Duration): Agreeme
 }
 
 function averageIfEnough(rule: Average, offsets: readonly Duration[], average: (offsets: readonly Duration[]) => Duration): Agreement {
-  const needed = fewest(rule);
+  const needed = minClocksFor(rule);
   return offsets.length >= needed
     ? { kind: 'agreed', average: average(offsets), agreeing: offsets.length }
     : { kind: 'refused', reason: `too few clocks were read (${offsets.length}, at least ${needed} are needed)` };

@@ -29,7 +29,7 @@ const earlyPanicLimit = seconds(24 * 3_600);
 export const beyondPanicLimit = 'a correction beyond the panic limit was refused';
 
 /** Chooses how to apply a correction of `by`. Returns `undefined` if it exceeds the panic limit. */
-export function correction(s: SyncState, by: Duration, policy: CorrectionPolicy): Adjustment | undefined {
+export function planCorrection(s: SyncState, by: Duration, policy: CorrectionPolicy): Adjustment | undefined {
   const isEarly = s.updates < policy.stepsWithin;
   if (magnitude(by) > earlyPanicLimit) return undefined;
   if (s.leading) {
@@ -43,11 +43,11 @@ export function correction(s: SyncState, by: Duration, policy: CorrectionPolicy)
 }
 
 /** Adds a new frequency correction to the adjustment, unless the clock already has that frequency. */
-export const steered = (adjustment: Adjustment, frequency: Ppm, now: Pick<Reading, 'frequency'>): Adjustment =>
+export const withFrequency = (adjustment: Adjustment, frequency: Ppm, now: Pick<Reading, 'frequency'>): Adjustment =>
   frequency === now.frequency ? adjustment : { ...adjustment, frequency };
 
 /** The effects that clear a frequency correction left by another discipline. The `offset` discipline corrects only the time. */
-export const unsteered = (discipline: Discipline, now: Pick<Reading, 'frequency'>) =>
+export const resetFrequency = (discipline: Discipline, now: Pick<Reading, 'frequency'>) =>
   discipline !== 'offset' || now.frequency === 0
     ? []
     : [{ kind: 'adjust-clock', adjustment: { how: 'slew', by: none, rate: defaultPolicy.follower, frequency: ppm(0) } } as const];

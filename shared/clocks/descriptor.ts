@@ -6,10 +6,10 @@ import type { Descriptor } from '../model/descriptor.ts';
  * For a clock algorithm, safety means that the error bound holds, and liveness that the clock is eventually corrected. Any message may be lost. None
  * is resent, because its timestamp would be out of date.
  */
-export interface About extends Descriptor {
+export interface ClockDescriptor extends Descriptor {
   /** The number of messages in one round or reading with `others` nodes and `probes` requests per node. */
   readonly cost: (others: number, probes: number) => number;
 }
 
 /** The assumptions behind the error bound of a remote clock reading (Cristian 1989), chiefly drift within rho and a known minimum delay. */
-export const remoteReading: readonly Assumption[] = ['honest-clocks', 'continuous-clocks', 'bounded-drift', 'least-delay'];
+export const remoteReadingAssumptions: readonly Assumption[] = ['honest-clocks', 'continuous-clocks', 'bounded-drift', 'least-delay'];

@@ -11,8 +11,8 @@ import type { Adjustment } from '../protocol.ts';
 import {
   type ClockTime,
   type Duration,
+  driftOver,
   elapsed,
-  gained,
   later,
   longest,
   magnitude,
@@ -26,7 +26,7 @@ import {
   sum,
 } from '../time.ts';
 
-export interface Discipline {
+export interface CorrectionState {
   /** The correction already applied at `since`. */
   readonly base: Duration;
   readonly since: RawTime;
@@ -38,56 +38,56 @@ export interface Discipline {
 }
 
 /** The maximum slew rate, far below the rate at which a clock would run backwards. */
-export const fastestSlew = ppm(100_000);
+export const maxSlewRate = ppm(100_000);
 /** The maximum frequency correction in either direction. No real crystal drifts this much. */
 const maxFrequency = ppm(1_000);
 
-export const undisciplined: Discipline = { base: none, since: 0 as RawTime, slewing: none, rate: ppm(0), frequency: ppm(0) };
+export const noCorrection: CorrectionState = { base: none, since: 0 as RawTime, slewing: none, rate: ppm(0), frequency: ppm(0) };
 
 /** Reads the disciplined clock at raw time `raw`. */
-export const read = (d: Discipline, raw: RawTime): ClockTime => (raw + appliedCorrection(d, raw)) as ClockTime;
+export const readDisciplined = (d: CorrectionState, raw: RawTime): ClockTime => (raw + appliedCorrection(d, raw)) as ClockTime;
 
 /** The correction that is decided but not yet applied. Positive means that the clock still has to move forward. */
-export const pending = (d: Discipline, raw: RawTime): Duration => minus(d.slewing, slewedAmount(d, raw));
+export const pendingCorrection = (d: CorrectionState, raw: RawTime): Duration => minus(d.slewing, slewedAmount(d, raw));
 
 /** The signed slew rate just after `raw`, or 0 once the slew has ended. */
-export const slewRate = (d: Discipline, raw: RawTime): Ppm => (pending(d, raw) === 0 ? ppm(0) : ppm(Math.sign(d.slewing) * d.rate));
+export const slewRate = (d: CorrectionState, raw: RawTime): Ppm => (pendingCorrection(d, raw) === 0 ? ppm(0) : ppm(Math.sign(d.slewing) * d.rate));
 
 /**
  * The raw time at which the slew ends, or `undefined` if there is no slew. `pendingCorrection` cannot answer this: it rounds to zero slightly
  * earlier, by up to a millisecond for a slow slew.
  */
-export function settlesAt(d: Discipline, raw: RawTime): RawTime | undefined {
+export function slewEndsAt(d: CorrectionState, raw: RawTime): RawTime | undefined {
   if (d.slewing === 0) return undefined;
   const end = later(d.since, Math.ceil((magnitude(d.slewing) * 1e6) / d.rate) as Duration);
   return raw < end ? end : undefined;
 }
 
 /** Changes the target. An unfinished slew continues; only a step is applied at once. */
-export function adjust(d: Discipline, raw: RawTime, adjustment: Adjustment): Discipline {
+export function applyAdjustment(d: CorrectionState, raw: RawTime, adjustment: Adjustment): CorrectionState {
   const { by } = adjustment;
   const frequency = ppm(Math.min(Math.max(adjustment.frequency ?? d.frequency, -maxFrequency), maxFrequency));
   const now = { ...d, since: raw, frequency };
-  if (adjustment.how === 'step') return { ...now, base: sum(appliedCorrection(d, raw), by), slewing: pending(d, raw) };
-  const rate = ppm(Math.min(adjustment.rate, fastestSlew));
-  return { ...now, base: appliedCorrection(d, raw), slewing: sum(pending(d, raw), by), rate };
+  if (adjustment.how === 'step') return { ...now, base: sum(appliedCorrection(d, raw), by), slewing: pendingCorrection(d, raw) };
+  const rate = ppm(Math.min(adjustment.rate, maxSlewRate));
+  return { ...now, base: appliedCorrection(d, raw), slewing: sum(pendingCorrection(d, raw), by), rate };
 }
 
 /** Handles a jump of the raw clock from `from` to `to`. The applied correction stays, and the remaining slew continues from `to`. */
-export const carried = (d: Discipline, from: RawTime, to: RawTime): Discipline => ({
+export const carryOverJump = (d: CorrectionState, from: RawTime, to: RawTime): CorrectionState => ({
   ...d,
   base: appliedCorrection(d, from),
   since: to,
-  slewing: pending(d, from),
+  slewing: pendingCorrection(d, from),
 });
 
 /** The part of all corrections that has been applied to the clock. */
-const appliedCorrection = (d: Discipline, raw: RawTime): Duration =>
-  (d.base + slewedAmount(d, raw) + gained(elapsed(d.since, raw), d.frequency)) as Duration;
+const appliedCorrection = (d: CorrectionState, raw: RawTime): Duration =>
+  (d.base + slewedAmount(d, raw) + driftOver(elapsed(d.since, raw), d.frequency)) as Duration;
 
-function slewedAmount(d: Discipline, raw: RawTime): Duration {
+function slewedAmount(d: CorrectionState, raw: RawTime): Duration {
   if (d.slewing === 0) return none;
   // Nothing has been slewed if `raw` is earlier than the correction.
-  const maxSlewed = longest(none, gained(elapsed(d.since, raw), d.rate));
+  const maxSlewed = longest(none, driftOver(elapsed(d.since, raw), d.rate));
   return d.slewing < 0 ? negated(shortest(magnitude(d.slewing), maxSlewed)) : shortest(d.slewing, maxSlewed);
 }

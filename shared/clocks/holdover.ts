@@ -8,10 +8,10 @@
 import { median, square } from '../maths.ts';
 import type { Reading } from '../protocol.ts';
 import { type Duration, elapsed, type Ppm, ppm, type RawTime } from '../time.ts';
-import type { AboutDiscipline, Line } from './disciplines/descriptor.ts';
-import { wander } from './disciplines/strip/strip.ts';
-import { type Exchange, width } from './estimation/exchange.ts';
-import { keepingUp, type Told, targetAt } from './estimation/remote-target.ts';
+import type { DisciplineDescriptor, FittedLine } from './disciplines/descriptor.ts';
+import { rateWander } from './disciplines/strip/strip.ts';
+import { type Exchange, halfWidthOf } from './estimation/exchange.ts';
+import { matchingFrequency, type TargetClock, targetAt } from './estimation/remote-target.ts';
 import { maxExchanges, type Track } from './estimation/track.ts';
 import { type SyncState, targetOf } from './sync-state.ts';
 
@@ -24,12 +24,12 @@ export interface Evidence {
 
 /** Our own target clock at the change of leader, as a function of our raw clock. */
 export interface Holdover {
-  readonly clock: Told;
+  readonly clock: TargetClock;
   readonly evidence: Evidence;
 }
 
 /** A clock as a line over our raw clock: `ahead` of it at `at`, in microseconds, and gaining on it by `rate`. */
-export type ClockEstimate = Pick<Line, 'at' | 'ahead' | 'rate'>;
+export type ClockEstimate = Pick<FittedLine, 'at' | 'ahead' | 'rate'>;
 
 /** How often a clock algorithm measures: `perPeriod` exchanges for each correction. */
 export interface Schedule {
@@ -56,13 +56,13 @@ export const isHoldoverOver = ({ exchanges, contradicted }: Track): boolean => c
 /** How far the estimated clock is ahead of our raw clock at `when`, in microseconds. */
 export const aheadAt = ({ at, ahead, rate }: ClockEstimate, when: RawTime): number => ahead + (rate * elapsed(at, when)) / 1e6;
 
-export const ownEstimate = ({ asOf, corrected, frequency }: Told): ClockEstimate => ({ at: asOf, ahead: corrected, rate: frequency });
+export const ownEstimate = ({ asOf, corrected, frequency }: TargetClock): ClockEstimate => ({ at: asOf, ahead: corrected, rate: frequency });
 
 /** Another node's target clock, if its raw clock follows `line`. */
-export const remoteEstimate = (remote: Told, line: ClockEstimate): ClockEstimate => ({
+export const remoteEstimate = (remote: TargetClock, line: ClockEstimate): ClockEstimate => ({
   at: line.at,
   ahead: targetAt(remote, line.at, line.ahead),
-  rate: keepingUp(remote.frequency, line.rate),
+  rate: matchingFrequency(remote.frequency, line.rate),
 });
 
 /** The median time and the median rate, so that a minority of wrong clocks has no influence. `estimates` must not be empty. */
@@ -74,7 +74,7 @@ export const medianEstimate = (estimates: readonly ClockEstimate[], at: RawTime)
 
 /** The holdover prediction: the remote node's target clock, `remote`, shows the time of the `group`. */
 export interface Prediction {
-  readonly remote: Told;
+  readonly remote: TargetClock;
   readonly group: ClockEstimate;
   readonly evidence: Evidence;
   /** The measurement counts as at most this many exchanges, because the remote clock itself is still settling. */
@@ -88,11 +88,11 @@ const [inflationFactor, maxInflations] = [4, 12];
 
 /** Moves `line`, the measured line of a remote raw clock, towards the holdover prediction. */
 export function withHoldover(
-  { scatter }: AboutDiscipline,
-  line: Line,
+  { scatter }: DisciplineDescriptor,
+  line: FittedLine,
   { exchanges }: Track,
   { remote, group, evidence, maxWeight = maxExchanges }: Prediction,
-): Line {
+): FittedLine {
   const used = exchanges.slice(-line.exchanges);
   const span = elapsed((used[0] as Exchange).at, line.at);
   // One stall delays all exchanges of a burst, and nodes are busiest just after an election. So a burst counts as one exchange.
@@ -125,7 +125,7 @@ export function withHoldover(
 function jitterOf(exchanges: readonly Exchange[], rate: Ppm, independent: number): number {
   const drift = ({ at }: Exchange): number => (rate * elapsed((exchanges[0] as Exchange).at, at)) / 1e6;
   const fastest = Math.min(...exchanges.map((e) => e.high - drift(e))) - Math.max(...exchanges.map((e) => e.low - drift(e)));
-  const typical = 2 * median(exchanges.map(width));
+  const typical = 2 * median(exchanges.map(halfWidthOf));
   return Math.max(1, (typical - fastest + Math.max(0, fastest) / independent) / 2);
 }
 
@@ -150,7 +150,7 @@ function lineCovariance(error: number, span: number, age: number): Covariance {
 }
 
 /** The covariance that a random walk of the rate adds in `age` seconds. */
-const wanderCovariance = (age: number): Covariance => scale({ time: (square(age) * age) / 3, both: square(age) / 2, rate: age }, square(wander));
+const wanderCovariance = (age: number): Covariance => scale({ time: (square(age) * age) / 3, both: square(age) / 2, rate: age }, square(rateWander));
 
 const sum = (a: Covariance, b: Covariance): Covariance => ({ time: a.time + b.time, both: a.both + b.both, rate: a.rate + b.rate });
 const scale = ({ time, both, rate }: Covariance, by: number): Covariance => ({ time: time * by, both: both * by, rate: rate * by });

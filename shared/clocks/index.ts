@@ -2,12 +2,12 @@
 import type { KindOf } from '../model/descriptor.ts';
 import { berkeley } from './berkeley/about.ts';
 import { cristian } from './cristian/about.ts';
-import type { About } from './descriptor.ts';
+import type { ClockDescriptor } from './descriptor.ts';
 import { marzullo } from './marzullo/about.ts';
 
-export const clockRules = { cristian, berkeley, marzullo } as const satisfies Readonly<Record<string, About>>;
+export const clockAlgorithms = { cristian, berkeley, marzullo } as const satisfies Readonly<Record<string, ClockDescriptor>>;
 
-export type ClockKind = KindOf<(typeof clockRules)[keyof typeof clockRules]>;
+export type ClockKind = KindOf<(typeof clockAlgorithms)[keyof typeof clockAlgorithms]>;
 
-const kinds: ReadonlySet<string> = new Set(Object.values(clockRules).flatMap(({ purposes }) => Object.keys(purposes)));
+const kinds: ReadonlySet<string> = new Set(Object.values(clockAlgorithms).flatMap(({ purposes }) => Object.keys(purposes)));
 export const isClockKind = (kind: string): boolean => kinds.has(kind);

@@ -4,7 +4,7 @@ import { messages as berkeley } from './berkeley/messages.ts';
 import { messages as cristian } from './cristian/messages.ts';
 import type { ClockKind } from './index.ts';
 
-export const clockShapes = {
+export const clockSchemas = {
   ...cristian,
   ...berkeley,
 } satisfies Shapes<ClockKind>;

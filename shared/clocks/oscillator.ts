@@ -6,7 +6,7 @@
  */
 import { sine } from '../maths.ts';
 import { normal, type Random, stream } from '../random.ts';
-import { type Duration, elapsed, gained, later, milliseconds, negated, type Ppm, ppm, type RawTime, seconds, type TrueTime } from '../time.ts';
+import { type Duration, driftOver, elapsed, later, milliseconds, negated, type Ppm, ppm, type RawTime, seconds, type TrueTime } from '../time.ts';
 
 export interface Oscillator {
   /** The current segment: the clock reads `value` at `since` and runs at `1 + rate`, unless it is frozen. */
@@ -15,13 +15,13 @@ export interface Oscillator {
   readonly rate: Ppm;
   readonly frozen: boolean;
   readonly baseRate: Ppm;
-  readonly variation: Wobble | undefined;
+  readonly variation: Variation | undefined;
   /** The time of the next breakpoint of the variation, if there is one. */
   readonly nextBreakpoint: TrueTime | undefined;
 }
 
 /** A recurring change of the clock. It has a breakpoint at intervals of `every`, and a constant rate in between. */
-export type Wobble =
+export type Variation =
   /** A random walk: each breakpoint adds a normally distributed step with this standard deviation to the rate. */
   | { readonly kind: 'wander'; readonly deviation: Ppm; readonly every: Duration; readonly random: Random }
   /** A slow sine wave, like a daily temperature cycle: the rate varies by ±`amplitude`. */
@@ -30,7 +30,7 @@ export type Wobble =
   | { readonly kind: 'strobe'; readonly by: Duration; readonly every: Duration };
 
 /** Creates an oscillator that is `offset` ahead of true time at `at` and runs fast by `drift`. */
-export function oscillator(at: TrueTime, offset: Duration, drift: Ppm, variation?: Wobble): Oscillator {
+export function createOscillator(at: TrueTime, offset: Duration, drift: Ppm, variation?: Variation): Oscillator {
   return {
     since: at,
     value: (at + offset) as RawTime,
@@ -42,8 +42,8 @@ export function oscillator(at: TrueTime, offset: Duration, drift: Ppm, variation
   };
 }
 
-export const wander = (deviation: Ppm, random: Random, every: Duration = seconds(1)): Wobble => ({ kind: 'wander', deviation, every, random });
-export const periodic = (amplitude: Ppm, period: Duration, from: TrueTime, every: Duration = seconds(1)): Wobble => ({
+export const wander = (deviation: Ppm, random: Random, every: Duration = seconds(1)): Variation => ({ kind: 'wander', deviation, every, random });
+export const periodic = (amplitude: Ppm, period: Duration, from: TrueTime, every: Duration = seconds(1)): Variation => ({
   kind: 'periodic',
   amplitude,
   period,
@@ -52,14 +52,14 @@ export const periodic = (amplitude: Ppm, period: Duration, from: TrueTime, every
 });
 
 /** The reading at `at`, rounded to the nearest microsecond. `at` must not be later than the next breakpoint. */
-export const read = (o: Oscillator, at: TrueTime): RawTime =>
-  (o.frozen ? o.value : o.value + elapsed(o.since, at) + gained(elapsed(o.since, at), o.rate)) as RawTime;
+export const readOscillator = (o: Oscillator, at: TrueTime): RawTime =>
+  (o.frozen ? o.value : o.value + elapsed(o.since, at) + driftOver(elapsed(o.since, at), o.rate)) as RawTime;
 
 /** The rate of the reading against true time, minus one. */
 export const rateOf = (o: Oscillator): Ppm => (o.frozen ? ppm(-1_000_000) : o.rate);
 
 /** Applies every breakpoint up to `at`. A runtime that publishes clock segments must advance one breakpoint at a time, in order. */
-export function advance(o: Oscillator, at: TrueTime): Oscillator {
+export function advanceOscillator(o: Oscillator, at: TrueTime): Oscillator {
   let next = o;
   while (next.nextBreakpoint !== undefined && next.nextBreakpoint <= at) next = applyBreakpoint(next, next.nextBreakpoint);
   return next;
@@ -73,7 +73,7 @@ function applyBreakpoint(o: Oscillator, at: TrueTime): Oscillator {
   return { ...next, value: later(next.value, variation.by), variation: { ...variation, by: negated(variation.by) } };
 }
 
-function nextRate(o: Oscillator, variation: Exclude<Wobble, { kind: 'strobe' }>, at: TrueTime): Ppm {
+function nextRate(o: Oscillator, variation: Exclude<Variation, { kind: 'strobe' }>, at: TrueTime): Ppm {
   switch (variation.kind) {
     case 'wander':
       return ppm(o.rate + variation.deviation * normal(variation.random));
@@ -102,7 +102,7 @@ export type ClockFault =
   | { readonly fault: 'steady' };
 
 /** Applies `fault` to the oscillator at `at`. */
-export function afflicted(o: Oscillator, at: TrueTime, fault: ClockFault): Oscillator {
+export function applyClockFault(o: Oscillator, at: TrueTime, fault: ClockFault): Oscillator {
   const next = rebase(o, at);
   switch (fault.fault) {
     case 'step':
@@ -129,11 +129,11 @@ export function afflicted(o: Oscillator, at: TrueTime, fault: ClockFault): Oscil
 /** The jump of a counter when this bit flips. */
 const bitFlipJump = (value: number, bit: number): Duration => (Math.floor(value / 2 ** bit) % 2 === 0 ? 2 ** bit : -(2 ** bit)) as Duration;
 
-const withVariation = (o: Oscillator, variation: Wobble): Oscillator => ({ ...o, variation, nextBreakpoint: later(o.since, variation.every) });
+const withVariation = (o: Oscillator, variation: Variation): Oscillator => ({ ...o, variation, nextBreakpoint: later(o.since, variation.every) });
 
 /** The same clock, with its segment starting at `at`. */
-const rebase = (o: Oscillator, at: TrueTime): Oscillator => ({ ...o, since: at, value: read(o, at) });
+const rebase = (o: Oscillator, at: TrueTime): Oscillator => ({ ...o, since: at, value: readOscillator(o, at) });
 
 /** The true time at which the oscillator reads `raw` if its rate does not change, or `undefined` if it is frozen. */
-export const reaches = (o: Oscillator, raw: RawTime): TrueTime | undefined =>
+export const timeOfReading = (o: Oscillator, raw: RawTime): TrueTime | undefined =>
   o.frozen ? undefined : later(o.since, Math.ceil(elapsed(o.value, raw) / (1 + o.rate / 1e6)) as Duration);

@@ -1,14 +1,14 @@
 /** Builds a protocol from the handlers of a clock algorithm. Inputs without a handler change nothing. */
-import { type Member, type NodeId, type Protocol, type Reading, type Step, type Term, unchanged, type Vocabulary } from '../protocol.ts';
+import { type Member, type NodeId, type Protocol, type ProtocolTypes, type Reading, type Step, type Term, unchanged } from '../protocol.ts';
 import type { Duration, RawTime } from '../time.ts';
-import { type SyncState, silence } from './sync-state.ts';
+import { applySilence, type SyncState } from './sync-state.ts';
 
 export interface Leader {
   readonly leader: NodeId;
   readonly term: Term;
 }
 
-export interface Paper<P extends Vocabulary> {
+export interface ClockHandlers<P extends ProtocolTypes> {
   initial(member: Member): P['state'];
   /** Called when the election has chosen a leader, which may be this node. */
   onLeader(state: P['state'], leader: Leader, now: Reading): Step<P>;
@@ -19,7 +19,13 @@ export interface Paper<P extends Vocabulary> {
   readonly timers: Readonly<Record<P['timer'], (state: P['state'], now: Reading) => Step<P>>>;
 }
 
-export const clockRule = <P extends Vocabulary>({ initial, onLeader, onDeposed = unchanged, receive, timers }: Paper<P>): Protocol<P> => ({
+export const createClockProtocol = <P extends ProtocolTypes>({
+  initial,
+  onLeader,
+  onDeposed = unchanged,
+  receive,
+  timers,
+}: ClockHandlers<P>): Protocol<P> => ({
   start: (member) => unchanged(initial(member)),
   step(state, input, now) {
     if (input.kind === 'message') return receive(state, input.from, input.message, input.departed, now);
@@ -30,7 +36,7 @@ export const clockRule = <P extends Vocabulary>({ initial, onLeader, onDeposed =
 });
 
 /** Handles `timer`, which fires if no correction arrives. The clock becomes free-running, and loses its error bound after `voidAfter`. */
-export function uncorrected<S extends { readonly sync: SyncState }, T extends string>(state: S, timer: T, voidAfter: Duration) {
-  const { sync, effects } = silence(state.sync, timer, voidAfter);
+export function handleSilenceTimer<S extends { readonly sync: SyncState }, T extends string>(state: S, timer: T, voidAfter: Duration) {
+  const { sync, effects } = applySilence(state.sync, timer, voidAfter);
   return { state: { ...state, sync }, effects };
 }

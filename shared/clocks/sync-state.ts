@@ -6,14 +6,14 @@
  */
 import { compareTerms, type NodeId, type Reading, type Term } from '../protocol.ts';
 import {
-  atMost,
   type ClockTime,
   type Duration,
   elapsed,
-  format,
   formatBound,
+  formatOffset,
   later,
   magnitude,
+  maxDriftOver,
   minus,
   none,
   type Ppm,
@@ -22,7 +22,7 @@ import {
   shortest,
   sum,
 } from '../time.ts';
-import { type DriftSample, estimateDrift, isWithin, kept } from './estimation/drift.ts';
+import { appendDriftSample, type DriftSample, estimateDrift, isDriftBelow } from './estimation/drift.ts';
 
 export type Status = 'unknown' | 'synchronized' | 'free-running' | 'disrupted';
 
@@ -42,7 +42,7 @@ export interface ErrorBound {
 export type SteadyBound = Pick<ErrorBound, 'error' | 'growth'>;
 
 /** The last correction: it left our target clock within `error` of the leader's, at `asOf` on our raw clock. */
-export interface Corrected {
+export interface LastCorrection {
   readonly error: Duration;
   readonly asOf: RawTime;
   readonly in: Round | undefined;
@@ -66,12 +66,12 @@ export interface SyncState {
   /** The number of corrections since this node started. It decides whether a step is allowed. */
   readonly updates: number;
   /** The last correction. Unlike the error bound, it survives a change of leader. */
-  readonly corrected: Corrected | undefined;
+  readonly corrected: LastCorrection | undefined;
   /** The samples for estimating the drift of our raw clock against this leader. */
   readonly samples: readonly DriftSample[];
 }
 
-export const unheard: SyncState = {
+export const initialSyncState: SyncState = {
   status: 'unknown',
   why: 'no leader is known yet',
   leader: undefined,
@@ -84,17 +84,17 @@ export const unheard: SyncState = {
 };
 
 /** Switches to a new leader, or a new term of the same one. There is no error bound until the first sample. */
-export function ledBy(s: SyncState, leader: NodeId, term: Term, self: NodeId): SyncState {
+export function withLeader(s: SyncState, leader: NodeId, term: Term, self: NodeId): SyncState {
   const leading = leader === self;
   const status = s.status === 'synchronized' && !leading ? 'free-running' : s.status;
   return { ...s, leader, term, leading, status, why: 'a new leader was named, or the same one started anew', errorBound: undefined, samples: [] };
 }
 
 /** The wait after learning of a leader. Nodes need time to connect when a cluster starts, but not after a change of leader. */
-export const settling = (s: SyncState, settle: Duration): Duration => (s.updates > 0 ? none : settle);
+export const settleDelay = (s: SyncState, settle: Duration): Duration => (s.updates > 0 ? none : settle);
 
 /** The state after this node has stepped down and knows no other leader. Its clock neither serves nor follows another. */
-export const unled = (s: SyncState): SyncState => ({
+export const withoutLeader = (s: SyncState): SyncState => ({
   ...s,
   status: s.status === 'synchronized' ? 'free-running' : s.status,
   why: 'it leads no more, and knows no other leader',
@@ -109,27 +109,27 @@ export const isStale = (s: SyncState, term: Term): boolean => s.term !== undefin
 export const isNewer = (s: SyncState, term: Term): boolean => s.term === undefined || compareTerms(term, s.term) > 0;
 
 /** Returns a reason if `sample` contradicts the previous sample. Both estimate the leader's clock, so they must agree within their current errors. */
-export function contradiction(s: SyncState, sample: DriftSample, now: Pick<Reading, 'raw'>): string | undefined {
+export function findContradiction(s: SyncState, sample: DriftSample, now: Pick<Reading, 'raw'>): string | undefined {
   const last = s.samples.at(-1);
   if (last === undefined) return undefined;
   const change = minus(minus(sample.correction, sample.pending), minus(last.correction, last.pending));
   const limit = sum(sampleErrorAt(last, now.raw), sampleErrorAt(sample, now.raw), rounding);
   if (magnitude(change) <= limit) return undefined;
-  return `a clock jumped, froze or drifts too fast: the offset to the leader changed by ${format(change)}, but only ${formatBound(limit)} is possible`;
+  return `a clock jumped, froze or drifts too fast: the offset to the leader changed by ${formatOffset(change)}, but only ${formatBound(limit)} is possible`;
 }
 
 /** The maximum error of `sample` at raw time `raw`. */
-const sampleErrorAt = (sample: DriftSample, raw: RawTime): Duration => sum(sample.error, atMost(elapsed(sample.at, raw), sample.growth));
+const sampleErrorAt = (sample: DriftSample, raw: RawTime): Duration => sum(sample.error, maxDriftOver(elapsed(sample.at, raw), sample.growth));
 
 /**
  * Records an accepted sample and its correction. If the samples prove that the clocks drift apart faster than the bound assumes, the status becomes
  * `disrupted` and there is no bound.
  */
-export function sampled(s: SyncState, errorBound: ErrorBound, sample: DriftSample, round = 0): SyncState {
-  const samples = kept(s.samples, sample);
-  const corrected = correctedBy({ ...s, samples }, errorBound, round);
+export function acceptSample(s: SyncState, errorBound: ErrorBound, sample: DriftSample, round = 0): SyncState {
+  const samples = appendDriftSample(s.samples, sample);
+  const corrected = recordCorrection({ ...s, samples }, errorBound, round);
   const limit = ppm(Math.max(...samples.map((each) => each.apart)));
-  const drift = isWithin(samples, limit) ? undefined : estimateDrift(samples);
+  const drift = isDriftBelow(samples, limit) ? undefined : estimateDrift(samples);
   if (drift !== undefined && Math.abs(drift.rate) - Math.max(drift.uncertainty, drift.worst) > limit) {
     const why = `the measured drift against the leader is ${drift.rate.toFixed(0)} ppm, but two correct clocks differ by at most ${limit} ppm`;
     return { ...corrected, status: 'disrupted', why, errorBound: undefined };
@@ -137,14 +137,14 @@ export function sampled(s: SyncState, errorBound: ErrorBound, sample: DriftSampl
   return { ...corrected, status: 'synchronized', why: 'a sample was accepted', errorBound };
 }
 
-export const correctedBy = (s: SyncState, { error, asOf }: Omit<Corrected, 'in'>, round = 0): SyncState => ({
+export const recordCorrection = (s: SyncState, { error, asOf }: Omit<LastCorrection, 'in'>, round = 0): SyncState => ({
   ...s,
   updates: s.updates + 1,
   corrected: { error, asOf, in: s.term && { term: s.term, round } },
 });
 
 /** The leader's clock is the reference, by definition. */
-export const reference = (s: SyncState): SyncState => ({
+export const asReference = (s: SyncState): SyncState => ({
   ...s,
   status: 'synchronized',
   why: 'this node is the leader, so its clock is the reference',
@@ -152,15 +152,15 @@ export const reference = (s: SyncState): SyncState => ({
 });
 
 /** Degrades the status after a time without samples: first to `free-running`, with a bound that keeps growing, then to `unknown`, without a bound. */
-export function silent(s: SyncState): SyncState {
+export function degradeStatus(s: SyncState): SyncState {
   if (s.leading) return s;
   if (s.status === 'synchronized') return { ...s, status: 'free-running', why: 'no sample was accepted for three intervals' };
   return s.status === 'free-running' ? { ...s, status: 'unknown', why: 'no sample was accepted for too long', errorBound: undefined } : s;
 }
 
 /** Degrades the status and returns the effects. A free-running clock sets the timer again, so that its bound expires after `voidAfter`. */
-export function silence<T extends string>(before: SyncState, timer: T, voidAfter: Duration) {
-  const sync = silent(before);
+export function applySilence<T extends string>(before: SyncState, timer: T, voidAfter: Duration) {
+  const sync = degradeStatus(before);
   const expiryTimer = sync.status === 'free-running' ? [{ kind: 'set-timer', timer, after: voidAfter } as const] : [];
   return { sync, effects: [...statusChange(before, sync), ...expiryTimer] };
 }
@@ -169,7 +169,7 @@ export function silence<T extends string>(before: SyncState, timer: T, voidAfter
  * Withdraws the error bound and drops the old samples, because a raw clock is faulty or an assumption is broken. The `sample` that revealed this is
  * retained: a new bound needs two samples that agree.
  */
-export const disrupted = (s: SyncState, why: string, sample?: DriftSample): SyncState => ({
+export const markDisrupted = (s: SyncState, why: string, sample?: DriftSample): SyncState => ({
   ...s,
   status: 'disrupted',
   why,
@@ -192,7 +192,7 @@ export const statusChange = (before: SyncState, after: SyncState): readonly { re
 export const targetOf = (now: Pick<Reading, 'clock' | 'pending'>): ClockTime => later(now.clock, now.pending);
 
 /** The rate at which two clocks, each within rho of true time, can drift apart. */
-export const apart = (rho: Ppm): Ppm => ppm(2 * rho);
+export const maxRelativeDrift = (rho: Ppm): Ppm => ppm(2 * rho);
 
 /** Allowance for rounding: each clock reading and each slew is rounded to a microsecond. */
 const rounding = 2 as Duration;
@@ -215,4 +215,5 @@ export function steadyBoundOf({ leading, status, errorBound }: SyncState, { raw 
   return shortest(boundAt(errorBound.steady, errorBound.asOf, raw), boundAt(errorBound, errorBound.asOf, raw));
 }
 
-const boundAt = ({ error, growth }: SteadyBound, asOf: RawTime, now: RawTime): Duration => sum(error, atMost(elapsed(asOf, now), growth), rounding);
+const boundAt = ({ error, growth }: SteadyBound, asOf: RawTime, now: RawTime): Duration =>
+  sum(error, maxDriftOver(elapsed(asOf, now), growth), rounding);

@@ -20,10 +20,10 @@ const windowSize = 50;
 const deviations = 8;
 
 /** The statistics before the first heartbeat. The variance is large, and the first few heartbeats correct it. */
-export const unheard = (every: Duration): Arrivals => ({ count: 0, mean: every, variance: square(every) });
+export const initialArrivals = (every: Duration): Arrivals => ({ count: 0, mean: every, variance: square(every) });
 
 /** Adds an interval, by Welford's update with a lower limit on the weight. */
-export function arrived({ count, mean, variance }: Arrivals, interval: Duration): Arrivals {
+export function recordInterval({ count, mean, variance }: Arrivals, interval: Duration): Arrivals {
   const weight = 1 / (Math.min(count + 1, windowSize) + 1);
   const deviation = interval - mean;
   return { count: count + 1, mean: mean + weight * deviation, variance: (1 - weight) * (variance + weight * square(deviation)) };

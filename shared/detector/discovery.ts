@@ -13,14 +13,14 @@ import type { Leadership } from './leadership.ts';
 
 export interface Discovery {
   readonly state: DiscoveryState;
-  readonly message: WhoLeads;
+  readonly message: LeaderMessage;
   readonly timer: 'node.discover';
   readonly command: never;
   readonly event: Elected | Forgotten;
 }
 
 /** A device's query or a member's answer. Both carry the term that the sender follows. */
-export interface WhoLeads {
+export interface LeaderMessage {
   readonly kind: 'node.leader';
   readonly term: Term | null;
 }
@@ -39,7 +39,10 @@ const queryInterval = milliseconds(250);
 const laps = 3;
 
 /** A member's answer: the term of its leader, if it has one. */
-export const whoLeads = ({ leader, term }: Leadership): WhoLeads => ({ kind: 'node.leader', term: leader === undefined ? null : (term ?? null) });
+export const leaderMessageOf = ({ leader, term }: Leadership): LeaderMessage => ({
+  kind: 'node.leader',
+  term: leader === undefined ? null : (term ?? null),
+});
 
 export const discovery: Protocol<Discovery> = {
   start: ({ members }: Member) => ({ state: { members, turn: 0, term: null, doubt: undefined }, effects: ask(members[0], null) }),

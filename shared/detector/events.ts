@@ -22,7 +22,7 @@ export interface Forgotten {
  * The `why` of an election that a node starts because the leader has a lower id. Do not reword it: the checker of message counts looks for
  * this text, also in histories that earlier releases wrote.
  */
-export const objectingTo = (leader: NodeId): string => `${leader} leads, which is lower`;
+export const lowerLeaderReason = (leader: NodeId): string => `${leader} leads, which is lower`;
 
 export type ElectionEvent =
   | Elected

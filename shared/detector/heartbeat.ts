@@ -11,9 +11,9 @@
  */
 import { type Incarnation, type Member, type NodeId, type Protocol, peers, type Reading, type Step, type Term, unreachable } from '../protocol.ts';
 import { type Duration, elapsed, later, longest, type MonoTime, microseconds, milliseconds, shortest, sum } from '../time.ts';
-import { type Arrivals, adaptiveTimeout, arrived, unheard } from './arrivals.ts';
-import type { Beat } from './messages.ts';
-import { catchUp, punctual } from './stalls.ts';
+import { type Arrivals, adaptiveTimeout, initialArrivals, recordInterval } from './arrivals.ts';
+import type { Heartbeat } from './messages.ts';
+import { catchUpDelay, maxTimerLateness } from './stalls.ts';
 
 export interface DetectorConfig {
   /** The interval between heartbeats. */
@@ -25,11 +25,11 @@ export interface DetectorConfig {
 export const detectorDefaults: DetectorConfig = { every: milliseconds(250), missed: 3 };
 
 /** The minimum silence before a peer is suspected. The last heartbeat may be half an interval late. */
-export const timeout = ({ every, missed }: DetectorConfig): Duration => microseconds((missed + 0.5) * every);
+export const detectorTimeout = ({ every, missed }: DetectorConfig): Duration => microseconds((missed + 0.5) * every);
 
 export interface Detector {
   readonly state: DetectorState;
-  readonly message: Beat;
+  readonly message: Heartbeat;
   readonly timer: 'heartbeat.beat' | 'heartbeat.check';
   readonly command: never;
   readonly event: DetectorEvent;
@@ -40,7 +40,7 @@ export type DetectorEvent =
   | { readonly kind: 'heartbeat.suspected'; readonly peer: NodeId; readonly silent: Duration; readonly why: 'missed' | 'unreachable' }
   | { readonly kind: 'heartbeat.stalled'; readonly gap: Duration };
 
-export interface Watched {
+export interface PeerRecord {
   readonly peer: NodeId;
   /** The peer's last known incarnation, or `undefined` before its first message. */
   readonly incarnation: Incarnation | undefined;
@@ -56,7 +56,7 @@ export interface Watched {
 export interface DetectorState {
   readonly member: Member;
   /** All other members. There are few, so a list is faster than a map to search and to copy, which every heartbeat does. */
-  readonly peers: readonly Watched[];
+  readonly peers: readonly PeerRecord[];
   readonly leader: NodeId | null;
   readonly term: Term | null;
   /** The last time at which this node is known to have been running. */
@@ -67,21 +67,21 @@ export interface DetectorState {
 
 /** The maximum timeout, in heartbeat intervals. */
 const maxMissed = 12;
-export const longestTimeout = ({ every }: DetectorConfig): Duration => (maxMissed * every) as Duration;
+export const maxDetectorTimeout = ({ every }: DetectorConfig): Duration => (maxMissed * every) as Duration;
 
-export const watchedBy = ({ peers: all }: DetectorState, peer: NodeId): Watched | undefined => all.find((record) => record.peer === peer);
+export const peerRecordOf = ({ peers: all }: DetectorState, peer: NodeId): PeerRecord | undefined => all.find((record) => record.peer === peer);
 
 /** How long this node was paused, if that was long enough for others to suspect it. Call this before handling any input. */
-export function gapOf(config: DetectorConfig, state: DetectorState, now: Reading): Duration | undefined {
+export function detectStall(config: DetectorConfig, state: DetectorState, now: Reading): Duration | undefined {
   const gap = elapsed(state.lastRunning, now.mono);
-  return gap > timeout(config) ? gap : undefined;
+  return gap > detectorTimeout(config) ? gap : undefined;
 }
 
 export function failureDetector(config: DetectorConfig): Protocol<Detector> {
   const { every } = config;
   return {
     start(member, now) {
-      const arrivals = unheard(every);
+      const arrivals = initialArrivals(every);
       const all = peers(member).map((peer) => ({
         peer,
         incarnation: undefined,
@@ -123,7 +123,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
 
   function sendHeartbeats(state: DetectorState, now: Reading): Step<Detector> {
     const { leader, term } = state;
-    const message: Beat = { kind: 'heartbeat.beat', incarnation: state.member.incarnation, leader, term, sent: now.mono };
+    const message: Heartbeat = { kind: 'heartbeat.beat', incarnation: state.member.incarnation, leader, term, sent: now.mono };
     return {
       state,
       effects: [
@@ -135,7 +135,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
 
   /** An announcement counts as a sign of life. The new leader is monitored from now on, because it may crash before its next heartbeat. */
   function handleLeader(state: DetectorState, leader: NodeId, { incarnation }: Term, now: Reading): Step<Detector> {
-    const record = watchedBy(state, leader);
+    const record = peerRecordOf(state, leader);
     if (record?.suspected === true)
       return handleHeartbeat(state, leader, { incarnation }, now, record.isOnlyAnnounced || record.incarnation !== incarnation);
     return { state: record === undefined ? state : updatePeer(state, { ...record, lastSeen: now.mono }), effects: [] };
@@ -144,11 +144,11 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
   function handleHeartbeat(
     state: DetectorState,
     from: NodeId,
-    { incarnation }: Pick<Beat, 'incarnation'>,
+    { incarnation }: Pick<Heartbeat, 'incarnation'>,
     now: Reading,
     isOnlyAnnounced = false,
   ): Step<Detector> {
-    const before = watchedBy(state, from);
+    const before = peerRecordOf(state, from);
     // Ignore an earlier incarnation, unless this node follows it or the later one is known only from an announcement. An announced incarnation may be
     // false, or numbered by a clock that was set back.
     const isFollowed = from === state.leader && incarnation === state.term?.incarnation;
@@ -156,7 +156,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
     const isNewIncarnation = before.incarnation !== incarnation;
     // A long silence may have been a pause, so it counts as at most the timeout plus one interval.
     const interval = shortest(elapsed(before.lastHeartbeat, now.mono), sum(timeoutOf(before), every));
-    const arrivals = isNewIncarnation ? unheard(every) : arrived(before.arrivals, interval);
+    const arrivals = isNewIncarnation ? initialArrivals(every) : recordInterval(before.arrivals, interval);
     const joined = before.incarnation === undefined ? extendStartupWait(state, now) : state;
     const next = updatePeer(joined, {
       peer: from,
@@ -175,8 +175,8 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
   function check(state: DetectorState, now: Reading): Step<Detector> {
     const due = firstDue(state);
     if (due === undefined) return { state, effects: [] };
-    if (!state.catchingUp && elapsed(due, now.mono) > punctual) {
-      return { state: { ...state, catchingUp: true }, effects: [{ kind: 'set-timer', timer: 'heartbeat.check', after: catchUp }] };
+    if (!state.catchingUp && elapsed(due, now.mono) > maxTimerLateness) {
+      return { state: { ...state, catchingUp: true }, effects: [{ kind: 'set-timer', timer: 'heartbeat.check', after: catchUpDelay }] };
     }
     const checked = state.peers.reduce<Step<Detector>>(
       (step, record) => {
@@ -190,7 +190,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
   }
 
   function suspect(state: DetectorState, peer: NodeId, why: 'missed' | 'unreachable', now: Reading): Step<Detector> {
-    const record = watchedBy(state, peer);
+    const record = peerRecordOf(state, peer);
     if (record === undefined || record.suspected) return { state, effects: [] };
     return {
       state: updatePeer(state, { ...record, suspected: true }),
@@ -202,19 +202,19 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
     // Delay the next heartbeat: it names the leader, which may have changed during the pause.
     const effects = [
       { kind: 'emit', event: { kind: 'heartbeat.stalled', gap } },
-      { kind: 'set-timer', timer: 'heartbeat.beat', after: sum(catchUp, catchUp) },
+      { kind: 'set-timer', timer: 'heartbeat.beat', after: sum(catchUpDelay, catchUpDelay) },
     ] as const;
     const reset = state.peers.map((record) => ({ ...record, lastSeen: now.mono, lastHeartbeat: now.mono }));
     return { state: { ...state, peers: reset, lastRunning: now.mono }, effects };
   }
 
   /** The timeout for a peer. One that has sent nothing yet may not have started, so it gets the maximum. */
-  function timeoutOf({ incarnation, arrivals }: Watched): Duration {
-    const max = longestTimeout(config);
-    return incarnation === undefined ? max : adaptiveTimeout(arrivals, timeout(config), max);
+  function timeoutOf({ incarnation, arrivals }: PeerRecord): Duration {
+    const max = maxDetectorTimeout(config);
+    return incarnation === undefined ? max : adaptiveTimeout(arrivals, detectorTimeout(config), max);
   }
 
-  function deadline(record: Watched): MonoTime {
+  function deadline(record: PeerRecord): MonoTime {
     return later(record.lastSeen, timeoutOf(record));
   }
 
@@ -240,7 +240,7 @@ const extendStartupWait = (state: DetectorState, now: Reading): DetectorState =>
 });
 
 /** Replaces the record of one peer. */
-function updatePeer(state: DetectorState, record: Watched): DetectorState {
+function updatePeer(state: DetectorState, record: PeerRecord): DetectorState {
   const at = state.peers.findIndex(({ peer }) => peer === record.peer);
   return { ...state, peers: state.peers.with(at, record) };
 }

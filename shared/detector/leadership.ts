@@ -5,7 +5,7 @@
  * several nodes believed for a while that they had won.
  */
 import { compareTerms, incarnation, type Member, type NodeId, type PersistentState, type Term } from '../protocol.ts';
-import { type ElectionEvent, objectingTo } from './events.ts';
+import { type ElectionEvent, lowerLeaderReason } from './events.ts';
 
 export interface Leadership {
   readonly member: Member;
@@ -22,28 +22,30 @@ export interface Leadership {
 }
 
 /** An effect of a leadership change. A new term is persisted before any other node can learn of it. */
-export type Notice = { readonly kind: 'persist'; readonly keep: PersistentState } | { readonly kind: 'emit'; readonly event: ElectionEvent };
+export type LeadershipEffect =
+  | { readonly kind: 'persist'; readonly keep: PersistentState }
+  | { readonly kind: 'emit'; readonly event: ElectionEvent };
 export interface LeadershipStep {
   readonly leadership: Leadership;
-  readonly effects: readonly Notice[];
+  readonly effects: readonly LeadershipEffect[];
   /** The reason to start an election now, if one is needed. */
   readonly call?: string;
 }
 
-export const leaderless = (member: Member, stored: PersistentState | undefined): Leadership => {
+export const initialLeadership = (member: Member, stored: PersistentState | undefined): Leadership => {
   const seen = stored?.term ?? undefined;
   return { member, leader: undefined, term: undefined, seen, highest: seen?.number ?? 0, suspects: new Set() };
 };
 
-export const leads = ({ leader, member }: Leadership): boolean => leader === member.self;
+export const isLeader = ({ leader, member }: Leadership): boolean => leader === member.self;
 
-export const raised = (leadership: Leadership, highest: number): Leadership =>
+export const raiseHighest = (leadership: Leadership, highest: number): Leadership =>
   highest <= leadership.highest ? leadership : { ...leadership, highest };
 
 /** Records that a term was seen, from any node. */
-export function heardOf(leadership: Leadership, term: Term): Leadership {
+export function observeTerm(leadership: Leadership, term: Term): Leadership {
   const seen = leadership.seen === undefined || compareTerms(term, leadership.seen) > 0 ? term : leadership.seen;
-  return raised({ ...leadership, seen }, term.number);
+  return raiseHighest({ ...leadership, seen }, term.number);
 }
 
 export const isStale = (leadership: Leadership, term: Term): boolean => leadership.seen !== undefined && compareTerms(term, leadership.seen) < 0;
@@ -65,10 +67,10 @@ export function ownTerm({ member, seen }: Leadership, number: number): Term {
 }
 
 /** Makes this node follow the leader of `term`. */
-export function accept(leadership: Leadership, term: Term): LeadershipStep {
-  const steppedDown = leads(leadership) && term.node !== leadership.member.self ? stepDownEffects(leadership, 'another leads') : [];
+export function acceptLeader(leadership: Leadership, term: Term): LeadershipStep {
+  const steppedDown = isLeader(leadership) && term.node !== leadership.member.self ? stepDownEffects(leadership, 'another leads') : [];
   return {
-    leadership: { ...heardOf(leadership, term), leader: term.node, term },
+    leadership: { ...observeTerm(leadership, term), leader: term.node, term },
     effects: [{ kind: 'persist', keep: { term } }, ...steppedDown, { kind: 'emit', event: { kind: 'election.elected', leader: term.node, term } }],
   };
 }
@@ -80,37 +82,37 @@ export function accept(leadership: Leadership, term: Term): LeadershipStep {
  * A persisted term of an election or of a former member would make every claim of the appointed leader stale, and no election would repair that. Only
  * the number of such a term is retained, so that the next election is numbered above it.
  */
-export function appoint(leadership: Leadership): LeadershipStep {
+export function appointHighest(leadership: Leadership): LeadershipStep {
   const { self, incarnation: own, members } = leadership.member;
   const node = Math.max(...members) as NodeId;
   const term = { number: 1, node, incarnation: node === self ? own : incarnation(0) };
   const { seen } = leadership;
   const isOfAppointed = seen?.number === term.number && seen.node === node;
-  return accept(isOfAppointed ? leadership : { ...leadership, seen: undefined }, term);
+  return acceptLeader(isOfAppointed ? leadership : { ...leadership, seen: undefined }, term);
 }
 
 /** Gives up the leadership, if this node has it. */
 export function stepDown(leadership: Leadership, why: string): LeadershipStep {
-  return leads(leadership)
+  return isLeader(leadership)
     ? { leadership: { ...leadership, leader: undefined }, effects: stepDownEffects(leadership, why) }
     : { leadership, effects: [] };
 }
 
-const stepDownEffects = ({ term }: Leadership, why: string): readonly Notice[] =>
+const stepDownEffects = ({ term }: Leadership, why: string): readonly LeadershipEffect[] =>
   term === undefined ? [] : [{ kind: 'emit', event: { kind: 'election.stepped-down', term, why } }];
 
 /**
  * Handles a claim to lead in `term`. A stale claim is rejected. A leader with a lower id does not know that this node is up, so this node starts an
  * election instead of following, unless `anyLeads` is set.
  */
-export function claimed(leadership: Leadership, term: Term, message: string, anyLeads = false): LeadershipStep {
+export function handleClaim(leadership: Leadership, term: Term, message: string, anyLeads = false): LeadershipStep {
   const { self, incarnation } = leadership.member;
   if (isStale(leadership, term))
     return { leadership, effects: [{ kind: 'emit', event: { kind: 'election.stale', from: term.node, message, term } }] };
   if (isFollowed(leadership, term)) return { leadership, effects: [] };
   if (term.node === self && term.incarnation !== incarnation)
-    return { leadership: heardOf(leadership, term), effects: [], call: 'an earlier start of it was elected' };
-  if (anyLeads || term.node >= self) return accept(leadership, term);
-  const { leadership: withoutLeader, effects } = stepDown(heardOf(leadership, term), `${term.node} claims to lead`);
-  return { leadership: withoutLeader, effects, call: objectingTo(term.node) };
+    return { leadership: observeTerm(leadership, term), effects: [], call: 'an earlier start of it was elected' };
+  if (anyLeads || term.node >= self) return acceptLeader(leadership, term);
+  const { leadership: withoutLeader, effects } = stepDown(observeTerm(leadership, term), `${term.node} claims to lead`);
+  return { leadership: withoutLeader, effects, call: lowerLeaderReason(term.node) };
 }

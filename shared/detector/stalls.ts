@@ -5,6 +5,6 @@
 import { milliseconds } from '../time.ts';
 
 /** A timer that fires later than this was delayed by a pause of the node itself. */
-export const punctual = milliseconds(20);
+export const maxTimerLateness = milliseconds(20);
 /** Long enough to handle the queued messages. */
-export const catchUp = milliseconds(10);
+export const catchUpDelay = milliseconds(10);

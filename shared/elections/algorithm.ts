@@ -11,7 +11,7 @@ import type { NodeId, Term } from '../protocol.ts';
 import type { Duration } from '../time.ts';
 
 /** The state, message and timer types of one algorithm. */
-export interface Words {
+export interface AlgorithmTypes {
   readonly state: unknown;
   readonly message: { readonly kind: string };
   readonly timer: string;
@@ -21,7 +21,7 @@ export interface Words {
 export type View = Leadership;
 
 /** An action of an algorithm: send a message (`to`), set or clear a timer, emit an event (`says`), or report a result. */
-export type Act<W extends Words> =
+export type ElectionAction<W extends AlgorithmTypes> =
   | { readonly to: NodeId; readonly message: W['message'] }
   | { readonly set: W['timer']; readonly after: Duration }
   | { readonly clear: W['timer'] }
@@ -36,9 +36,9 @@ export type Act<W extends Words> =
   | { readonly calls: string };
 
 /** The result of one step: the next state, followed by the actions. */
-export type Move<W extends Words, A = Act<W>> = readonly [W['state'], ...(readonly A[])];
+export type Move<W extends AlgorithmTypes, A = ElectionAction<W>> = readonly [W['state'], ...(readonly A[])];
 
-export interface Algorithm<W extends Words, A = Act<W>> {
+export interface Algorithm<W extends AlgorithmTypes, A = ElectionAction<W>> {
   readonly initial: W['state'];
   /** Whether this node is waiting for something in a running election. */
   isBusy(state: W['state']): boolean;

@@ -16,24 +16,24 @@ export interface ElectionConfig extends ElectionOptions {
 export const electionDefaults: ElectionConfig = { ...optionDefaults, algorithm: 'bully', mode: 'classic' };
 
 /** The timeout for an answer, given the one-way delay: a round trip plus 25%. */
-export const answeredWithin = (delay: Duration): Duration => microseconds(2.5 * delay);
+export const answerTimeoutFor = (delay: Duration): Duration => microseconds(2.5 * delay);
 
 /**
  * Scales the timeouts, all by the same factor, for a one-way delay of up to `delay`. No timeout gets shorter. The lease grows by two answer timeouts,
  * because four messages precede its first renewal: the proposal, the votes, the announcement and the followers' heartbeats.
  */
-export function allowingFor(delay: Duration, config: ElectionConfig): ElectionConfig {
-  const factor = Math.max(1, answeredWithin(delay) / config.answerWithin);
+export function scaleTimeouts(delay: Duration, config: ElectionConfig): ElectionConfig {
+  const factor = Math.max(1, answerTimeoutFor(delay) / config.answerWithin);
   if (factor === 1) return config;
   return {
     ...config,
     answerWithin: microseconds(factor * config.answerWithin),
     coordinatorWithin: microseconds(factor * config.coordinatorWithin),
-    lease: microseconds(config.lease + 2 * answeredWithin(delay)),
+    lease: microseconds(config.lease + 2 * answerTimeoutFor(delay)),
   };
 }
 
 /** No elections and in effect no heartbeats: the highest node leads for ever. Use it for clocks only, because a lock needs failure detection. */
-export const appointed: ElectionConfig = { ...electionDefaults, begins: 'when-told', detector: { every: seconds(1_000_000), missed: 3 } };
+export const fixedLeaderConfig: ElectionConfig = { ...electionDefaults, begins: 'when-told', detector: { every: seconds(1_000_000), missed: 3 } };
 /** An election starts only on command. */
-export const unasked: ElectionConfig = { ...electionDefaults, begins: 'when-told' };
+export const manualElectionConfig: ElectionConfig = { ...electionDefaults, begins: 'when-told' };

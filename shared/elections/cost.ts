@@ -4,7 +4,7 @@
  * A message is counted when a node hands it to the link to another node. The formulas assume no loss, sufficient timeouts, and initiators that start
  * at the same time.
  */
-export interface Circumstances {
+export interface ElectionConditions {
   readonly ids: readonly number[];
   /** The order of a ring; ascending ids if absent. */
   readonly ring?: readonly number[] | undefined;
@@ -21,7 +21,7 @@ export interface Circumstances {
 }
 
 /** The live nodes in ascending order, and the lowest initiator (`first`). There is at least one initiator. */
-export interface Callers {
+export interface Participants {
   readonly alive: readonly number[];
   readonly first: number;
   /** The number of initiators. */
@@ -32,19 +32,19 @@ export interface Limits {
   readonly least: number;
   readonly most: number;
 }
-export interface Expected {
+export interface ExpectedCount {
   readonly attempted: Limits;
   readonly delivered: Limits;
 }
 /** The expected counts by message kind. A kind that is not sent has no entry. */
-export type Theory = Readonly<Partial<Record<string, Expected>>>;
+export type ExpectedCounts = Readonly<Partial<Record<string, ExpectedCount>>>;
 
 export const exactly = (n: number): Limits => ({ least: n, most: n });
-export const above = (ids: readonly number[], id: number): number => ids.filter((other) => other > id).length;
+export const countHigher = (ids: readonly number[], id: number): number => ids.filter((other) => other > id).length;
 export const total = (ns: readonly number[]): number => ns.reduce((a, b) => a + b, 0);
 
 /** The expected counts of a ring message. Attempts have no upper bound, because no formula gives the number of failed forwards. */
-export const forwarded = (most: number, least: number = most): Expected => ({
+export const forwardedCount = (most: number, least: number = most): ExpectedCount => ({
   attempted: { least, most: Number.POSITIVE_INFINITY },
   delivered: { least, most },
 });

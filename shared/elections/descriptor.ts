@@ -2,8 +2,8 @@
 import type { Assumption } from '../model/assumptions.ts';
 import type { Descriptor } from '../model/descriptor.ts';
 import type { Duration } from '../time.ts';
-import type { Words } from './algorithm.ts';
-import type { Callers, Circumstances, Theory } from './cost.ts';
+import type { AlgorithmTypes } from './algorithm.ts';
+import type { ElectionConditions, ExpectedCounts, Participants } from './cost.ts';
 import type { ElectionOptions } from './options.ts';
 import type { Variant } from './variant.ts';
 
@@ -11,7 +11,7 @@ import type { Variant } from './variant.ts';
  * Safety: two leaders coexist for no longer than an election takes, and never in a safe variant. Liveness: all live nodes eventually follow one
  * leader. Any message may be lost, because heartbeats and terms repair the loss.
  */
-export interface About extends Descriptor {
+export interface ElectionDescriptor extends Descriptor {
   /** Set if messages are forwarded from node to node, and are returned to the sender if they cannot be delivered. */
   readonly forwards?: true;
   /** The message kind that makes its receiver join the election. Absent if receivers only forward. */
@@ -19,36 +19,36 @@ export interface About extends Descriptor {
   /** Set if any elected node may stay leader. Otherwise the highest live node eventually leads. */
   readonly anyLeads?: true;
   /** The expected message counts of one election, by kind. */
-  readonly cost: (conditions: Circumstances, participants: Callers) => Theory;
+  readonly cost: (conditions: ElectionConditions, participants: Participants) => ExpectedCounts;
   /**
    * The worst case on an ascending ring: which nodes start the election, and the cost formula for n nodes. `second` is the node just below the
    * leader.
    */
   readonly worst: { readonly calls: 'lowest' | 'all' | 'second'; readonly form: string };
-  readonly timeouts: readonly TimeOut[];
+  readonly timeouts: readonly TimeoutCondition[];
   /** The maximum number of laps around all members until a leader is known, or the equivalent time that nodes wait. */
   readonly laps: number;
   /** Creates the algorithm, wrapped in the variant that applies its result. */
-  variant(options: ElectionOptions): Variant<Words>;
+  variant(options: ElectionOptions): Variant<AlgorithmTypes>;
   /** The safe variant of the algorithm, in which the winner needs a majority. */
-  readonly safe?: AboutVariant;
+  readonly safe?: VariantDescriptor;
 }
 
-export type AboutVariant = Omit<About, 'safe' | 'name' | 'worst'>;
+export type VariantDescriptor = Omit<ElectionDescriptor, 'safe' | 'name' | 'worst'>;
 
 /** The model of the classic proofs: crash-stop nodes, reliable links and a known bound on delays (Garcia-Molina 1982). */
-export const synchronous: readonly Assumption[] = ['no-long-pause', 'accurate-detector', 'no-loss', 'bounded-delay', 'stable-membership'];
+export const synchronousModel: readonly Assumption[] = ['no-long-pause', 'accurate-detector', 'no-loss', 'bounded-delay', 'stable-membership'];
 
 /** A condition on a timeout: `of` must exceed `longerThan`, which is computed from the maximum message delay and the number of members. */
-export interface TimeOut {
+export interface TimeoutCondition {
   readonly says: string;
   readonly of: (options: ElectionOptions, members: number) => number;
   readonly longerThan: (delay: Duration, options: ElectionOptions, members: number) => number;
 }
 
 /** Returns the descriptions of the timeout conditions that fail if a message takes up to `delay`. */
-export const tooShort = (
-  { timeouts: timeOuts }: Pick<About, 'timeouts'>,
+export const findShortTimeouts = (
+  { timeouts: timeOuts }: Pick<ElectionDescriptor, 'timeouts'>,
   options: ElectionOptions,
   delay: Duration,
   members: number,

@@ -1,19 +1,23 @@
 /** The deadlines of an election's timers. A timer that fires late shows that this node was paused. */
-import { punctual } from '../detector/stalls.ts';
-import type { Effect, Reading, Vocabulary } from '../protocol.ts';
+import { maxTimerLateness } from '../detector/stalls.ts';
+import type { Effect, ProtocolTypes, Reading } from '../protocol.ts';
 import { elapsed, later, type MonoTime } from '../time.ts';
 
-export type Due<T extends string> = ReadonlyMap<T, MonoTime>;
+export type Deadlines<T extends string> = ReadonlyMap<T, MonoTime>;
 
-export function timed<W extends Vocabulary>(due: Due<W['timer']>, effects: readonly Effect<W>[], now: Reading): Due<W['timer']> {
+export function recordDeadlines<W extends ProtocolTypes>(
+  due: Deadlines<W['timer']>,
+  effects: readonly Effect<W>[],
+  now: Reading,
+): Deadlines<W['timer']> {
   const set = effects.flatMap((e) => (e.kind === 'set-timer' ? [[e.timer, later(now.mono, e.after)] as const] : []));
   return set.length === 0 ? due : new Map([...due, ...set]);
 }
 
-export function isLate<T extends string>(due: Due<T>, timer: T, now: Reading): boolean {
+export function isLate<T extends string>(due: Deadlines<T>, timer: T, now: Reading): boolean {
   const at = due.get(timer);
-  return at !== undefined && elapsed(at, now.mono) > punctual;
+  return at !== undefined && elapsed(at, now.mono) > maxTimerLateness;
 }
 
 /** Removes a timer's deadline, so that the timer is not treated as late when it fires again. */
-export const taken = <T extends string>(due: Due<T>, timer: T): Due<T> => new Map([...due].filter(([other]) => other !== timer));
+export const removeDeadline = <T extends string>(due: Deadlines<T>, timer: T): Deadlines<T> => new Map([...due].filter(([other]) => other !== timer));

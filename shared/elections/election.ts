@@ -5,30 +5,30 @@
  * a pause; if a lower node leads; and on command. `shared/elections/may-call.ts` limits how often.
  */
 
-import { objectingTo } from '../detector/events.ts';
-import { timeout } from '../detector/heartbeat.ts';
+import { lowerLeaderReason } from '../detector/events.ts';
+import { detectorTimeout } from '../detector/heartbeat.ts';
 import {
-  accept,
-  appoint,
-  claimed,
+  acceptLeader,
+  appointHighest,
+  handleClaim,
   hasRival,
-  heardOf,
+  initialLeadership,
   isFollowed,
+  isLeader,
   isNewer,
   isStale,
   type Leadership,
-  leaderless,
-  leads,
-  raised,
+  observeTerm,
+  raiseHighest,
   stepDown,
 } from '../detector/leadership.ts';
-import type { Beat } from '../detector/messages.ts';
-import { catchUp } from '../detector/stalls.ts';
+import type { Heartbeat } from '../detector/messages.ts';
+import { catchUpDelay } from '../detector/stalls.ts';
 import { excluding, including } from '../model/sets.ts';
 import {
+  chainTransition,
   compareTerms,
   type Incarnation,
-  inTurn,
   type Member,
   type NodeId,
   type Protocol,
@@ -40,10 +40,10 @@ import {
 } from '../protocol.ts';
 import type { Duration } from '../time.ts';
 import type { ElectionConfig } from './config.ts';
-import { isLate, taken, timed } from './due.ts';
-import { aboutElection, type ElectionTimer } from './index.ts';
-import { called, delayOf, noCalls } from './may-call.ts';
-import { andThen, following, still, type Turn as TurnOf, type Variant } from './variant.ts';
+import { isLate, recordDeadlines, removeDeadline } from './due.ts';
+import { type ElectionTimer, electionDescriptorOf } from './index.ts';
+import { backoffDelay, initialBackoff, recordElection } from './may-call.ts';
+import { andThen, applyLeadership, noEffects, type VariantStep as TurnOf, type Variant } from './variant.ts';
 import type { AnyElection, Election, ElectionState } from './words.ts';
 
 export type { Election, ElectionState } from './words.ts';
@@ -58,35 +58,35 @@ export interface ElectionProtocol extends Protocol<Election> {
 }
 
 export function election(config: ElectionConfig): ElectionProtocol {
-  const descriptor = aboutElection(config.algorithm, config.mode);
+  const descriptor = electionDescriptorOf(config.algorithm, config.mode);
   const variant = descriptor.variant(config) as Variant<AnyElection>;
   const isAutomatic = config.begins === 'by-itself';
   /** A minority cannot elect a leader. It tries again when a suspected node is trusted again. */
   const mayElect = (leadership: Leadership): boolean => variant.mayElect?.(leadership) !== false;
 
   return {
-    expiredLeaseTimer: (state, now) => (leads(state.leadership) ? variant.expiredLeaseTimer?.(state, now) : undefined),
+    expiredLeaseTimer: (state, now) => (isLeader(state.leadership) ? variant.expiredLeaseTimer?.(state, now) : undefined),
 
     takeOver(earlier, now) {
       const state = { ...earlier, progress: variant.start(now, { term: earlier.leadership.term ?? null }), due: new Map() };
       const { leader, member } = earlier.leadership;
       if (!isAutomatic) return { state, effects: [] };
       if (leader === undefined) return listen(state, config.listen);
-      return descriptor.anyLeads === true || leader >= member.self ? { state, effects: [] } : requestElection(state, objectingTo(leader), now);
+      return descriptor.anyLeads === true || leader >= member.self ? { state, effects: [] } : requestElection(state, lowerLeaderReason(leader), now);
     },
 
     start(member: Member, now, stored) {
       const state: ElectionState = {
-        leadership: leaderless(member, stored),
+        leadership: initialLeadership(member, stored),
         progress: variant.start(now, stored),
-        backoff: noCalls,
+        backoff: initialBackoff,
         due: new Map(),
         interrupted: undefined,
         awaited: new Set(peers(member)),
       };
       if (isAutomatic) return listen(state, config.listen);
       if (config.mode === 'safe') return { state, effects: [] };
-      const { leadership, effects } = appoint(state.leadership);
+      const { leadership, effects } = appointHighest(state.leadership);
       return { state: { ...state, leadership }, effects };
     },
 
@@ -124,27 +124,27 @@ export function election(config: ElectionConfig): ElectionProtocol {
       return applyStep(state, variant.receive(state, from, message, now), now);
     const step = message.kind === 'heartbeat.beat' ? handleHeartbeat(state, from, message, now) : { state, effects: [] };
     const variantStep = variant.handleHeartbeat?.(step.state, from, message, now);
-    return variantStep === undefined ? step : inTurn(step, (next) => applyStep(next, variantStep, now));
+    return variantStep === undefined ? step : chainTransition(step, (next) => applyStep(next, variantStep, now));
   }
 
   /** A heartbeat names its sender's leader. This repairs lost announcements and resolves rival leaders. */
-  function handleHeartbeat(before: ElectionState, from: NodeId, { leader, term }: Beat, now: Reading): Step<Election> {
+  function handleHeartbeat(before: ElectionState, from: NodeId, { leader, term }: Heartbeat, now: Reading): Step<Election> {
     if (term === null) return { state: before, effects: [] };
-    const leadership = raised(before.leadership, term.number);
+    const leadership = raiseHighest(before.leadership, term.number);
     const state = leadership === before.leadership ? before : { ...before, leadership };
     if (variant.rival !== undefined && hasRival(leadership, from, { leader, term }))
-      return from === leader || leads(leadership) ? applyStep(before, variant.rival(state), now) : { state: before, effects: [] };
+      return from === leader || isLeader(leadership) ? applyStep(before, variant.rival(state), now) : { state: before, effects: [] };
     if (leader === from && term.node === from) {
       // A stale leader learns of its successor from the other nodes' heartbeats, so its own heartbeats need no refusal.
       if (isStale(leadership, term) || isFollowed(leadership, term)) return { state, effects: [] };
-      return applyStep(state, following(state, claimed(leadership, term, 'heartbeat.beat', descriptor.anyLeads), variant.endElection), now);
+      return applyStep(state, applyLeadership(state, handleClaim(leadership, term, 'heartbeat.beat', descriptor.anyLeads), variant.endElection), now);
     }
     if (leadership.leader === from) return listen({ ...state, leadership: { ...leadership, leader: undefined } }, listenTimeout());
     // In the safe variant, only votes and announcements raise the highest term seen.
-    if (config.mode === 'safe' || !leads(leadership) || !isNewer(leadership, term)) return { state, effects: [] };
-    const { leadership: withoutLeader, effects } = stepDown(heardOf(leadership, term), `${term.node} leads by now`);
+    if (config.mode === 'safe' || !isLeader(leadership) || !isNewer(leadership, term)) return { state, effects: [] };
+    const { leadership: withoutLeader, effects } = stepDown(observeTerm(leadership, term), `${term.node} leads by now`);
     const ended: Step<Election> = { state: { ...state, leadership: withoutLeader }, effects };
-    return inTurn(ended, (next) => listen(next, listenTimeout()));
+    return chainTransition(ended, (next) => listen(next, listenTimeout()));
   }
 
   function expire(state: ElectionState, timer: Election['timer'], now: Reading): Step<Election> {
@@ -170,7 +170,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
   /** Postpones a late timer briefly. The answers that it waits for may have arrived during a pause, and must be handled first. */
   function postponeIfLate(state: ElectionState, timer: ElectionTimer, now: Reading): Step<Election> | undefined {
     if (!isLate(state.due, timer, now)) return undefined;
-    return { state: { ...state, due: taken(state.due, timer) }, effects: [{ kind: 'set-timer', timer, after: catchUp }] };
+    return { state: { ...state, due: removeDeadline(state.due, timer) }, effects: [{ kind: 'set-timer', timer, after: catchUpDelay }] };
   }
 
   function handleSuspected(state: ElectionState, peer: NodeId, now: Reading): Step<Election> {
@@ -199,11 +199,11 @@ export function election(config: ElectionConfig): ElectionProtocol {
    * now, unless the pause was so long that its peers closed their connections.
    */
   function handleStall(state: ElectionState, gap: Duration, now: Reading): Step<Election> {
-    if (!leads(state.leadership)) return { state, effects: [] };
+    if (!isLeader(state.leadership)) return { state, effects: [] };
     const { leadership, effects } = stepDown(state.leadership, 'it stood still');
     const ended = applyStep(state, variant.endElection({ leadership, progress: state.progress }), now);
-    const missed = gap > 2 * timeout(config.detector);
-    const listening = missed ? listen(ended.state, config.listen) : listen({ ...ended.state, interrupted: state.leadership.term }, catchUp);
+    const missed = gap > 2 * detectorTimeout(config.detector);
+    const listening = missed ? listen(ended.state, config.listen) : listen({ ...ended.state, interrupted: state.leadership.term }, catchUpDelay);
     return { state: listening.state, effects: [...effects, ...ended.effects, ...listening.effects] };
   }
 
@@ -213,10 +213,10 @@ export function election(config: ElectionConfig): ElectionProtocol {
     const { seen } = state.leadership;
     if (seen === undefined || compareTerms(seen, term) > 0 || variant.expiredLeaseTimer?.(state, now) !== undefined)
       return listen(state, config.listen);
-    const accepted = following(state, accept(state.leadership, term), variant.endElection);
+    const accepted = applyLeadership(state, acceptLeader(state.leadership, term), variant.endElection);
     return applyStep(
       state,
-      andThen(accepted, (next) => variant.resume?.(next, now) ?? still(next)),
+      andThen(accepted, (next) => variant.resume?.(next, now) ?? noEffects(next)),
       now,
     );
   }
@@ -234,7 +234,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
   function requestElection(state: ElectionState, why: string, now: Reading): Step<Election> {
     const { backoff: calls } = state;
     if (variant.isBusy(state.progress) || calls.postponed !== undefined || !mayElect(state.leadership)) return { state, effects: [] };
-    const after = delayOf(calls, config.coordinatorWithin, now);
+    const after = backoffDelay(calls, config.coordinatorWithin, now);
     if (after === 0) return startElection(state, why, now);
     const { leader, term } = state.leadership;
     const postponed = { why, followed: leader === undefined ? undefined : term };
@@ -243,12 +243,12 @@ export function election(config: ElectionConfig): ElectionProtocol {
 
   function startElection(state: ElectionState, why: string, now: Reading): Step<Election> {
     if (variant.isBusy(state.progress)) return { state, effects: [] };
-    const counted: ElectionState = { ...state, backoff: called(state.backoff, now) };
+    const counted: ElectionState = { ...state, backoff: recordElection(state.backoff, now) };
     return applyStep(counted, variant.startElection(counted, why, now), now);
   }
 
   function applyStep(state: ElectionState, { leadership, progress, effects, call: why }: Turn, now: Reading): Step<Election> {
-    const after: Step<Election> = { state: { ...state, leadership, progress, due: timed(state.due, effects, now) }, effects };
-    return why === undefined ? after : inTurn(after, (next) => requestElection(next, why, now));
+    const after: Step<Election> = { state: { ...state, leadership, progress, due: recordDeadlines(state.due, effects, now) }, effects };
+    return why === undefined ? after : chainTransition(after, (next) => requestElection(next, why, now));
   }
 }

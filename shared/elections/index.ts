@@ -3,7 +3,7 @@ import type { KindOf } from '../model/descriptor.ts';
 import type { MessageOf } from '../model/schema.ts';
 import { bully } from './bully/about.ts';
 import { changRoberts } from './chang-roberts/about.ts';
-import type { About, AboutVariant } from './descriptor.ts';
+import type { ElectionDescriptor, VariantDescriptor } from './descriptor.ts';
 import { hirschbergSinclair } from './hirschberg-sinclair/about.ts';
 import type { electionShapes } from './messages.ts';
 import type { ElectionOptions } from './options.ts';
@@ -22,28 +22,31 @@ export type ElectionKind = KindOf<AnyDescriptor>;
 /** A compiler error here names a message kind that has no schema in `shared/elections/messages.ts`. */
 export type ElectionMessage = MessageOf<Pick<typeof electionShapes, ElectionKind>>;
 export type ElectionTimer = TypesOf<AnyDescriptor>['timer'];
-export type Progress = TypesOf<AnyDescriptor>['state'];
+export type AlgorithmState = TypesOf<AnyDescriptor>['state'];
 
 export const electionNames: readonly Algorithm[] = all.map(({ name }) => name);
-export const elections = Object.fromEntries<About>(all.map((descriptor) => [descriptor.name, descriptor])) as Readonly<Record<Algorithm, About>>;
+export const elections = Object.fromEntries<ElectionDescriptor>(all.map((descriptor) => [descriptor.name, descriptor])) as Readonly<
+  Record<Algorithm, ElectionDescriptor>
+>;
 
 /** The descriptor of an algorithm in the given mode. Falls back to the classic variant if there is no safe one. */
-export const aboutElection = (algorithm: Algorithm, mode: 'classic' | 'safe'): AboutVariant =>
+export const electionDescriptorOf = (algorithm: Algorithm, mode: 'classic' | 'safe'): VariantDescriptor =>
   (mode === 'safe' ? elections[algorithm].safe : undefined) ?? elections[algorithm];
 
 /** Whether the algorithm supports this mode. */
-export const isVariant = (algorithm: Algorithm, mode: 'classic' | 'safe'): boolean => mode === 'classic' || elections[algorithm].safe !== undefined;
+export const supportsMode = (algorithm: Algorithm, mode: 'classic' | 'safe'): boolean =>
+  mode === 'classic' || elections[algorithm].safe !== undefined;
 /** The error text for an algorithm that has no safe variant. */
-export const whichIsSafe = `only ${all.flatMap((descriptor) => ('safe' in descriptor ? [descriptor.name] : [])).join(' and ')} has a safe variant`;
+export const safeVariantHint = `only ${all.flatMap((descriptor) => ('safe' in descriptor ? [descriptor.name] : [])).join(' and ')} has a safe variant`;
 
 /** The message kinds that count towards the algorithm's message cost. */
 export const electionKinds = (algorithm: Algorithm, mode: 'classic' | 'safe'): readonly ElectionKind[] =>
-  Object.keys(aboutElection(algorithm, mode).purposes) as ElectionKind[];
+  Object.keys(electionDescriptorOf(algorithm, mode).purposes) as ElectionKind[];
 
 /** The algorithm that owns a message kind or timer, or `undefined` if none does. Both variants of Bully count as `bully`. */
 export const electionOfName = (name: string): Algorithm | undefined => owners.get(name);
 const owners: ReadonlyMap<string, Algorithm> = new Map(
-  all.flatMap((descriptor: About & { readonly name: Algorithm }) =>
+  all.flatMap((descriptor: ElectionDescriptor & { readonly name: Algorithm }) =>
     [descriptor, ...(descriptor.safe === undefined ? [] : [descriptor.safe])].flatMap(({ purposes, timers }) =>
       [...Object.keys(purposes), ...timers].map((name) => [name, descriptor.name] as const),
     ),
@@ -51,13 +54,13 @@ const owners: ReadonlyMap<string, Algorithm> = new Map(
 );
 
 /** Whether a message makes its receiver join an election. */
-export const isDrawingIn = (kind: string): boolean => aboutKind(kind)?.joinKind === kind;
+export const isJoinKind = (kind: string): boolean => electionOfKind(kind)?.joinKind === kind;
 
 /** Whether a message is forwarded from node to node, and returned to the sender if it cannot be delivered. */
-export const isPassedOn = (kind: string): boolean => aboutKind(kind)?.forwards === true;
+export const isForwardedKind = (kind: string): boolean => electionOfKind(kind)?.forwards === true;
 
 /** The descriptor of the election that sends this message kind, or `undefined` if none does. */
-export const aboutKind = (kind: string): About | undefined => elections[owners.get(kind) as Algorithm];
+export const electionOfKind = (kind: string): ElectionDescriptor | undefined => elections[owners.get(kind) as Algorithm];
 
 /** Whether any election sends this message kind. */
 export const isElectionKind = (kind: string): boolean => kinds.has(kind);

@@ -6,7 +6,7 @@ import type { Reading, Term } from '../protocol.ts';
 import { type Duration, elapsed, type MonoTime, microseconds, none, seconds, shortest } from '../time.ts';
 
 /** The backoff state: how many elections this node started in quick succession, when it started the last, and the postponed one, if any. */
-export interface Calls {
+export interface ElectionBackoff {
   readonly streak: number;
   readonly last: MonoTime | undefined;
   readonly postponed: PostponedElection | undefined;
@@ -21,21 +21,21 @@ interface PostponedElection {
 /** The backoff resets after this long without an election. */
 const resetAfter = seconds(10);
 /** The maximum backoff. */
-export const longestDelay = seconds(10);
+export const maxElectionBackoff = seconds(10);
 
-export const noCalls: Calls = { streak: 0, last: undefined, postponed: undefined };
+export const initialBackoff: ElectionBackoff = { streak: 0, last: undefined, postponed: undefined };
 
 /**
  * The delay before the next election. The first two in a row have none. The third waits twice `unit`, and each later one twice as long as the one
  * before. Jitter takes off up to half.
  */
-export function delayOf({ streak, last }: Calls, unit: Duration, now: Reading): Duration {
+export function backoffDelay({ streak, last }: ElectionBackoff, unit: Duration, now: Reading): Duration {
   if (last === undefined || elapsed(last, now.mono) >= resetAfter || streak < 2) return none;
-  return microseconds(shortest(longestDelay, (unit * 2 ** (streak - 1)) as Duration) * (1 - now.random / 2));
+  return microseconds(shortest(maxElectionBackoff, (unit * 2 ** (streak - 1)) as Duration) * (1 - now.random / 2));
 }
 
 /** Records that this node starts an election now. */
-export function called({ streak, last }: Calls, now: Reading): Calls {
-  const recent = last !== undefined && elapsed(last, now.mono) < resetAfter + longestDelay;
+export function recordElection({ streak, last }: ElectionBackoff, now: Reading): ElectionBackoff {
+  const recent = last !== undefined && elapsed(last, now.mono) < resetAfter + maxElectionBackoff;
   return { streak: recent ? streak + 1 : 1, last: now.mono, postponed: undefined };
 }

@@ -2,10 +2,10 @@
  * A mutant is an algorithm with a deliberate, realistic bug in one method. Whole clusters run it, and a checker must report the bug. This shows that
  * the checker can fail.
  */
-import type { Algorithm, Words } from './algorithm.ts';
+import type { Algorithm, AlgorithmTypes } from './algorithm.ts';
 import type { ElectionOptions } from './options.ts';
 
-export interface Mutant<P = Algorithm<Words>> {
+export interface Mutant<P = Algorithm<AlgorithmTypes>> {
   readonly name: string;
   /** A description of the bug. */
   readonly says: string;
@@ -13,11 +13,11 @@ export interface Mutant<P = Algorithm<Words>> {
   readonly rule: string;
   readonly plant: (algorithm: P) => P;
   /** The cluster that shows the bug. By default: ten nodes, the highest has crashed, and the fifth starts the election. */
-  readonly where?: Occasion;
+  readonly where?: MutantSetting;
 }
 
 /** A cluster with members 1 to `nodes`, and the nodes that start an election. */
-export interface Occasion {
+export interface MutantSetting {
   readonly nodes?: number;
   readonly down?: readonly number[];
   readonly initiators?: readonly number[];

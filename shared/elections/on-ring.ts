@@ -6,18 +6,18 @@
  * that should have removed it has crashed.
  */
 import type { NodeId } from '../protocol.ts';
-import type { Act, Algorithm, Move, View, Words } from './algorithm.ts';
+import type { Algorithm, AlgorithmTypes, ElectionAction, Move, View } from './algorithm.ts';
 
 /** The direction around the ring: 1 is forwards, -1 is backwards. */
 type Direction = 1 | -1;
 
-interface RingTypes extends Words {
+interface RingTypes extends AlgorithmTypes {
   readonly message: { readonly kind: string; readonly hops: number; readonly way?: Direction };
 }
 /** `passes` forwards a message to the next node. */
-export type RingAct<W extends RingTypes> = Act<W> | { readonly passes: W['message'] };
-export type RingMove<W extends RingTypes> = Move<W, RingAct<W>>;
-export type RingAlgorithm<W extends RingTypes> = Algorithm<W, RingAct<W>>;
+export type RingAction<W extends RingTypes> = ElectionAction<W> | { readonly passes: W['message'] };
+export type RingMove<W extends RingTypes> = Move<W, RingAction<W>>;
+export type RingAlgorithm<W extends RingTypes> = Algorithm<W, RingAction<W>>;
 
 /** `order` lists the ids in ring order. The default is ascending. */
 export function onRing<W extends RingTypes>(order: readonly NodeId[] | undefined, algorithm: RingAlgorithm<W>): Algorithm<W> {

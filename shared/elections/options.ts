@@ -28,7 +28,7 @@ export interface ElectionOptions {
 }
 
 /** Applies the configured mutant, if any, to the algorithm. */
-export const planted = <P>({ plant }: ElectionOptions, algorithm: P): P => (plant === undefined ? algorithm : (plant(algorithm as never) as P));
+export const applyMutant = <P>({ plant }: ElectionOptions, algorithm: P): P => (plant === undefined ? algorithm : (plant(algorithm as never) as P));
 
 export const optionDefaults: ElectionOptions = {
   begins: 'by-itself',

@@ -1,8 +1,8 @@
 /** Events as CSV, quoted as in RFC 4180. */
 import { nameOf } from '../report/transcript.ts';
-import { type Excerpt, type Exported, eventsInSpan, namesIn } from './excerpt.ts';
+import { type Excerpt, type ExportResult, eventsInSpan, namesIn } from './excerpt.ts';
 
-export function csv(excerpt: Excerpt): Exported {
+export function exportCsv(excerpt: Excerpt): ExportResult {
   const names = namesIn(excerpt);
   const rows = eventsInSpan(excerpt).map(({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, kind, ...details }) =>
     // `join` writes the `null` clock of a console's note as an empty field.

@@ -19,7 +19,7 @@ export interface Excerpt {
   readonly untilUs: number;
 }
 
-export interface Exported {
+export interface ExportResult {
   /** Without a final newline. */
   readonly text: string;
   /** A warning for the user that the file is incomplete or hard to read. */

@@ -1,10 +1,10 @@
 /** The formats that a history can be exported to, in addition to its own JSONL. docs/reference/exports.md describes them. */
 
-import { csv } from './csv.ts';
-import { type Excerpt, type Exported, eventsInSpan, namesIn, nodeEvents } from './excerpt.ts';
-import { mermaid } from './mermaid.ts';
-import { shiviz, tsviz } from './shiviz.ts';
-import { type SvgStyle, svg } from './svg.ts';
+import { exportCsv } from './csv.ts';
+import { type Excerpt, type ExportResult, eventsInSpan, namesIn, nodeEvents } from './excerpt.ts';
+import { exportMermaid } from './mermaid.ts';
+import { formatShivizLog, formatTsvizLog } from './shiviz.ts';
+import { exportSvg, type SvgStyle } from './svg.ts';
 
 export interface ExportFormat {
   readonly title: string;
@@ -12,32 +12,40 @@ export interface ExportFormat {
   readonly description: string;
   readonly extension: string;
   readonly mediaType: string;
-  write(excerpt: Excerpt, style?: SvgStyle): Exported;
+  write(excerpt: Excerpt, style?: SvgStyle): ExportResult;
 }
 
 const logExporter =
-  (write: typeof shiviz) =>
-  (excerpt: Excerpt): Exported => ({ text: write(eventsInSpan({ ...excerpt, events: nodeEvents(excerpt.events) }), namesIn(excerpt)).join('\n') });
+  (write: typeof formatShivizLog) =>
+  (excerpt: Excerpt): ExportResult => ({
+    text: write(eventsInSpan({ ...excerpt, events: nodeEvents(excerpt.events) }), namesIn(excerpt)).join('\n'),
+  });
 
 /** Keyed by the name of the command-line flag. */
 export const exportFormats = {
-  csv: { title: 'CSV', description: 'a table with one row for each event', extension: 'csv', mediaType: 'text/csv', write: csv },
+  csv: { title: 'CSV', description: 'a table with one row for each event', extension: 'csv', mediaType: 'text/csv', write: exportCsv },
   shiviz: {
     title: 'ShiViz',
     description: 'a log for ShiViz, which draws the happened-before relation',
     extension: 'shiviz.log',
     mediaType: 'text/plain',
-    write: logExporter(shiviz),
+    write: logExporter(formatShivizLog),
   },
   tsviz: {
     title: 'TSViz',
     description: 'a log for TSViz, which adds a time axis',
     extension: 'tsviz.log',
     mediaType: 'text/plain',
-    write: logExporter(tsviz),
+    write: logExporter(formatTsvizLog),
   },
-  mermaid: { title: 'Mermaid', description: 'a Mermaid sequence diagram of the messages', extension: 'mmd', mediaType: 'text/plain', write: mermaid },
-  svg: { title: 'SVG', description: 'a space-time diagram', extension: 'svg', mediaType: 'image/svg+xml', write: svg },
+  mermaid: {
+    title: 'Mermaid',
+    description: 'a Mermaid sequence diagram of the messages',
+    extension: 'mmd',
+    mediaType: 'text/plain',
+    write: exportMermaid,
+  },
+  svg: { title: 'SVG', description: 'a space-time diagram', extension: 'svg', mediaType: 'image/svg+xml', write: exportSvg },
 } as const satisfies Readonly<Record<string, ExportFormat>>;
 
 export type ExportFormatName = keyof typeof exportFormats;

@@ -1,7 +1,7 @@
 /** Messages as a Mermaid sequence diagram. */
 import type { HistoryEvent } from '../history.ts';
 import { printable } from '../report/transcript.ts';
-import { type Excerpt, type Exported, eventsInSpan, inDisplayOrder } from './excerpt.ts';
+import { type Excerpt, type ExportResult, eventsInSpan, inDisplayOrder } from './excerpt.ts';
 
 /** Mermaid's default `maxTextSize`: it shows an error instead of a longer diagram. */
 export const maxMermaidLength = 50_000;
@@ -9,7 +9,7 @@ export const maxMermaidLength = 50_000;
 const noteLength = 200;
 const separator = '\n  ';
 
-export function mermaid(excerpt: Excerpt): Exported {
+export function exportMermaid(excerpt: Excerpt): ExportResult {
   const nodes = inDisplayOrder(excerpt.nodes);
   // A name can be a keyword such as `end`, or contain an arrow, so it appears only as a label.
   const lines = ['sequenceDiagram', ...nodes.map(({ id, name }) => `participant n${id} as ${escapeLabel(name.trim() === '' ? `node ${id}` : name)}`)];

@@ -7,7 +7,7 @@
  */
 import type { HistoryEvent } from '../history.ts';
 import { describeEvent, type Names, nameOf, printable } from '../report/transcript.ts';
-import { counted, hosts } from '../sim/causality.ts';
+import { computeVectors, createHostNamer } from '../sim/causality.ts';
 import { elapsed, type TrueTime } from '../time.ts';
 
 /** The regular expression that parses an event. The tools read it from the first line of the file; the second line is the delimiter between runs. */
@@ -36,8 +36,8 @@ function hostNames(events: readonly HistoryEvent[], names: Names): Names {
 function formatLog(history: readonly HistoryEvent[], names: Names, time: string, formatTime: (sinceUs: number) => string): readonly string[] {
   const from = history[0]?.trueUs ?? (0 as TrueTime);
   const events = history.filter(({ kind }) => kind !== 'clock.line');
-  const hostOf = hosts(events, hostNames(events, names));
-  const vectors = counted(events, hostOf);
+  const hostOf = createHostNamer(events, hostNames(events, names));
+  const vectors = computeVectors(events, hostOf);
   const lines = events.flatMap((event) => [
     `${formatTime(elapsed(from, event.trueUs))} ${plainText(describeEvent(event, names).trim())}`,
     `${hostOf(event)} ${JSON.stringify(vectors.get(event))}`,
@@ -46,12 +46,12 @@ function formatLog(history: readonly HistoryEvent[], names: Names, time: string,
 }
 
 /** Times in seconds since the first event. */
-export const shiviz = (history: readonly HistoryEvent[], names: Names): readonly string[] =>
+export const formatShivizLog = (history: readonly HistoryEvent[], names: Names): readonly string[] =>
   formatLog(history, names, 'at', (us) => (us / 1e6).toFixed(6));
 
 /**
  * Times in nanoseconds since the first event, as a 1 and 18 digits. TSViz expects the 19 digits of a Unix time: it compares timestamps as
  * strings, and drops their first three characters before it subtracts them.
  */
-export const tsviz = (history: readonly HistoryEvent[], names: Names): readonly string[] =>
+export const formatTsvizLog = (history: readonly HistoryEvent[], names: Names): readonly string[] =>
   formatLog(history, names, 'timestamp', (us) => `1${String(us).padStart(15, '0')}000`);

@@ -4,7 +4,7 @@ import { catalogue } from '../node/catalogue.ts';
 import { addStarts } from '../replay/inferred-events.ts';
 import { printable } from '../report/transcript.ts';
 import { type Activity, type ActivityKind, activitiesIn, activityKinds } from './activities.ts';
-import { type Excerpt, type Exported, inDisplayOrder, nodeEvents } from './excerpt.ts';
+import { type Excerpt, type ExportResult, inDisplayOrder, nodeEvents } from './excerpt.ts';
 import { lightPalette } from './palette.ts';
 
 export interface Tick {
@@ -58,7 +58,7 @@ interface Arrow {
   readonly endUs: number;
 }
 
-export function svg(excerpt: Excerpt, style: SvgStyle = {}): Exported {
+export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult {
   const { fromUs, untilUs } = excerpt;
   const { colour = (name) => lightPalette[name] ?? 'none', ticks = secondTicks(excerpt) } = style;
   const lanes = new Map(

@@ -7,14 +7,14 @@
  */
 import { didYouMean, matchName } from '../names.ts';
 import { type Duration, explainDuration, parseDuration } from '../time.ts';
-import { type Ends, type LinkDeed, type LinkVerb, longestSpell, type Partition, type Shaping } from './deeds.ts';
+import { type LinkCommandName, type LinkEnds, type LinkFault, maxFaultDuration, type Partition, type ShapingFault } from './deeds.ts';
 import { delayExamples, formatDelay, parseDelay } from './delay.ts';
-import type { Matching } from './rules.ts';
+import type { FrameFilter } from './rules.ts';
 
-export type Parsed<D> = { readonly ok: true; readonly fault: D } | { readonly ok: false; readonly error: string };
+export type ParsedFault<D> = { readonly ok: true; readonly fault: D } | { readonly ok: false; readonly error: string };
 
 /** Resolves the names in a command. */
-export interface Names {
+export interface NameResolver {
   /** Returns the node's name as the fault stores it, given a name or an id. */
   readonly node: (text: string) => string | undefined;
   /** The names of all nodes, for error messages. */
@@ -23,7 +23,7 @@ export interface Names {
   readonly messages?: readonly string[];
 }
 
-const usage: Readonly<Record<LinkVerb, string>> = {
+const usage: Readonly<Record<LinkCommandName, string>> = {
   partition: 'partition needs sides, such as kmc,mit/tapmi,sols, or kmc,mit:tapmi to cut only the messages from the first side to the second',
   delay: `delay needs a link and a distribution, such as kmc:mit constant:50ms, or kmc/mit and one of ${delayExamples}`,
   lose: 'lose needs a link and a probability, such as kmc/mit 0.2',
@@ -36,7 +36,7 @@ const usage: Readonly<Record<LinkVerb, string>> = {
   heal: 'heal takes no arguments: it reverts all link faults',
 };
 /** The number of arguments before the optional duration. */
-const argumentCounts: Readonly<Record<LinkVerb, number>> = {
+const argumentCounts: Readonly<Record<LinkCommandName, number>> = {
   partition: 1,
   delay: 2,
   lose: 2,
@@ -48,18 +48,22 @@ const argumentCounts: Readonly<Record<LinkVerb, number>> = {
   break: 1,
   heal: 0,
 };
-const commandsWithoutDuration: readonly LinkVerb[] = ['break', 'heal'];
-const commandsWithoutFilter: readonly LinkVerb[] = ['partition', ...commandsWithoutDuration];
+const commandsWithoutDuration: readonly LinkCommandName[] = ['break', 'heal'];
+const commandsWithoutFilter: readonly LinkCommandName[] = ['partition', ...commandsWithoutDuration];
 
-export function parseDeed(commandName: LinkVerb, rawArgs: readonly string[], names: Names): Parsed<LinkDeed<string>> {
+export function parseLinkFaultArguments(
+  commandName: LinkCommandName,
+  rawArgs: readonly string[],
+  names: NameResolver,
+): ParsedFault<LinkFault<string>> {
   const filter = parseFilter(rawArgs, names);
-  if (typeof filter === 'string') return no(filter);
+  if (typeof filter === 'string') return parseFailure(filter);
   if (filter.message !== undefined && commandsWithoutFilter.includes(commandName))
-    return no(`${commandName} affects every message and cannot be limited to ${filter.message}`);
+    return parseFailure(`${commandName} affects every message and cannot be limited to ${filter.message}`);
   const args = rawArgs.filter((arg) => !isFilterArgument(arg));
   const [linkText = ''] = args;
   const time = args[argumentCounts[commandName]];
-  const usageError = no(`${usage[commandName]}; found ${args.length === 0 ? 'nothing' : `"${args.join(' ')}"`}`);
+  const usageError = parseFailure(`${usage[commandName]}; found ${args.length === 0 ? 'nothing' : `"${args.join(' ')}"`}`);
   if (
     args.length < argumentCounts[commandName] ||
     args.length > argumentCounts[commandName] + (commandsWithoutDuration.includes(commandName) ? 0 : 1)
@@ -68,7 +72,7 @@ export function parseDeed(commandName: LinkVerb, rawArgs: readonly string[], nam
   if (commandName === 'heal') return { ok: true, fault: { verb: commandName } };
 
   const lasts = time === undefined ? undefined : parseDuration(time);
-  if (time !== undefined && !isSpell(lasts)) return no(durationError(commandName, time));
+  if (time !== undefined && !isFaultDuration(lasts)) return parseFailure(durationError(commandName, time));
   const duration = lasts === undefined ? {} : { lasts };
 
   const oneWay = /[>:]/.test(linkText);
@@ -77,10 +81,10 @@ export function parseDeed(commandName: LinkVerb, rawArgs: readonly string[], nam
   const named = texts.flatMap((side) => (isAll(side) ? [] : side.split(',')));
   const unknown = named.find((name) => names.node(name) === undefined);
   if (unknown !== undefined)
-    return unknown === '' ? usageError : no(`there is no node ${unknown}${names.nodes ? `: use one of ${names.nodes.join(', ')}` : ''}`);
+    return unknown === '' ? usageError : parseFailure(`there is no node ${unknown}${names.nodes ? `: use one of ${names.nodes.join(', ')}` : ''}`);
   const found = named.map(names.node);
   const duplicate = found.find((name, i) => found.indexOf(name) !== i);
-  if (duplicate !== undefined) return no(`${duplicate} is named twice`);
+  if (duplicate !== undefined) return parseFailure(`${duplicate} is named twice`);
   const sides = texts.map((side) => (isAll(side) ? undefined : side.split(',').map((name) => names.node(name) ?? name)));
   if (commandName === 'partition') return parsePartition(sides, oneWay, duration) ?? usageError;
   const links = linksOf(sides, oneWay);
@@ -90,45 +94,47 @@ export function parseDeed(commandName: LinkVerb, rawArgs: readonly string[], nam
 type Sides = readonly (readonly string[] | undefined)[];
 type Timed = Pick<Partition<string>, 'lasts'>;
 
-function parsePartition(sides: Sides, oneWay: boolean, duration: Timed): Parsed<LinkDeed<string>> | undefined {
+function parsePartition(sides: Sides, oneWay: boolean, duration: Timed): ParsedFault<LinkFault<string>> | undefined {
   const named = sides.filter((side) => side !== undefined);
   if (named.length !== sides.length || named.length < 2 || (oneWay && named.length > 2)) return undefined;
   return { ok: true, fault: { verb: 'partition', sides: named, ...(oneWay ? { oneWay } : {}), ...duration } };
 }
 
-function linksOf(sides: Sides, oneWay: boolean): Ends<string> | undefined {
+function linksOf(sides: Sides, oneWay: boolean): LinkEnds<string> | undefined {
   const [from, to] = sides;
   if (sides.length > 2) return undefined;
   return { ...(from && { from }), ...(to && { to }), ...(oneWay || (from ?? to) === undefined ? {} : { both: true }) };
 }
 
 function parseShapingFault(
-  commandName: Exclude<LinkVerb, 'partition' | 'heal'>,
-  links: Ends<string>,
+  commandName: Exclude<LinkCommandName, 'partition' | 'heal'>,
+  links: LinkEnds<string>,
   [value = '', second = '']: readonly string[],
-  filter: Timed & Pick<Matching, 'message' | 'nth'>,
-): Parsed<LinkDeed<string>> {
+  filter: Timed & Pick<FrameFilter, 'message' | 'nth'>,
+): ParsedFault<LinkFault<string>> {
   const common = { links, ...filter };
   switch (commandName) {
     case 'break':
       return { ok: true, fault: { verb: commandName, links } };
     case 'hold':
-      return filter.lasts === undefined ? no(usage.hold) : { ok: true, fault: { verb: commandName, ...common, lasts: filter.lasts } };
+      return filter.lasts === undefined ? parseFailure(usage.hold) : { ok: true, fault: { verb: commandName, ...common, lasts: filter.lasts } };
     case 'delay': {
       const delay = parseDelay(value);
       return delay === undefined
-        ? no(`${value} is not a valid delay${causeOf(...value.split(':').slice(1, /^pareto/i.test(value) ? 2 : undefined))}: ${usage.delay}`)
+        ? parseFailure(
+            `${value} is not a valid delay${durationHint(...value.split(':').slice(1, /^pareto/i.test(value) ? 2 : undefined))}: ${usage.delay}`,
+          )
         : { ok: true, fault: { verb: commandName, ...common, delay } };
     }
     case 'burst': {
       const [begins, ends] = [parseProbability(value), parseProbability(second)];
       const invalid = begins === undefined ? value : second;
-      if (begins === undefined || ends === undefined) return no(`${invalid} is not a probability from 0 to 1: ${usage.burst}`);
+      if (begins === undefined || ends === undefined) return parseFailure(`${invalid} is not a probability from 0 to 1: ${usage.burst}`);
       return { ok: true, fault: { verb: commandName, ...common, begins, ends } };
     }
     default: {
       const probability = parseProbability(value);
-      if (probability === undefined) return no(`${value} is not a probability from 0 to 1: ${usage[commandName]}`);
+      if (probability === undefined) return parseFailure(`${value} is not a probability from 0 to 1: ${usage[commandName]}`);
       return { ok: true, fault: { verb: commandName, ...common, probability } };
     }
   }
@@ -137,7 +143,7 @@ function parseShapingFault(
 const isFilterArgument = (arg: string): boolean => /^(?:message|nth)=/i.test(arg);
 
 /** Returns the message filter, or an error message. */
-function parseFilter(rawArgs: readonly string[], names: Names): Pick<Matching, 'message' | 'nth'> | string {
+function parseFilter(rawArgs: readonly string[], names: NameResolver): Pick<FrameFilter, 'message' | 'nth'> | string {
   const filters = rawArgs.filter(isFilterArgument);
   const filterValues = new Map(filters.map((arg) => arg.toLowerCase().split('=') as [string, string]));
   if (filterValues.size < filters.length) return `message and nth may each be given only once, found ${filters.join(' ')}`;
@@ -155,20 +161,20 @@ function parseProbability(text: string): number | undefined {
   return value >= 0 && value <= 1 ? value : undefined;
 }
 
-export const no = (error: string): { readonly ok: false; readonly error: string } => ({ ok: false, error });
+export const parseFailure = (error: string): { readonly ok: false; readonly error: string } => ({ ok: false, error });
 
 /** Returns ` (reason)` for the first text that is a malformed duration, or else an empty string. */
-export function causeOf(...texts: readonly string[]): string {
+export function durationHint(...texts: readonly string[]): string {
   const cause = texts.map(explainDuration).find((found) => found !== undefined);
   return cause === undefined ? '' : ` (${cause})`;
 }
 
 export const durationError = (commandName: string, text: string): string =>
-  `${text} is not a valid duration for ${commandName}${causeOf(text)}: use up to 10min, such as 30s`;
-export const isSpell = (lasts: Duration | undefined): lasts is Duration => lasts !== undefined && lasts > 0 && lasts <= longestSpell;
+  `${text} is not a valid duration for ${commandName}${durationHint(text)}: use up to 10min, such as 30s`;
+export const isFaultDuration = (lasts: Duration | undefined): lasts is Duration => lasts !== undefined && lasts > 0 && lasts <= maxFaultDuration;
 
 /** Formats a fault as the arguments that `parseLinkFaultArguments` reads. */
-export function deedArguments(fault: LinkDeed<string>): readonly string[] {
+export function formatLinkFaultArguments(fault: LinkFault<string>): readonly string[] {
   if (fault.verb === 'heal') return [];
   const duration = 'lasts' in fault && fault.lasts !== undefined ? [`${fault.lasts}us`] : [];
   if (fault.verb === 'partition') return [fault.sides.map(formatSide).join(fault.oneWay === true ? ':' : '/'), ...duration];
@@ -178,7 +184,7 @@ export function deedArguments(fault: LinkDeed<string>): readonly string[] {
   const { message, nth } = fault;
   return [
     linkText,
-    ...valuesOf(fault),
+    ...formatFaultValues(fault),
     ...duration,
     ...(message === undefined ? [] : [`message=${message}`]),
     ...(nth === undefined ? [] : [`nth=${nth}`]),
@@ -186,7 +192,7 @@ export function deedArguments(fault: LinkDeed<string>): readonly string[] {
 }
 
 /** Formats the fault's own values, without its links and duration. */
-export function valuesOf(fault: LinkDeed<unknown>): readonly string[] {
+export function formatFaultValues(fault: LinkFault<unknown>): readonly string[] {
   switch (fault.verb) {
     case 'heal':
     case 'partition':
@@ -198,7 +204,7 @@ export function valuesOf(fault: LinkDeed<unknown>): readonly string[] {
     case 'burst':
       return [`${fault.begins}`, `${fault.ends}`];
     default:
-      return [`${(fault satisfies Shaping<unknown>).probability}`];
+      return [`${(fault satisfies ShapingFault<unknown>).probability}`];
   }
 }
 

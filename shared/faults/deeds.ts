@@ -8,16 +8,16 @@ import type { ClockFault } from '../clocks/oscillator.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Duration, later, none, seconds, type TrueTime } from '../time.ts';
 import type { Delay } from './delay.ts';
-import type { Matching, Rule } from './rules.ts';
+import type { FrameFilter, LinkRule } from './rules.ts';
 
 /** `N` identifies a node: by name in a scenario, by id on the links. The field `verb` is the command's name. */
-export type Deed<N> = LinkDeed<N> | NodeDeed<N>;
+export type FaultAction<N> = LinkFault<N> | NodeFault<N>;
 
-export type LinkDeed<N> =
+export type LinkFault<N> =
   | Partition<N>
-  | Shaping<N>
+  | ShapingFault<N>
   /** Breaks the connection: messages in flight are lost, and later messages are delivered. */
-  | { readonly verb: 'break'; readonly links: Ends<N> }
+  | { readonly verb: 'break'; readonly links: LinkEnds<N> }
   | { readonly verb: 'heal' };
 
 export interface Partition<N> extends Timed {
@@ -27,7 +27,7 @@ export interface Partition<N> extends Timed {
   readonly oneWay?: boolean;
 }
 
-export type Shaping<N> = Timed & { readonly links: Ends<N> } & Pick<Matching, 'message' | 'nth'> &
+export type ShapingFault<N> = Timed & { readonly links: LinkEnds<N> } & Pick<FrameFilter, 'message' | 'nth'> &
   (
     | { readonly verb: 'delay'; readonly delay: Delay }
     | { readonly verb: 'lose' | 'duplicate' | 'reorder' | 'corrupt'; readonly probability: number }
@@ -36,7 +36,7 @@ export type Shaping<N> = Timed & { readonly links: Ends<N> } & Pick<Matching, 'm
     | { readonly verb: 'hold'; readonly lasts: Duration }
   );
 
-export type NodeDeed<N> = { readonly node: N } & (
+export type NodeFault<N> = { readonly node: N } & (
   | (Timed & { readonly verb: 'kill' | 'wipe' | 'pause' })
   | { readonly verb: 'restart' | 'resume' | 'stop' | 'crash' }
   /** The node blocks its own event loop. */
@@ -54,14 +54,14 @@ interface Timed {
 }
 
 /** Selects links by their ends. An omitted end matches every node. */
-export interface Ends<N> {
+export interface LinkEnds<N> {
   readonly from?: readonly N[];
   readonly to?: readonly N[];
   /** Also selects the reverse direction. */
   readonly both?: boolean;
 }
 
-export const linkVerbs = [
+export const linkCommandNames = [
   'partition',
   'delay',
   'lose',
@@ -72,16 +72,17 @@ export const linkVerbs = [
   'hold',
   'break',
   'heal',
-] as const satisfies readonly LinkDeed<unknown>['verb'][];
-export type LinkVerb = (typeof linkVerbs)[number];
-export const isLinkVerb = (commandName: string): commandName is LinkVerb => (linkVerbs as readonly string[]).includes(commandName);
-export const isLinkDeed = <N>(fault: { readonly verb: string } | LinkDeed<N>): fault is LinkDeed<N> => isLinkVerb(fault.verb);
+] as const satisfies readonly LinkFault<unknown>['verb'][];
+export type LinkCommandName = (typeof linkCommandNames)[number];
+export const isLinkCommandName = (commandName: string): commandName is LinkCommandName =>
+  (linkCommandNames as readonly string[]).includes(commandName);
+export const isLinkFault = <N>(fault: { readonly verb: string } | LinkFault<N>): fault is LinkFault<N> => isLinkCommandName(fault.verb);
 
 /** Maximum duration of a live fault, so that a forgotten one expires. */
-export const longestSpell = seconds(600);
+export const maxFaultDuration = seconds(600);
 
 /** The link rules for a fault injected at `now`. `heal` and `break` add no rules. */
-export function rulesOfDeed(fault: LinkDeed<NodeId>, now: TrueTime = 0 as TrueTime): readonly Rule[] {
+export function rulesOfFault(fault: LinkFault<NodeId>, now: TrueTime = 0 as TrueTime): readonly LinkRule[] {
   switch (fault.verb) {
     case 'heal':
     case 'break':
@@ -91,12 +92,12 @@ export function rulesOfDeed(fault: LinkDeed<NodeId>, now: TrueTime = 0 as TrueTi
     default: {
       const { message, nth } = fault;
       const filter = { ...(message === undefined ? {} : { message }), ...(nth === undefined ? {} : { nth }) };
-      return directions(fault.links).map((ends): Rule => ({ ...ends, ...filter, ...effectOf(fault, now) }));
+      return directionsOf(fault.links).map((ends): LinkRule => ({ ...ends, ...filter, ...effectOf(fault, now) }));
     }
   }
 }
 
-function effectOf(fault: Shaping<NodeId>, now: TrueTime) {
+function effectOf(fault: ShapingFault<NodeId>, now: TrueTime) {
   switch (fault.verb) {
     case 'delay':
       return { does: 'delay', delay: fault.delay } as const;
@@ -109,16 +110,16 @@ function effectOf(fault: Shaping<NodeId>, now: TrueTime) {
   }
 }
 
-const partitionRules = ({ sides, oneWay = false }: Partition<NodeId>): readonly Rule[] =>
-  sides.flatMap((from, i) => sides.flatMap((to, j): readonly Rule[] => (i === j || (oneWay && i !== 0) ? [] : [{ from, to, does: 'cut' }])));
+const partitionRules = ({ sides, oneWay = false }: Partition<NodeId>): readonly LinkRule[] =>
+  sides.flatMap((from, i) => sides.flatMap((to, j): readonly LinkRule[] => (i === j || (oneWay && i !== 0) ? [] : [{ from, to, does: 'cut' }])));
 
-export function directions({ from, to, both = false }: Ends<NodeId>): readonly Pick<Rule, 'from' | 'to'>[] {
-  const direction = (a: Ends<NodeId>['from'], b: Ends<NodeId>['to']) => ({ ...(a && { from: a }), ...(b && { to: b }) });
+export function directionsOf({ from, to, both = false }: LinkEnds<NodeId>): readonly Pick<LinkRule, 'from' | 'to'>[] {
+  const direction = (a: LinkEnds<NodeId>['from'], b: LinkEnds<NodeId>['to']) => ({ ...(a && { from: a }), ...(b && { to: b }) });
   return both ? [direction(from, to), direction(to, from)] : [direction(from, to)];
 }
 
 /** Converts the node identifiers in a fault, for example from names to ids. */
-export function renamed<A, B>(fault: LinkDeed<A>, name: (node: A) => B): LinkDeed<B> {
+export function mapFaultNodes<A, B>(fault: LinkFault<A>, name: (node: A) => B): LinkFault<B> {
   switch (fault.verb) {
     case 'heal':
       return fault;
@@ -132,7 +133,7 @@ export function renamed<A, B>(fault: LinkDeed<A>, name: (node: A) => B): LinkDee
 }
 
 /** The action that reverts a timed node fault when it expires. */
-export function endOf<N>(fault: NodeDeed<N>): NodeDeed<N> | undefined {
+export function undoActionOf<N>(fault: NodeFault<N>): NodeFault<N> | undefined {
   if (!('lasts' in fault) || fault.lasts === undefined) return undefined;
   const { node } = fault;
   switch (fault.verb) {

@@ -22,11 +22,11 @@ export const delayExamples =
 /** The cap on a Pareto delay. */
 const maxParetoDelay = seconds(60);
 
-export const constant = (value: Duration): Delay => ({ distribution: 'constant', value });
-export const uniform = (least: Duration, most: Duration): Delay => ({ distribution: 'uniform', least, most });
+export const constantDelay = (value: Duration): Delay => ({ distribution: 'constant', value });
+export const uniformDelay = (least: Duration, most: Duration): Delay => ({ distribution: 'uniform', least, most });
 
 /** A negative sample of a normal distribution becomes zero. `frame` is the number of frames sent on the link so far, which indexes a trace. */
-export function draw(delay: Delay, random: Random, frame = 0): Duration {
+export function sampleDelay(delay: Delay, random: Random, frame = 0): Duration {
   switch (delay.distribution) {
     case 'constant':
       return delay.value;
@@ -95,10 +95,10 @@ function delayAtQuantile(delay: Delay, { share, deviations, means, oneIn }: Quan
 }
 
 /** The maximum delay. For an unbounded distribution, a delay that about one frame in 1,000 or fewer exceeds. */
-export const longestOf = (delay: Delay): Duration => delayAtQuantile(delay, { share: 1, deviations: 4, means: 7, oneIn: 1_000 });
+export const maxDelayOf = (delay: Delay): Duration => delayAtQuantile(delay, { share: 1, deviations: 4, means: 7, oneIn: 1_000 });
 
 /** The 90th percentile. */
-export const usualOf = (delay: Delay): Duration => delayAtQuantile(delay, { share: 0.9, deviations: 1.28, means: 2.3, oneIn: 10 });
+export const p90DelayOf = (delay: Delay): Duration => delayAtQuantile(delay, { share: 0.9, deviations: 1.28, means: 2.3, oneIn: 10 });
 
 /** Parses the forms in `delayExamples`. `normal` takes a mean and a standard deviation; `pareto` takes the minimum delay and the shape. */
 export function parseDelay(text: string): Delay | undefined {

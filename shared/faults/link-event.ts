@@ -1,11 +1,11 @@
 /** Describes a link fault as one node records it in its history. Each node applies link faults to its own outgoing messages. */
 import type { NodeId } from '../protocol.ts';
 import type { Duration } from '../time.ts';
-import { valuesOf } from './deed-text.ts';
-import { directions, type LinkDeed, type LinkVerb, rulesOfDeed } from './deeds.ts';
+import { formatFaultValues } from './deed-text.ts';
+import { directionsOf, type LinkCommandName, type LinkFault, rulesOfFault } from './deeds.ts';
 
-export interface Shaped {
-  readonly verb: LinkVerb;
+export interface LinkFaultRecord {
+  readonly verb: LinkCommandName;
   /** The affected receivers. Empty means all nodes. */
   readonly to: readonly NodeId[];
   readonly how: string;
@@ -13,14 +13,14 @@ export interface Shaped {
 }
 
 /** Returns `undefined` if the fault affects no message that `self` sends. */
-export function shapedBy(fault: LinkDeed<NodeId>, self: NodeId): Shaped | undefined {
+export function linkFaultRecordOf(fault: LinkFault<NodeId>, self: NodeId): LinkFaultRecord | undefined {
   if (fault.verb === 'heal') return { verb: fault.verb, to: [], how: '', lasts: null };
-  const affected = fault.verb === 'break' ? directions(fault.links) : rulesOfDeed(fault);
+  const affected = fault.verb === 'break' ? directionsOf(fault.links) : rulesOfFault(fault);
   const outgoing = affected.filter(({ from }) => from?.includes(self) ?? true);
   const receivers = outgoing.map(({ to }) => to?.filter((id) => id !== self));
   if (outgoing.length === 0 || receivers.every((to) => to?.length === 0)) return undefined;
   const to = receivers.some((ids) => ids === undefined) ? [] : [...new Set(receivers.flatMap((ids) => ids ?? []))];
   const { message, nth } = 'message' in fault ? fault : {};
-  const how = [...valuesOf(fault), ...(message === undefined ? [] : [message]), ...(nth === undefined ? [] : [`number ${nth}`])].join(' ');
+  const how = [...formatFaultValues(fault), ...(message === undefined ? [] : [message]), ...(nth === undefined ? [] : [`number ${nth}`])].join(' ');
   return { verb: fault.verb, to, how: how.slice(0, 256), lasts: 'lasts' in fault ? (fault.lasts ?? null) : null };
 }

@@ -5,36 +5,36 @@
 import type { NodeId } from '../protocol.ts';
 import { type Random, stream } from '../random.ts';
 import { type Duration, later, type TrueTime } from '../time.ts';
-import { directions, type LinkDeed, rulesOfDeed } from './deeds.ts';
+import { directionsOf, type LinkFault, rulesOfFault } from './deeds.ts';
 import { applyLies, type Lie } from './lies.ts';
 import { type ActiveFault, addFault, endTime, overlapOf, overriderOf } from './overlap.ts';
-import { blank, judge, type Loss, type Memory, type Packet, type Rule } from './rules.ts';
+import { applyLinkRules, type DropReason, type LinkRule, type LinkRuleState, newRuleState, type Packet } from './rules.ts';
 
 /**
  * Overrides the outcome of one frame. It runs after all random numbers for the frame were drawn, so the outcomes of other frames do not change.
  * `outcome` is the arrival time of each copy, or the reason for the drop.
  */
-export type Intervene = (packet: Packet, now: TrueTime, outcome: Fate) => Fate;
-export type Fate = readonly TrueTime[] | Loss;
+export type OutcomeOverride = (packet: Packet, now: TrueTime, outcome: FrameOutcome) => FrameOutcome;
+export type FrameOutcome = readonly TrueTime[] | DropReason;
 
 export class Links {
   readonly #seed: number;
-  readonly #intervene: Intervene | undefined;
+  readonly #intervene: OutcomeOverride | undefined;
   readonly #streams = new Map<number, Random>();
   /** Per-link state of the rules that count frames or have bursts. */
-  readonly #ruleStates = new WeakMap<Rule, Map<number, Memory>>();
+  readonly #ruleStates = new WeakMap<LinkRule, Map<number, LinkRuleState>>();
   /** The configured rules, and the active faults, oldest first. */
-  #configured: readonly Rule[];
+  #configured: readonly LinkRule[];
   #faults: readonly ActiveLinkFault[] = [];
   /** The rules of the active faults and the configured rules. Valid until the first fault expires, at `#until`. */
-  #rules: readonly Rule[];
+  #rules: readonly LinkRule[];
   #until = Number.POSITIVE_INFINITY;
   #lies: readonly Lie[] = [];
   /** Connection breaks, newest first. */
-  #breaks: readonly { readonly ends: readonly Pick<Rule, 'from' | 'to'>[]; readonly at: TrueTime }[] = [];
+  #breaks: readonly { readonly ends: readonly Pick<LinkRule, 'from' | 'to'>[]; readonly at: TrueTime }[] = [];
 
   /** Each directed link has its own random stream. */
-  constructor(seed: number, rules: readonly Rule[], intervene?: Intervene) {
+  constructor(seed: number, rules: readonly LinkRule[], intervene?: OutcomeOverride) {
     this.#seed = seed;
     this.#intervene = intervene;
     this.#configured = rules;
@@ -46,22 +46,22 @@ export class Links {
   }
 
   /** Replaces the configured rules and reverts all active link faults. */
-  setRules(rules: readonly Rule[]): void {
+  setRules(rules: readonly LinkRule[]): void {
     this.#configured = rules;
     this.#setActiveFaults([]);
   }
 
   /** Applies a fault from `now` on. `shared/faults/overlap.ts` defines how it combines with the active ones. */
-  applyFault(fault: LinkDeed<NodeId>, now: TrueTime): void {
+  applyFault(fault: LinkFault<NodeId>, now: TrueTime): void {
     if (fault.verb === 'heal') {
       this.#setActiveFaults([]);
       return;
     }
     if (fault.verb === 'break') {
-      this.#breaks = [{ ends: directions(fault.links), at: now }, ...this.#breaks].slice(0, maxBreaks);
+      this.#breaks = [{ ends: directionsOf(fault.links), at: now }, ...this.#breaks].slice(0, maxBreaks);
       return;
     }
-    this.#setActiveFaults(addFault(this.#faults, { ...overlapOf(fault), until: endTime(fault, now), rules: rulesOfDeed(fault, now) }));
+    this.#setActiveFaults(addFault(this.#faults, { ...overlapOf(fault), until: endTime(fault, now), rules: rulesOfFault(fault, now) }));
   }
 
   setLies(lies: readonly Lie[]): void {
@@ -73,14 +73,14 @@ export class Links {
   }
 
   /** The arrival time of each copy of a frame sent at `now`, or the reason for the drop. */
-  decideOutcome(packet: Packet, now: TrueTime): Fate {
+  decideOutcome(packet: Packet, now: TrueTime): FrameOutcome {
     const outcome = this.#applyRules(packet, now);
     return this.#intervene?.(packet, now, outcome) ?? outcome;
   }
 
-  #applyRules(packet: Packet, now: TrueTime): Fate {
+  #applyRules(packet: Packet, now: TrueTime): FrameOutcome {
     if (now >= this.#until) this.#setActiveFaults(this.#faults.filter(({ until }) => until > now));
-    const decision = judge(
+    const decision = applyLinkRules(
       this.#rules,
       packet,
       () => this.#nextRandom(packet),
@@ -111,9 +111,9 @@ export class Links {
     return random();
   }
 
-  #ruleState({ from, to }: Packet, rule: Rule): Memory {
-    const byLink = this.#ruleStates.get(rule) ?? new Map<number, Memory>();
-    const state = byLink.get(linkKey(from, to)) ?? blank();
+  #ruleState({ from, to }: Packet, rule: LinkRule): LinkRuleState {
+    const byLink = this.#ruleStates.get(rule) ?? new Map<number, LinkRuleState>();
+    const state = byLink.get(linkKey(from, to)) ?? newRuleState();
     this.#ruleStates.set(rule, byLink.set(linkKey(from, to), state));
     return state;
   }
@@ -123,7 +123,7 @@ export class Links {
 const maxBreaks = 64;
 
 interface ActiveLinkFault extends ActiveFault {
-  readonly rules: readonly Rule[];
+  readonly rules: readonly LinkRule[];
 }
 
 /** A unique key for a directed link. Ids are below 10,000. */

@@ -4,19 +4,19 @@ import type { ClockFault } from '../clocks/oscillator.ts';
 import { log } from '../maths.ts';
 import { between, pick, type Random, stream } from '../random.ts';
 import { type Duration, microseconds, milliseconds, minus, ppm, seconds, shortest, sum } from '../time.ts';
-import type { Deed } from './deeds.ts';
+import type { FaultAction } from './deeds.ts';
 
-export interface Plan {
+export interface NemesisPlan {
   readonly seed: number;
   /** The possible targets, including devices and ledgers. */
   readonly nodes: readonly string[];
   readonly from: Duration;
   readonly until: Duration;
   /** Default: all kinds. */
-  readonly kinds?: readonly Misfortune[] | undefined;
+  readonly kinds?: readonly NemesisKind[] | undefined;
 }
 
-export type Misfortunes = readonly ({ readonly at: Duration } & Deed<string>)[];
+export type FaultSchedule = readonly ({ readonly at: Duration } & FaultAction<string>)[];
 
 /** The inputs for generating one fault. `one` and `other` are randomly chosen nodes. */
 interface GeneratorInput {
@@ -91,25 +91,25 @@ const generators = {
     const lie = { verb: 'lie', node: one, by: milliseconds(Math.round(between(random, -900, 900))), lasts: rounds } as const;
     return random() < 0.5 ? lie : { ...lie, to: [other] };
   },
-} as const satisfies Readonly<Record<string, (input: GeneratorInput) => Deed<string>>>;
+} as const satisfies Readonly<Record<string, (input: GeneratorInput) => FaultAction<string>>>;
 
-export type Misfortune = keyof typeof generators;
-export const misfortunes = Object.keys(generators) as readonly Misfortune[];
+export type NemesisKind = keyof typeof generators;
+export const nemesisKinds = Object.keys(generators) as readonly NemesisKind[];
 
 /** The mean time between two faults. */
 const meanGap = seconds(2.5);
 const maxDuration = seconds(4);
 
-export function nemesis({ seed, nodes, from, until, kinds = misfortunes }: Plan): Misfortunes {
+export function planNemesis({ seed, nodes, from, until, kinds = nemesisKinds }: NemesisPlan): FaultSchedule {
   const random = stream(seed, 'nemesis');
-  const plan: ({ readonly at: Duration } & Deed<string>)[] = [];
+  const plan: ({ readonly at: Duration } & FaultAction<string>)[] = [];
   for (let at = sum(from, randomGap(random)); at < until; at = sum(at, randomGap(random))) {
     const one = pick(random, nodes);
     const other = pick(random, nodes.length > 1 ? nodes.filter((name) => name !== one) : nodes);
     const max = shortest(random() < 0.5 ? seconds(1.2) : maxDuration, minus(until, at));
     const lasts = milliseconds(Math.max(1, Math.round(between(random, 0, max / 1_000))));
     const rounds = milliseconds(Math.max(1, Math.round(shortest(seconds(9), minus(until, at)) / 1_000)));
-    const fault: Deed<string> = generators[pick(random, kinds)]({ random, nodes, one, other, lasts, rounds });
+    const fault: FaultAction<string> = generators[pick(random, kinds)]({ random, nodes, one, other, lasts, rounds });
     plan.push({ at: milliseconds(Math.round(at / 1_000)), ...fault });
   }
   return plan;

@@ -4,8 +4,8 @@
  */
 import type { ClockFault } from '../clocks/oscillator.ts';
 import { type Duration, type Ppm, parseDuration, ppm, seconds } from '../time.ts';
-import { causeOf, durationError, isSpell, no, type Parsed } from './deed-text.ts';
-import type { NodeDeed } from './deeds.ts';
+import { durationError, durationHint, isFaultDuration, type ParsedFault, parseFailure } from './deed-text.ts';
+import type { NodeFault } from './deeds.ts';
 
 /** The arguments that follow the node. */
 const syntax = {
@@ -31,9 +31,9 @@ const syntax = {
   lie: 'OFFSET [LISTENERS] [TIME]',
 } as const satisfies Readonly<Record<string, string>>;
 
-export type NodeVerb = keyof typeof syntax;
-export const nodeVerbs = Object.keys(syntax) as readonly NodeVerb[];
-export const isNodeVerb = (commandName: string): commandName is NodeVerb => Object.hasOwn(syntax, commandName);
+export type NodeCommandName = keyof typeof syntax;
+export const nodeCommandNames = Object.keys(syntax) as readonly NodeCommandName[];
+export const isNodeCommandName = (commandName: string): commandName is NodeCommandName => Object.hasOwn(syntax, commandName);
 
 /** A larger clock offset would teach nothing new. */
 const maxOffset = seconds(3_600);
@@ -53,21 +53,26 @@ interface TargetContext<N> {
 
 const seedOf = (arg: string): string | undefined => /^seed=(\d{1,10})$/.exec(arg)?.[1];
 
-export function parseNodeDeed<N>(commandName: NodeVerb, rawArgs: readonly string[], { node, known, seed }: TargetContext<N>): Parsed<NodeDeed<N>> {
+export function parseNodeFaultArguments<N>(
+  commandName: NodeCommandName,
+  rawArgs: readonly string[],
+  { node, known, seed }: TargetContext<N>,
+): ParsedFault<NodeFault<N>> {
   const seedArgument = commandName === 'wander' ? rawArgs.find((arg) => seedOf(arg) !== undefined) : undefined;
   const args = rawArgs.filter((arg) => arg !== seedArgument);
   const surplus = commandName === 'lie' ? undefined : args[syntax[commandName].match(/\S+/g)?.length ?? 0];
   if (surplus !== undefined)
-    return no(`${commandName} has an unexpected argument "${surplus}": write ${commandName} NODE ${syntax[commandName]}`.trim());
+    return parseFailure(`${commandName} has an unexpected argument "${surplus}": write ${commandName} NODE ${syntax[commandName]}`.trim());
   const [first, ...rest] = args;
-  const argumentError = (wanted: string, cause = ''): Parsed<never> => no(`${commandName} needs ${wanted}; found ${first ?? 'nothing'}${cause}`);
-  const offsetError = (): Parsed<never> => argumentError('a duration such as 500ms or -2s, at most an hour', causeOf(first ?? ''));
-  const withDuration = (text: string | undefined, action: (duration: { readonly lasts?: Duration }) => NodeDeed<N>): Parsed<NodeDeed<N>> => {
+  const argumentError = (wanted: string, cause = ''): ParsedFault<never> =>
+    parseFailure(`${commandName} needs ${wanted}; found ${first ?? 'nothing'}${cause}`);
+  const offsetError = (): ParsedFault<never> => argumentError('a duration such as 500ms or -2s, at most an hour', durationHint(first ?? ''));
+  const withDuration = (text: string | undefined, action: (duration: { readonly lasts?: Duration }) => NodeFault<N>): ParsedFault<NodeFault<N>> => {
     const lasts = text === undefined ? undefined : parseDuration(text);
-    if (text !== undefined && !isSpell(lasts)) return no(durationError(commandName, text));
+    if (text !== undefined && !isFaultDuration(lasts)) return parseFailure(durationError(commandName, text));
     return { ok: true, fault: action(lasts === undefined ? {} : { lasts }) };
   };
-  const clockAction = (fault: ClockFault, lasts?: string): Parsed<NodeDeed<N>> =>
+  const clockAction = (fault: ClockFault, lasts?: string): ParsedFault<NodeFault<N>> =>
     withDuration(lasts, (duration) => ({ verb: 'clock', node, fault, ...duration }));
   switch (commandName) {
     case 'restart':
@@ -82,7 +87,7 @@ export function parseNodeDeed<N>(commandName: NodeVerb, rawArgs: readonly string
     case 'stall': {
       const lasts = first === undefined ? undefined : parseDuration(first);
       return lasts === undefined || lasts <= 0 || lasts > maxStall
-        ? argumentError('a duration such as 3s, at most a minute', causeOf(first ?? ''))
+        ? argumentError('a duration such as 3s, at most a minute', durationHint(first ?? ''))
         : { ok: true, fault: { verb: commandName, node, lasts } };
     }
     case 'slow': {
@@ -116,7 +121,7 @@ export function parseNodeDeed<N>(commandName: NodeVerb, rawArgs: readonly string
         return clockAction({ fault: commandName, deviation: rate, seed: Number(seedOf(seedArgument ?? '') ?? seed) }, rest[0]);
       const period = parseDuration(rest[0] ?? '10min');
       return period === undefined || period < seconds(2)
-        ? no(`${rest[0]} is not a valid period${causeOf(rest[0] ?? '')}: give at least 2s, such as 10min`)
+        ? parseFailure(`${rest[0]} is not a valid period${durationHint(rest[0] ?? '')}: give at least 2s, such as 10min`)
         : clockAction({ fault: commandName, amplitude: rate, period }, rest[1]);
     }
     case 'lie': {
@@ -124,7 +129,7 @@ export function parseNodeDeed<N>(commandName: NodeVerb, rawArgs: readonly string
       const lasts = last !== undefined && known(last) === undefined && parseDuration(last) !== undefined ? last : undefined;
       const named = (lasts === undefined ? rest : rest.slice(0, -1)).flatMap((names) => names.split(','));
       const unknown = named.find((name) => known(name) === undefined);
-      if (unknown !== undefined) return no(`the listeners of lie must be nodes, and there is no node ${unknown}`);
+      if (unknown !== undefined) return parseFailure(`the listeners of lie must be nodes, and there is no node ${unknown}`);
       const by = parseOffset(first);
       if (by === undefined) return offsetError();
       const to = named.map((name) => known(name) as N);
@@ -144,7 +149,7 @@ function parseRate(text: string | undefined): Ppm | undefined {
 }
 
 /** Formats a fault as the command name and the arguments after the node, which `parseNodeFaultArguments` reads. */
-export function nodeDeedText(action: NodeDeed<string>): readonly [verb: NodeVerb, ...args: string[]] {
+export function formatNodeFault(action: NodeFault<string>): readonly [verb: NodeCommandName, ...args: string[]] {
   const duration = 'lasts' in action && action.lasts !== undefined ? [`${action.lasts}us`] : [];
   switch (action.verb) {
     case 'clock':

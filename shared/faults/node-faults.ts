@@ -1,19 +1,19 @@
 /**
  * Tracks the active faults of one incarnation of a node. The simulator and live nodes both use it to decide what to do when a timed fault expires.
  */
-import { endOf, type NodeDeed } from './deeds.ts';
+import { type NodeFault, undoActionOf } from './deeds.ts';
 import { type ActiveFault, addFault, endTime, type FaultGroup, groupOf, overlapOf } from './overlap.ts';
 
 interface Entry<N> extends ActiveFault {
   readonly group: FaultGroup;
-  readonly fault: NodeDeed<N>;
+  readonly fault: NodeFault<N>;
 }
 
-export class NodeFaults<N> {
+export class ActiveNodeFaults<N> {
   #active: readonly Entry<N>[] = [];
 
   /** Records a fault that the caller injects at `now`. */
-  record(fault: NodeDeed<N>, now: number): void {
+  record(fault: NodeFault<N>, now: number): void {
     const { group, undoes } = groupOf(fault) ?? {};
     if (group === undefined) return;
     this.#active = undoes
@@ -24,13 +24,13 @@ export class NodeFaults<N> {
   /**
    * Removes the faults that have expired at `now`. Returns the actions that make the node match the remaining faults; do not record these actions.
    */
-  expire(now: number): readonly NodeDeed<N>[] {
+  expire(now: number): readonly NodeFault<N>[] {
     const before = this.#active;
     const ended = before.filter(({ until }) => until <= now);
     this.#active = before.filter(({ until }) => until > now);
     return [...new Map(ended.map((entry) => [entry.group, entry])).values()].flatMap((last) => {
       const rest = this.#active.filter(({ group }) => group === last.group).map(({ fault }) => fault);
-      const undo = endOf(last.fault) ?? [];
+      const undo = undoActionOf(last.fault) ?? [];
       // Lies add up and can only be undone all at once.
       if (rest.length === 0 || last.group === 'lie') return [undo, rest].flat();
       const wasNewest = before.findLast(({ group }) => group === last.group) === last;

@@ -2,7 +2,7 @@
  * How overlapping faults combine. A fault is active from its start until its own end, or until a command undoes it; the end of one fault never
  * ends another. Faults with different keys all apply. Of those with the same key, the newest one applies.
  */
-import { type Deed, type Ends, isLinkDeed, type LinkDeed, type NodeDeed } from './deeds.ts';
+import { type FaultAction, isLinkFault, type LinkEnds, type LinkFault, type NodeFault } from './deeds.ts';
 
 /** The groups of node faults that have a duration. One command, such as `resume`, undoes all faults of a group. */
 export type FaultGroup = 'down' | 'pause' | 'slow' | 'freeze' | 'wobble' | 'lie';
@@ -15,7 +15,7 @@ export interface Overlap {
 }
 
 /** The group of the fault that an action starts or undoes. Instantaneous faults, such as `step`, have no group. */
-export function groupOf(action: NodeDeed<unknown>): { readonly group: FaultGroup; readonly undoes: boolean } | undefined {
+export function groupOf(action: NodeFault<unknown>): { readonly group: FaultGroup; readonly undoes: boolean } | undefined {
   const name = action.verb === 'clock' ? action.fault.fault : action.verb;
   if (action.verb === 'slow') return { group: 'slow', undoes: action.factor === 1 };
   if (action.verb === 'lie') return { group: 'lie', undoes: action.by === 0 };
@@ -30,13 +30,13 @@ const groups: readonly (readonly [group: FaultGroup, starts: readonly string[], 
   ['wobble', ['strobe', 'wander', 'sine'], 'steady'],
 ];
 
-export function overlapOf<N>(action: Deed<N>): Overlap {
-  if (isLinkDeed<N>(action)) return linkOverlap(action);
+export function overlapOf<N>(action: FaultAction<N>): Overlap {
+  if (isLinkFault<N>(action)) return linkOverlap(action);
   const group = groupOf(action)?.group;
   return { key: group === undefined || group === 'lie' ? undefined : `${group} ${action.node}`, overrides: group === 'slow' || group === 'wobble' };
 }
 
-function linkOverlap<N>(action: LinkDeed<N>): Overlap {
+function linkOverlap<N>(action: LinkFault<N>): Overlap {
   if (action.verb === 'partition') {
     const sides = action.sides.map(sideKey);
     return { key: `partition ${action.oneWay === true ? sides.join(':') : sides.toSorted().join('/')}`, overrides: false };
@@ -47,7 +47,7 @@ function linkOverlap<N>(action: LinkDeed<N>): Overlap {
 
 const sideKey = (side: readonly unknown[] | undefined): string => side?.map(String).toSorted().join() ?? '*';
 
-const linksKey = ({ from, to, both }: Ends<unknown>): string =>
+const linksKey = ({ from, to, both }: LinkEnds<unknown>): string =>
   both === true ? [sideKey(from), sideKey(to)].toSorted().join('/') : `${sideKey(from)}:${sideKey(to)}`;
 
 export interface ActiveFault extends Overlap {
@@ -68,5 +68,5 @@ export const overriderOf = <F extends ActiveFault>(faults: readonly F[], fault: 
 };
 
 /** The end time of a fault that starts at `now`. */
-export const endTime = (action: Deed<unknown>, now: number): number =>
+export const endTime = (action: FaultAction<unknown>, now: number): number =>
   'lasts' in action && action.lasts !== undefined ? now + action.lasts : Number.POSITIVE_INFINITY;

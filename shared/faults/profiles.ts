@@ -6,12 +6,12 @@
  */
 import { between, stream } from '../random.ts';
 import { type Duration, milliseconds, minus, seconds, shortest, sum } from '../time.ts';
-import type { Misfortunes } from './nemesis.ts';
+import type { FaultSchedule } from './nemesis.ts';
 
 export const profiles = ['mobile', 'laptop'] as const;
 export type Profile = (typeof profiles)[number];
 
-export function livingAs(profile: Profile, node: string, lasts: Duration, seed: number): Misfortunes {
+export function planProfile(profile: Profile, node: string, lasts: Duration, seed: number): FaultSchedule {
   const links = { from: [node], both: true };
   const always = { at: milliseconds(0), links, lasts };
   if (profile === 'laptop')

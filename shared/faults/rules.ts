@@ -7,7 +7,7 @@
 import type { NodeId } from '../protocol.ts';
 import { between, type Random } from '../random.ts';
 import { type Duration, milliseconds, none, sum, type TrueTime } from '../time.ts';
-import { type Delay, draw } from './delay.ts';
+import { type Delay, sampleDelay } from './delay.ts';
 
 export interface Packet {
   readonly from: NodeId;
@@ -16,15 +16,15 @@ export interface Packet {
 }
 
 /** The reason why a frame is dropped. A corrupted frame arrives, but the receiver rejects it. */
-export type Loss = 'lost' | 'cut' | 'corrupted';
+export type DropReason = 'lost' | 'cut' | 'corrupted';
 
-export type Verdict =
-  | { readonly kind: 'drop'; readonly why: Loss }
+export type LinkDecision =
+  | { readonly kind: 'drop'; readonly why: DropReason }
   /** One copy arrives after each delay in `after`, but not earlier than `notBefore`, the end of a `hold`. */
   | { readonly kind: 'deliver'; readonly after: readonly Duration[]; readonly notBefore: TrueTime | undefined };
 
 /** Selects the frames that a rule applies to. An omitted field matches all frames. */
-export interface Matching {
+export interface FrameFilter {
   readonly from?: readonly NodeId[];
   readonly to?: readonly NodeId[];
   /** Only messages of this kind. */
@@ -33,7 +33,7 @@ export interface Matching {
   readonly nth?: number;
 }
 
-export type Rule = Matching &
+export type LinkRule = FrameFilter &
   (
     | { readonly does: 'delay'; readonly delay: Delay }
     | { readonly does: 'lose' | 'duplicate' | 'reorder' | 'corrupt'; readonly probability: number }
@@ -45,21 +45,26 @@ export type Rule = Matching &
   );
 
 /** The state of one rule on one directed link. */
-export interface Memory {
+export interface LinkRuleState {
   matched: number;
   delayed: number;
   inBurst: boolean;
 }
-export const blank = (): Memory => ({ matched: 0, delayed: 0, inBurst: false });
+export const newRuleState = (): LinkRuleState => ({ matched: 0, delayed: 0, inBurst: false });
 
 /** The maximum extra delay of a reordered frame. */
 const maxReorderDelay = milliseconds(100);
 
-export function judge(rules: readonly Rule[], packet: Packet, random: Random, stateOf: (rule: Rule) => Memory = blank): Verdict {
+export function applyLinkRules(
+  rules: readonly LinkRule[],
+  packet: Packet,
+  random: Random,
+  stateOf: (rule: LinkRule) => LinkRuleState = newRuleState,
+): LinkDecision {
   let copies = 1;
   let extraDelay = none;
   let notBefore: TrueTime | undefined;
-  let delay: Extract<Rule, { does: 'delay' }> | undefined;
+  let delay: Extract<LinkRule, { does: 'delay' }> | undefined;
   let isCut = false;
   let isLost = false;
   let isCorrupted = false;
@@ -98,27 +103,27 @@ export function judge(rules: readonly Rule[], packet: Packet, random: Random, st
   if (delay === undefined) return decideDelivery(copies, notBefore, () => extraDelay);
   const distribution = delay.delay;
   const frame = distribution.distribution === 'trace' ? stateOf(delay).delayed++ : 0;
-  return decideDelivery(copies, notBefore, () => sum(extraDelay, draw(distribution, random, frame)));
+  return decideDelivery(copies, notBefore, () => sum(extraDelay, sampleDelay(distribution, random, frame)));
 }
 
-function isInBurst(state: Memory, { begins, ends }: Extract<Rule, { does: 'burst' }>, random: Random): boolean {
+function isInBurst(state: LinkRuleState, { begins, ends }: Extract<LinkRule, { does: 'burst' }>, random: Random): boolean {
   state.inBurst = state.inBurst ? random() >= ends : random() < begins;
   return state.inBurst;
 }
 
 /** The common case of one copy has a fast path. */
-const decideDelivery = (copies: number, notBefore: TrueTime | undefined, delay: () => Duration): Verdict => ({
+const decideDelivery = (copies: number, notBefore: TrueTime | undefined, delay: () => Duration): LinkDecision => ({
   kind: 'deliver',
   after: copies === 1 ? [delay()] : Array.from({ length: copies }, delay),
   notBefore,
 });
 
-const matches = (rule: Rule, packet: Packet, stateOf: (rule: Rule) => Memory): boolean =>
+const matches = (rule: LinkRule, packet: Packet, stateOf: (rule: LinkRule) => LinkRuleState): boolean =>
   (rule.from?.includes(packet.from) ?? true) &&
   (rule.to?.includes(packet.to) ?? true) &&
   (rule.message === undefined || rule.message === packet.kind) &&
   (rule.nth === undefined || ++stateOf(rule).matched === rule.nth);
 
 /** Rules that cut all frames between the sides, in both directions. Frames within a side pass. */
-export const partition = (sides: readonly (readonly NodeId[])[]): readonly Rule[] =>
-  sides.flatMap((from, i) => sides.filter((_, j) => j !== i).map((to): Rule => ({ from, to, does: 'cut' })));
+export const partitionRulesOf = (sides: readonly (readonly NodeId[])[]): readonly LinkRule[] =>
+  sides.flatMap((from, i) => sides.filter((_, j) => j !== i).map((to): LinkRule => ({ from, to, does: 'cut' })));

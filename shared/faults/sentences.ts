@@ -1,10 +1,10 @@
 /** Describes a fault in a sentence for the user, with the unit of every number. */
 import type { ClockFault } from '../clocks/oscillator.ts';
-import { type Duration, format } from '../time.ts';
-import type { Ends, LinkDeed, NodeDeed, Partition, Shaping } from './deeds.ts';
+import { type Duration, formatOffset } from '../time.ts';
+import type { LinkEnds, LinkFault, NodeFault, Partition, ShapingFault } from './deeds.ts';
 import { formatDelay } from './delay.ts';
 
-export function linkSentence(fault: LinkDeed<string>): string {
+export function describeLinkFault(fault: LinkFault<string>): string {
   switch (fault.verb) {
     case 'heal':
       return 'all links are back to their configuration';
@@ -26,7 +26,7 @@ function describePartition({ sides: [first = [], ...others], oneWay = false }: P
     : `${listNodes(first)} ${first.length === 1 ? 'is' : 'are'} cut off from ${rest}`;
 }
 
-function describeShaping(fault: Exclude<Shaping<string>, { verb: 'hold' }>): string {
+function describeShaping(fault: Exclude<ShapingFault<string>, { verb: 'hold' }>): string {
   const traffic = describeTraffic(fault);
   switch (fault.verb) {
     case 'delay':
@@ -45,14 +45,14 @@ const effects = {
   corrupt: 'is corrupted, and the receiver rejects it',
 } as const;
 
-function describeTraffic({ links, message, nth }: Pick<Shaping<string>, 'links' | 'message' | 'nth'>): string {
+function describeTraffic({ links, message, nth }: Pick<ShapingFault<string>, 'links' | 'message' | 'nth'>): string {
   if (message === undefined) return `traffic ${describeLinks(links)}`;
   return nth === undefined
     ? `every ${message} ${describeLinks(links)}`
     : `${nth === 1 ? 'the next' : `number ${nth} of the next`} ${message} ${describeLinks(links)}`;
 }
 
-function describeLinks({ from, to, both = false }: Ends<string>): string {
+function describeLinks({ from, to, both = false }: LinkEnds<string>): string {
   if (from === undefined && to === undefined) return 'between all nodes';
   return `${both ? 'between' : 'from'} ${listNodes(from)} ${both ? 'and' : 'to'} ${listNodes(to)}`;
 }
@@ -66,7 +66,7 @@ const listNodes = (side: readonly string[] | undefined): string =>
   side === undefined ? 'all nodes' : [side.slice(0, -1).join(', '), side.at(-1)].filter((part) => part !== '').join(' and ');
 
 /** Describes a node fault. The caller puts the node's name in front. */
-export function nodeSentence(fault: NodeDeed<string>): string {
+export function describeNodeFault(fault: NodeFault<string>): string {
   const duration = 'lasts' in fault && fault.lasts !== undefined && fault.verb !== 'stall' ? `, for ${formatSeconds(fault.lasts)}` : '';
   switch (fault.verb) {
     case 'kill':
@@ -88,7 +88,7 @@ export function nodeSentence(fault: NodeDeed<string>): string {
     case 'slow':
       return fault.factor === 1 ? 'runs at normal speed' : `runs ${fault.factor} times slower${duration || ', for ten minutes at most'}`;
     case 'lie':
-      return fault.by === 0 ? 'reports its real clock' : `sends ${listReceivers(fault.to)}a clock reading that is ahead by ${format(fault.by)}`;
+      return fault.by === 0 ? 'reports its real clock' : `sends ${listReceivers(fault.to)}a clock reading that is ahead by ${formatOffset(fault.by)}`;
     case 'clock':
       return `${describeClockFault(fault.fault)}${duration}`;
   }
@@ -99,9 +99,9 @@ const listReceivers = (to: readonly string[] | undefined): string => (to === und
 function describeClockFault(fault: ClockFault): string {
   switch (fault.fault) {
     case 'step':
-      return `its raw clock jumped by ${format(fault.by)}`;
+      return `its raw clock jumped by ${formatOffset(fault.by)}`;
     case 'strobe':
-      return `its raw clock jumps by ${format(fault.by)} and back`;
+      return `its raw clock jumps by ${formatOffset(fault.by)} and back`;
     case 'drift':
       return `its raw clock drifts by ${fault.rate} ppm`;
     case 'wander':
@@ -109,7 +109,7 @@ function describeClockFault(fault: ClockFault): string {
     case 'sine':
       return `the rate of its raw clock oscillates by ${fault.amplitude} ppm, with a period of ${formatSeconds(fault.period)}`;
     case 'flip':
-      return `bit ${fault.bit} of its raw clock was flipped, a jump of ${format((2 ** fault.bit) as Duration).slice(1)}`;
+      return `bit ${fault.bit} of its raw clock was flipped, a jump of ${formatOffset((2 ** fault.bit) as Duration).slice(1)}`;
     case 'freeze':
       return 'its raw clock is frozen';
     case 'thaw':

@@ -2,7 +2,7 @@
  * Shrinks a failing plan by delta debugging (Zeller and Hildebrandt 2002, "Simplifying and isolating failure-inducing input"). It removes halves,
  * then quarters, down to single faults, until any further removal makes the failure disappear.
  */
-export function smallest<T>(plan: readonly T[], fails: (part: readonly T[]) => boolean): readonly T[] {
+export function shrinkPlan<T>(plan: readonly T[], fails: (part: readonly T[]) => boolean): readonly T[] {
   let current = plan;
   for (let size = Math.ceil(current.length / 2); size >= 1; ) {
     const reduced = chunkStarts(current.length, size)

@@ -5,7 +5,7 @@ const endsInNumber = /(?:^|[:=])[+\-−–]?[\d.,]*\d$/;
 const startsWithUnit = (word: string): boolean => isTimeUnit(word.split(':')[0] ?? '') || /^ppm$/i.test(word);
 
 /** `isNode` is for the receivers of `lie`: it prevents a node id and a node named like a unit, such as `1 h`, from being joined into a duration. */
-export function joinWords(parts: readonly string[], isNode: (word: string) => boolean = () => false): readonly string[] {
+export function tokenise(parts: readonly string[], isNode: (word: string) => boolean = () => false): readonly string[] {
   const words: string[] = [];
   for (const part of parts.flatMap((text) => text.split(/\s+/)).filter((text) => text !== '')) {
     const last = words.at(-1) ?? '';
@@ -17,14 +17,14 @@ export function joinWords(parts: readonly string[], isNode: (word: string) => bo
   return words;
 }
 
-export interface SplitWords {
+export interface ArgsAndOptions {
   readonly args: readonly string[];
   /** Keyed by name without the dashes. The value of a flag is the empty string. */
   readonly options: ReadonlyMap<string, string>;
 }
 
 /** Separates `--name value` and `--name=value` from the arguments, or returns an error message. */
-export function splitOptions(commandName: string, words: readonly string[], allowed: readonly string[]): SplitWords | string {
+export function splitOptions(commandName: string, words: readonly string[], allowed: readonly string[]): ArgsAndOptions | string {
   const args: string[] = [];
   const options = new Map<string, string>();
   for (let i = 0; i < words.length; i++) {

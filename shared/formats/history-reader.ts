@@ -2,7 +2,7 @@
 
 import type { z } from 'zod';
 import { type HistoryEvent, noteKinds } from '../history.ts';
-import { whole } from '../model/schema.ts';
+import { integer } from '../model/schema.ts';
 import { eventSchema } from '../wire/event-schema.ts';
 import { events } from '../wire/events.ts';
 import type { HistoryFile, HistoryHeader } from './history.ts';
@@ -29,7 +29,7 @@ class LineError extends Error {
   }
 }
 
-const notes = noteKinds.map((kind) => [kind, eventSchema(kind, {}).extend({ clockUs: whole.nullable() })] as const);
+const notes = noteKinds.map((kind) => [kind, eventSchema(kind, {}).extend({ clockUs: integer.nullable() })] as const);
 const schemas: ReadonlyMap<unknown, z.ZodType> = new Map<string, z.ZodType>([...Object.entries(events), ...notes]);
 const schemasOfVersion1: ReadonlyMap<unknown, z.ZodType> = new Map([...schemas, ...Object.entries(version1Schemas)]);
 

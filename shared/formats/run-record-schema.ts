@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import { averages } from '../clocks/agreement.ts';
 import { parseDelay } from '../faults/delay.ts';
-import { anyone, count, offset, whole } from '../model/schema.ts';
+import { anyNodeId, count, integer, offset } from '../model/schema.ts';
 import { choices, isVariant, whichIsSafe } from '../node/switching.ts';
 import { nodeId } from '../protocol.ts';
 import { type Ppm, ppm, type TrueTime } from '../time.ts';
@@ -41,7 +41,7 @@ const election = z
     lease: duration,
     leaseMargin: duration,
     leaseRho: rho,
-    ring: z.array(anyone).exactOptional(),
+    ring: z.array(anyNodeId).exactOptional(),
   })
   .refine(({ algorithm, mode }) => isVariant(algorithm, mode), whichIsSafe);
 
@@ -51,7 +51,7 @@ const mutex = z.object({
   workload: z.object({ think: z.union([duration, z.enum(['saturated', 'off'])]), shortest: duration, longest: duration }),
   onCrash: z.enum(['block', 'suspect']),
   links: z.enum(['perfect', 'fair-loss']),
-  ledger: anyone.exactOptional(),
+  ledger: anyNodeId.exactOptional(),
   lease: duration,
   leaseMargin: duration,
   leaseRho: rho,
@@ -64,7 +64,7 @@ const mutex = z.object({
 });
 
 const config = z.object({
-  nodes: z.array(z.object({ id: anyone, name: z.string(), role: z.enum(['member', 'device', 'ledger']) })).min(1),
+  nodes: z.array(z.object({ id: anyNodeId, name: z.string(), role: z.enum(['member', 'device', 'ledger']) })).min(1),
   clock: setup.clock,
   servers: z.enum(['leader', 'all']),
   cristian,
@@ -99,6 +99,6 @@ export const runRecord: z.ZodType<RunRecord> = z.object({
   switches: z.array(z.object({ trueUs: count.transform((us) => us as TrueTime), number: count, generation: count, ...setup })),
   caveats: z.array(z.string()),
   fromUs: count,
-  untilUs: whole,
+  untilUs: integer,
   scenario: scenario.exactOptional(),
 });

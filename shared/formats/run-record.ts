@@ -2,15 +2,15 @@
  * The run record: the data that a history file stores in addition to its events, so that it can be checked again without its scenario. Times are in
  * microseconds.
  */
-import type { Finding } from '../checkers/verdict.ts';
+import type { VerdictKind } from '../checkers/verdict.ts';
 import type { ElectionConfig } from '../elections/config.ts';
 import { type Delay, formatDelay } from '../faults/delay.ts';
 import type { EventOf, HistoryEvent } from '../history.ts';
 import type { MutexConfig } from '../locks/config.ts';
-import type { ClockRule, NodeConfig, Role } from '../node.ts';
+import type { ClockAlgorithmName, NodeConfig, Role } from '../node.ts';
 import type { NodeId } from '../protocol.ts';
-import { configOf, type Judgement, type Run, type Scenario } from '../scenario/scenario.ts';
-import { lineOf } from '../scenario/text.ts';
+import { type CheckResult, configOf, type Run, type Scenario } from '../scenario/scenario.ts';
+import { formatTimelineLine } from '../scenario/text.ts';
 import { type Duration, later } from '../time.ts';
 
 type Settings<Config> = Omit<Config, 'plant' | 'policy'>;
@@ -18,7 +18,7 @@ type Settings<Config> = Omit<Config, 'plant' | 'policy'>;
 /** The configuration that the nodes were started with. Defaults are written out, because a later release may change them. */
 export interface ClusterConfig {
   readonly nodes: readonly { readonly id: NodeId; readonly name: string; readonly role: Role }[];
-  readonly clock: ClockRule;
+  readonly clock: ClockAlgorithmName;
   readonly servers: 'leader' | 'all';
   readonly cristian: Settings<NodeConfig['cristian']>;
   readonly berkeley: Settings<NodeConfig['berkeley']>;
@@ -65,9 +65,9 @@ export interface ScenarioRecord {
   readonly links?: readonly string[];
   readonly timeline?: readonly string[];
   /** For each invariant, the verdict that the scenario expects instead of `holds`. */
-  readonly verdicts: Readonly<Record<string, Finding>>;
+  readonly verdicts: Readonly<Record<string, VerdictKind>>;
   /** Expectations are code, so the file stores their results. */
-  readonly expectations: Judgement['expectations'];
+  readonly expectations: CheckResult['expectations'];
 }
 
 export function clusterConfigOf(nodes: ClusterConfig['nodes'], member: NodeConfig, delay: Delay | null, loss: number): ClusterConfig {
@@ -108,7 +108,7 @@ export function addSwitch(switches: readonly Switch[], reported: Switch): readon
 
 export function scenarioRunRecord(
   { scenario, history, from, jitter }: Run,
-  { expectations }: Judgement,
+  { expectations }: CheckResult,
   { release, runtime, seed }: Pick<RunInfo, 'release' | 'runtime'> & { readonly seed: number },
 ): RunRecord {
   const { name, title, lessons = {}, span, links = [], timeline } = scenario;
@@ -120,6 +120,15 @@ export function scenarioRunRecord(
     caveats: [],
     fromUs: from,
     untilUs: later(from, span),
-    scenario: { name, title, seed, jitterUs: jitter, links: links.map(lineOf), timeline: timeline.map(lineOf), verdicts: lessons, expectations },
+    scenario: {
+      name,
+      title,
+      seed,
+      jitterUs: jitter,
+      links: links.map(formatTimelineLine),
+      timeline: timeline.map(formatTimelineLine),
+      verdicts: lessons,
+      expectations,
+    },
   };
 }

@@ -3,17 +3,17 @@ import TinyQueue from 'tinyqueue';
 import type { TrueTime } from '../time.ts';
 
 /** A task that runs once. A message in transit is itself a task, to save allocations: there may be a million at once. */
-export abstract class Due {
+export abstract class ScheduledTask {
   /** The due time. The queue sets it, and `order`, which breaks ties. */
   at = 0 as TrueTime;
   order = 0;
   /** The task that was added next, if it is due at the same instant. Chaining keeps a broadcast from filling the heap. */
-  next: Due | undefined = undefined;
+  next: ScheduledTask | undefined = undefined;
 
   abstract run(): void;
 }
 
-class CallbackTask extends Due {
+class CallbackTask extends ScheduledTask {
   readonly #callback: () => void;
 
   constructor(callback: () => void) {
@@ -26,11 +26,11 @@ class CallbackTask extends Due {
   }
 }
 
-export class Agenda {
-  readonly #heap = new TinyQueue<Due>([], (a, b) => a.at - b.at || a.order - b.order);
+export class TaskQueue {
+  readonly #heap = new TinyQueue<ScheduledTask>([], (a, b) => a.at - b.at || a.order - b.order);
   /** The next task in the chain of the task that was taken last. */
-  #head: Due | undefined;
-  #last: Due | undefined;
+  #head: ScheduledTask | undefined;
+  #last: ScheduledTask | undefined;
   #order = 0;
   /** Below every normal `order`, but still a small integer, which JavaScript engines store without an allocation. */
   #priorityOrder = -(2 ** 30);
@@ -39,7 +39,7 @@ export class Agenda {
     this.add(instant, new CallbackTask(callback));
   }
 
-  add(instant: TrueTime, task: Due): void {
+  add(instant: TrueTime, task: ScheduledTask): void {
     task.at = instant;
     task.order = this.#order++;
     if (this.#last?.at === instant) this.#last.next = task;
@@ -61,7 +61,7 @@ export class Agenda {
   }
 
   /** Removes and returns the next task. The caller runs it. */
-  take(): Due | undefined {
+  take(): ScheduledTask | undefined {
     const task = this.#head ?? this.#heap.pop();
     if (task === undefined) return undefined;
     this.#head = task.next;

@@ -2,37 +2,38 @@
  * Commit wait (Corbett and others 2012, "Spanner", section 4.1.2). A transaction takes the latest possible current time as its timestamp. It commits
  * once the earliest possible current time is later than that, so the timestamp is in the past on every clock.
  */
-import { interval, isPast } from '../clocks/estimation/interval.ts';
-import type { Happening } from '../history.ts';
+import { isPast, leaderInterval } from '../clocks/estimation/interval.ts';
+import type { EventBody } from '../history.ts';
 import { type Node, syncStateOf } from '../node.ts';
 import type { ClockReadings } from '../protocol.ts';
 import { elapsed, half, later, milliseconds } from '../time.ts';
 import type { Ports } from './ports.ts';
 
 /** The interface that a transaction needs from its node. `state` is `undefined` while the node is down. */
-export interface Site {
+export interface TransactionHost {
   readonly state: Node['state'] | undefined;
   reading(): ClockReadings;
-  record(event: Happening): void;
+  record(event: EventBody): void;
 }
 
 /** The interval at which a waiting transaction reads the clock. */
-export const glance = milliseconds(0.05);
+export const commitPollInterval = milliseconds(0.05);
 
 /** The earliest and latest possible current time; `undefined` if the node has no error bound. */
-export const timeAt = (host: Site): ReturnType<typeof interval> => host.state && interval(syncStateOf(host.state), host.reading());
+export const timeIntervalOf = (host: TransactionHost): ReturnType<typeof leaderInterval> =>
+  host.state && leaderInterval(syncStateOf(host.state), host.reading());
 
 /** Starts a transaction, and records an event at its timestamp and at its commit. Returns false, and starts none, if the node has no error bound. */
-export function commit(host: Site, ports: Pick<Ports, 'now' | 'wakeAt'>): boolean {
+export function commit(host: TransactionHost, ports: Pick<Ports, 'now' | 'wakeAt'>): boolean {
   const began = ports.now();
-  const first = timeAt(host);
+  const first = timeIntervalOf(host);
   if (first === undefined) return false;
   const timestamp = first.latest;
   host.record({ kind: 'transaction.stamped', timestamp, bound: half(elapsed(first.earliest, first.latest)) });
   const poll = (): void => {
-    const time = timeAt(host);
+    const time = timeIntervalOf(host);
     if (time !== undefined && isPast(timestamp, time)) host.record({ kind: 'transaction.committed', timestamp, waited: elapsed(began, ports.now()) });
-    else ports.wakeAt(later(ports.now(), glance), poll);
+    else ports.wakeAt(later(ports.now(), commitPollInterval), poll);
   };
   poll();
   return true;

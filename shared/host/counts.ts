@@ -3,7 +3,7 @@ import type { MessageCount } from '../history.ts';
 
 export type MessageOutcome = 'delivered' | 'dropped' | 'unanswered';
 
-export class Counts {
+export class MessageCounter {
   readonly #counts = new Map<string, { -readonly [K in keyof MessageCount]: number }>();
   readonly #onOutcome: (kind: string, outcome: MessageOutcome) => void;
 

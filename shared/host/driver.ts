@@ -7,7 +7,7 @@
  */
 import * as hybrid from '../logical/hybrid.ts';
 import * as lamport from '../logical/lamport.ts';
-import { type Stamp, unstamped } from '../logical/stamp.ts';
+import { initialStamp, type Stamp } from '../logical/stamp.ts';
 import * as vector from '../logical/vector.ts';
 import {
   type Adjustment,
@@ -18,14 +18,14 @@ import {
   type NodeId,
   type PersistentState,
   type Protocol,
+  type ProtocolTypes,
   type Reading,
   type Step,
   unreachable,
-  type Vocabulary,
 } from '../protocol.ts';
 import type { ClockTime, Duration } from '../time.ts';
 
-export interface World<P extends Vocabulary> {
+export interface DriverContext<P extends ProtocolTypes> {
   now(): ClockReadings;
   send(to: NodeId, message: P['message'], stamp: Stamp): void;
   setTimer(timer: P['timer'], after: Duration): void;
@@ -36,17 +36,17 @@ export interface World<P extends Vocabulary> {
   observe(event: P['event'], stamp: Stamp): void;
 }
 
-export class Driver<P extends Vocabulary> {
+export class Driver<P extends ProtocolTypes> {
   readonly #protocol: Protocol<P>;
   readonly #member: Member;
-  readonly #context: World<P>;
+  readonly #context: DriverContext<P>;
   readonly #vectors: boolean;
   #state: P['state'] | undefined;
-  #stamp: Stamp = unstamped(0 as ClockTime);
+  #stamp: Stamp = initialStamp(0 as ClockTime);
   #busy = false;
 
   /** If `vectors` is false, no vector clock is maintained, and every stamp has an empty one. */
-  constructor(protocol: Protocol<P>, member: Member, context: World<P>, vectors: boolean) {
+  constructor(protocol: Protocol<P>, member: Member, context: DriverContext<P>, vectors: boolean) {
     this.#protocol = protocol;
     this.#member = member;
     this.#context = context;
@@ -61,7 +61,7 @@ export class Driver<P extends Vocabulary> {
   /** Must be called first. `stored` is the state that an earlier incarnation persisted. */
   start(stored?: PersistentState): void {
     const now = this.#context.now();
-    this.#stamp = unstamped(now.clock);
+    this.#stamp = initialStamp(now.clock);
     this.#begin();
     this.#applyStep(this.#protocol.start(this.#member, this.#toReading(now), stored), now.clock);
   }

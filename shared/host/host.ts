@@ -7,25 +7,25 @@
  */
 import type { ClockFault } from '../clocks/oscillator.ts';
 import type { SyncState } from '../clocks/sync-state.ts';
-import type { LinkDeed } from '../faults/deeds.ts';
-import { shapedBy } from '../faults/link-event.ts';
-import type { Happening } from '../history.ts';
-import { type Stamp, unstamped } from '../logical/stamp.ts';
-import { carriedKind, isForwarded, type Node, syncStateOf, toldOf } from '../node.ts';
-import type { ClockLine } from '../oracle.ts';
+import type { LinkFault } from '../faults/deeds.ts';
+import { linkFaultRecordOf } from '../faults/link-event.ts';
+import type { EventBody } from '../history.ts';
+import { initialStamp, type Stamp } from '../logical/stamp.ts';
+import { carriedKind, isForwarded, type Node, syncStateOf, toRecordedMessage } from '../node.ts';
+import type { ClockSegment } from '../oracle.ts';
 import type { Adjustment, ClockReadings, Input, NodeId, PersistentState } from '../protocol.ts';
 import { type Duration, elapsed, later, microseconds, type TrueTime } from '../time.ts';
-import { Driver, type World } from './driver.ts';
-import { Instruments } from './instruments.ts';
+import { Driver, type DriverContext } from './driver.ts';
+import { NodeClocks } from './instruments.ts';
 import type { Arrival, Envelope, Ports, Sender } from './ports.ts';
 import { Recorder } from './recorder.ts';
 import type { HostSetup } from './setup.ts';
 
-export class Host implements World<Node>, Sender {
+export class Host implements DriverContext<Node>, Sender {
   readonly #setup: HostSetup;
   readonly #ports: Ports;
   readonly #driver: Driver<Node>;
-  readonly #clocks: Instruments;
+  readonly #clocks: NodeClocks;
   readonly #recorder: Recorder;
   /** The token of each timer's current wake-up. A wake-up with another token is out of date. */
   readonly #timers = new Map<Node['timer'], object>();
@@ -39,10 +39,10 @@ export class Host implements World<Node>, Sender {
     const { member, protocol, name, role, stored, vectors } = setup;
     this.#setup = setup;
     this.#ports = ports;
-    this.#clocks = new Instruments(setup, ports, (at) => this.#recordSegment(at));
+    this.#clocks = new NodeClocks(setup, ports, (at) => this.#recordSegment(at));
     this.#recorder = new Recorder(setup, this.#clocks, ports);
     this.#driver = new Driver(protocol, member, this, vectors);
-    this.#recorder.record({ kind: 'node.started', name, role }, unstamped(this.#clocks.clockTime()));
+    this.#recorder.record({ kind: 'node.started', name, role }, initialStamp(this.#clocks.clockTime()));
     this.#driver.start(stored);
     this.#publishClockChange();
   }
@@ -61,7 +61,7 @@ export class Host implements World<Node>, Sender {
     const { links, counts, member } = this.#setup;
     const from = member.self;
     const message = links.applyLies(from, to, original);
-    const recorded = toldOf(message);
+    const recorded = toRecordedMessage(message);
     if (recorded !== null) {
       counts.recordAttempt(recorded.kind);
       this.#recorder.recordSent(to, recorded, stamp);
@@ -162,8 +162,8 @@ export class Host implements World<Node>, Sender {
   }
 
   /** Records a link fault in the history. */
-  recordLinkFault(fault: LinkDeed<NodeId>): void {
-    const shaped = shapedBy(fault, this.#setup.member.self);
+  recordLinkFault(fault: LinkFault<NodeId>): void {
+    const shaped = linkFaultRecordOf(fault, this.#setup.member.self);
     if (shaped !== undefined) this.record({ kind: 'link.shaped', ...shaped });
   }
 
@@ -183,13 +183,13 @@ export class Host implements World<Node>, Sender {
   }
 
   /** The oracle's clock segment at `at`. All earlier events of this node have been recorded when it returns. */
-  segment(at?: TrueTime): ClockLine {
+  segment(at?: TrueTime): ClockSegment {
     this.#clocks.advanceTo(at);
     return this.#setup.clock.segment(this.#clocks.now, syncStateOf(this.state));
   }
 
   /** Records an event that comes from the runtime, not from the protocol. */
-  record(event: Happening): void {
+  record(event: EventBody): void {
     this.#clocks.advanceTo();
     this.#recordEvent(event);
   }
@@ -231,7 +231,7 @@ export class Host implements World<Node>, Sender {
     if (!this.#isStopped) this.#recorder.recordSegment(this.#setup.clock.segment(at, syncStateOf(this.state)), this.#stampAt(at));
   }
 
-  #recordEvent(event: Happening): void {
+  #recordEvent(event: EventBody): void {
     if (!this.#isStopped) this.#recorder.record(event, this.#stampAt(this.#clocks.now));
   }
 

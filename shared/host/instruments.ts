@@ -11,7 +11,7 @@ import { type ClockTime, type MonoTime, microseconds, type Ppm, type TrueTime } 
 import type { Ports } from './ports.ts';
 import type { VirtualClock } from './virtual-clock.ts';
 
-export interface Clocks {
+export interface ClockSetup {
   /** The clock survives a restart, as does `drift`, the oscillator's drift without any fault. */
   readonly clock: VirtualClock;
   readonly drift: Ppm;
@@ -19,8 +19,8 @@ export interface Clocks {
   readonly random: Random;
 }
 
-export class Instruments {
-  readonly #setup: Clocks;
+export class NodeClocks {
+  readonly #setup: ClockSetup;
   readonly #ports: Pick<Ports, 'now' | 'wakeAt'>;
   /** Called for each breakpoint, in order. */
   readonly #onBreakpoint: (at: TrueTime) => void;
@@ -32,7 +32,7 @@ export class Instruments {
   /** The number of the wake-up for the next breakpoint. A wake-up with another number is out of date. */
   #wakeUpNumber = 0;
 
-  constructor(setup: Clocks, ports: Pick<Ports, 'now' | 'wakeAt'>, onBreakpoint: (at: TrueTime) => void) {
+  constructor(setup: ClockSetup, ports: Pick<Ports, 'now' | 'wakeAt'>, onBreakpoint: (at: TrueTime) => void) {
     this.#setup = setup;
     this.#ports = ports;
     this.#onBreakpoint = onBreakpoint;

@@ -3,36 +3,36 @@
  *
  * Three in four events are about messages. Those are built as one object literal, which is much faster than spreading their fields.
  */
-import type { Happening } from '../history.ts';
+import type { EventBody } from '../history.ts';
 import type { LamportTime } from '../logical/lamport.ts';
 import type { Stamp } from '../logical/stamp.ts';
 import type { Node } from '../node.ts';
-import type { ClockLine } from '../oracle.ts';
+import type { ClockSegment } from '../oracle.ts';
 import type { NodeId } from '../protocol.ts';
 import type { TrueTime } from '../time.ts';
-import type { Instruments } from './instruments.ts';
+import type { NodeClocks } from './instruments.ts';
 import type { Ports } from './ports.ts';
 import type { HostSetup } from './setup.ts';
 
 export class Recorder {
   readonly #setup: Pick<HostSetup, 'member' | 'numbers'>;
-  readonly #clocks: Instruments;
+  readonly #clocks: NodeClocks;
   readonly #ports: Pick<Ports, 'publish'>;
 
-  constructor(setup: Pick<HostSetup, 'member' | 'numbers'>, clocks: Instruments, ports: Pick<Ports, 'publish'>) {
+  constructor(setup: Pick<HostSetup, 'member' | 'numbers'>, clocks: NodeClocks, ports: Pick<Ports, 'publish'>) {
     this.#setup = setup;
     this.#clocks = clocks;
     this.#ports = ports;
   }
 
-  record(event: Happening, { lamport, vector, hybrid }: Stamp, trueUs: TrueTime = this.#clocks.now): void {
+  record(event: EventBody, { lamport, vector, hybrid }: Stamp, trueUs: TrueTime = this.#clocks.now): void {
     const { seq, node, incarnation } = this.#nextHeader();
     const clockUs = this.#clocks.clockTime(trueUs);
     this.#ports.publish({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, ...event });
   }
 
   /** Records a clock segment. The event gets the segment's start time. */
-  recordSegment(segment: ClockLine, stamp: Stamp): void {
+  recordSegment(segment: ClockSegment, stamp: Stamp): void {
     this.record({ kind: 'clock.line', ...segment }, stamp, segment.trueUs);
   }
 

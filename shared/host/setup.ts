@@ -2,16 +2,16 @@
 import type { Links } from '../faults/links.ts';
 import type { Node } from '../node.ts';
 import type { Member, PersistentState, Protocol } from '../protocol.ts';
-import type { Counts } from './counts.ts';
-import type { Clocks } from './instruments.ts';
+import type { MessageCounter } from './counts.ts';
+import type { ClockSetup } from './instruments.ts';
 
-export interface HostSetup extends Clocks {
+export interface HostSetup extends ClockSetup {
   readonly member: Member;
   readonly name: string;
   readonly role: string;
   readonly protocol: Protocol<Node>;
   readonly links: Links;
-  readonly counts: Counts;
+  readonly counts: MessageCounter;
   /** The counter for event sequence numbers: one per real node, or one for a whole simulated cluster. */
   readonly numbers: { next: number };
   /** The state that an earlier incarnation persisted. */

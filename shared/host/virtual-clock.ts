@@ -7,13 +7,13 @@
 import * as disciplined from '../clocks/disciplined.ts';
 import * as oscillators from '../clocks/oscillator.ts';
 import { boundOf, offsetOf, type SyncState, steadyBoundOf } from '../clocks/sync-state.ts';
-import type { ClockLine } from '../oracle.ts';
+import type { ClockSegment } from '../oracle.ts';
 import { type Adjustment, type ClockReadings, formatTerm } from '../protocol.ts';
 import { type ClockTime, elapsed, type MonoTime, type Ppm, ppm, type RawTime, type TrueTime } from '../time.ts';
 
 export class VirtualClock {
   #oscillator: oscillators.Oscillator;
-  #discipline: disciplined.Discipline = disciplined.undisciplined;
+  #discipline: disciplined.CorrectionState = disciplined.noCorrection;
   #advancedTo: TrueTime;
 
   constructor(oscillator: oscillators.Oscillator) {
@@ -32,8 +32,8 @@ export class VirtualClock {
     return {
       mono,
       raw,
-      clock: disciplined.read(discipline, raw),
-      pending: disciplined.pending(discipline, raw),
+      clock: disciplined.readDisciplined(discipline, raw),
+      pending: disciplined.pendingCorrection(discipline, raw),
       slewing: magnitudeOf(disciplined.slewRate(discipline, raw)),
       frequency: discipline.frequency,
       random,
@@ -42,7 +42,7 @@ export class VirtualClock {
 
   /** The value of the disciplined clock at `at`. */
   clockTime(at: TrueTime): ClockTime {
-    return disciplined.read(this.#discipline, this.#raw(at));
+    return disciplined.readDisciplined(this.#discipline, this.#raw(at));
   }
 
   /** The raw clock at `at`, or at its next breakpoint if that is earlier. The result is never more than the real value at `at`. */
@@ -51,40 +51,40 @@ export class VirtualClock {
   }
 
   adjust(at: TrueTime, adjustment: Adjustment): void {
-    this.#discipline = disciplined.adjust(this.#discipline, this.#raw(at), adjustment);
+    this.#discipline = disciplined.applyAdjustment(this.#discipline, this.#raw(at), adjustment);
   }
 
   /** Applies a fault to the oscillator. */
   applyFault(at: TrueTime, fault: oscillators.ClockFault): void {
     const before = this.#raw(at);
-    this.#oscillator = oscillators.afflicted(this.#oscillator, at, fault);
-    this.#discipline = disciplined.carried(this.#discipline, before, this.#raw(at));
+    this.#oscillator = oscillators.applyClockFault(this.#oscillator, at, fault);
+    this.#discipline = disciplined.carryOverJump(this.#discipline, before, this.#raw(at));
   }
 
   /** The next instant at which the disciplined clock's rate changes without an input: a breakpoint of the oscillator, or the end of a slew. */
   nextBreakpoint(): TrueTime | undefined {
-    const slewEndRaw = disciplined.settlesAt(this.#discipline, this.#raw(this.#advancedTo));
-    const slewEnd = slewEndRaw === undefined ? undefined : oscillators.reaches(this.#oscillator, slewEndRaw);
+    const slewEndRaw = disciplined.slewEndsAt(this.#discipline, this.#raw(this.#advancedTo));
+    const slewEnd = slewEndRaw === undefined ? undefined : oscillators.timeOfReading(this.#oscillator, slewEndRaw);
     const breakpoints = [slewEnd, this.#oscillator.nextBreakpoint].filter((at) => at !== undefined && at > this.#advancedTo) as TrueTime[];
     return breakpoints.length === 0 ? undefined : (Math.min(...breakpoints) as TrueTime);
   }
 
   /** Advances the clock past every breakpoint up to `at`. */
   advanceTo(at: TrueTime): void {
-    this.#oscillator = oscillators.advance(this.#oscillator, at);
+    this.#oscillator = oscillators.advanceOscillator(this.#oscillator, at);
     this.#advancedTo = at;
   }
 
   /** Discards the corrections when the process dies. The frequency correction survives, because it is persisted. */
   resetCorrections(): void {
     const { frequency } = this.#discipline;
-    this.#discipline = { ...disciplined.undisciplined, since: this.#raw(this.#advancedTo), frequency };
+    this.#discipline = { ...disciplined.noCorrection, since: this.#raw(this.#advancedTo), frequency };
   }
 
   /**
    * The oracle's clock segment from `at` to the next breakpoint: the clock's true error and rate, and the node's estimated offset and error bound.
    */
-  segment(at: TrueTime, sync: SyncState): ClockLine {
+  segment(at: TrueTime, sync: SyncState): ClockSegment {
     const { raw, clock, pending } = this.reading(at, 0 as MonoTime, 0);
     const drift = oscillators.rateOf(this.#oscillator);
     const slew = disciplined.slewRate(this.#discipline, raw);
@@ -111,7 +111,7 @@ export class VirtualClock {
   }
 
   #raw(at: TrueTime): RawTime {
-    return oscillators.read(this.#oscillator, at);
+    return oscillators.readOscillator(this.#oscillator, at);
   }
 }
 

@@ -6,22 +6,22 @@
  * nothing to a peer without a session, and the session starts with the peer's first heartbeat or first message, whichever arrives first.
  */
 import { type Incarnation, incarnation, type NodeId } from '../protocol.ts';
-import { type Frame, type Links, opened, replaced, type Sessions, sessionWith } from './links.ts';
+import { type Frame, findSession, type Links, newSession, putSession, type Sessions } from './links.ts';
 
 /** Messages do not carry the incarnation of their sender. This value is below every real one. */
 const unknownIncarnation = incarnation(-1);
 
 export const fairLoss = <M extends { readonly kind: string }>(): Links<M> => ({
-  send: (state, to, message) => ({ sessions: state, effects: sessionWith(state, to) === undefined ? [] : [{ kind: 'send', to, message }] }),
+  send: (state, to, message) => ({ sessions: state, effects: findSession(state, to) === undefined ? [] : [{ kind: 'send', to, message }] }),
   receive(state, from, frame) {
     // The sender is configured for perfect links.
     if (!isPlainMessage(frame)) return { sessions: state, effects: [], notifications: [], refused: 'outdated' };
     const delivery = { message: frame, late: false, resent: false };
-    if (sessionWith(state, from) !== undefined) return { sessions: state, effects: [], notifications: [delivery] };
+    if (findSession(state, from) !== undefined) return { sessions: state, effects: [], notifications: [delivery] };
     return { sessions: withPeer(state, from, unknownIncarnation), effects: [], notifications: [{ sessionStart: 'first' }, delivery] };
   },
   onTrusted(state, peer, peerIncarnation) {
-    const known = sessionWith(state, peer)?.start;
+    const known = findSession(state, peer)?.start;
     if (known !== undefined && known >= peerIncarnation) return { sessions: state, effects: [], notifications: [] };
     const sessions = withPeer(state, peer, peerIncarnation);
     if (known === unknownIncarnation) return { sessions, effects: [], notifications: [] };
@@ -33,6 +33,6 @@ export const fairLoss = <M extends { readonly kind: string }>(): Links<M> => ({
 });
 
 const withPeer = <M>(state: Sessions<M>, peer: NodeId, peerIncarnation: Incarnation): Sessions<M> =>
-  replaced(state, { ...opened<M>(peer, peerIncarnation, 0, false), established: true });
+  putSession(state, { ...newSession<M>(peer, peerIncarnation, 0, false), established: true });
 
 const isPlainMessage = <M extends { readonly kind: string }>(frame: Frame<M>): frame is M => frame.link === undefined;

@@ -31,7 +31,7 @@ export type Frame<M extends Message> =
   /** A hello is acknowledged immediately. `of` names the session's protocol, because the node may have run another protocol before. */
   | { readonly kind: 'session.hello' | 'session.ack'; readonly link: Header; readonly of: string };
 
-export interface Pending<M> {
+export interface PendingFrame<M> {
   readonly seq: number;
   /** Undefined if the unacknowledged frame is the hello. */
   readonly message: M | undefined;
@@ -52,10 +52,10 @@ export interface Session<M> {
    */
   readonly previous: Pick<Session<M>, 'start' | 'number'> | undefined;
   readonly sent: number;
-  readonly pending: readonly Pending<M>[];
+  readonly pending: readonly PendingFrame<M>[];
   readonly receivedUpTo: number;
   /** Messages that arrived out of order, by sequence number. */
-  readonly outOfOrder: ReadonlyMap<number, Taken<M>>;
+  readonly outOfOrder: ReadonlyMap<number, LinkDelivery<M>>;
   /** True if a received message has not been acknowledged yet. */
   readonly ackDue: boolean;
   readonly roundTrip: RoundTrip | undefined;
@@ -73,30 +73,30 @@ export interface Sessions<M> {
  * How a session starts. `first`: the nodes are new to each other. `survivor`: this node knew an earlier incarnation of the peer. `newcomer`: the peer
  * knew an earlier incarnation of this node.
  */
-export type Meeting = 'first' | 'survivor' | 'newcomer';
+export type SessionStart = 'first' | 'survivor' | 'newcomer';
 /** A message delivered to the protocol. `late`: a lost frame delayed it. `resent`: the lost frame was its own. */
-export interface Taken<M> {
+export interface LinkDelivery<M> {
   readonly message: M;
   readonly late: boolean;
   readonly resent: boolean;
 }
 /** A notification to the protocol: a session has started, or a message is delivered. The session start comes first. */
-export type News<M> = { readonly sessionStart: Meeting } | Taken<M>;
+export type LinkNotification<M> = { readonly sessionStart: SessionStart } | LinkDelivery<M>;
 
 export type SessionTimer = 'session.resend' | 'session.acknowledge';
-export interface Words<M extends Message> {
+export interface LinkTypes<M extends Message> {
   readonly state: unknown;
   readonly message: Frame<M> & { readonly kind: string };
   readonly timer: SessionTimer;
   readonly command: never;
   readonly event: never;
 }
-export interface Linked<M extends Message> {
+export interface LinkStep<M extends Message> {
   readonly sessions: Sessions<M>;
-  readonly effects: readonly Effect<Words<M>>[];
+  readonly effects: readonly Effect<LinkTypes<M>>[];
 }
-export interface Received<M extends Message> extends Linked<M> {
-  readonly notifications: readonly News<M>[];
+export interface LinkReceipt<M extends Message> extends LinkStep<M> {
+  readonly notifications: readonly LinkNotification<M>[];
   /** Why the message was not delivered. */
   readonly refused?: 'duplicate' | 'outdated';
 }
@@ -104,28 +104,28 @@ export interface Received<M extends Message> extends Linked<M> {
 /** The links between one protocol instance and its peers. */
 export interface Links<M extends Message> {
   /** Drops the message if the session has not started. The protocol must send the peer what it needs when the session starts. */
-  send(state: Sessions<M>, to: NodeId, message: M, now: MonoTime, isSuspected: boolean): Linked<M>;
-  receive(state: Sessions<M>, from: NodeId, frame: Frame<M>, now: MonoTime): Received<M>;
+  send(state: Sessions<M>, to: NodeId, message: M, now: MonoTime, isSuspected: boolean): LinkStep<M>;
+  receive(state: Sessions<M>, from: NodeId, frame: Frame<M>, now: MonoTime): LinkReceipt<M>;
   /** Called when the failure detector trusts this incarnation of the peer, for the first time or again. */
-  onTrusted(state: Sessions<M>, peer: NodeId, start: Incarnation, now: MonoTime): Received<M>;
+  onTrusted(state: Sessions<M>, peer: NodeId, start: Incarnation, now: MonoTime): LinkReceipt<M>;
   /** Ends the session because the peer is treated as crashed. If the peer is alive, a new session starts. */
-  end(state: Sessions<M>, peer: NodeId, now: MonoTime): Linked<M>;
-  expire(state: Sessions<M>, timer: SessionTimer, now: MonoTime): Linked<M>;
+  end(state: Sessions<M>, peer: NodeId, now: MonoTime): LinkStep<M>;
+  expire(state: Sessions<M>, timer: SessionTimer, now: MonoTime): LinkStep<M>;
   /** Sets the timers that are needed and not yet set. Called at the end of each step. */
-  armTimers(state: Sessions<M>, now: MonoTime): Linked<M>;
+  armTimers(state: Sessions<M>, now: MonoTime): LinkStep<M>;
 }
 
-export const noSessions = <M>(own: Incarnation): Sessions<M> => ({ incarnation: own, peers: [], resendAt: undefined, ackTimerSet: false });
+export const initialSessions = <M>(own: Incarnation): Sessions<M> => ({ incarnation: own, peers: [], resendAt: undefined, ackTimerSet: false });
 
-export const sessionWith = <M>(state: Sessions<M>, peer: NodeId): Session<M> | undefined => state.peers.find((session) => session.peer === peer);
+export const findSession = <M>(state: Sessions<M>, peer: NodeId): Session<M> | undefined => state.peers.find((session) => session.peer === peer);
 
 /** Replaces the session with the same peer, or adds it. */
-export function replaced<M>(state: Sessions<M>, session: Session<M>): Sessions<M> {
+export function putSession<M>(state: Sessions<M>, session: Session<M>): Sessions<M> {
   const index = state.peers.findIndex(({ peer }) => peer === session.peer);
   return { ...state, peers: index < 0 ? [...state.peers, session] : state.peers.with(index, session) };
 }
 
-export const opened = <M>(peer: NodeId, start: Incarnation, number: number, knew: boolean, before?: Session<M>['previous']): Session<M> => ({
+export const newSession = <M>(peer: NodeId, start: Incarnation, number: number, knew: boolean, before?: Session<M>['previous']): Session<M> => ({
   peer,
   start,
   number,

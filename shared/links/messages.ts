@@ -1,8 +1,8 @@
 /** Schemas of the session header and the session messages. Session messages do not count towards a protocol's message cost. */
 import { z } from 'zod';
-import { count, own, type Shapes } from '../model/schema.ts';
+import { count, type Shapes, senderIncarnation } from '../model/schema.ts';
 
-export const header = z.strictObject({ start: own, to: count, session: count, knew: z.boolean(), seq: count, heard: count });
+export const header = z.strictObject({ start: senderIncarnation, to: count, session: count, knew: z.boolean(), seq: count, heard: count });
 const handshake = { link: header, of: z.string().max(32) };
 
 /** `payload` is the schema of any message that may be retransmitted. */

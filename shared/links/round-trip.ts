@@ -13,7 +13,7 @@ export interface RoundTrip {
 export const initialTimeout = milliseconds(250);
 const minTimeout = milliseconds(100);
 
-export function measured(estimate: RoundTrip | undefined, sample: Duration): RoundTrip {
+export function updateRoundTrip(estimate: RoundTrip | undefined, sample: Duration): RoundTrip {
   if (estimate === undefined) return { mean: sample, deviation: microseconds(sample / 2) };
   const error = minus(sample, estimate.mean);
   return {

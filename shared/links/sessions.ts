@@ -12,93 +12,93 @@ import type { Effect, Incarnation, NodeId } from '../protocol.ts';
 import { type Duration, elapsed, later, longest, type MonoTime, microseconds, milliseconds, shortest } from '../time.ts';
 import {
   type Frame,
+  findSession,
   type Header,
-  type Linked,
+  type LinkDelivery,
+  type LinkNotification,
+  type LinkReceipt,
+  type LinkStep,
   type Links,
-  type Meeting,
-  type News,
-  opened,
-  type Pending,
-  type Received,
-  replaced,
+  type LinkTypes,
+  newSession,
+  type PendingFrame,
+  putSession,
   type Session,
+  type SessionStart,
   type Sessions,
   type SessionTimer,
-  sessionWith,
-  type Taken,
-  type Words,
 } from './links.ts';
-import { initialTimeout, measured, timeoutOf } from './round-trip.ts';
+import { initialTimeout, timeoutOf, updateRoundTrip } from './round-trip.ts';
 
 /** How long an acknowledgement waits to be piggybacked. Must be below the minimum of `timeoutOf`. */
 const ackDelay = milliseconds(40);
 /** Maximum number of unacknowledged messages for a suspected peer. With one more, the peer is treated as crashed and its session ends. */
-export const mostPending = 64;
+export const maxPending = 64;
 /**
  * Limits both how far out of order a message may arrive, and the unacknowledged messages for a trusted peer. A peer that follows the protocol never
  * reaches this limit.
  */
-export const mostAhead = 1_024;
+export const maxWindow = 1_024;
 
 /** Creates perfect links for the protocol with the given name. */
-export function sessions<M extends { readonly kind: string }>(protocol: string): Links<M> {
+export function perfectLinks<M extends { readonly kind: string }>(protocol: string): Links<M> {
   return { send, receive, onTrusted, end, expire, armTimers };
 
-  function send(state: Sessions<M>, to: NodeId, message: M, now: MonoTime, isSuspected: boolean): Linked<M> {
-    const session = sessionWith(state, to);
+  function send(state: Sessions<M>, to: NodeId, message: M, now: MonoTime, isSuspected: boolean): LinkStep<M> {
+    const session = findSession(state, to);
     if (session === undefined || !session.established) return { sessions: state, effects: [] };
-    if (session.pending.length >= (isSuspected ? mostPending : mostAhead)) return end(state, to, now);
+    if (session.pending.length >= (isSuspected ? maxPending : maxWindow)) return end(state, to, now);
     const seq = session.sent + 1;
     const next: Session<M> = { ...session, sent: seq, pending: [...session.pending, { seq, message, sent: now, attempts: 1 }], ackDue: false };
     const frame = { ...message, link: buildHeader(state, next, seq) } as Frame<M>;
-    return { sessions: replaced(state, next), effects: [{ kind: 'send', to, message: frame }] };
+    return { sessions: putSession(state, next), effects: [{ kind: 'send', to, message: frame }] };
   }
 
-  function onTrusted(state: Sessions<M>, peer: NodeId, start: Incarnation, now: MonoTime): Received<M> {
-    const known = sessionWith(state, peer);
+  function onTrusted(state: Sessions<M>, peer: NodeId, start: Incarnation, now: MonoTime): LinkReceipt<M> {
+    const known = findSession(state, peer);
     if (known === undefined || known.start < start) {
       const before = known?.established ? { start: known.start, number: known.number } : known?.previous;
-      return { ...sendHello(state, opened(peer, start, 0, hasKnown(known), before), now), notifications: [] };
+      return { ...sendHello(state, newSession(peer, start, 0, hasKnown(known), before), now), notifications: [] };
     }
     // The later incarnation never answered, and this one is alive. Messages sent in between are lost, so start a new session.
     if (known.start > start && !known.established) {
       const number = known.previous?.start === start ? known.previous.number + 1 : 0;
-      return { ...sendHello(state, opened(peer, start, number, hasKnown(known)), now), notifications: [] };
+      return { ...sendHello(state, newSession(peer, start, number, hasKnown(known)), now), notifications: [] };
     }
     return { ...(known.start === start ? resend(state, now, peer) : { sessions: state, effects: [] }), notifications: [] };
   }
 
-  function end(state: Sessions<M>, peer: NodeId, now: MonoTime): Linked<M> {
-    const session = sessionWith(state, peer);
-    return session?.established ? sendHello(state, opened(peer, session.start, session.number + 1, true), now) : { sessions: state, effects: [] };
+  function end(state: Sessions<M>, peer: NodeId, now: MonoTime): LinkStep<M> {
+    const session = findSession(state, peer);
+    return session?.established ? sendHello(state, newSession(peer, session.start, session.number + 1, true), now) : { sessions: state, effects: [] };
   }
 
-  function sendHello(state: Sessions<M>, session: Session<M>, now: MonoTime): Linked<M> {
+  function sendHello(state: Sessions<M>, session: Session<M>, now: MonoTime): LinkStep<M> {
     const withHello: Session<M> = { ...session, pending: [{ seq: 0, message: undefined, sent: now, attempts: 1 }] };
     return {
-      sessions: replaced(state, withHello),
+      sessions: putSession(state, withHello),
       effects: [{ kind: 'send', to: session.peer, message: controlFrame(state, withHello, 'session.hello') }],
     };
   }
 
-  function receive(state: Sessions<M>, from: NodeId, frame: Frame<M>, now: MonoTime): Received<M> {
+  function receive(state: Sessions<M>, from: NodeId, frame: Frame<M>, now: MonoTime): LinkReceipt<M> {
     const { link } = frame;
     // A message without a header comes from a node that is configured for fair-loss links.
     if (link === undefined) return { sessions: state, effects: [], notifications: [], refused: 'outdated' };
-    const known = sessionWith(state, from);
+    const known = findSession(state, from);
     const order = known === undefined ? 1 : link.start - known.start || link.session - known.number;
     if (link.to !== state.incarnation || order < 0) return { sessions: state, effects: [], notifications: [], refused: 'outdated' };
     // A later session means that the peer has restarted, or has treated this node as crashed.
     const session =
-      known !== undefined && order === 0 ? known : opened<M>(from, link.start, link.session, known?.start !== link.start && hasKnown(known));
+      known !== undefined && order === 0 ? known : newSession<M>(from, link.start, link.session, known?.start !== link.start && hasKnown(known));
     const established: Session<M> = session.established ? session : { ...session, established: true, pending: [] };
-    const sessionStart: readonly News<M>[] = session.established ? [] : [{ sessionStart: classifyStart(session.knew, link.knew) }];
+    const sessionStart: readonly LinkNotification<M>[] = session.established ? [] : [{ sessionStart: classifyStart(session.knew, link.knew) }];
     const afterAck = applyAck(established, link.heard, now);
     const { session: next, deliveries } = link.seq === 0 ? { session: afterAck, deliveries: [] } : deliverInOrder(afterAck, link.seq, frame);
     const replies = frame.kind === 'session.hello' ? ([{ kind: 'send', to: from, message: controlFrame(state, next, 'session.ack') }] as const) : [];
     const isNew = link.seq === 0 || (link.seq > afterAck.receivedUpTo && !afterAck.outOfOrder.has(link.seq));
-    const received: Received<M> = {
-      sessions: replaced(state, next),
+    const received: LinkReceipt<M> = {
+      sessions: putSession(state, next),
       effects: replies,
       notifications: sessionStart.length === 0 ? deliveries : [...sessionStart, ...deliveries],
     };
@@ -106,12 +106,12 @@ export function sessions<M extends { readonly kind: string }>(protocol: string):
   }
 
   /** Retransmits every frame whose timeout has expired or, if `onlyPeer` is given, all unacknowledged frames for that peer. */
-  function resend(state: Sessions<M>, now: MonoTime, onlyPeer?: NodeId): Linked<M> {
-    const effects: Effect<Words<M>>[] = [];
+  function resend(state: Sessions<M>, now: MonoTime, onlyPeer?: NodeId): LinkStep<M> {
+    const effects: Effect<LinkTypes<M>>[] = [];
     const peers = state.peers.map((session) => {
-      const isDue = (frame: Pending<M>): boolean => (onlyPeer === undefined ? resendTimeOf(session, frame) <= now : onlyPeer === session.peer);
+      const isDue = (frame: PendingFrame<M>): boolean => (onlyPeer === undefined ? resendTimeOf(session, frame) <= now : onlyPeer === session.peer);
       if (!session.pending.some(isDue)) return session;
-      const pending = session.pending.map((frame): Pending<M> => (isDue(frame) ? { ...frame, sent: now, attempts: frame.attempts + 1 } : frame));
+      const pending = session.pending.map((frame): PendingFrame<M> => (isDue(frame) ? { ...frame, sent: now, attempts: frame.attempts + 1 } : frame));
       const next: Session<M> = { ...session, pending, ackDue: false };
       for (const { seq, message } of session.pending.filter(isDue)) {
         const retransmission =
@@ -123,7 +123,7 @@ export function sessions<M extends { readonly kind: string }>(protocol: string):
     return { sessions: { ...state, peers }, effects };
   }
 
-  function expire(state: Sessions<M>, timer: SessionTimer, now: MonoTime): Linked<M> {
+  function expire(state: Sessions<M>, timer: SessionTimer, now: MonoTime): LinkStep<M> {
     if (timer === 'session.resend') return resend({ ...state, resendAt: undefined }, now);
     const peers = state.peers.map((session): Session<M> => (session.ackDue ? { ...session, ackDue: false } : session));
     const withAckDue = state.peers.filter(({ ackDue: owes }) => owes);
@@ -131,7 +131,7 @@ export function sessions<M extends { readonly kind: string }>(protocol: string):
     return { sessions: { ...state, peers, ackTimerSet: false }, effects };
   }
 
-  function armTimers(state: Sessions<M>, now: MonoTime): Linked<M> {
+  function armTimers(state: Sessions<M>, now: MonoTime): LinkStep<M> {
     const oldest = earliestResendTime(state);
     // Reset the timer if a frame is due before it fires, so that the frame does not wait for the long backoff of a silent peer.
     const first = oldest !== undefined && oldest < (state.resendAt ?? Number.POSITIVE_INFINITY) ? oldest : undefined;
@@ -155,21 +155,21 @@ export function sessions<M extends { readonly kind: string }>(protocol: string):
 
 interface InOrder<M> {
   readonly session: Session<M>;
-  readonly deliveries: readonly Taken<M>[];
+  readonly deliveries: readonly LinkDelivery<M>[];
 }
 
 /** Delivers a message if it is next in order, together with the buffered messages that follow it. Otherwise buffers it. */
 function deliverInOrder<M extends { readonly kind: string }>(session: Session<M>, seq: number, frame: Frame<M>): InOrder<M> {
   const withAckDue: Session<M> = { ...session, ackDue: true };
-  if (seq <= session.receivedUpTo || seq > session.receivedUpTo + mostAhead || session.outOfOrder.has(seq))
+  if (seq <= session.receivedUpTo || seq > session.receivedUpTo + maxWindow || session.outOfOrder.has(seq))
     return { session: withAckDue, deliveries: [] };
   const resent = frame.kind === 'session.resent';
   const message = resent ? (frame as { readonly message: M }).message : stripHeader<M>(frame);
   const isInOrder = seq === session.receivedUpTo + 1;
-  const next: Taken<M> = { message, late: resent || !isInOrder, resent };
+  const next: LinkDelivery<M> = { message, late: resent || !isInOrder, resent };
   if (isInOrder && session.outOfOrder.size === 0) return { session: { ...withAckDue, receivedUpTo: seq }, deliveries: [next] };
   const outOfOrder = new Map(session.outOfOrder).set(seq, next);
-  const deliveries: Taken<M>[] = [];
+  const deliveries: LinkDelivery<M>[] = [];
   let { receivedUpTo } = session;
   for (let after = outOfOrder.get(receivedUpTo + 1); after !== undefined; after = outOfOrder.get(receivedUpTo + 1)) {
     receivedUpTo += 1;
@@ -189,16 +189,16 @@ function applyAck<M>(session: Session<M>, receivedUpTo: number, now: MonoTime): 
   const acked = session.pending.filter(({ seq }) => seq <= receivedUpTo);
   const last = acked.at(-1);
   if (last === undefined) return session;
-  const roundTrip = last.attempts === 1 ? measured(session.roundTrip, elapsed(last.sent, now)) : session.roundTrip;
+  const roundTrip = last.attempts === 1 ? updateRoundTrip(session.roundTrip, elapsed(last.sent, now)) : session.roundTrip;
   return { ...session, pending: session.pending.slice(acked.length), roundTrip };
 }
 
 /** Exponential backoff: the timeout doubles with each retransmission. */
-function resendTimeOf<M>({ roundTrip }: Session<M>, { sent, attempts }: Pending<M>): MonoTime {
+function resendTimeOf<M>({ roundTrip }: Session<M>, { sent, attempts }: PendingFrame<M>): MonoTime {
   const timeout = roundTrip === undefined ? initialTimeout : timeoutOf(roundTrip);
-  return later(sent, shortest(microseconds(timeout * 2 ** Math.min(attempts - 1, 10)), longestWait));
+  return later(sent, shortest(microseconds(timeout * 2 ** Math.min(attempts - 1, 10)), maxResendTimeout));
 }
-export const longestWait: Duration = milliseconds(2_000);
+export const maxResendTimeout: Duration = milliseconds(2_000);
 
 /** The earliest retransmission time of all sessions. Within a session, the oldest unacknowledged frame is due first. */
 function earliestResendTime<M>({ peers }: Sessions<M>): MonoTime | undefined {
@@ -212,7 +212,7 @@ function earliestResendTime<M>({ peers }: Sessions<M>): MonoTime | undefined {
 
 const hasKnown = (session: Pick<Session<never>, 'established' | 'knew'> | undefined): boolean =>
   session !== undefined && (session.established || session.knew);
-const classifyStart = (knew: boolean, wasKnown: boolean): Meeting => (knew === wasKnown ? 'first' : knew ? 'survivor' : 'newcomer');
+const classifyStart = (knew: boolean, wasKnown: boolean): SessionStart => (knew === wasKnown ? 'first' : knew ? 'survivor' : 'newcomer');
 
 const buildHeader = <M>(state: Sessions<M>, session: Session<M>, seq: number): Header => ({
   start: state.incarnation,

@@ -16,7 +16,7 @@ export interface Contender {
 }
 
 /** Updates the leader and the suspects from a signal of the election or the failure detector. */
-export function informed(contender: Contender, signal: Signal): Contender {
+export function applySignal(contender: Contender, signal: Signal): Contender {
   const { suspects } = contender;
   switch (signal.kind) {
     case 'leader':
@@ -33,7 +33,7 @@ export function informed(contender: Contender, signal: Signal): Contender {
 }
 
 /** Draws the time from an exit to the next request (exponential, by inverse transform). Undefined if the node requests only on command. */
-export function pauseOf({ think }: Workload, { random }: Reading): Duration | undefined {
+export function drawThinkTime({ think }: Workload, { random }: Reading): Duration | undefined {
   if (think === 'off') return undefined;
   return think === 'saturated' ? none : microseconds(-log(1 - random) * think);
 }

@@ -4,17 +4,17 @@
  * locks, and replaces lost tokens.
  */
 import type { Frame, SessionTimer } from '../links/links.ts';
-import { type FencingToken, inTurn, type NodeId, type Protocol, type Reading, type Step, type Term, unchanged } from '../protocol.ts';
+import { chainTransition, type FencingToken, type NodeId, type Protocol, type Reading, type Step, type Term, unchanged } from '../protocol.ts';
 import type { Accepted, Refused, Write } from '../register/fenced-register.ts';
 import { elapsed, type MonoTime, microseconds } from '../time.ts';
 import type { MutexConfig } from './config.ts';
-import { type Contender, informed, pauseOf } from './contender.ts';
-import { answered, enter, resendWrite, type Section, type SectionTurn, timeUp } from './critical-section.ts';
+import { applySignal, type Contender, drawThinkTime } from './contender.ts';
+import { handleHoldExpired, handleLedgerReply, openSection, resendWrite, type Section, type SectionStep } from './critical-section.ts';
 import type { MutexEvent } from './events.ts';
 import { type LockMessage, type LockTimer, locks } from './index.ts';
 import { type LinkedLock, type LockState, linkedLock, type Recovered } from './linked-lock.ts';
 
-export interface Mutex {
+export interface MutexTypes {
   readonly state: MutexState;
   readonly message: LockMessage | Frame<LockMessage> | Write | Accepted | Refused;
   readonly timer: LockTimer | SessionTimer | 'mutex.want' | 'mutex.hold' | 'mutex.write';
@@ -32,12 +32,12 @@ export interface MutexState extends LockState {
 }
 
 /** The mutual exclusion protocol, with two queries: which peers a node is waiting for, and the term of the current fencing tokens. */
-export interface MutexProtocol extends Protocol<Mutex> {
+export interface MutexProtocol extends Protocol<MutexTypes> {
   waitingFor(state: MutexState): readonly NodeId[];
   term(state: MutexState): Term | undefined;
 }
 
-type MutexStep = Step<Mutex>;
+type MutexStep = Step<MutexTypes>;
 
 export function mutex(config: MutexConfig): MutexProtocol {
   const { workload, resend, generation, algorithm, onCrash } = config;
@@ -72,18 +72,18 @@ export function mutex(config: MutexConfig): MutexProtocol {
       case 'undelivered':
         return unchanged(state);
       default:
-        return lock.signal({ ...state, contender: informed(state.contender, input) }, input, now);
+        return lock.signal({ ...state, contender: applySignal(state.contender, input) }, input, now);
     }
   }
 
-  function receive(state: MutexState, from: NodeId, message: Mutex['message'], now: Reading): MutexStep {
+  function receive(state: MutexState, from: NodeId, message: MutexTypes['message'], now: Reading): MutexStep {
     switch (message.kind) {
       case 'ledger.accepted':
       case 'ledger.refused':
         // Only the ledger may answer a write.
         return state.section === undefined || from !== config.ledger
           ? unchanged(state)
-          : applySectionStep(state, answered(state.section, message, resend), now);
+          : applySectionStep(state, handleLedgerReply(state.section, message, resend), now);
       case 'ledger.write':
         return unchanged(state);
       default:
@@ -91,12 +91,12 @@ export function mutex(config: MutexConfig): MutexProtocol {
     }
   }
 
-  function expire(state: MutexState, timer: Mutex['timer'], now: Reading): MutexStep {
+  function expire(state: MutexState, timer: MutexTypes['timer'], now: Reading): MutexStep {
     switch (timer) {
       case 'mutex.want':
         return requestEntry(state, now);
       case 'mutex.hold':
-        return state.section === undefined ? unchanged(state) : applySectionStep(state, timeUp(state.section, resend), now);
+        return state.section === undefined ? unchanged(state) : applySectionStep(state, handleHoldExpired(state.section, resend), now);
       case 'mutex.write':
         return state.section === undefined ? unchanged(state) : applySectionStep(state, resendWrite(state.section, resend), now);
       default:
@@ -138,7 +138,7 @@ export function mutex(config: MutexConfig): MutexProtocol {
     const { member, request } = contender;
     const { shortest, longest } = workload;
     const details = { generation, token, incarnation: member.incarnation, request, ledger: config.ledger };
-    const result = enter(details, microseconds(shortest + now.random * (longest - shortest)), resend);
+    const result = openSection(details, microseconds(shortest + now.random * (longest - shortest)), resend);
     const event = { kind: 'mutex.entered', request, generation, token, waited: elapsed(since, now.mono) } as const;
     return {
       state: { ...state, contender: { ...contender, phase: 'held' }, since: now.mono, section: result.section },
@@ -146,7 +146,7 @@ export function mutex(config: MutexConfig): MutexProtocol {
     };
   }
 
-  function applySectionStep(state: MutexState, { section, effects, over }: SectionTurn, now: Reading): MutexStep {
+  function applySectionStep(state: MutexState, { section, effects, over }: SectionStep, now: Reading): MutexStep {
     const stepped = { state: { ...state, section }, effects };
     return over ? then(stepped, (next) => exitSection(next, now)) : stepped;
   }
@@ -167,7 +167,7 @@ export function mutex(config: MutexConfig): MutexProtocol {
   }
 
   function scheduleNextRequest(state: MutexState, now: Reading): MutexStep {
-    const after = pauseOf(workload, now);
+    const after = drawThinkTime(workload, now);
     return { state, effects: after === undefined ? [] : [{ kind: 'set-timer', timer: 'mutex.want', after }] };
   }
 
@@ -183,4 +183,4 @@ export function mutex(config: MutexConfig): MutexProtocol {
   }
 }
 
-const then: (result: MutexStep, next: (state: MutexState) => MutexStep) => MutexStep = inTurn;
+const then: (result: MutexStep, next: (state: MutexState) => MutexStep) => MutexStep = chainTransition;

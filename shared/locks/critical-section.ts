@@ -22,7 +22,7 @@ export interface Section {
   readonly sent: number;
 }
 
-export interface SectionWords {
+export interface SectionTypes {
   readonly state: unknown;
   readonly message: Write;
   readonly timer: 'mutex.hold' | 'mutex.write';
@@ -30,9 +30,9 @@ export interface SectionWords {
   readonly event: MutexEvent;
 }
 
-export interface SectionTurn {
+export interface SectionStep {
   readonly section: Section;
-  readonly effects: readonly Effect<SectionWords>[];
+  readonly effects: readonly Effect<SectionTypes>[];
   /** True if the node can now exit the critical section. */
   readonly over: boolean;
 }
@@ -40,25 +40,25 @@ export interface SectionTurn {
 /** How many times a write is sent before the node gives up. */
 const maxAttempts = 8;
 
-export function enter(opened: Omit<Section, 'read' | 'due' | 'sent'>, holdTime: Duration, resend: Duration): SectionTurn {
+export function openSection(opened: Omit<Section, 'read' | 'due' | 'sent'>, holdTime: Duration, resend: Duration): SectionStep {
   const section: Section = { ...opened, read: undefined, due: false, sent: 0 };
   const written = section.ledger === undefined ? { section, effects: [] } : sendWrite(section, resend);
   return { section: written.section, effects: [{ kind: 'set-timer', timer: 'mutex.hold', after: holdTime }, ...written.effects], over: false };
 }
 
-export function timeUp(section: Section, resend: Duration): SectionTurn {
+export function handleHoldExpired(section: Section, resend: Duration): SectionStep {
   const due = { ...section, due: true, sent: section.read === undefined ? section.sent : 0 };
   if (section.ledger === undefined) return { section: due, effects: [], over: true };
   return { ...(section.read === undefined ? { section: due, effects: [] } : sendWrite(due, resend)), over: false };
 }
 
 /** Called when the ledger has not replied in time. */
-export function resendWrite(section: Section, resend: Duration): SectionTurn {
+export function resendWrite(section: Section, resend: Duration): SectionStep {
   if (section.sent < maxAttempts) return { ...sendWrite(section, resend), over: false };
   return { section, effects: [{ kind: 'emit', event: { kind: 'mutex.unwritten', request: section.request } }], over: true };
 }
 
-export function answered(section: Section, reply: Accepted | Refused, resend: Duration): SectionTurn {
+export function handleLedgerReply(section: Section, reply: Accepted | Refused, resend: Duration): SectionStep {
   const { request, token, incarnation, read, due } = section;
   const isExpected = reply.incarnation === incarnation && reply.request === request && reply.part === (isClosing(section) ? 'close' : 'open');
   if (!isExpected || (read !== undefined && !due)) return { section, effects: [], over: false };
@@ -76,7 +76,7 @@ export function answered(section: Section, reply: Accepted | Refused, resend: Du
 
 const isClosing = ({ read, due }: Section): boolean => due && read !== undefined;
 
-function sendWrite(section: Section, resend: Duration): Omit<SectionTurn, 'over'> {
+function sendWrite(section: Section, resend: Duration): Omit<SectionStep, 'over'> {
   const { incarnation, request, generation, token, ledger, read } = section;
   const closing = isClosing(section);
   const message: Write = {

@@ -5,7 +5,7 @@ import type { Lock } from './lock.ts';
 import type { LockOptions } from './options.ts';
 
 /** For a lock, safety is mutual exclusion over perfect links, and liveness is no starvation: every request eventually leads to an entry. */
-export interface About extends Descriptor {
+export interface LockDescriptor extends Descriptor {
   /** The idea of the algorithm in half a sentence, used in scenario titles. */
   readonly idea: string;
   /** What allows a node to enter: the permission of its peers, the grant of a coordinator, or a token. */
@@ -29,7 +29,7 @@ export interface About extends Descriptor {
 }
 
 /** The liveness assumptions of every lock. Any of these disturbances may delay a node until the cluster has recovered. */
-export const calm = [
+export const stableCluster = [
   'no-long-pause',
   'accurate-detector',
   'no-loss',
@@ -60,7 +60,7 @@ export interface Cost {
   readonly saturated?: number;
 }
 
-export const exact = (messages: number): Cost => ({
+export const exactCost = (messages: number): Cost => ({
   least: messages,
   most: messages,
   each: true,
@@ -70,8 +70,8 @@ export const exact = (messages: number): Cost => ({
 });
 
 /** The cost of a central lock: REQUEST, GRANT and RELEASE, or zero if the coordinator itself enters. */
-export function coordinated(n: number, { coordinator }: CostOptions): Cost {
-  if (coordinator !== undefined) return exact(coordinator ? 0 : 3);
+export function coordinatorCost(n: number, { coordinator }: CostOptions): Cost {
+  if (coordinator !== undefined) return exactCost(coordinator ? 0 : 3);
   const mean = (3 * (n - 1)) / n;
   return { least: 0, most: 3, each: true, exactly: [0, 3], light: mean, saturated: mean };
 }

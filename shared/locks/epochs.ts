@@ -4,12 +4,12 @@
  */
 import { compareTerms, type FencingToken, type NodeId, type Term } from '../protocol.ts';
 import type { Context, Lock, LockEffect, Move } from './lock.ts';
-import { withNext } from './waiting.ts';
+import { appendDeferred } from './waiting.ts';
 
 interface Message {
   readonly kind: string;
 }
-export type Dated<M> = M & { readonly epoch: Term };
+export type WithEpoch<M> = M & { readonly epoch: Term };
 
 export interface Epochs<S, M> {
   readonly self: NodeId;
@@ -18,16 +18,16 @@ export interface Epochs<S, M> {
   /** The algorithm's state in this epoch. Undefined before the first epoch. */
   readonly inner: S | undefined;
   /** Buffered messages of epochs that this node has not entered yet. */
-  readonly early: readonly { readonly from: NodeId; readonly message: Dated<M> }[];
+  readonly early: readonly { readonly from: NodeId; readonly message: WithEpoch<M> }[];
 }
-type Next<S, M, T extends string> = Move<Epochs<S, M>, Dated<M>, T>;
+type Next<S, M, T extends string> = Move<Epochs<S, M>, WithEpoch<M>, T>;
 
-export interface EpochLock<S, M, T extends string> extends Lock<Epochs<S, M>, Dated<M>, T> {
+export interface EpochLock<S, M, T extends string> extends Lock<Epochs<S, M>, WithEpoch<M>, T> {
   /** Starts an epoch in which `root` is the coordinator or first holds the token. Does nothing unless `epoch` is later than the current one. */
   begin(s: Epochs<S, M>, epoch: Term, root: NodeId, context: Context): Next<S, M, T>;
 }
 
-export function inEpochs<S, M extends Message, T extends string = never>(lock: Lock<S, M, T>): EpochLock<S, M, T> {
+export function withEpochs<S, M extends Message, T extends string = never>(lock: Lock<S, M, T>): EpochLock<S, M, T> {
   const { expire, onPeerCrash, onSuspicionChange, enter } = lock;
   return {
     init: (self, others) => ({ self, others, epoch: undefined, inner: undefined, early: [] }),
@@ -53,7 +53,7 @@ export function inEpochs<S, M extends Message, T extends string = never>(lock: L
   function begin(s: Epochs<S, M>, epoch: Term, root: NodeId, context: Context): Next<S, M, T> {
     if (s.epoch !== undefined && compareTerms(epoch, s.epoch) <= 0) return [s];
     let next: Epochs<S, M> = { ...s, epoch, inner: lock.init(s.self, s.others, root, s.inner) };
-    const effects: LockEffect<Dated<M>, T>[] = [];
+    const effects: LockEffect<WithEpoch<M>, T>[] = [];
     const apply = ([after, ...newEffects]: Next<S, M, T>): void => {
       next = after;
       effects.push(...newEffects);
@@ -68,9 +68,9 @@ export function inEpochs<S, M extends Message, T extends string = never>(lock: L
     return [next, ...effects];
   }
 
-  function receive(s: Epochs<S, M>, from: NodeId, message: Dated<M>, context: Context): Next<S, M, T> {
+  function receive(s: Epochs<S, M>, from: NodeId, message: WithEpoch<M>, context: Context): Next<S, M, T> {
     const order = s.epoch === undefined ? 1 : compareTerms(message.epoch, s.epoch);
-    if (order > 0) return [{ ...s, early: withNext(s.early, { from, message }, (entry) => entry.from) }];
+    if (order > 0) return [{ ...s, early: appendDeferred(s.early, { from, message }, (entry) => entry.from) }];
     if (order < 0) return [s, { emit: { kind: 'mutex.refused', message: message.kind, from, why: 'stale-term' } }];
     return runInEpoch(s, (inner) => lock.receive(inner, from, message, context));
   }

@@ -6,30 +6,30 @@
 import type { NodeId } from '../protocol.ts';
 import type { Duration } from '../time.ts';
 import type { Lock, Move } from './lock.ts';
-import { withNext } from './waiting.ts';
+import { appendDeferred } from './waiting.ts';
 
-export interface Graced<S, M> {
+export interface GraceState<S, M> {
   readonly inner: S;
   /** The requests deferred until the grace period ends. Undefined after it has ended. */
   readonly waiting: readonly { readonly from: NodeId; readonly message: M }[] | undefined;
 }
 
 /** `isRequest` selects the messages that are deferred during the grace period. */
-export function afterGrace<S, M, T extends string>(
+export function withGracePeriod<S, M, T extends string>(
   lock: Lock<S, M, T>,
   timer: T,
   grace: Duration,
   isRequest: (message: M) => boolean,
-): Lock<Graced<S, M>, M, T> {
+): Lock<GraceState<S, M>, M, T> {
   const { enter, expire, onSuspicionChange } = lock;
-  const withInner = (s: Graced<S, M>, [inner, ...effects]: Move<S, M, T>): Move<Graced<S, M>, M, T> => [{ ...s, inner }, ...effects];
+  const withInner = (s: GraceState<S, M>, [inner, ...effects]: Move<S, M, T>): Move<GraceState<S, M>, M, T> => [{ ...s, inner }, ...effects];
   return {
     init: (self, others, root, previous) => ({ inner: lock.init(self, others, root, previous?.inner), waiting: [] }),
     start: (s) => [s, { set: timer, after: grace }],
     request: (s, time, context) => withInner(s, lock.request(s.inner, time, context)),
     receive: (s, from, message, context) =>
       s.waiting !== undefined && isRequest(message)
-        ? [{ ...s, waiting: withNext(s.waiting, { from, message }, (entry) => entry.from) }]
+        ? [{ ...s, waiting: appendDeferred(s.waiting, { from, message }, (entry) => entry.from) }]
         : withInner(s, lock.receive(s.inner, from, message, context)),
     release: (s, context) => withInner(s, lock.release(s.inner, context)),
     waitingFor: (s, context) => lock.waitingFor(s.inner, context),

@@ -4,7 +4,7 @@ import { type KindOf, kindFor } from '../model/descriptor.ts';
 import type { MessageOf } from '../model/schema.ts';
 import { central } from './central/about.ts';
 import { centralLease } from './central-lease/about.ts';
-import type { About } from './descriptor.ts';
+import type { LockDescriptor } from './descriptor.ts';
 import { lamport } from './lamport/about.ts';
 import { maekawa } from './maekawa/about.ts';
 import type { lockMessages } from './messages.ts';
@@ -25,13 +25,16 @@ export type LockMessage = MessageOf<Pick<typeof lockMessages, KindOf<Locks> | Up
 export type LockTimer = Locks['timers'][number];
 
 export const lockNames: readonly MutexAlgorithm[] = all.map(({ name }) => name);
-export const locks = Object.fromEntries<About>(all.map((descriptor) => [descriptor.name, descriptor])) as Readonly<Record<MutexAlgorithm, About>>;
+export const locks = Object.fromEntries<LockDescriptor>(all.map((descriptor) => [descriptor.name, descriptor])) as Readonly<
+  Record<MutexAlgorithm, LockDescriptor>
+>;
 
 /** The message kinds that count towards a lock's message cost. */
 export const kindsOf = (name: MutexAlgorithm): readonly string[] => Object.keys(locks[name].purposes);
 
 /** The locks that use this communication structure. */
-export const locksOn = (topology: About['topology']): readonly MutexAlgorithm[] => lockNames.filter((name) => locks[name].topology === topology);
+export const locksWithTopology = (topology: LockDescriptor['topology']): readonly MutexAlgorithm[] =>
+  lockNames.filter((name) => locks[name].topology === topology);
 
 /** The locks that are safe only over FIFO links. */
 export const fifoLocks: readonly MutexAlgorithm[] = lockNames.filter((name) => locks[name].safety.includes('fifo'));
@@ -50,4 +53,4 @@ export const lockTimersOf = (name: MutexAlgorithm): readonly string[] => [...com
 export const isTimerOf = (name: MutexAlgorithm, timer: string): boolean => commonTimers.includes(timer) || locks[name].timers.includes(timer);
 
 /** Whether this lock uses the message kind, including token upkeep and session messages. */
-export const isSpokenBy = (name: MutexAlgorithm, kind: string): boolean => kindsByLock.get(name)?.has(kind) === true || sessionKinds.includes(kind);
+export const isKindOfLock = (name: MutexAlgorithm, kind: string): boolean => kindsByLock.get(name)?.has(kind) === true || sessionKinds.includes(kind);

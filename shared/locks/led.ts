@@ -6,9 +6,9 @@
  * a later term, the lock restarts.
  */
 import { compareTerms, type NodeId } from '../protocol.ts';
-import { type Dated, type Epochs, inEpochs } from './epochs.ts';
-import type { Context, Lock, Meeting, Move } from './lock.ts';
-import { withNext } from './waiting.ts';
+import { type Epochs, type WithEpoch, withEpochs } from './epochs.ts';
+import type { Context, Lock, Move, SessionStart } from './lock.ts';
+import { appendDeferred } from './waiting.ts';
 
 interface Message {
   readonly kind: string;
@@ -16,28 +16,31 @@ interface Message {
 /** An input to a lock, in a form that can be deferred. */
 type LockInput<M> =
   | { readonly kind: 'request'; readonly time: number }
-  | { readonly kind: 'receive'; readonly from: NodeId; readonly message: Dated<M> }
+  | { readonly kind: 'receive'; readonly from: NodeId; readonly message: WithEpoch<M> }
   | { readonly kind: 'release' }
-  | { readonly kind: 'session-start'; readonly peer: NodeId; readonly how: Meeting }
+  | { readonly kind: 'session-start'; readonly peer: NodeId; readonly how: SessionStart }
   | { readonly kind: 'expire'; readonly timer: string }
   | { readonly kind: 'crashed' | 'suspicion-change'; readonly peer: NodeId };
 
 /** The peer that sent the input, or that the input is about. */
 const peerOf = (input: LockInput<unknown>): NodeId | undefined => ('from' in input ? input.from : 'peer' in input ? input.peer : undefined);
 
-export interface Led<S, M> {
+export interface LeaderEpochs<S, M> {
   readonly epochState: Epochs<S, M>;
   /** The inputs deferred while this node had no leader. Undefined while it has one. */
   readonly deferred: readonly LockInput<M>[] | undefined;
 }
 
-export function ledBy<S, M extends Message, T extends string>(lock: Lock<S, M, T>): Lock<Led<S, M>, Dated<M>, T> {
-  type Next = Move<Led<S, M>, Dated<M>, T>;
-  const epochs = inEpochs(lock);
-  const withEpochState = (s: Led<S, M>, [epochState, ...effects]: Move<Epochs<S, M>, Dated<M>, T>): Next => [{ ...s, epochState }, ...effects];
-  const leaderless = ({ epochState }: Led<S, M>): Epochs<S, M> => ({ ...epochState, inner: undefined });
+export function withLeaderEpochs<S, M extends Message, T extends string>(lock: Lock<S, M, T>): Lock<LeaderEpochs<S, M>, WithEpoch<M>, T> {
+  type Next = Move<LeaderEpochs<S, M>, WithEpoch<M>, T>;
+  const epochs = withEpochs(lock);
+  const withEpochState = (s: LeaderEpochs<S, M>, [epochState, ...effects]: Move<Epochs<S, M>, WithEpoch<M>, T>): Next => [
+    { ...s, epochState },
+    ...effects,
+  ];
+  const leaderless = ({ epochState }: LeaderEpochs<S, M>): Epochs<S, M> => ({ ...epochState, inner: undefined });
 
-  function applyInput(epochState: Epochs<S, M>, input: LockInput<M>, context: Context): Move<Epochs<S, M>, Dated<M>, T> {
+  function applyInput(epochState: Epochs<S, M>, input: LockInput<M>, context: Context): Move<Epochs<S, M>, WithEpoch<M>, T> {
     switch (input.kind) {
       case 'request':
         return epochs.request(epochState, input.time, context);
@@ -54,12 +57,12 @@ export function ledBy<S, M extends Message, T extends string>(lock: Lock<S, M, T
     }
   }
 
-  const applyOrDefer = (s: Led<S, M>, input: LockInput<M>, context: Context): Next =>
+  const applyOrDefer = (s: LeaderEpochs<S, M>, input: LockInput<M>, context: Context): Next =>
     s.deferred === undefined
       ? withEpochState(s, applyInput(s.epochState, input, context))
-      : [{ ...s, deferred: withNext(s.deferred, input, peerOf) }];
+      : [{ ...s, deferred: appendDeferred(s.deferred, input, peerOf) }];
 
-  function onLeaderChange(s: Led<S, M>, context: Context): Next {
+  function onLeaderChange(s: LeaderEpochs<S, M>, context: Context): Next {
     const { leader } = context;
     if (leader === undefined) return [{ ...s, deferred: s.deferred ?? [] }];
     const deferred = s.deferred ?? [];

@@ -3,19 +3,28 @@
  * message from a node to itself bypasses the links and is delivered immediately.
  */
 import { fairLoss } from '../links/fair-loss.ts';
-import { type Frame, type Linked, type Links, type News, noSessions, type Sessions, type SessionTimer, sessionWith } from '../links/links.ts';
-import { sessions } from '../links/sessions.ts';
 import {
+  type Frame,
+  findSession,
+  initialSessions,
+  type LinkNotification,
+  type LinkStep,
+  type Links,
+  type Sessions,
+  type SessionTimer,
+} from '../links/links.ts';
+import { perfectLinks } from '../links/sessions.ts';
+import {
+  chainTransition,
   type Effect,
   type FencingToken,
-  inTurn,
   type Member,
   type NodeId,
   peers,
   type Reading,
   type Signal,
   type Term,
-  type Turn,
+  type Transition,
   unchanged,
 } from '../protocol.ts';
 import type { MonoTime } from '../time.ts';
@@ -44,7 +53,7 @@ interface LinkedLockTypes {
   readonly command: never;
   readonly event: MutexEvent | Recovered;
 }
-export type LockTurn<S> = Turn<S, Effect<LinkedLockTypes>>;
+export type LockStep<S> = Transition<S, Effect<LinkedLockTypes>>;
 interface Entry<S> {
   readonly state: S;
   readonly token: FencingToken | null;
@@ -59,11 +68,11 @@ type LockCall = (
 export interface LinkedLock {
   init(member: Member): Pick<LockState, 'lock' | 'sessions'>;
   /** Calls a method of the lock and carries out the effects that it returns. */
-  run<S extends LockState>(state: S, now: Reading, call: LockCall): LockTurn<S>;
-  receive<S extends LockState>(state: S, from: NodeId, frame: Frame<LockMessage>, now: Reading): LockTurn<S>;
-  expire<S extends LockState>(state: S, timer: LockTimer | SessionTimer, now: Reading): LockTurn<S>;
+  run<S extends LockState>(state: S, now: Reading, call: LockCall): LockStep<S>;
+  receive<S extends LockState>(state: S, from: NodeId, frame: Frame<LockMessage>, now: Reading): LockStep<S>;
+  expire<S extends LockState>(state: S, timer: LockTimer | SessionTimer, now: Reading): LockStep<S>;
   /** The caller must already have applied the signal to `state.contender`. */
-  signal<S extends LockState>(state: S, signal: Signal, now: Reading): LockTurn<S>;
+  signal<S extends LockState>(state: S, signal: Signal, now: Reading): LockStep<S>;
   /** The peers that a requesting node is waiting for. */
   waitingFor(state: LockState): readonly NodeId[];
   /** Enters the critical section if the lock allows it. Returns the fencing token, and the peers that were skipped as `maySkip` permits. */
@@ -71,18 +80,18 @@ export interface LinkedLock {
   /** The term of the current fencing tokens, as far as this node knows. */
   term(state: LockState): Term | undefined;
   /** Sets the links' timers. Called at the end of each step. */
-  armTimers<S extends LockState>(state: S, now: Reading): LockTurn<S>;
+  armTimers<S extends LockState>(state: S, now: Reading): LockStep<S>;
 }
 
 export function linkedLock(config: MutexConfig): LinkedLock {
   const { algorithm, onCrash } = config;
   const lock = locks[algorithm].lock(config) as Lock<unknown, LockMessage, LockTimer>;
-  const links: Links<LockMessage> = config.links === 'fair-loss' ? fairLoss() : sessions(algorithm);
+  const links: Links<LockMessage> = config.links === 'fair-loss' ? fairLoss() : perfectLinks(algorithm);
 
   return {
     init: (member) => ({
       lock: lock.init(member.self, peers(member), member.members.at(-1) ?? member.self),
-      sessions: noSessions(member.incarnation),
+      sessions: initialSessions(member.incarnation),
     }),
     run: (state, now, call) => applyMove(state, call(lock, state.lock, contextOf(state, now)), now),
     receive,
@@ -106,13 +115,13 @@ export function linkedLock(config: MutexConfig): LinkedLock {
   };
 
   /** One frame may deliver several messages, or none. */
-  function receive<S extends LockState>(state: S, from: NodeId, frame: Frame<LockMessage>, now: Reading): LockTurn<S> {
+  function receive<S extends LockState>(state: S, from: NodeId, frame: Frame<LockMessage>, now: Reading): LockStep<S> {
     const isOtherProtocol = (frame.kind === 'session.hello' || frame.kind === 'session.ack') && frame.of !== algorithm;
     if (isOtherProtocol) return unchanged(state);
     const received = links.receive(state.sessions, from, frame, now.mono);
     const { notifications, refused } = received;
     const isMessage = 'link' in frame && frame.link !== undefined && frame.link.seq > 0 && frame.kind !== 'session.resent';
-    const refusal: LockTurn<S>['effects'] =
+    const refusal: LockStep<S>['effects'] =
       refused === undefined || !isMessage ? [] : [{ kind: 'emit', event: { kind: 'mutex.refused', message: frame.kind, from, why: refused } }];
     return then(
       then({ state, effects: refusal }, (next) => applyLinkStep(next, received)),
@@ -120,13 +129,18 @@ export function linkedLock(config: MutexConfig): LinkedLock {
     );
   }
 
-  function notifyLock<S extends LockState>(state: S, from: NodeId, notifications: readonly News<LockMessage>[], now: Reading): LockTurn<S> {
-    let result: LockTurn<S> = unchanged(state);
+  function notifyLock<S extends LockState>(
+    state: S,
+    from: NodeId,
+    notifications: readonly LinkNotification<LockMessage>[],
+    now: Reading,
+  ): LockStep<S> {
+    let result: LockStep<S> = unchanged(state);
     for (const item of notifications) {
       result = then(result, (next) => {
         if (!('message' in item)) return applyMove(next, lock.onSessionStart(next.lock, from, item.sessionStart, contextOf(next, now)), now);
         const { message, late, resent } = item;
-        const recovered: LockTurn<S>['effects'] = resent ? [{ kind: 'emit', event: { kind: 'mutex.recovered', from, message } }] : [];
+        const recovered: LockStep<S>['effects'] = resent ? [{ kind: 'emit', event: { kind: 'mutex.recovered', from, message } }] : [];
         const received = applyMove(next, lock.receive(next.lock, from, message, contextOf(next, now, late)), now);
         return { state: received.state, effects: [...recovered, ...received.effects] };
       });
@@ -134,7 +148,7 @@ export function linkedLock(config: MutexConfig): LinkedLock {
     return result;
   }
 
-  function signal<S extends LockState>(state: S, input: Signal, now: Reading): LockTurn<S> {
+  function signal<S extends LockState>(state: S, input: Signal, now: Reading): LockStep<S> {
     const context = contextOf(state, now);
     switch (input.kind) {
       case 'leader':
@@ -155,16 +169,16 @@ export function linkedLock(config: MutexConfig): LinkedLock {
   }
 
   /** Treats a suspected peer as crashed. If the peer is alive, a new session starts. */
-  function treatAsCrashed<S extends LockState>(state: S, peer: NodeId, now: Reading): LockTurn<S> {
+  function treatAsCrashed<S extends LockState>(state: S, peer: NodeId, now: Reading): LockStep<S> {
     const result = applyMove(state, lock.onPeerCrash?.(state.lock, peer, contextOf(state, now)), now);
     return then(result, (next) => applyLinkStep(next, links.end(next.sessions, peer, now.mono)));
   }
 
-  function applyMove<S extends LockState>(state: S, move: ReturnType<LockCall>, now: Reading): LockTurn<S> {
+  function applyMove<S extends LockState>(state: S, move: ReturnType<LockCall>, now: Reading): LockStep<S> {
     if (move === undefined) return unchanged(state);
     const [lockState, ...lockEffects] = move;
     const { member, suspects } = state.contender;
-    let result: LockTurn<S> = unchanged(lockState === state.lock ? state : { ...state, lock: lockState });
+    let result: LockStep<S> = unchanged(lockState === state.lock ? state : { ...state, lock: lockState });
     for (const effect of lockEffects) {
       result = then(result, (next) => {
         if ('set' in effect) return { state: next, effects: [{ kind: 'set-timer', timer: effect.set, after: effect.after }] };
@@ -185,12 +199,12 @@ function contextOf(
   late = false,
 ): Context {
   const { phase, request, leader, suspects } = contender;
-  const isReachable = (peer: NodeId): boolean => sessionWith(sessionState, peer)?.established === true && !suspects.has(peer);
+  const isReachable = (peer: NodeId): boolean => findSession(sessionState, peer)?.established === true && !suspects.has(peer);
   return { phase, request, leader, suspects, now, time, late, isReachable };
 }
 
-const applyLinkStep = <S extends LockState>(state: S, { sessions: next, effects }: Linked<LockMessage>): LockTurn<S> => ({
+const applyLinkStep = <S extends LockState>(state: S, { sessions: next, effects }: LinkStep<LockMessage>): LockStep<S> => ({
   state: next === state.sessions ? state : { ...state, sessions: next },
   effects,
 });
-const then: <S>(result: LockTurn<S>, next: (state: S) => LockTurn<S>) => LockTurn<S> = inTurn;
+const then: <S>(result: LockStep<S>, next: (state: S) => LockStep<S>) => LockStep<S> = chainTransition;

@@ -8,11 +8,11 @@ import type { Duration, MonoTime } from '../time.ts';
 import type { MutexEvent } from './events.ts';
 
 /** A request's position in the total order of requests (Lamport 1978): by Lamport time, with ties broken by node id. */
-export interface Stamp {
+export interface RequestStamp {
   readonly time: number;
   readonly node: NodeId;
 }
-export const precedes = (a: Stamp, b: Stamp): boolean => a.time < b.time || (a.time === b.time && a.node < b.node);
+export const precedes = (a: RequestStamp, b: RequestStamp): boolean => a.time < b.time || (a.time === b.time && a.node < b.node);
 
 /** A message from a node to itself is delivered immediately and does not count towards the message cost. */
 export interface Send<M> {
@@ -32,7 +32,7 @@ export type Move<S, M, T extends string = string> = readonly [state: S, ...effec
  * How a session starts. `first`: the nodes are new to each other. `survivor`: this node knew an earlier incarnation of the peer. `newcomer`: the peer
  * knew an earlier incarnation of this node.
  */
-export type Meeting = 'first' | 'survivor' | 'newcomer';
+export type SessionStart = 'first' | 'survivor' | 'newcomer';
 
 /** The node state that every lock may read. */
 export interface Context {
@@ -65,7 +65,7 @@ export interface Lock<S, M, T extends string = string> {
   /** The peers that this node is waiting for. If the lock has no `enter` method, the node enters when this list is empty. */
   waitingFor(state: S, context: Context): readonly NodeId[];
   /** Not in the papers: a session with the peer has started, and all earlier messages to and from it are void. */
-  onSessionStart(state: S, peer: NodeId, how: Meeting, context: Context): Move<S, M, T>;
+  onSessionStart(state: S, peer: NodeId, how: SessionStart, context: Context): Move<S, M, T>;
   /** Enters the critical section and returns the fencing token. Returns undefined if the node may not enter yet. */
   enter?(state: S, context: Context): readonly [state: S, token: FencingToken | null] | undefined;
   /** The term of the current fencing tokens, as far as this node knows. Defaults to the leader's term. */
@@ -81,7 +81,7 @@ export interface Lock<S, M, T extends string = string> {
   onPeerCrash?(state: S, peer: NodeId, context: Context): Move<S, M, T>;
 }
 
-export const nobody: ReadonlySet<NodeId> = new Set();
+export const noNodes: ReadonlySet<NodeId> = new Set();
 export { excluding, including } from '../model/sets.ts';
 
 /** A deliberate bug for mutation testing. `plant` replaces methods of the algorithm, and the invariant named in `rule` must detect the bug. */

@@ -5,7 +5,7 @@ import type { MutexAlgorithm } from './index.ts';
 import { mutants as lamport } from './lamport/mutants.ts';
 import type { Mutant } from './lock.ts';
 import { mutants as maekawa } from './maekawa/mutants.ts';
-import type { Plant } from './options.ts';
+import type { LockMutator } from './options.ts';
 import { mutants as raymond } from './raymond/mutants.ts';
 import { mutants as ricartAgrawala } from './ricart-agrawala/mutants.ts';
 import { mutants as roucairolCarvalho } from './roucairol-carvalho/mutants.ts';
@@ -27,7 +27,7 @@ export const lockMutants: Readonly<Record<MutexAlgorithm, readonly AnyMutant[]>>
 };
 
 /** Returns a hook that applies the mutant to the lock `target` and leaves other locks unchanged. */
-export const planting =
-  (target: MutexAlgorithm, { plant }: AnyMutant): Plant =>
+export const mutateLock =
+  (target: MutexAlgorithm, { plant }: AnyMutant): LockMutator =>
   (name, algorithm) =>
     name === target ? { ...algorithm, ...plant(algorithm as never) } : algorithm;

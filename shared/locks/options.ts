@@ -2,7 +2,7 @@
 import { type Duration, milliseconds, type Ppm, ppm, seconds } from '../time.ts';
 import type { Lock } from './lock.ts';
 import type { QuorumChoice } from './maekawa/quorums.ts';
-import type { Shape } from './raymond/trees.ts';
+import type { TreeShape } from './raymond/trees.ts';
 
 export interface LockOptions {
   /** The duration of a lease in `central-lease`. The coordinator waits `leaseMargin` longer before it revokes the lease. */
@@ -21,12 +21,12 @@ export interface LockOptions {
   /** Whether Maekawa's arbiters send INQUIRE when a request with higher priority arrives after a grant. Without it, the lock can deadlock. */
   readonly yields: boolean;
   /** The shape of Raymond's tree. */
-  readonly tree: Shape;
+  readonly tree: TreeShape;
   /** A hook that can replace a lock's algorithm, for example with a mutant. */
-  readonly plant?: Plant;
+  readonly plant?: LockMutator;
 }
-export type Plant = <S, M, T extends string>(name: string, algorithm: Lock<S, M, T>) => Lock<S, M, T>;
-export const asItIs: Plant = (_, algorithm) => algorithm;
+export type LockMutator = <S, M, T extends string>(name: string, algorithm: Lock<S, M, T>) => Lock<S, M, T>;
+export const noMutation: LockMutator = (_, algorithm) => algorithm;
 
 export const defaultOptions: LockOptions = {
   lease: seconds(1),

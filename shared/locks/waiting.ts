@@ -5,11 +5,11 @@
 import type { NodeId } from '../protocol.ts';
 
 /** The limit per peer. */
-export const mostWaiting = 64;
+export const maxDeferred = 64;
 
 /** `peerOf` gives the peer that an input came from or is about. The node's own inputs have no peer and no limit, because they are few. */
-export function withNext<W>(waiting: readonly W[], next: W, peerOf: (entry: W) => NodeId | undefined): readonly W[] {
+export function appendDeferred<W>(waiting: readonly W[], next: W, peerOf: (entry: W) => NodeId | undefined): readonly W[] {
   const peer = peerOf(next);
   const fromPeer = peer === undefined ? [] : waiting.filter((entry) => peerOf(entry) === peer);
-  return [...(fromPeer.length < mostWaiting ? waiting : waiting.filter((entry) => entry !== fromPeer[0])), next];
+  return [...(fromPeer.length < maxDeferred ? waiting : waiting.filter((entry) => entry !== fromPeer[0])), next];
 }

@@ -16,7 +16,7 @@ export interface HybridTime {
  * A received timestamp that is further ahead than this is ignored, and the receipt counts as a local event. Clocks in Lockstep start at most two
  * hours apart, so it cannot be valid. Adopting it would hold `l` at that value until the physical clock caught up, and would spread to all peers.
  */
-export const furthest = seconds(24 * 3_600);
+export const maxHybridLead = seconds(24 * 3_600);
 
 /** The timestamp before the first event of a node that starts at physical time `physical`. */
 export const origin = (physical: ClockTime): HybridTime => ({ l: physical, c: 0 });
@@ -26,7 +26,7 @@ export const tick = (own: HybridTime, physical: ClockTime): HybridTime => (physi
 
 /** The timestamp of a receive event, for a message with the timestamp `received`. */
 export function receive(own: HybridTime, received: HybridTime, physical: ClockTime): HybridTime {
-  if (elapsed(physical, received.l) > furthest) return tick(own, physical);
+  if (elapsed(physical, received.l) > maxHybridLead) return tick(own, physical);
   const l = Math.max(own.l, received.l, physical) as ClockTime;
   if (l === own.l && l === received.l) return { l, c: Math.max(own.c, received.c) + 1 };
   if (l === own.l) return { l, c: own.c + 1 };

@@ -11,4 +11,4 @@ export interface Stamp {
 }
 
 /** The timestamps before a node's first event, when its clock reads `clock`. */
-export const unstamped = (clock: ClockTime): Stamp => ({ lamport: 0, vector: {}, hybrid: hybrid.origin(clock) });
+export const initialStamp = (clock: ClockTime): Stamp => ({ lamport: 0, vector: {}, hybrid: hybrid.origin(clock) });

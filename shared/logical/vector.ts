@@ -23,7 +23,7 @@ export function receive(own: VectorTime, received: VectorTime, self: NodeId): Ve
 }
 
 /** Whether the event with timestamp `a` happened before the event with timestamp `b`. */
-export function before(a: VectorTime, b: VectorTime): boolean {
+export function happenedBefore(a: VectorTime, b: VectorTime): boolean {
   const ids = new Set([...Object.keys(a), ...Object.keys(b)].map(Number)) as Set<NodeId>;
   let less = false;
   for (const id of ids) {

@@ -1,18 +1,18 @@
 /**
  * The message kinds that each program exports metrics for. Kinds of inactive algorithms and housekeeping messages, such as heartbeats, are left out.
  */
-import { clockRules } from '../clocks/index.ts';
+import { clockAlgorithms } from '../clocks/index.ts';
 import type { ElectionConfig } from '../elections/config.ts';
 import { electionKinds } from '../elections/index.ts';
 import type { MutexAlgorithm } from '../locks/config.ts';
 import { kindsOf } from '../locks/index.ts';
 import type { Exporter, LabelValues } from '../metrics.ts';
-import type { ClockRule } from '../node.ts';
+import type { ClockAlgorithmName } from '../node.ts';
 
 /** The algorithms that a node runs, or that a console's nodes run. A switch can change them. */
-export interface Running {
+export interface RunningAlgorithms {
   /** The clock algorithm. A device uses Cristian's or Marzullo's. */
-  readonly clock: ClockRule | 'marzullo';
+  readonly clock: ClockAlgorithmName | 'marzullo';
   readonly election?: Pick<ElectionConfig, 'algorithm' | 'mode'> | undefined;
   readonly mutex?: MutexAlgorithm | undefined;
 }
@@ -20,15 +20,15 @@ export interface Running {
 /** The label values that depend on the running algorithms. */
 export type RunningLabels = Readonly<Record<Extract<LabelValues, 'kinds' | 'clock' | 'election' | 'mutex'>, readonly string[]>>;
 
-export function labelsOf(exporter: Exporter, { clock, election, mutex }: Running): RunningLabels {
+export function labelsOf(exporter: Exporter, { clock, election, mutex }: RunningAlgorithms): RunningLabels {
   const hasMemberLabels = exporter === 'member' || exporter === 'console';
   const elections = !hasMemberLabels || election === undefined ? [] : electionKinds(election.algorithm, election.mode);
   const locks = !hasMemberLabels || mutex === undefined ? [] : kindsOf(mutex);
-  const { purposes } = clockRules[clock];
+  const { purposes } = clockAlgorithms[clock];
   const kinds: Readonly<Record<Exporter, readonly string[]>> = {
     // The leader answers devices with Cristian's messages, whichever algorithm the members use.
     member: [
-      ...new Set([...Object.keys(purposes), ...clockRules.cristian.commands]),
+      ...new Set([...Object.keys(purposes), ...clockAlgorithms.cristian.commands]),
       ...elections,
       ...locks,
       ...(mutex === undefined ? [] : ['ledger.write']),

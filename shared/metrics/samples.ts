@@ -13,7 +13,7 @@ export interface Sample {
 }
 
 /** `nameOf` returns a peer's name, which is its label value. */
-export function samples(event: HistoryEvent | MutexEvent | LedgerEvent, nameOf: (id: number) => string): readonly Sample[] {
+export function metricSamplesOf(event: HistoryEvent | MutexEvent | LedgerEvent, nameOf: (id: number) => string): readonly Sample[] {
   switch (event.kind) {
     case 'berkeley.sampled':
       return [roundTrip('berkeley', event.roundTrip)];

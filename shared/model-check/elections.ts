@@ -3,13 +3,13 @@
  * deliveries on different links interleave in any order. A timeout normally expires only when no message is in flight. If the bounds allow early
  * timeouts, a timeout can beat a message, and plain Bully elects two leaders.
  */
-import { leads } from '../detector/leadership.ts';
+import { isLeader } from '../detector/leadership.ts';
 import { type Algorithm, electionDefaults, type Mode } from '../elections/config.ts';
 import { type Election, type ElectionState, election } from '../elections/election.ts';
-import { isPassedOn } from '../elections/index.ts';
+import { isForwardedKind } from '../elections/index.ts';
 import { type ClockReadings, type Input, incarnation, type NodeId, nodeId, type PersistentState, type Reading, type Step } from '../protocol.ts';
 import { type ClockTime, type MonoTime, none, ppm, type RawTime } from '../time.ts';
-import { endsOf, explore, linkOf, type Model, type OnTheWay, type Reached, removeMessage, type Searched, sent } from './explore.ts';
+import { addMessage, endsOf, explore, type InFlight, linkOf, type Model, type ModelTransition, removeMessage, type SearchResult } from './explore.ts';
 import { type Timeline, timelinesOf } from './replay.ts';
 
 type Timer = { readonly timer: Election['timer']; readonly after: number };
@@ -23,7 +23,7 @@ interface NodeState {
 }
 interface ModelState {
   readonly nodeStates: readonly NodeState[];
-  readonly links: OnTheWay<Election['message']>;
+  readonly links: InFlight<Election['message']>;
   readonly timers: number;
   readonly crashes: number;
   readonly losses: number;
@@ -51,11 +51,11 @@ const readings: ClockReadings = {
 };
 const now: Reading = { ...readings, lamport: 0 };
 
-export function searchElection(
+export function modelCheckElection(
   algorithm: Algorithm,
   mode: Mode,
   { nodes, mostStates, ...bounds }: ElectionBounds,
-): Searched & { readonly timelines: readonly Timeline[] } {
+): SearchResult & { readonly timelines: readonly Timeline[] } {
   const protocol = election({ ...electionDefaults, algorithm, mode, begins: 'when-told' });
   const members = Array.from({ length: nodes }, (_, i) => nodeId(i + 1));
   const live = members.slice(0, -1);
@@ -77,7 +77,7 @@ export function searchElection(
     },
 
     findViolation({ nodeStates, hasFault }, isFinal) {
-      const acting = nodeStates.filter(({ state }) => leads(state.leadership) && !protocol.expiredLeaseTimer(state, now));
+      const acting = nodeStates.filter(({ state }) => isLeader(state.leadership) && !protocol.expiredLeaseTimer(state, now));
       if (acting.length > 1) return 'election.one-leader';
       const followed = new Set(nodeStates.map(({ state }) => state.leadership.leader));
       return isFinal && !hasFault && (followed.size > 1 || followed.has(undefined)) ? 'election.agreement' : undefined;
@@ -90,10 +90,10 @@ export function searchElection(
   });
   return { ...result, timelines };
 
-  function nodeTransitions(current: ModelState, id: NodeId, isQuiet: boolean): readonly Reached<ModelState>[] {
+  function nodeTransitions(current: ModelState, id: NodeId, isQuiet: boolean): readonly ModelTransition<ModelState>[] {
     const node = current.nodeStates[id - 1] as NodeState;
     const soonest = Math.min(...current.nodeStates.flatMap(({ timers }) => timers.map(({ after }) => after)));
-    const calls: readonly Reached<ModelState>[] = node.mayStart
+    const calls: readonly ModelTransition<ModelState>[] = node.mayStart
       ? [
           [
             { says: `${id} detects that ${nodes} is down`, acts: id },
@@ -101,7 +101,7 @@ export function searchElection(
           ],
         ]
       : [];
-    const expirations = node.timers.flatMap(({ timer, after }): readonly Reached<ModelState>[] => {
+    const expirations = node.timers.flatMap(({ timer, after }): readonly ModelTransition<ModelState>[] => {
       const early = !isQuiet || after > soonest;
       if (early && current.timers === 0) return [];
       const rest = { ...node, timers: node.timers.filter((other) => other.timer !== timer) };
@@ -109,22 +109,22 @@ export function searchElection(
       const says = `${id} times out (${timer})${early ? ' early, before a pending message or timer' : ''}`;
       return [[{ says, expires: { node: id, timer } }, applyInput(later, id, { kind: 'timer', timer })]];
     });
-    const restarts: readonly Reached<ModelState>[] =
+    const restarts: readonly ModelTransition<ModelState>[] =
       current.crashes > 0 ? [[{ says: `${id} crashes and restarts`, crashes: id }, restartNode(current, id)]] : [];
     return [...calls, ...expirations, ...restarts];
   }
 
-  function arrivals(current: ModelState): readonly Reached<ModelState>[] {
-    return Object.entries(current.links).flatMap(([link, [message]]): readonly Reached<ModelState>[] => {
+  function arrivals(current: ModelState): readonly ModelTransition<ModelState>[] {
+    return Object.entries(current.links).flatMap(([link, [message]]): readonly ModelTransition<ModelState>[] => {
       if (message === undefined) return [];
       const [from, to] = endsOf(link).map(nodeId) as [NodeId, NodeId];
       const rest = { ...current, links: removeMessage(current.links, link, 0) };
       const input: Input<Election> = { kind: 'message', from, message, departed: 0 as RawTime };
-      const arrives: Reached<ModelState> = [
+      const arrives: ModelTransition<ModelState> = [
         { says: `${to} receives ${message.kind} from ${from}`, arrives: { link, place: 0 } },
         applyInput(rest, to, input),
       ];
-      const lost: Reached<ModelState> = [
+      const lost: ModelTransition<ModelState> = [
         { says: `${message.kind} from ${from} to ${to} is lost`, loses: { link, place: 0 } },
         { ...rest, losses: current.losses - 1, hasFault: true },
       ];
@@ -165,8 +165,8 @@ export function searchElection(
       }
       if (effect.kind !== 'send') continue;
       const { to, message } = effect;
-      if (to !== nodes) links = sent(links, linkOf(id, to), message);
-      else if (isPassedOn(message.kind)) returned.push({ kind: 'undelivered', to, message });
+      if (to !== nodes) links = addMessage(links, linkOf(id, to), message);
+      else if (isForwardedKind(message.kind)) returned.push({ kind: 'undelivered', to, message });
     }
     const next = { ...current, links, nodeStates: current.nodeStates.with(id - 1, after) };
     return returned.reduce<ModelState>((reached, input) => applyInput(reached, id, input), next);

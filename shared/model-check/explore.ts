@@ -2,13 +2,13 @@
 export interface Model<W> {
   readonly initial: W;
   /** All transitions that are possible in this state. */
-  steps(state: W): readonly Reached<W>[];
+  steps(state: W): readonly ModelTransition<W>[];
   /** The invariant that this state violates, if any. `isFinal` means that no transition is possible. */
   findViolation(state: W, isFinal: boolean): string | undefined;
 }
 
 /** One step of a counterexample: a sentence that describes it, and the data to replay it (`shared/model-check/replay.ts`). */
-export interface Happening {
+export interface ModelStep {
   readonly says: string;
   /** The node that starts an election or requests the lock. */
   readonly acts?: number;
@@ -21,22 +21,22 @@ export interface Happening {
   /** The node that crashes and restarts. */
   readonly crashes?: number;
 }
-export type Reached<W> = readonly [by: Happening, state: W];
+export type ModelTransition<W> = readonly [by: ModelStep, state: W];
 
-export interface Searched {
+export interface SearchResult {
   readonly states: number;
   /** Whether the search visited every state or stopped at a violation, instead of reaching the state limit. */
   readonly complete: boolean;
   readonly violation: null | { readonly rule: string; readonly steps: readonly string[] };
 }
 /** The result, with the transitions that lead to the violation. */
-export interface Explored<W> extends Searched {
-  readonly path: readonly Reached<W>[];
+export interface SearchResultWithPath<W> extends SearchResult {
+  readonly path: readonly ModelTransition<W>[];
 }
 
-export function explore<W>({ initial: first, steps, findViolation: violated }: Model<W>, maxStates: number): Explored<W> {
-  const visited = new Map<string, { readonly from: string; readonly by?: Reached<W> }>([[keyOf(first), { from: '' }]]);
-  const noViolation = (complete: boolean): Explored<W> => ({ states: visited.size, complete, violation: null, path: [] });
+export function explore<W>({ initial: first, steps, findViolation: violated }: Model<W>, maxStates: number): SearchResultWithPath<W> {
+  const visited = new Map<string, { readonly from: string; readonly by?: ModelTransition<W> }>([[keyOf(first), { from: '' }]]);
+  const noViolation = (complete: boolean): SearchResultWithPath<W> => ({ states: visited.size, complete, violation: null, path: [] });
   let frontier: readonly W[] = [first];
   while (frontier.length > 0) {
     const nextFrontier: W[] = [];
@@ -60,8 +60,8 @@ export function explore<W>({ initial: first, steps, findViolation: violated }: M
   }
   return noViolation(true);
 
-  function pathTo(state: string): readonly Reached<W>[] {
-    const way: Reached<W>[] = [];
+  function pathTo(state: string): readonly ModelTransition<W>[] {
+    const way: ModelTransition<W>[] = [];
     for (let at = visited.get(state); at?.by !== undefined; at = visited.get(at.from)) way.unshift(at.by);
     return way;
   }
@@ -74,19 +74,19 @@ const keyOf = (state: unknown): string =>
   );
 
 /** The messages in flight by directed link, oldest first. An empty link has no entry. */
-export type OnTheWay<M> = Readonly<Record<string, readonly M[]>>;
+export type InFlight<M> = Readonly<Record<string, readonly M[]>>;
 
 export const linkOf = (from: number, to: number): string => `${from}>${to}`;
 export const endsOf = (link: string): readonly [from: number, to: number] => link.split('>').map(Number) as [number, number];
 
-export const sent = <M>(links: OnTheWay<M>, link: string, message: M): OnTheWay<M> =>
+export const addMessage = <M>(links: InFlight<M>, link: string, message: M): InFlight<M> =>
   normalise({ ...links, [link]: [...(links[link] ?? []), message] });
 
-export const removeMessage = <M>(links: OnTheWay<M>, link: string, place: number): OnTheWay<M> =>
+export const removeMessage = <M>(links: InFlight<M>, link: string, place: number): InFlight<M> =>
   normalise({ ...links, [link]: (links[link] ?? []).toSpliced(place, 1) });
 
 /** Sorts the links and drops empty ones, so that equal states get equal keys. */
-const normalise = <M>(links: OnTheWay<M>): OnTheWay<M> =>
+const normalise = <M>(links: InFlight<M>): InFlight<M> =>
   Object.fromEntries(
     Object.entries(links)
       .filter(([, messages]) => messages.length > 0)

@@ -4,12 +4,12 @@
  */
 import { type MutexAlgorithm, mutexDefaults } from '../locks/config.ts';
 import { locks } from '../locks/index.ts';
-import type { Context, Lock, LockEffect, Meeting, Move } from '../locks/lock.ts';
+import type { Context, Lock, LockEffect, Move, SessionStart } from '../locks/lock.ts';
 import { type QuorumChoice, quorumsOf } from '../locks/maekawa/quorums.ts';
-import { asItIs, type Plant } from '../locks/options.ts';
+import { type LockMutator, noMutation } from '../locks/options.ts';
 import { incarnation, type NodeId, nodeId } from '../protocol.ts';
 import { type Duration, type MonoTime, milliseconds } from '../time.ts';
-import { endsOf, explore, linkOf, type OnTheWay, type Reached, removeMessage, type Searched, sent } from './explore.ts';
+import { addMessage, endsOf, explore, type InFlight, linkOf, type ModelTransition, removeMessage, type SearchResult } from './explore.ts';
 import { type Timeline, timelinesOf } from './replay.ts';
 import type { Timer } from './trace.ts';
 
@@ -28,7 +28,7 @@ interface NodeState {
 }
 interface ModelState {
   readonly nodeStates: readonly NodeState[];
-  readonly links: OnTheWay<{ readonly at: number; readonly message: Message }>;
+  readonly links: InFlight<{ readonly at: number; readonly message: Message }>;
   readonly crashes: number;
   readonly losses: number;
   readonly timers: number;
@@ -54,12 +54,16 @@ export interface LockBounds {
 type AnyLock = Lock<unknown, Message>;
 
 /** A token ring cannot be model-checked: its idle token moves on a timer, and the model has no time. */
-export const searchable = (name: MutexAlgorithm): boolean => locks[name].topology !== 'ring';
+export const canModelCheck = (name: MutexAlgorithm): boolean => locks[name].topology !== 'ring';
 
 /** Model-checks the lock algorithm alone, without the layers around it, such as token regeneration. */
-export function searchLock(name: MutexAlgorithm, bounds: LockBounds, plant: Plant = asItIs): Searched & { readonly timelines: readonly Timeline[] } {
+export function modelCheckLock(
+  name: MutexAlgorithm,
+  bounds: LockBounds,
+  plant: LockMutator = noMutation,
+): SearchResult & { readonly timelines: readonly Timeline[] } {
   let found: AnyLock | undefined;
-  const capture: Plant = (of, algorithm) => {
+  const capture: LockMutator = (of, algorithm) => {
     const mutated = plant(of, algorithm);
     found = mutated as AnyLock;
     return mutated;
@@ -72,7 +76,7 @@ export function searchLock(name: MutexAlgorithm, bounds: LockBounds, plant: Plan
 function search(
   lock: AnyLock,
   { nodes, entries, crashes, losses, timers = 0, reorder = false, hold = milliseconds(500), mostStates }: LockBounds,
-): ReturnType<typeof searchLock> {
+): ReturnType<typeof modelCheckLock> {
   const ids = Array.from({ length: nodes }, (_, i) => nodeId(i + 1));
   /** In a run, leaving is scheduled like a timer. */
   const leaveTimer: Timer = { timer: 'leave', after: hold };
@@ -100,10 +104,10 @@ function search(
   });
   return { ...result, timelines };
 
-  function nodeTransitions(current: ModelState, id: NodeId): readonly Reached<ModelState>[] {
+  function nodeTransitions(current: ModelState, id: NodeId): readonly ModelTransition<ModelState>[] {
     const node = nodeOf(current, id);
     const { state, phase, left, clock } = node;
-    const restarts: readonly Reached<ModelState>[] =
+    const restarts: readonly ModelTransition<ModelState>[] =
       current.crashes > 0 ? [[{ says: `${id} crashes and restarts`, crashes: id }, restartNode(current, id)]] : [];
     const expirations = current.timers === 0 ? [] : node.timers.map(({ timer }) => expireTimer(current, id, timer));
     const faults = [...expirations, ...restarts];
@@ -124,7 +128,7 @@ function search(
     ];
   }
 
-  function expireTimer(current: ModelState, id: NodeId, timer: string): Reached<ModelState> {
+  function expireTimer(current: ModelState, id: NodeId, timer: string): ModelTransition<ModelState> {
     const node = nodeOf(current, id);
     const rest = { ...node, timers: node.timers.filter((other) => other.timer !== timer) };
     const move = lock.expire?.(node.state, timer, contextOf(node)) ?? [node.state];
@@ -134,19 +138,19 @@ function search(
     ];
   }
 
-  function arrivals(current: ModelState): readonly Reached<ModelState>[] {
+  function arrivals(current: ModelState): readonly ModelTransition<ModelState>[] {
     return Object.entries(current.links).flatMap(([link, messages]) =>
-      messages.slice(0, reorder ? messages.length : 1).flatMap(({ at, message }, place): readonly Reached<ModelState>[] => {
+      messages.slice(0, reorder ? messages.length : 1).flatMap(({ at, message }, place): readonly ModelTransition<ModelState>[] => {
         const [from, to] = endsOf(link).map(nodeId) as [NodeId, NodeId];
         const rest = { ...current, links: removeMessage(current.links, link, place) };
         const node = { ...nodeOf(current, to), clock: Math.max(nodeOf(current, to).clock, at) + 1 };
         const overtaken = messages[place - 1]?.message.kind;
         const says = `${to} receives ${message.kind} from ${from}${overtaken === undefined ? '' : `, which has overtaken ${overtaken}`}`;
-        const arrives: Reached<ModelState> = [
+        const arrives: ModelTransition<ModelState> = [
           { says, arrives: { link, place } },
           applyMove(rest, to, lock.receive(node.state, from, message, contextOf(node)), node),
         ];
-        const lost: Reached<ModelState> = [
+        const lost: ModelTransition<ModelState> = [
           { says: `${message.kind} from ${from} to ${to} is lost`, loses: { link, place } },
           { ...rest, losses: current.losses - 1 },
         ];
@@ -168,7 +172,7 @@ function search(
     return others(id).reduce((next, other) => startSession(startSession(next, other, id, 'survivor'), id, other, 'newcomer'), restartedState);
   }
 
-  function startSession(current: ModelState, id: NodeId, peer: NodeId, how: Meeting): ModelState {
+  function startSession(current: ModelState, id: NodeId, peer: NodeId, how: SessionStart): ModelState {
     const node = nodeOf(current, id);
     return applyMove(current, id, lock.onSessionStart(node.state, peer, how, contextOf(node)), node);
   }
@@ -195,7 +199,7 @@ function search(
         continue;
       }
       node = { ...node, clock: node.clock + 1 };
-      links = sent(links, linkOf(id, to), { at: node.clock, message });
+      links = addMessage(links, linkOf(id, to), { at: node.clock, message });
     }
     if (node.phase === 'wanted' && lock.waitingFor(node.state, contextOf(node)).length === 0) node = { ...node, phase: 'held' };
     return { ...current, links, nodeStates: current.nodeStates.with(id - 1, node) };

@@ -5,7 +5,7 @@
  */
 import { incarnation, type NodeId, nodeId, type PersistentState, type Reading } from '../protocol.ts';
 import { type Accepted, type LedgerState, ledger, type Refused, type Write } from '../register/fenced-register.ts';
-import { type Explored, endsOf, explore, linkOf, type OnTheWay, type Reached, removeMessage, sent } from './explore.ts';
+import { addMessage, endsOf, explore, type InFlight, linkOf, type ModelTransition, removeMessage, type SearchResultWithPath } from './explore.ts';
 
 interface Writer {
   readonly phase: 'outside' | 'opening' | 'inside' | 'closing' | 'written' | 'refused';
@@ -16,7 +16,7 @@ interface ModelState {
   readonly writers: readonly Writer[];
   readonly register: LedgerState;
   readonly stored: PersistentState | undefined;
-  readonly links: OnTheWay<Write | Accepted | Refused>;
+  readonly links: InFlight<Write | Accepted | Refused>;
   readonly grants: number;
   readonly crashes: number;
 }
@@ -30,7 +30,7 @@ export interface RegisterBounds {
 const now = {} as Reading;
 const self = nodeId(103);
 
-export function searchRegister({ nodes, crashes, fencing, mostStates }: RegisterBounds): Explored<unknown> {
+export function modelCheckRegister({ nodes, crashes, fencing, mostStates }: RegisterBounds): SearchResultWithPath<unknown> {
   const protocol = ledger({ fencing });
   const ids = Array.from({ length: nodes }, (_, i) => nodeId(i + 1));
   const startRegister = (stored: PersistentState | undefined): LedgerState =>
@@ -53,7 +53,7 @@ export function searchRegister({ nodes, crashes, fencing, mostStates }: Register
     mostStates,
   );
 
-  function writerTransitions(current: ModelState, id: NodeId): readonly Reached<ModelState>[] {
+  function writerTransitions(current: ModelState, id: NodeId): readonly ModelTransition<ModelState>[] {
     const writer = current.writers[id - 1] as Writer;
     if (writer.phase === 'outside') {
       const granted = { ...current, grants: current.grants + 1 };
@@ -66,11 +66,11 @@ export function searchRegister({ nodes, crashes, fencing, mostStates }: Register
     const part = writer.phase === 'opening' ? 'open' : 'close';
     const token = { term: { number: 1, node: self, incarnation: incarnation(1) }, count: writer.token };
     const message: Write = { kind: 'ledger.write', incarnation: 1, request: 1, part, generation: 0, token, value: writer.read + 1 };
-    return { ...current, writers: current.writers.with(id - 1, writer), links: sent(current.links, linkOf(id, self), message) };
+    return { ...current, writers: current.writers.with(id - 1, writer), links: addMessage(current.links, linkOf(id, self), message) };
   }
 
-  function arrivals(current: ModelState): readonly Reached<ModelState>[] {
-    return Object.entries(current.links).flatMap(([link, [message]]): readonly Reached<ModelState>[] => {
+  function arrivals(current: ModelState): readonly ModelTransition<ModelState>[] {
+    return Object.entries(current.links).flatMap(([link, [message]]): readonly ModelTransition<ModelState>[] => {
       const [from, to] = endsOf(link);
       const rest = { ...current, links: removeMessage(current.links, link, 0) };
       if (message?.kind === 'ledger.write')
@@ -84,7 +84,7 @@ export function searchRegister({ nodes, crashes, fencing, mostStates }: Register
     let { stored, links } = current;
     for (const effect of effects) {
       if (effect.kind === 'persist') stored = effect.keep;
-      if (effect.kind === 'send') links = sent(links, linkOf(self, effect.to), effect.message as Accepted | Refused);
+      if (effect.kind === 'send') links = addMessage(links, linkOf(self, effect.to), effect.message as Accepted | Refused);
     }
     return { ...current, register: state, stored, links };
   }
@@ -97,7 +97,7 @@ export function searchRegister({ nodes, crashes, fencing, mostStates }: Register
   }
 
   /** Restarts the register. Messages in flight to it are lost; its persisted state survives. */
-  function restarts(current: ModelState): readonly Reached<ModelState>[] {
+  function restarts(current: ModelState): readonly ModelTransition<ModelState>[] {
     if (current.crashes === 0) return [];
     const links = Object.fromEntries(Object.entries(current.links).filter(([link]) => !link.endsWith(`>${self}`)));
     return [

@@ -4,11 +4,11 @@
  * The model checker runs the algorithm alone, and a scenario runs whole nodes. So a timeline is only a candidate until it has been run
  * (`shared/model-check/reproduce.ts`).
  */
-import { deedArguments } from '../faults/deed-text.ts';
-import type { LinkDeed } from '../faults/deeds.ts';
-import { constant } from '../faults/delay.ts';
+import { formatLinkFaultArguments } from '../faults/deed-text.ts';
+import type { LinkFault } from '../faults/deeds.ts';
+import { constantDelay } from '../faults/delay.ts';
 import { type Duration, seconds } from '../time.ts';
-import { endsOf, type Reached } from './explore.ts';
+import { endsOf, type ModelTransition } from './explore.ts';
 import { schedule, tick } from './schedule.ts';
 import { type Inspector, type Trace, type TracedMessage, traceOf } from './trace.ts';
 
@@ -19,7 +19,7 @@ const startTime = seconds(4);
 /** The delay of a message that the counterexample never delivers, and the length of a pause. Longer than any election takes to settle. */
 const never = seconds(5);
 
-const faultLine = (at: number, fault: LinkDeed<string>): string => [`${at}us`, fault.verb, ...deedArguments(fault)].join(' ');
+const faultLine = (at: number, fault: LinkFault<string>): string => [`${at}us`, fault.verb, ...formatLinkFaultArguments(fault)].join(' ');
 
 function linksOf(link: string) {
   const [from, to] = endsOf(link);
@@ -27,7 +27,7 @@ function linksOf(link: string) {
 }
 
 /** The candidates, the simplest first. There is none if the timers cannot expire in the order of the counterexample. */
-export function timelinesOf<W>(path: readonly Reached<W>[], command: 'elect' | 'enter', inspector: Inspector<W>): readonly Timeline[] {
+export function timelinesOf<W>(path: readonly ModelTransition<W>[], command: 'elect' | 'enter', inspector: Inspector<W>): readonly Timeline[] {
   const trace = traceOf(path, inspector);
   const inOrder = path.slice(1).map((_, step) => ({ earlier: step, later: step + 1, gap: tick }));
   // Steps of different nodes that do not depend on each other may be swapped.
@@ -38,15 +38,15 @@ export function timelinesOf<W>(path: readonly Reached<W>[], command: 'elect' | '
   return [...timelines, ...timelines.map((timeline) => [...timeline, silence])];
 }
 
-function timelineOf<W>(path: readonly Reached<W>[], command: string, { messages, nodes }: Trace, times: readonly Duration[]): Timeline {
+function timelineOf<W>(path: readonly ModelTransition<W>[], command: string, { messages, nodes }: Trace, times: readonly Duration[]): Timeline {
   const timeOf = (step: number): number => times[step] ?? startTime;
   const end = Math.max(...times);
 
   function faultFor({ link, kind, nth, sent, outcome }: TracedMessage): string {
     const which = { links: linksOf(link), message: kind, nth };
     const delay = typeof outcome === 'number' ? ((timeOf(outcome) - timeOf(sent)) as Duration) : never;
-    const fault: LinkDeed<string> =
-      outcome === 'lost' ? { verb: 'lose', probability: 1, ...which } : { verb: 'delay', delay: constant(delay), ...which };
+    const fault: LinkFault<string> =
+      outcome === 'lost' ? { verb: 'lose', probability: 1, ...which } : { verb: 'delay', delay: constantDelay(delay), ...which };
     return faultLine(startTime - seconds(1), fault);
   }
 

@@ -1,7 +1,7 @@
 /** Runs the candidate timelines of a counterexample until one violates the same invariant. */
 import type { Verdict } from '../checkers/verdict.ts';
-import { judge, type Scenario } from '../scenario/scenario.ts';
-import { play } from '../sim/play.ts';
+import { checkRun, type Scenario } from '../scenario/scenario.ts';
+import { runScenario } from '../sim/play.ts';
 import type { Timeline } from './replay.ts';
 
 /** The timed election draws its waits at random, and the seed decides them. */
@@ -20,7 +20,7 @@ export function reproduce(rule: string, timelines: readonly Timeline[], build: (
   for (const timeline of timelines) {
     const scenario = build(timeline);
     for (let seed = 1; seed <= (scenario.election?.algorithm === 'timed' ? seeds : 1); seed++) {
-      const { verdicts } = judge(play({ ...scenario, seed }));
+      const { verdicts } = checkRun(runScenario({ ...scenario, seed }));
       const found = verdicts.find((verdict) => verdict.rule === rule)?.verdict;
       if (found === 'expected-violation' || found === 'bug') return { timeline, seed, verdicts };
     }

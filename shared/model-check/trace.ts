@@ -1,5 +1,5 @@
 /** Follows every message and timer through the steps of a counterexample, and derives which step must come how long after which. */
-import { endsOf, type OnTheWay, type Reached } from './explore.ts';
+import { endsOf, type InFlight, type ModelTransition } from './explore.ts';
 import { type Constraint, tick } from './schedule.ts';
 
 /** A timer that is set again must be a new object: its identity shows that it was restarted. */
@@ -11,7 +11,7 @@ export interface Timer {
 /** How to read the state of a model. */
 export interface Inspector<W> {
   /** The messages in flight, by their kinds. */
-  kinds(state: W): OnTheWay<string>;
+  kinds(state: W): InFlight<string>;
   timers(state: W, node: number): readonly Timer[];
 }
 
@@ -32,13 +32,13 @@ export interface Trace {
   readonly nodes: ReadonlyMap<number, { readonly last: number; readonly timers: ReadonlyMap<Timer, number> }>;
 }
 
-export function traceOf<W>(path: readonly Reached<W>[], inspector: Inspector<W>): Trace {
+export function traceOf<W>(path: readonly ModelTransition<W>[], inspector: Inspector<W>): Trace {
   const messages: TracedMessage[] = [];
   const constraints: Constraint[] = [];
   const nodes = new Map<number, { last: number; timers: ReadonlyMap<Timer, number> }>();
   const inFlight = (link: string): readonly TracedMessage[] => messages.filter((m) => m.link === link && m.outcome === 'in-flight');
 
-  function settle([{ arrives, loses, crashes }]: Reached<W>, step: number): void {
+  function settle([{ arrives, loses, crashes }]: ModelTransition<W>, step: number): void {
     const removed = arrives ?? loses;
     const message = removed && inFlight(removed.link)[removed.place];
     if (message !== undefined) message.outcome = arrives === undefined ? 'lost' : step;
@@ -54,7 +54,7 @@ export function traceOf<W>(path: readonly Reached<W>[], inspector: Inspector<W>)
       }
   }
 
-  function advance(node: number, [{ expires }, state]: Reached<W>, step: number): void {
+  function advance(node: number, [{ expires }, state]: ModelTransition<W>, step: number): void {
     const before = nodes.get(node);
     if (before !== undefined) constraints.push({ earlier: before.last, later: step, gap: tick });
     for (const [{ timer, after }, set] of before?.timers ?? []) {

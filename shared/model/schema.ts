@@ -3,7 +3,7 @@
  * (`MessageOf`).
  */
 import { z } from 'zod';
-import { type Incarnation, mostMembers, type NodeId, type Term } from '../protocol.ts';
+import { type Incarnation, maxMembers, type NodeId, type Term } from '../protocol.ts';
 import type { ClockTime, Duration, MonoTime, Ppm, RawTime } from '../time.ts';
 
 /** Zod would otherwise probe for `eval`, which a browser reports under a content security policy. It probes when the first schema is built. */
@@ -12,34 +12,34 @@ z.config({ jitless: true });
 /** Narrows a number schema to a branded number. A brand exists only at compile time, so the result is the same schema object. */
 const branded = <T extends number>(schema: z.ZodType<number>) => schema as z.ZodType<T>;
 
-export const whole = z.int();
+export const integer = z.int();
 export const count = z.int().min(0);
 /** A member of the cluster. */
 export const id = branded<NodeId>(z.int().min(0).max(9999));
 /** Any node of the cluster: a member, a device or the ledger. */
-export const anyone = branded<NodeId>(z.int().min(0).max(9999));
+export const anyNodeId = branded<NodeId>(z.int().min(0).max(9999));
 /** The sender's own incarnation. A message with any other value is rejected. */
-export const own = branded<Incarnation>(z.int().min(0));
-export const truth = z.boolean();
+export const senderIncarnation = branded<Incarnation>(z.int().min(0));
+export const flag = z.boolean();
 /** An object with exactly the given fields. */
 export const record = z.strictObject;
 export const rate = z.number().min(-1_000_000).max(1_000_000);
 export const incarnation = branded<Incarnation>(count);
 export const duration = branded<Duration>(count);
 /** A duration that may be negative: how far one clock is ahead of another. */
-export const offset = branded<Duration>(whole);
+export const offset = branded<Duration>(integer);
 /** A reading of a disciplined clock. */
-export const clockTime = branded<ClockTime>(whole);
+export const clockTime = branded<ClockTime>(integer);
 /** A reading of a raw clock: the sender's, unless stated otherwise. */
-export const rawTime = branded<RawTime>(whole);
+export const rawTime = branded<RawTime>(integer);
 export const ratePpm = branded<Ppm>(rate);
 /** The maximum slew rate of a clock. */
 export const slewLimit = branded<Ppm>(z.number().min(0).max(1_000_000));
 /** A reading of the sender's monotonic clock. */
-export const mono = branded<MonoTime>(whole);
+export const mono = branded<MonoTime>(integer);
 export const term: z.ZodType<Term> = z.strictObject({ number: count, node: id, incarnation });
 /** A term in which the sender leads, for commands and grants that only the leader may send. */
-export const ownTerm: z.ZodType<Term> = z.strictObject({ number: count, node: id, incarnation });
+export const senderTerm: z.ZodType<Term> = z.strictObject({ number: count, node: id, incarnation });
 /**
  * A term that the ledger has persisted. Its node was a member once and may have left the cluster since, so any valid id is accepted.
  * Such a term may only be compared and displayed: no node follows its leader or sends to it.
@@ -49,10 +49,10 @@ export const nullable = <T extends z.ZodType>(type: T) => z.union([type, z.null(
 /** The direction around a ring: 1 is forwards, -1 is backwards. */
 export const way = z.union([z.literal(1), z.literal(-1)]);
 /** A list with at most one element per member. */
-export const several = <T extends z.ZodType>(type: T): z.ZodType<readonly z.output<T>[]> => z.array(type).max(mostMembers);
+export const memberList = <T extends z.ZodType>(type: T): z.ZodType<readonly z.output<T>[]> => z.array(type).max(maxMembers);
 
 /** The schema of one message kind, with the number of the sender's setup. Unknown fields are rejected. */
-export const spoken = <K extends string, S extends z.core.$ZodLooseShape>(kind: K, shape: S) =>
+export const messageSchema = <K extends string, S extends z.core.$ZodLooseShape>(kind: K, shape: S) =>
   z.strictObject({ kind: z.literal(kind), setup: count.optional(), ...shape });
 
 /** The fields of a protocol's messages, by kind. */
@@ -62,11 +62,11 @@ type Inferred<F extends Readonly<Record<string, z.ZodType>>> = { readonly [N in 
 export type MessageOf<S extends Shapes> = { readonly [K in keyof S]: { readonly kind: K } & Inferred<S[K]> }[keyof S];
 
 /** The wire schemas of all the given kinds. */
-export const allSpoken = <S extends Shapes>(shapes: S) =>
-  Object.fromEntries(Object.entries(shapes).map(([kind, shape]) => [kind, spoken(kind, shape)])) as {
-    readonly [K in keyof S & string]: ReturnType<typeof spoken<K, S[K]>>;
+export const messageSchemas = <S extends Shapes>(shapes: S) =>
+  Object.fromEntries(Object.entries(shapes).map(([kind, shape]) => [kind, messageSchema(kind, shape)])) as {
+    readonly [K in keyof S & string]: ReturnType<typeof messageSchema<K, S[K]>>;
   };
 
 /** Adds an `epoch` field to each message kind (`shared/locks/epochs.ts`). */
-export const dated = <S extends Shapes>(shapes: S): { readonly [K in keyof S]: S[K] & { readonly epoch: typeof term } } =>
+export const withEpochField = <S extends Shapes>(shapes: S): { readonly [K in keyof S]: S[K] & { readonly epoch: typeof term } } =>
   Object.fromEntries(Object.entries(shapes).map(([kind, fields]) => [kind, { ...fields, epoch: term }])) as never;

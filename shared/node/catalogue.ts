@@ -1,11 +1,11 @@
 /** The descriptors of all algorithms as plain data. The web UI receives this catalogue and has no list of its own. */
-import { clockRules } from '../clocks/index.ts';
+import { clockAlgorithms } from '../clocks/index.ts';
 import { total } from '../elections/cost.ts';
-import type { About as Election } from '../elections/descriptor.ts';
+import type { ElectionDescriptor as Election } from '../elections/descriptor.ts';
 import { elections } from '../elections/index.ts';
-import type { About as Lock } from '../locks/descriptor.ts';
+import type { LockDescriptor as Lock } from '../locks/descriptor.ts';
 import { locks } from '../locks/index.ts';
-import { mostMembers } from '../protocol.ts';
+import { maxMembers } from '../protocol.ts';
 
 export interface Entry {
   readonly family: 'clock' | 'election' | 'lock';
@@ -32,7 +32,7 @@ const entryOf = (family: Entry['family'], { source, purposes, topology }: Pick<L
 });
 
 function electionOf({ source, purposes, forwards, anyLeads, safe, worst, cost }: Election): Entry {
-  const all = Array.from({ length: mostMembers }, (_, i) => i + 1);
+  const all = Array.from({ length: maxMembers }, (_, i) => i + 1);
   const messages = all.map((n) => {
     const ids = all.slice(0, n);
     const initiators = worst.calls === 'all' ? ids : [1];
@@ -44,9 +44,9 @@ function electionOf({ source, purposes, forwards, anyLeads, safe, worst, cost }:
 }
 
 export const catalogue: Catalogue = Object.fromEntries([
-  ...Object.values(clockRules).map((descriptor) => [descriptor.name, entryOf('clock', descriptor)]),
+  ...Object.values(clockAlgorithms).map((descriptor) => [descriptor.name, entryOf('clock', descriptor)]),
   ...Object.values(locks).map((descriptor) => [descriptor.name, entryOf('lock', descriptor)]),
   ...Object.values(elections).map((descriptor) => [descriptor.name, electionOf(descriptor)]),
 ]);
 
-export { fifoLocks, locksOn } from '../locks/index.ts';
+export { fifoLocks, locksWithTopology } from '../locks/index.ts';

@@ -1,24 +1,24 @@
 /** The clock part of a node: passes each input to the clock algorithm that is running. */
 import { type Berkeley, berkeley } from '../clocks/berkeley/berkeley.ts';
 import { type Cristian, cristian } from '../clocks/cristian/cristian.ts';
-import type { About } from '../clocks/descriptor.ts';
+import type { ClockDescriptor } from '../clocks/descriptor.ts';
 import type { Discipline } from '../clocks/disciplines/index.ts';
-import { clockRules } from '../clocks/index.ts';
+import { clockAlgorithms } from '../clocks/index.ts';
 import { type Marzullo, marzullo, defaults as marzulloDefaults } from '../clocks/marzullo/marzullo.ts';
 import type { Effect, Input, Member, Reading } from '../protocol.ts';
 import type { Clock, Node, NodeConfig } from './words.ts';
 
-export interface ClockTurn {
+export interface ClockPartStep {
   readonly state: Clock;
   readonly effects: readonly Effect<Node>[];
 }
 
 export interface Clocks {
-  start(rule: Clock['rule'], member: Member, now: Reading): ClockTurn;
+  start(rule: Clock['rule'], member: Member, now: Reading): ClockPartStep;
   /** Switches to another algorithm. The clock is not changed, and its count of corrections continues. */
-  switchAlgorithm(clock: Clock, rule: Clock['rule'], member: Member, now: Reading): ClockTurn;
+  switchAlgorithm(clock: Clock, rule: Clock['rule'], member: Member, now: Reading): ClockPartStep;
   /** Returns `undefined` if the input belongs to another algorithm than the running one. */
-  step(clock: Clock, input: Input<Node>, now: Reading): ClockTurn | undefined;
+  step(clock: Clock, input: Input<Node>, now: Reading): ClockPartStep | undefined;
 }
 
 type Configured = Pick<NodeConfig, 'cristian' | 'berkeley' | 'marzullo'>;
@@ -27,7 +27,7 @@ type Configured = Pick<NodeConfig, 'cristian' | 'berkeley' | 'marzullo'>;
 const applyMutant = <R>(plant: ((rule: R) => R) | undefined, rule: R): R => plant?.(rule) ?? rule;
 
 /** Returns a cached lookup of the clock algorithms for each discipline. */
-export function timekeeping(config: Configured): (discipline: Discipline) => Clocks {
+export function clocksByDiscipline(config: Configured): (discipline: Discipline) => Clocks {
   const cache = new Map<Discipline, Clocks>();
   return (discipline) => {
     const cached = cache.get(discipline);
@@ -80,7 +80,7 @@ function createClocks({ cristian: cristianConfig, berkeley: berkeleyConfig, marz
 
 /** An input that is neither a message nor a timer belongs to every algorithm. The Marzullo client uses Cristian's messages. */
 function belongsTo(input: Input<Node>, rule: Clock['rule']): boolean {
-  const { purposes, timers } = clockRules[rule] as About;
+  const { purposes, timers } = clockAlgorithms[rule] as ClockDescriptor;
   return input.kind === 'message' ? Object.hasOwn(purposes, input.message.kind) : input.kind !== 'timer' || timers.includes(input.timer);
 }
 const isCristianInput = (input: Input<Node>): input is Input<Cristian> => belongsTo(input, 'cristian');

@@ -1,32 +1,32 @@
 /** Helpers that combine the parts of a node. Within one step the parts run one after the other, and each gets only its own inputs. */
-import { type Effect, type Input, inTurn, type NodeId, type Reading, type Turn as TurnOf, unchanged } from '../protocol.ts';
+import { chainTransition, type Effect, type Input, type NodeId, type Reading, type Transition as TurnOf, unchanged } from '../protocol.ts';
 import type { Node, State } from './words.ts';
 
 /** A step of a node in one of its roles. */
-export type Turn<S extends State = State> = TurnOf<S, Effect<Node>>;
+export type NodeStep<S extends State = State> = TurnOf<S, Effect<Node>>;
 
 export type Message = Extract<Input<Node>, { kind: 'message' }>;
 
-export const said = <S extends State>(state: S, event: Node['event']): Turn<S> => ({ state, effects: [{ kind: 'emit', event }] });
-export const replying = <S extends State>(state: S, to: NodeId, message: Node['message']): Turn<S> => ({
+export const emitEvent = <S extends State>(state: S, event: Node['event']): NodeStep<S> => ({ state, effects: [{ kind: 'emit', event }] });
+export const sendTo = <S extends State>(state: S, to: NodeId, message: Node['message']): NodeStep<S> => ({
   state,
   effects: [{ kind: 'send', to, message }],
 });
-const ignoreMessage = <S extends State>(state: S, { message: { kind: message }, from }: Message): Turn<S> =>
-  said(state, { kind: 'node.ignored', message, from });
+const ignoreMessage = <S extends State>(state: S, { message: { kind: message }, from }: Message): NodeStep<S> =>
+  emitEvent(state, { kind: 'node.ignored', message, from });
 
 /** Handles an input for a part that this node does not run. A message is recorded as ignored. */
-export const foreign = <S extends State>(state: S, input: Input<Node>): Turn<S> =>
+export const ignoreInput = <S extends State>(state: S, input: Input<Node>): NodeStep<S> =>
   input.kind === 'message' ? ignoreMessage(state, input) : unchanged(state);
 
-export const andThen: <S extends State>(turn: Turn<S>, next: (state: S) => Turn<S>) => Turn<S> = inTurn;
+export const andThen: <S extends State>(turn: NodeStep<S>, next: (state: S) => NodeStep<S>) => NodeStep<S> = chainTransition;
 
 /** Passes each event that a part has emitted to `deliver`, so that the other parts see it in the same step. */
 export function relayEvents<S extends State>(
-  first: Turn<S>,
+  first: NodeStep<S>,
   now: Reading,
-  deliver: (state: S, event: Node['event'], now: Reading) => Turn<S>,
-): Turn<S> {
+  deliver: (state: S, event: Node['event'], now: Reading) => NodeStep<S>,
+): NodeStep<S> {
   let turn = first;
   for (const effect of first.effects) if (effect.kind === 'emit') turn = andThen(turn, (next) => deliver(next, effect.event, now));
   return turn;

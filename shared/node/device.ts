@@ -1,13 +1,13 @@
 /** A device: a client of the leader's clock, or of all members' clocks. It takes no part in elections, and asks the members for the leader. */
 import { type Discovery, discovery } from '../detector/discovery.ts';
 import { type Input, type Member, type Reading, unchanged } from '../protocol.ts';
-import { timekeeping } from './clocks.ts';
-import { andThen, foreign, type Message, relayEvents, type Turn } from './composition.ts';
-import { numbered } from './marks.ts';
+import { clocksByDiscipline } from './clocks.ts';
+import { andThen, ignoreInput, type Message, type NodeStep, relayEvents } from './composition.ts';
+import { tagMessage } from './marks.ts';
 import { partOf, switchedPartOf } from './routing.ts';
 import type { Clock, DeviceState, Node, NodeConfig } from './words.ts';
 
-type DeviceStep = Turn<DeviceState>;
+type DeviceStep = NodeStep<DeviceState>;
 
 export interface Device {
   start(member: Member, now: Reading): DeviceStep;
@@ -16,7 +16,7 @@ export interface Device {
 
 export function device(config: NodeConfig): Device {
   const algorithm: Clock['rule'] = config.servers === 'all' ? 'marzullo' : 'cristian';
-  const clocks = timekeeping(config);
+  const clocks = clocksByDiscipline(config);
   const { discipline } = config.cristian;
 
   return {
@@ -56,7 +56,7 @@ export function device(config: NodeConfig): Device {
       return message.discipline === state.discipline ? unchanged(next) : switchDiscipline(next, message.discipline, now);
     }
     const isCurrent = switchedPartOf(message.kind) === undefined || (message.setup ?? 0) === state.clockSince;
-    return isCurrent ? route(state, input, message.kind, now) : foreign(state, input);
+    return isCurrent ? route(state, input, message.kind, now) : ignoreInput(state, input);
   }
 
   /**
@@ -75,7 +75,7 @@ export function device(config: NodeConfig): Device {
   /** Passes an input to the part that owns `name`. A device answers no requests. */
   function route(state: DeviceState, input: Input<Node>, name: string, now: Reading): DeviceStep {
     if (name === 'node.leader' || name === 'node.discover') return stepDiscovery(state, input, now);
-    return partOf(name) === 'clock' && !isRequest(input) ? stepClock(state, input, now) : foreign(state, input);
+    return partOf(name) === 'clock' && !isRequest(input) ? stepClock(state, input, now) : ignoreInput(state, input);
   }
 
   function stepDiscovery(state: DeviceState, input: Input<Node>, now: Reading): DeviceStep {
@@ -85,9 +85,9 @@ export function device(config: NodeConfig): Device {
 
   function stepClock(state: DeviceState, input: Input<Node>, now: Reading): DeviceStep {
     const turn = clocks(state.discipline).step(state.clock, input, now);
-    if (turn === undefined) return foreign(state, input);
+    if (turn === undefined) return ignoreInput(state, input);
     const effects = turn.effects.map((e) =>
-      e.kind === 'send' ? { ...e, message: numbered(e.message, { election: 0, clock: state.clockSince, mutex: 0 }) } : e,
+      e.kind === 'send' ? { ...e, message: tagMessage(e.message, { election: 0, clock: state.clockSince, mutex: 0 }) } : e,
     );
     return { state: { ...state, clock: turn.state }, effects };
   }

@@ -3,27 +3,27 @@
  *
  * Before it handles an input, a member checks whether it was paused and whether its lease has expired.
  */
-import { answer } from '../clocks/cristian/time-server.ts';
-import { whoLeads } from '../detector/discovery.ts';
-import { gapOf, type Watched, watchedBy } from '../detector/heartbeat.ts';
+import { answerTimeRequest } from '../clocks/cristian/time-server.ts';
+import { leaderMessageOf } from '../detector/discovery.ts';
+import { detectStall, type PeerRecord, peerRecordOf } from '../detector/heartbeat.ts';
 import { isStale } from '../detector/leadership.ts';
 import type { ElectionConfig } from '../elections/config.ts';
 import type { Election } from '../elections/election.ts';
-import { isSpokenBy, isTimerOf, lockTimersOf } from '../locks/index.ts';
+import { isKindOfLock, isTimerOf, lockTimersOf } from '../locks/index.ts';
 import { type Input, type NodeId, type Reading, type Signal, unchanged, unreachable } from '../protocol.ts';
 import { type Duration, type Ppm, ppm } from '../time.ts';
-import { andThen, foreign, type Message, replying, said, type Turn } from './composition.ts';
+import { andThen, emitEvent, ignoreInput, type Message, type NodeStep, sendTo } from './composition.ts';
 import { partsOf } from './parts.ts';
 import { isCommand, isOfElection, partOf, timersOf } from './routing.ts';
 import { isSameClock, isSameLock, type Setup } from './setup.ts';
-import { type Exchangeable, type MemberNode, switchable } from './switch.ts';
+import { type MemberNode, type SwitchableMember, switchable } from './switch.ts';
 import type { MemberState, Node, NodeConfig } from './words.ts';
 
-type MemberStep = Turn<MemberState>;
+type MemberStep = NodeStep<MemberState>;
 
 export const member = (config: NodeConfig): MemberNode => switchable(createMember(config));
 
-function createMember(config: NodeConfig): Exchangeable {
+function createMember(config: NodeConfig): SwitchableMember {
   const { electionConfig, detector, clocks, electionFor, lockFor, stepDetector, stepElection, stepClock, stepMutex, relayAll } = partsOf(config);
 
   return {
@@ -86,7 +86,7 @@ function createMember(config: NodeConfig): Exchangeable {
   };
 
   function resendToPeer(state: MemberState, peer: NodeId, now: Reading): MemberStep {
-    const { incarnation, suspected } = watchedBy(state.detector, peer) ?? {};
+    const { incarnation, suspected } = peerRecordOf(state.detector, peer) ?? {};
     return incarnation === undefined || suspected === true ? unchanged(state) : stepMutex(state, { kind: 'trusted', peer, incarnation }, now);
   }
 
@@ -108,7 +108,7 @@ function createMember(config: NodeConfig): Exchangeable {
 
   /** Handles a pause of this node and then an expired lease, if there is either. */
   function checkPauseAndLease(state: MemberState, now: Reading): MemberStep {
-    const gap = gapOf(electionConfig.detector, state.detector, now);
+    const gap = detectStall(electionConfig.detector, state.detector, now);
     const checked = gap === undefined ? unchanged(state) : handleStall(state, gap, now);
     const { setup, election: electionPart } = checked.state;
     const timer = electionFor(setup).expiredLeaseTimer(electionPart, now);
@@ -151,14 +151,14 @@ function createMember(config: NodeConfig): Exchangeable {
   function receive(state: MemberState, input: Message, now: Reading): MemberStep {
     const { from, message } = input;
     if (message.kind === 'heartbeat.beat') return andThen(stepDetector(state, input, now), (next) => stepElection(next, input, now));
-    if (message.kind === 'node.leader') return replying(state, from, whoLeads(state.election.leadership));
+    if (message.kind === 'node.leader') return sendTo(state, from, leaderMessageOf(state.election.leadership));
     const term = isCommand(message.kind) && 'term' in message ? message.term : null;
     if (term !== null && isStale(state.election.leadership, term)) {
-      return said(state, { kind: 'election.stale', from, message: message.kind, term });
+      return emitEvent(state, { kind: 'election.stale', from, message: message.kind, term });
     }
     if (message.kind !== 'cristian.request') return route(state, input, message.kind, now);
-    const reply = answer(state.clock.state.sync, message, input.departed, now, selfSlew(state, now));
-    return reply === undefined ? foreign(state, input) : replying(state, from, reply);
+    const reply = answerTimeRequest(state.clock.state.sync, message, input.departed, now, selfSlew(state, now));
+    return reply === undefined ? ignoreInput(state, input) : sendTo(state, from, reply);
   }
 
   /** Passes an input to the part that owns `name`. */
@@ -167,8 +167,9 @@ function createMember(config: NodeConfig): Exchangeable {
     if (part === 'clock') return stepClock(state, input, now);
     // A heartbeat acknowledgement renews a lease, so it belongs to the election.
     if (part === 'detector' && name !== 'heartbeat.ack') return stepDetector(state, input, now);
-    if (part === 'detector' || part === 'election') return isOfElection(name, state.setup) ? stepElection(state, input, now) : foreign(state, input);
-    return part === 'ledger' || isOfLock(state.setup, input, name) ? stepMutex(state, input, now) : foreign(state, input);
+    if (part === 'detector' || part === 'election')
+      return isOfElection(name, state.setup) ? stepElection(state, input, now) : ignoreInput(state, input);
+    return part === 'ledger' || isOfLock(state.setup, input, name) ? stepMutex(state, input, now) : ignoreInput(state, input);
   }
 
   /** How fast the clock algorithm may slew the leader's own clock. Cristian's server slews only while it adopts the group's time. */
@@ -190,14 +191,14 @@ const initialSetup = ({ clock, cristian, berkeley, mutex: lockConfig }: NodeConf
 });
 
 /** Replays the detector's opinion of a peer for a part that starts later. */
-function signalsOf({ peer, incarnation, suspected }: Watched): readonly Signal[] {
+function signalsOf({ peer, incarnation, suspected }: PeerRecord): readonly Signal[] {
   if (suspected) return [{ kind: 'suspected', peer }];
   return incarnation === undefined ? [] : [{ kind: 'trusted', peer, incarnation }];
 }
 
 /** Whether an input belongs to the running lock or to its critical section. */
 const isOfLock = ({ mutex: algorithm }: Setup, { kind }: Input<Node>, name: string): boolean =>
-  algorithm !== null && (kind === 'command' || (kind === 'timer' ? isTimerOf : isSpokenBy)(algorithm, name));
+  algorithm !== null && (kind === 'command' || (kind === 'timer' ? isTimerOf : isKindOfLock)(algorithm, name));
 
 /** Clears all timers of a part that stops, whether or not they are set. */
 function clearTimers(state: MemberState, timers: readonly string[]): MemberStep {

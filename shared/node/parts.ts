@@ -5,23 +5,23 @@
  * the moment it steps down. The detector reports suspicions, and its heartbeats name the leader. Nothing else passes between the parts.
  */
 import { type Detector, failureDetector } from '../detector/heartbeat.ts';
-import { appointed, type ElectionConfig, unasked } from '../elections/config.ts';
+import { type ElectionConfig, fixedLeaderConfig, manualElectionConfig } from '../elections/config.ts';
 import { type Election, type ElectionProtocol, election } from '../elections/election.ts';
 import { mutexDefaults } from '../locks/config.ts';
-import { type Mutex, type MutexProtocol, mutex } from '../locks/contention.ts';
+import { type MutexProtocol, type MutexTypes, mutex } from '../locks/contention.ts';
 import { type Input, type Reading, type Signal, unchanged } from '../protocol.ts';
-import { timekeeping } from './clocks.ts';
-import { andThen, foreign, relayEvents, type Turn } from './composition.ts';
+import { clocksByDiscipline } from './clocks.ts';
+import { andThen, ignoreInput, type NodeStep, relayEvents } from './composition.ts';
 import type { Choice, Setup } from './setup.ts';
 import type { MemberState, Node, NodeConfig } from './words.ts';
 
-type MemberStep = Turn<MemberState>;
+type MemberStep = NodeStep<MemberState>;
 
 export function partsOf(config: NodeConfig) {
-  const electionConfig: ElectionConfig = config.election ?? (config.mutex === undefined ? appointed : unasked);
+  const electionConfig: ElectionConfig = config.election ?? (config.mutex === undefined ? fixedLeaderConfig : manualElectionConfig);
   const lockConfig = config.mutex ?? mutexDefaults;
   const detector = failureDetector(electionConfig.detector);
-  const clocks = timekeeping(config);
+  const clocks = clocksByDiscipline(config);
   const electionFor = memoise((choice: Choice): ElectionProtocol => election({ ...electionConfig, algorithm: choice.election, mode: choice.mode }));
   const lockFor = memoise(({ mutex: algorithm, since }: Setup): MutexProtocol | undefined =>
     algorithm === null ? undefined : mutex({ ...lockConfig, algorithm, generation: since.mutex }),
@@ -41,13 +41,13 @@ export function partsOf(config: NodeConfig) {
 
   function stepClock(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
     const turn = clocks(state.setup.discipline).step(state.clock, input, now);
-    return turn === undefined ? foreign(state, input) : { state: { ...state, clock: turn.state }, effects: turn.effects };
+    return turn === undefined ? ignoreInput(state, input) : { state: { ...state, clock: turn.state }, effects: turn.effects };
   }
 
   function stepMutex(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
     const lock = lockFor(state.setup);
-    if (lock === undefined || state.mutex === undefined) return foreign(state, input);
-    const { state: next, effects } = lock.step(state.mutex, input as Input<Mutex>, now);
+    if (lock === undefined || state.mutex === undefined) return ignoreInput(state, input);
+    const { state: next, effects } = lock.step(state.mutex, input as Input<MutexTypes>, now);
     return { state: next === state.mutex ? state : { ...state, mutex: next }, effects };
   }
 

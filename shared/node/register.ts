@@ -1,14 +1,14 @@
 /** The ledger node. It runs only the register: no election and no clock synchronisation. */
 
 import type { Input, Member, PersistentState, Reading } from '../protocol.ts';
-import { type Ledger, type LedgerConfig, ledger } from '../register/fenced-register.ts';
-import { foreign, type Turn } from './composition.ts';
+import { type LedgerConfig, type LedgerTypes, ledger } from '../register/fenced-register.ts';
+import { ignoreInput, type NodeStep } from './composition.ts';
 import { partOf } from './routing.ts';
 import type { LedgerNodeState, Node } from './words.ts';
 
 export interface Register {
-  start(member: Member, now: Reading, stored?: PersistentState): Turn<LedgerNodeState>;
-  step(state: LedgerNodeState, input: Input<Node>, now: Reading): Turn<LedgerNodeState>;
+  start(member: Member, now: Reading, stored?: PersistentState): NodeStep<LedgerNodeState>;
+  step(state: LedgerNodeState, input: Input<Node>, now: Reading): NodeStep<LedgerNodeState>;
 }
 
 export function register(config: LedgerConfig): Register {
@@ -19,8 +19,8 @@ export function register(config: LedgerConfig): Register {
       return { state: { role: 'ledger', ledger: state }, effects };
     },
     step(state, input, now) {
-      if (input.kind !== 'message' || partOf(input.message.kind) !== 'ledger') return foreign(state, input);
-      const { state: next, effects } = protocol.step(state.ledger, input as Input<Ledger>, now);
+      if (input.kind !== 'message' || partOf(input.message.kind) !== 'ledger') return ignoreInput(state, input);
+      const { state: next, effects } = protocol.step(state.ledger, input as Input<LedgerTypes>, now);
       return { state: { role: 'ledger', ledger: next }, effects };
     },
   };

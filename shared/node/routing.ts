@@ -3,9 +3,9 @@
  * descriptors.
  */
 
-import { clockRules } from '../clocks/index.ts';
+import { clockAlgorithms } from '../clocks/index.ts';
 import type { Algorithm } from '../elections/config.ts';
-import { aboutElection, electionOfName } from '../elections/index.ts';
+import { electionDescriptorOf, electionOfName } from '../elections/index.ts';
 import { upkeepKinds } from '../locks/index.ts';
 import type { Choice, Since } from './setup.ts';
 import type { Node } from './words.ts';
@@ -14,7 +14,7 @@ type Message = Node['message']['kind'];
 type Timer = Node['timer'];
 export type Part = 'detector' | 'election' | 'clock' | 'mutex' | 'ledger' | 'node';
 
-const clockDescriptors = Object.values(clockRules);
+const clockDescriptors = Object.values(clockAlgorithms);
 const assignTo = (part: Part, names: readonly string[]): readonly (readonly [string, Part])[] => names.map((name) => [name, part]);
 
 const detectorKinds: readonly Message[] = ['heartbeat.beat', 'heartbeat.ack'];
@@ -39,15 +39,15 @@ export function switchedPartOf(kind: string): keyof Since | undefined {
 
 /** Whether `name` belongs to the running election variant or is common to all elections. The classic variant has no voting messages. */
 export const isOfElection = (name: string, { election, mode }: Pick<Choice, 'election' | 'mode'>): boolean => {
-  const { purposes, timers } = aboutElection(election, mode);
+  const { purposes, timers } = electionDescriptorOf(election, mode);
   return electionOfName(name) === undefined || Object.hasOwn(purposes, name) || timers.includes(name as (typeof timers)[number]);
 };
 
 /** The timers of a clock algorithm, or of both variants of an election. */
-export const timersOf = (name: keyof typeof clockRules | Algorithm): readonly string[] =>
-  name in clockRules
-    ? clockRules[name as keyof typeof clockRules].timers
-    : [...aboutElection(name as Algorithm, 'safe').timers, ...aboutElection(name as Algorithm, 'classic').timers];
+export const timersOf = (name: keyof typeof clockAlgorithms | Algorithm): readonly string[] =>
+  name in clockAlgorithms
+    ? clockAlgorithms[name as keyof typeof clockAlgorithms].timers
+    : [...electionDescriptorOf(name as Algorithm, 'safe').timers, ...electionDescriptorOf(name as Algorithm, 'classic').timers];
 
 /** Messages with which a leader commands other nodes. A command from an older term is rejected. */
 const commands: ReadonlySet<string> = new Set(clockDescriptors.flatMap(({ commands: kinds }) => kinds));

@@ -13,13 +13,13 @@ import type { Algorithm, Mode } from '../elections/config.ts';
 import type { MutexAlgorithm } from '../locks/config.ts';
 import { compareTerms, type FencingToken, type NodeId, type Term } from '../protocol.ts';
 
-export type ClockRule = 'cristian' | 'berkeley';
+export type ClockAlgorithmName = 'cristian' | 'berkeley';
 
 /** The algorithms that a cluster runs. */
 export interface Choice {
   readonly election: Algorithm;
   readonly mode: Mode;
-  readonly clock: ClockRule;
+  readonly clock: ClockAlgorithmName;
   /** The discipline that steers the clocks. */
   readonly discipline: Discipline;
   /** `null` if the cluster runs no lock. */
@@ -34,20 +34,20 @@ export interface Since {
 }
 
 /** Identifies a switch, and orders it among all others. */
-export interface Order {
+export interface SetupVersion {
   /** Increases with each switch. Zero is the configured setup. */
   readonly number: number;
   /** The term of the leader that made the switch, or `null` for the configured setup. */
   readonly term: Term | null;
 }
 
-export interface Setup extends Choice, Order {
+export interface Setup extends Choice, SetupVersion {
   /** The number of the switch that last changed each part. The lock's number is the generation of its fencing tokens. */
   readonly since: Since;
 }
 
 /** Setup tags on a message. Zero and `null` are omitted. */
-export interface Marks {
+export interface SetupTags {
   /** The number of the switch that last changed the sending part. In a heartbeat: the newest switch that the sender knows. */
   readonly setup?: number;
   /** Heartbeats only: the term of the newest switch that the sender knows. */
@@ -62,7 +62,7 @@ export interface Switch extends Setup {
 }
 
 /** Reports to the leader that this member has switched and has left the old critical section. */
-export interface Switched extends Order {
+export interface Switched extends SetupVersion {
   readonly kind: 'node.switched';
   /** Whether the member already knows that the new lock may be used. */
   readonly open: boolean;
@@ -90,7 +90,7 @@ export type SwitchEvent =
   | { readonly kind: 'node.unswitched'; readonly why: string };
 
 /** A member's progress in the newest switch. */
-export interface Turnover {
+export interface SwitchProgress {
   /** The setup to adopt when this member leaves the critical section. */
   readonly due: Setup | undefined;
   /** Whether the lock may be used. */
@@ -100,7 +100,7 @@ export interface Turnover {
 }
 
 /** Positive if `a` is the later switch. */
-export const compareOrders = (a: Order, b: Order): number =>
+export const compareSetupVersions = (a: SetupVersion, b: SetupVersion): number =>
   a.number - b.number || (a.term === null || b.term === null ? Number(a.term !== null) - Number(b.term !== null) : compareTerms(a.term, b.term));
 
 export const choiceOf = ({ election, mode, clock, discipline, mutex }: Choice): Choice => ({ election, mode, clock, discipline, mutex });
@@ -115,7 +115,7 @@ export const isSameLock = (a: Setup, b: Setup): boolean => a.mutex === b.mutex &
 export const isSameClock = (a: Choice, b: Choice): boolean => a.clock === b.clock && a.discipline === b.discipline;
 
 /** The switch that last changed each part, after switch `number` has changed `from` to `to`. */
-export const sinceWhen = (from: Setup, to: Choice, number: number): Since => ({
+export const updateSince = (from: Setup, to: Choice, number: number): Since => ({
   election: to.election === from.election && to.mode === from.mode ? from.since.election : number,
   clock: isSameClock(to, from) ? from.since.clock : number,
   mutex: to.mutex === from.mutex ? from.since.mutex : number,

@@ -9,7 +9,7 @@
  * may not understand each other's election messages. Switches are totally ordered and no member goes back, so all converge on the latest one if some
  * heartbeats and replies arrive. Only the member that is behind gets a reply, so replies cannot loop.
  */
-import { isVariant, whichIsSafe } from '../elections/index.ts';
+import { safeVariantHint, supportsMode } from '../elections/index.ts';
 import { including } from '../model/sets.ts';
 import {
   compareTerms,
@@ -24,25 +24,25 @@ import {
   unchanged,
 } from '../protocol.ts';
 import { milliseconds } from '../time.ts';
-import { andThen, type Message, replying, said, type Turn } from './composition.ts';
-import { newest, sent } from './marks.ts';
+import { andThen, emitEvent, type Message, type NodeStep, sendTo } from './composition.ts';
+import { newestSetup, tagOutgoing } from './marks.ts';
 import { switchedPartOf } from './routing.ts';
 import {
   type Choice,
   choiceOf,
-  compareOrders,
+  compareSetupVersions,
   isSameChoice,
   isSameLock,
-  type Marks,
   type Outrun,
   type Setup,
+  type SetupTags,
   type Switch,
   type Switched,
-  sinceWhen,
+  updateSince,
 } from './setup.ts';
 import type { MemberState, Node } from './words.ts';
 
-type MemberStep = Turn<MemberState>;
+type MemberStep = NodeStep<MemberState>;
 const remindAfter = milliseconds(250);
 
 export interface MemberNode {
@@ -51,7 +51,7 @@ export interface MemberNode {
 }
 
 /** A member whose parts can be replaced. */
-export interface Exchangeable extends MemberNode {
+export interface SwitchableMember extends MemberNode {
   /** Starts to run `setup`. If the lock changes, the new one is not started yet. */
   applySetup(state: MemberState, setup: Setup, now: Reading): MemberStep;
   /** Starts the lock. */
@@ -62,9 +62,9 @@ export interface Exchangeable extends MemberNode {
   resend(state: MemberState, peer: NodeId, now: Reading): MemberStep;
 }
 
-export function switchable(inner: Exchangeable): MemberNode {
+export function switchable(inner: SwitchableMember): MemberNode {
   return {
-    start: (member, now, stored) => sent(inner.start(member, now, stored)),
+    start: (member, now, stored) => tagOutgoing(inner.start(member, now, stored)),
 
     step(state, input, now) {
       const turn = dispatch(state, input, now);
@@ -90,14 +90,14 @@ export function switchable(inner: Exchangeable): MemberNode {
 
   /** Passes an input to the running parts. */
   function run(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
-    return sent(inner.step(state, input, now));
+    return tagOutgoing(inner.step(state, input, now));
   }
 
   /** Sends the newest setup to a peer whose heartbeat shows that it is behind. */
-  function updateIfBehind(state: MemberState, from: NodeId, { setup: number = 0, ordered }: Marks): MemberStep {
+  function updateIfBehind(state: MemberState, from: NodeId, { setup: number = 0, ordered }: SetupTags): MemberStep {
     const { due, open: isOpen } = state.switchProgress;
-    const behind = compareOrders({ number, term: ordered ?? null }, newest(state)) < 0;
-    return behind ? replying(state, from, { kind: 'node.switch', ...newest(state), opens: isOpen && due === undefined }) : unchanged(state);
+    const behind = compareSetupVersions({ number, term: ordered ?? null }, newestSetup(state)) < 0;
+    return behind ? sendTo(state, from, { kind: 'node.switch', ...newestSetup(state), opens: isOpen && due === undefined }) : unchanged(state);
   }
 
   /**
@@ -105,21 +105,21 @@ export function switchable(inner: Exchangeable): MemberNode {
    * it sends no heartbeats that would show that it is behind.
    */
   function handleOtherSetup(state: MemberState, { from, message }: Message): MemberStep {
-    const ignored = said<MemberState>(state, { kind: 'node.ignored', message: message.kind, from });
-    return andThen(ignored, (next) => replying(next, from, switchMessageOf(next)));
+    const ignored = emitEvent<MemberState>(state, { kind: 'node.ignored', message: message.kind, from });
+    return andThen(ignored, (next) => sendTo(next, from, switchMessageOf(next)));
   }
 
   function handleCommand(state: MemberState, asked: Partial<Choice>, now: Reading): MemberStep {
     const { setup, election, switchProgress: turnover } = state;
     const { leader, term, member } = election.leadership;
     const choice = choiceOf({ ...setup, ...asked });
-    const refuse = (why: string): MemberStep => said(state, { kind: 'node.unswitched', why });
+    const refuse = (why: string): MemberStep => emitEvent(state, { kind: 'node.unswitched', why });
     if (leader !== member.self || term === undefined) return refuse('only the leader can switch algorithms');
     if (turnover.due !== undefined || !turnover.open) return refuse('the previous switch has not finished');
-    if (!isVariant(choice.election, choice.mode)) return refuse(whichIsSafe);
+    if (!supportsMode(choice.election, choice.mode)) return refuse(safeVariantHint);
     if (isSameChoice(choice, setup)) return refuse('the cluster already runs these algorithms');
     const number = setup.number + 1;
-    return startSwitch(state, { ...choice, number, since: sinceWhen(setup, choice, number), term }, now);
+    return startSwitch(state, { ...choice, number, since: updateSince(setup, choice, number), term }, now);
   }
 
   function startSwitch(state: MemberState, next: Setup, now: Reading): MemberStep {
@@ -144,7 +144,7 @@ export function switchable(inner: Exchangeable): MemberNode {
     const issuedTerm = inner.tokenTerm(state);
     if (highest === null || leader === undefined || term === undefined || issuedTerm === undefined) return unchanged(state);
     if ((generation - setup.since.mutex || compareTerms(highest.term, issuedTerm)) <= 0) return unchanged(state);
-    if (leader !== member.self) return replying(state, leader, { kind: 'node.outrun', generation, highest });
+    if (leader !== member.self) return sendTo(state, leader, { kind: 'node.outrun', generation, highest });
     const missing = suspects.union(election.awaited);
     if (2 * missing.size >= member.members.length || turnover.due !== undefined || !turnover.open) return unchanged(state);
     const number = Math.max(setup.number, generation) + 1;
@@ -162,7 +162,9 @@ export function switchable(inner: Exchangeable): MemberNode {
     const turnover = { due: undefined, open, ready: new Set<NodeId>() };
     const { number, since } = setup;
     const event = { kind: 'node.switched', number, generation: since.mutex, ...choiceOf(setup) } as const;
-    const switched = andThen(said<MemberState>({ ...state, switchProgress: turnover }, event), (next) => sent(inner.applySetup(next, setup, now)));
+    const switched = andThen(emitEvent<MemberState>({ ...state, switchProgress: turnover }, event), (next) =>
+      tagOutgoing(inner.applySetup(next, setup, now)),
+    );
     return open ? switched : andThen(switched, (next) => sendReminders(next, now));
   }
 
@@ -172,13 +174,13 @@ export function switchable(inner: Exchangeable): MemberNode {
     { kind: _, opens, setup: __, ...setup }: Node['message'] & Switch,
     now: Reading,
   ): MemberStep {
-    const order = compareOrders(setup, newest(state));
+    const order = compareSetupVersions(setup, newestSetup(state));
     if (order < 0) return unchanged(state);
     const begun = order > 0 ? adoptWhenOutside(state, setup, now) : unchanged(state);
     return andThen(begun, (next) => {
       if (next.switchProgress.due !== undefined) return unchanged(next);
       if (opens && !next.switchProgress.open) return order > 0 ? openLate(next, now) : open(next, now);
-      return opens ? unchanged(next) : replying(next, from, reportOf(next));
+      return opens ? unchanged(next) : sendTo(next, from, reportOf(next));
     });
   }
 
@@ -186,8 +188,8 @@ export function switchable(inner: Exchangeable): MemberNode {
   function handleReport(state: MemberState, from: NodeId, { open: isOpen, ...order }: Switched, now: Reading): MemberStep {
     const { setup, switchProgress: turnover } = state;
     // A leader that has restarted does not know this switch yet. It learns it from the reply to its heartbeat.
-    if (compareOrders(order, setup) !== 0 || turnover.due !== undefined) return unchanged(state);
-    if (turnover.open) return isOpen ? sent(inner.resend(state, from, now)) : replying(state, from, switchMessageOf(state));
+    if (compareSetupVersions(order, setup) !== 0 || turnover.due !== undefined) return unchanged(state);
+    if (turnover.open) return isOpen ? tagOutgoing(inner.resend(state, from, now)) : sendTo(state, from, switchMessageOf(state));
     const next: MemberState = { ...state, switchProgress: { ...turnover, ready: including(turnover.ready, from) } };
     return isOpen ? open(next, now) : openIfAllReported(next, now);
   }
@@ -220,11 +222,11 @@ export function switchable(inner: Exchangeable): MemberNode {
   }
 
   function open(state: MemberState, now: Reading): MemberStep {
-    const opened = said<MemberState>(
+    const opened = emitEvent<MemberState>(
       { ...state, switchProgress: { ...state.switchProgress, open: true } },
       { kind: 'node.opened', number: state.setup.number },
     );
-    return andThen(opened, (next) => sent(inner.open(next, now)));
+    return andThen(opened, (next) => tagOutgoing(inner.open(next, now)));
   }
 }
 

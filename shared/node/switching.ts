@@ -1,12 +1,12 @@
 /** The choices for a switch, and the syntax of its arguments: `election=ring clock=cristian`. Parts that are not named stay unchanged. */
 import { disciplineNames } from '../clocks/disciplines/index.ts';
-import { electionNames, isVariant, whichIsSafe } from '../elections/index.ts';
+import { electionNames, safeVariantHint, supportsMode } from '../elections/index.ts';
 import { lockNames } from '../locks/index.ts';
 import { foldName } from '../names.ts';
 import type { Choice } from './setup.ts';
 import type { Node } from './words.ts';
 
-export { isVariant, whichIsSafe };
+export { safeVariantHint as whichIsSafe, supportsMode as isVariant };
 
 /** The valid values of each part. */
 export const choices = {
@@ -35,8 +35,8 @@ export function parseSwitch(args: readonly string[]): ParsedSwitch {
   }
   const choice = Object.fromEntries(asked.map(({ part, name }) => [part, name])) as Partial<Choice>;
   const { election, mode } = choice;
-  if (election !== undefined && mode !== undefined && !isVariant(election, mode))
-    return { ok: false, error: `there is no safe variant of ${election}: ${whichIsSafe}` };
+  if (election !== undefined && mode !== undefined && !supportsMode(election, mode))
+    return { ok: false, error: `there is no safe variant of ${election}: ${safeVariantHint}` };
   return { ok: true, command: { kind: 'node.switch', ...choice } };
 }
 

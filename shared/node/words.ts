@@ -8,10 +8,10 @@ import type { Detector } from '../detector/heartbeat.ts';
 import type { ElectionConfig } from '../elections/config.ts';
 import type { Election } from '../elections/election.ts';
 import type { MutexConfig } from '../locks/config.ts';
-import type { Mutex } from '../locks/contention.ts';
+import type { MutexTypes } from '../locks/contention.ts';
 import type { NodeId } from '../protocol.ts';
-import type { Ledger, LedgerConfig } from '../register/fenced-register.ts';
-import type { ClockRule, Marks, Setup, Switching, Turnover } from './setup.ts';
+import type { LedgerConfig, LedgerTypes } from '../register/fenced-register.ts';
+import type { ClockAlgorithmName, Setup, SetupTags, Switching, SwitchProgress } from './setup.ts';
 
 export type Role = 'member' | 'device' | 'ledger';
 
@@ -20,7 +20,7 @@ export interface NodeConfig {
   /** If absent, there are no elections and the highest member leads for ever. */
   readonly election?: ElectionConfig;
   /** The members' clock algorithm. */
-  readonly clock: ClockRule;
+  readonly clock: ClockAlgorithmName;
   /** The time servers of a device: the leader (Cristian's algorithm) or all members (Marzullo's algorithm). */
   readonly servers?: 'leader' | 'all';
   readonly cristian: CristianConfig;
@@ -31,13 +31,13 @@ export interface NodeConfig {
   readonly ledger?: LedgerConfig;
 }
 
-type Part = Detector | Election | Discovery | Cristian | Berkeley | Marzullo | Mutex | Ledger;
+type Part = Detector | Election | Discovery | Cristian | Berkeley | Marzullo | MutexTypes | LedgerTypes;
 
 export interface Node {
   readonly state: State;
-  readonly message: (Part['message'] | Switching['message']) & Marks;
+  readonly message: (Part['message'] | Switching['message']) & SetupTags;
   readonly timer: Part['timer'] | Switching['timer'];
-  readonly command: Election['command'] | Mutex['command'] | Switching['command'];
+  readonly command: Election['command'] | MutexTypes['command'] | Switching['command'];
   readonly event: Part['event'] | Switching['event'] | Ignored;
 }
 
@@ -52,11 +52,11 @@ export interface Ignored {
 export interface MemberState {
   readonly role: 'member';
   readonly setup: Setup;
-  readonly switchProgress: Turnover;
+  readonly switchProgress: SwitchProgress;
   readonly detector: Detector['state'];
   readonly election: Election['state'];
   readonly clock: Clock;
-  readonly mutex: Mutex['state'] | undefined;
+  readonly mutex: MutexTypes['state'] | undefined;
 }
 
 /** The state of a device: a clock client that asks the members for the leader. */
@@ -72,7 +72,7 @@ export interface DeviceState {
 
 export interface LedgerNodeState {
   readonly role: 'ledger';
-  readonly ledger: Ledger['state'];
+  readonly ledger: LedgerTypes['state'];
 }
 
 export type State = MemberState | DeviceState | LedgerNodeState;

@@ -42,7 +42,7 @@ export interface Refused {
   readonly highest: FencingToken | null;
 }
 
-export interface Ledger {
+export interface LedgerTypes {
   readonly state: LedgerState;
   readonly message: Write | Accepted | Refused;
   readonly timer: never;
@@ -84,7 +84,7 @@ export interface LedgerConfig {
   readonly fencing: boolean;
 }
 
-export function ledger({ fencing }: LedgerConfig): Protocol<Ledger> {
+export function ledger({ fencing }: LedgerConfig): Protocol<LedgerTypes> {
   return {
     start(_, __, persisted) {
       const register = persisted?.register ?? { value: 0, generation: 0, highest: null };
@@ -98,7 +98,7 @@ export function ledger({ fencing }: LedgerConfig): Protocol<Ledger> {
     },
   };
 
-  function handleWrite(state: LedgerState, from: NodeId, write: Write): Step<Ledger> {
+  function handleWrite(state: LedgerState, from: NodeId, write: Write): Step<LedgerTypes> {
     const previous = state.lastWrites.get(from);
     const order = previous === undefined ? 1 : compareWrites(write, previous.write);
     if (previous !== undefined && order === 0) return { state, effects: [{ kind: 'send', to: from, message: previous.answer }] };
@@ -108,7 +108,7 @@ export function ledger({ fencing }: LedgerConfig): Protocol<Ledger> {
     return stale && fencing ? refuse(state, from, write) : accept(state, from, write, stale);
   }
 
-  function accept(state: LedgerState, from: NodeId, write: Write, stale: boolean): Step<Ledger> {
+  function accept(state: LedgerState, from: NodeId, write: Write, stale: boolean): Step<LedgerTypes> {
     const { incarnation, request, part, token } = write;
     const value = part === 'open' ? state.value : write.value;
     const seen = stale || token === null ? state : { generation: write.generation, highest: token };
@@ -127,7 +127,7 @@ export function ledger({ fencing }: LedgerConfig): Protocol<Ledger> {
     };
   }
 
-  function refuse(state: LedgerState, from: NodeId, write: Write): Step<Ledger> {
+  function refuse(state: LedgerState, from: NodeId, write: Write): Step<LedgerTypes> {
     const { incarnation, request, part, token } = write;
     const { generation, highest } = state;
     const answer: Refused = { kind: 'ledger.refused', incarnation, request, part, generation, highest };

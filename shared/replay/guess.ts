@@ -1,6 +1,6 @@
 /** Guesses the scenario of a history that has no run record: the nodes and algorithms that its events show, and defaults for the rest. */
-import { aboutKind, electionOfName, isElectionKind } from '../elections/index.ts';
-import { constant } from '../faults/delay.ts';
+import { electionOfKind, electionOfName, isElectionKind } from '../elections/index.ts';
+import { constantDelay } from '../faults/delay.ts';
 import type { HistoryEvent } from '../history.ts';
 import { kindsOf, lockNames } from '../locks/index.ts';
 import type { NodeId } from '../protocol.ts';
@@ -12,7 +12,7 @@ export function guessScenario(history: readonly HistoryEvent[]): Scenario {
   const firstSwitch = history.findIndex(({ kind }) => kind === 'node.switched');
   const kinds = kindsIn(firstSwitch === -1 ? history : history.slice(0, firstSwitch));
   const algorithm = [...kinds].map(electionOfName).find((name) => name !== undefined);
-  const isVote = (kind: string): boolean => isElectionKind(kind) && aboutKind(kind)?.purposes[kind] === undefined;
+  const isVote = (kind: string): boolean => isElectionKind(kind) && electionOfKind(kind)?.purposes[kind] === undefined;
   const mode = kinds.has('election.lease') || [...kinds].some(isVote) ? 'safe' : 'classic';
   const lock = lockNames.find((name) => kindsOf(name).some((kind) => kinds.has(kind)));
   const hasElection = history.some(({ kind }) => kind === 'election.elected');
@@ -32,7 +32,7 @@ export const unnamedScenario: Scenario = {
   seed: 0,
   nodes: [],
   clock: 'berkeley',
-  delay: constant(none),
+  delay: constantDelay(none),
   loss: 0,
   span: none,
   timeline: [],

@@ -3,7 +3,7 @@
  * in the middle of a run has no starts. All histories here are ordered by true time.
  */
 import type { Switch } from '../formats/run-record.ts';
-import type { Happening, HistoryEvent } from '../history.ts';
+import type { EventBody, HistoryEvent } from '../history.ts';
 import { type NodeId, parseTerm } from '../protocol.ts';
 import type { TrueTime } from '../time.ts';
 
@@ -14,7 +14,7 @@ interface NamedNode {
 }
 
 /** Creates an event with the node and timestamps of another event. */
-function withStampsOf({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid }: HistoryEvent, payload: Happening): HistoryEvent {
+function withStampsOf({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid }: HistoryEvent, payload: EventBody): HistoryEvent {
   return { seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, ...payload };
 }
 
@@ -59,7 +59,7 @@ export function addStarts(history: readonly HistoryEvent[], nodes: readonly Name
   const added = nodes.flatMap(({ id, name, role }) => {
     const firstEvent = first.get(id);
     if (firstEvent === undefined || firstEvent.kind === 'node.started') return [];
-    const payloads: readonly Happening[] = [
+    const payloads: readonly EventBody[] = [
       { kind: 'node.started', name, role },
       ...(switched !== undefined && role === 'member' ? switchEvents(switched) : []),
       ...firstLeader(history, firstEvent.node),
@@ -69,12 +69,12 @@ export function addStarts(history: readonly HistoryEvent[], nodes: readonly Name
   return added.length === 0 ? history : [...added, ...history];
 }
 
-const switchEvents = ({ trueUs, ...choice }: Switch): readonly Happening[] => [
+const switchEvents = ({ trueUs, ...choice }: Switch): readonly EventBody[] => [
   { kind: 'node.switched', ...choice },
   { kind: 'node.opened', number: choice.number },
 ];
 
-function firstLeader(history: readonly HistoryEvent[], node: NodeId): readonly Happening[] {
+function firstLeader(history: readonly HistoryEvent[], node: NodeId): readonly EventBody[] {
   const first = history.find((event) => event.node === node && (event.kind === 'clock.line' || event.kind === 'election.elected'));
   if (first?.kind !== 'clock.line' || first.leader === null) return [];
   const term = parseTerm(first.term ?? '');

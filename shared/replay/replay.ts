@@ -1,15 +1,15 @@
 /** Checks a history file again. A violation is a bug only if the file has everything that the checker needs; otherwise it is inconclusive. */
-import { settleOf } from '../checkers/election.ts';
+import { settlingTimeOf } from '../checkers/election.ts';
 import { isFailure, type Verdict } from '../checkers/verdict.ts';
 import { isElectionKind } from '../elections/index.ts';
 import { parseDelay } from '../faults/delay.ts';
 import { type HistoryFile, inTimeOrder } from '../formats/history.ts';
 import type { RunRecord, ScenarioRecord } from '../formats/run-record.ts';
 import { isNote } from '../history.ts';
-import { type Judgement, judgementOf, type Run, type Scenario, verdictsOf } from '../scenario/scenario.ts';
+import { type CheckResult, compareWithExpectations, type Run, type Scenario, verdictsOf } from '../scenario/scenario.ts';
 import { parseLinkLine, parseTimelineLine } from '../scenario/timeline.ts';
 import { type Duration, elapsed, later, none, ppm, type TrueTime } from '../time.ts';
-import { electionOf } from '../tuning.ts';
+import { electionConfigOf } from '../tuning.ts';
 import { guessScenario, unnamedScenario } from './guess.ts';
 import { addStarts, addStops, beginsAtStart, silentNodes } from './inferred-events.ts';
 
@@ -98,10 +98,10 @@ export function qualifyVerdicts<V extends Pick<Verdict, 'rule' | 'verdict' | 'de
   });
 }
 
-export function judgeReplay(replay: Replay): Judgement {
+export function checkReplay(replay: Replay): CheckResult {
   const { run, hasExpectations } = replay;
   const verdicts = qualifyVerdicts(verdictsOf(run), replay);
-  if (hasExpectations) return judgementOf(run, verdicts);
+  if (hasExpectations) return compareWithExpectations(run, verdicts);
   const decided = endsDuringElection(run) ? verdicts.filter(({ rule }) => rule !== 'election.counts') : verdicts;
   return {
     verdicts: decided,
@@ -116,5 +116,5 @@ function endsDuringElection({ scenario, history, from }: Run): boolean {
   const last = history.findLast(
     (event) => event.kind === 'election.started' || (event.kind === 'message.sent' && isElectionKind(event.message.kind)),
   );
-  return last !== undefined && elapsed(last.trueUs, later(from, scenario.span)) < settleOf(electionOf(scenario), scenario.nodes.length);
+  return last !== undefined && elapsed(last.trueUs, later(from, scenario.span)) < settlingTimeOf(electionConfigOf(scenario), scenario.nodes.length);
 }

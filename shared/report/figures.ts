@@ -6,7 +6,7 @@ import { Cluster } from '../checkers/cluster.ts';
 import type { Verdict } from '../checkers/verdict.ts';
 import type { HistoryEvent } from '../history.ts';
 import { formatTerm } from '../protocol.ts';
-import type { Judgement, Run } from '../scenario/scenario.ts';
+import type { CheckResult, Run } from '../scenario/scenario.ts';
 import { elapsed, later, type TrueTime } from '../time.ts';
 import { Waits } from './waits.ts';
 
@@ -26,7 +26,7 @@ export interface Figures {
 
 export function figuresOf(
   { history, from, scenario }: Pick<Run, 'history' | 'from' | 'scenario'>,
-  { verdicts }: Pick<Judgement, 'verdicts'>,
+  { verdicts }: Pick<CheckResult, 'verdicts'>,
 ): Figures {
   const received = history.filter((event) => event.kind === 'message.received');
   const messages = Object.fromEntries(

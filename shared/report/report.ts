@@ -1,17 +1,17 @@
 /** Formats the report of a run: its transcript, the final clocks, the verdicts, the expectations, and the lab sheet's output. */
-import { finalClocks, type Judgement, namesOf, type Run } from '../scenario/scenario.ts';
+import { type CheckResult, finalClocks, namesOf, type Run } from '../scenario/scenario.ts';
 import { formatTable } from '../table.ts';
-import { type Duration, format, formatBound } from '../time.ts';
-import { nameOf, nameWidth, printable, transcript } from './transcript.ts';
+import { type Duration, formatOffset as format, formatBound } from '../time.ts';
+import { formatTranscript, nameOf, nameWidth, printable } from './transcript.ts';
 
-export interface Detail {
+export interface ReportOptions {
   /** Whether to include the transcript of all messages and events. */
   readonly withTranscript: boolean;
   /** Whether to add logical timestamps to each line of the transcript. */
   readonly stamps?: boolean;
 }
 
-export function report(run: Run, result: Judgement, { withTranscript: course, stamps = false }: Detail): readonly string[] {
+export function formatRunReport(run: Run, result: CheckResult, { withTranscript: course, stamps = false }: ReportOptions): readonly string[] {
   const { scenario, history, from, jitter } = run;
   const names = namesOf(scenario);
   const verdicts = result.verdicts.map(({ verdict, rule, detail }) => [verdict, `${rule}: ${detail}`]);
@@ -21,7 +21,7 @@ export function report(run: Run, result: Judgement, { withTranscript: course, st
   ];
   return [
     `# ${scenario.name}: ${scenario.title}`,
-    ...(course ? formatSection('Transcript', transcript(history, names, from, { stamps })) : []),
+    ...(course ? formatSection('Transcript', formatTranscript(history, names, from, { stamps })) : []),
     ...formatSection('Clocks at the end', formatClocks(run)),
     ...formatSection('Verdicts', formatLabelled(verdicts, 'expected-violation'.length)),
     ...(expected.length === 0 ? [] : formatSection('Expectations', expected)),

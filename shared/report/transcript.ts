@@ -4,14 +4,14 @@
  * Symbols: `->` sent, `<-` received, `-x` dropped, `-?` the receiver is down, ` *` a protocol event, ` ~` a new clock segment. With logical
  * timestamps, a line ends with `L` (Lamport time), `V` (the vector, in node order) and `H` (hybrid time, as seconds and a counter).
  */
-import type { Header, HistoryEvent } from '../history.ts';
+import type { EventHeader, HistoryEvent } from '../history.ts';
 import type { NodeId } from '../protocol.ts';
-import { type Duration, elapsed, format, formatBound, type TrueTime } from '../time.ts';
+import { type Duration, elapsed, formatBound, formatOffset, type TrueTime } from '../time.ts';
 
 export type Names = ReadonlyMap<NodeId, string>;
 
 /** Formats `history` with times in seconds since `from`. */
-export function transcript(history: readonly HistoryEvent[], names: Names, from: TrueTime, { stamps = false } = {}): readonly string[] {
+export function formatTranscript(history: readonly HistoryEvent[], names: Names, from: TrueTime, { stamps = false } = {}): readonly string[] {
   const width = nameWidth(names);
   return history.map((event) => {
     const stamp = stamps ? `  ${formatStamps(event, names, from)}` : '';
@@ -19,7 +19,7 @@ export function transcript(history: readonly HistoryEvent[], names: Names, from:
   });
 }
 
-function formatStamps({ lamport, vector, hybrid }: Header, names: Names, from: TrueTime): string {
+function formatStamps({ lamport, vector, hybrid }: EventHeader, names: Names, from: TrueTime): string {
   const entries = [...names.keys()].map((id) => vector[id] ?? 0);
   return `L${lamport} V(${entries.join(',')}) H${formatElapsed(from, hybrid.l as number as TrueTime).trim()}+${hybrid.c}`;
 }
@@ -63,8 +63,8 @@ export function describeEvent(event: HistoryEvent, names: Names): string {
 }
 
 function formatSegment({ errorUs, ratePpm, offsetUs, boundUs, status }: Extract<HistoryEvent, { kind: 'clock.line' }>): string {
-  const estimate = offsetUs === null || boundUs === null ? 'no error bound' : `offset ${format(offsetUs)} ${formatBound(boundUs)}`;
-  return `error ${format(errorUs)} rate ${formatRate(ratePpm)} ${estimate}, ${status}`;
+  const estimate = offsetUs === null || boundUs === null ? 'no error bound' : `offset ${formatOffset(offsetUs)} ${formatBound(boundUs)}`;
+  return `error ${formatOffset(errorUs)} rate ${formatRate(ratePpm)} ${estimate}, ${status}`;
 }
 
 const formatRate = (ppm: number): string => `${ppm < 0 ? '-' : '+'}${Math.abs(ppm).toFixed(1)}ppm`;
@@ -97,7 +97,7 @@ function formatObject(value: object, names: Names): string {
 }
 
 function formatField(name: string, value: unknown, names: Names): string {
-  if (typeof value === 'number' && signedDurationFields.has(name)) return format(value as Duration);
+  if (typeof value === 'number' && signedDurationFields.has(name)) return formatOffset(value as Duration);
   if (typeof value === 'number' && durationFields.has(name)) return `${(value / 1e3).toFixed(3)}ms`;
   if (typeof value === 'number' && nodeFields.has(name)) return nameOf(names, value as NodeId);
   if (Array.isArray(value)) return formatList(name, value, names);

@@ -5,12 +5,12 @@
  * A duration may be given by `--for` or as the last argument, and `--message KIND` as `message=KIND`. Commands, options, and the names of nodes,
  * algorithms and messages match in any letter case.
  */
-import { durationError, isSpell, type Names, no, parseDeed } from '../faults/deed-text.ts';
-import { isLinkVerb, type LinkVerb, linkVerbs } from '../faults/deeds.ts';
-import { type Misfortune, misfortunes } from '../faults/nemesis.ts';
-import { isNodeVerb, type NodeVerb, nodeVerbs, parseNodeDeed } from '../faults/node-deed-text.ts';
+import { durationError, isFaultDuration, type NameResolver, parseFailure, parseLinkFaultArguments } from '../faults/deed-text.ts';
+import { isLinkCommandName, type LinkCommandName, linkCommandNames } from '../faults/deeds.ts';
+import { type NemesisKind, nemesisKinds } from '../faults/nemesis.ts';
+import { isNodeCommandName, type NodeCommandName, nodeCommandNames, parseNodeFaultArguments } from '../faults/node-deed-text.ts';
 import { type Profile, profiles } from '../faults/profiles.ts';
-import { joinWords, type SplitWords, splitOptions } from '../faults/words.ts';
+import { type ArgsAndOptions, splitOptions, tokenise } from '../faults/words.ts';
 import { didYouMean, listChoices, matchName } from '../names.ts';
 import { parseSwitch, switchable } from '../node/switching.ts';
 import { type Duration, parseDuration } from '../time.ts';
@@ -32,7 +32,7 @@ export interface CommandContext {
 
 /** A command that stands for a series of faults, drawn from a seed. */
 export type FaultPlan = { readonly seed: number; readonly lasts?: Duration } & (
-  | { readonly verb: 'nemesis'; readonly kinds?: readonly Misfortune[] }
+  | { readonly verb: 'nemesis'; readonly kinds?: readonly NemesisKind[] }
   | { readonly verb: 'profile'; readonly profile: Profile; readonly node: string }
 );
 
@@ -42,8 +42,8 @@ export type ClusterCommand = Action | FaultPlan;
 export type ParsedCommand = { readonly ok: true; readonly command: ClusterCommand } | { readonly ok: false; readonly error: string };
 
 export const commandNames: readonly string[] = [
-  ...nodeVerbs,
-  ...linkVerbs,
+  ...nodeCommandNames,
+  ...linkCommandNames,
   'drop',
   'elect',
   'enter',
@@ -80,7 +80,7 @@ export function findNode<N extends NamedNode>(nodes: readonly N[], text: string)
   return nodes.find((node) => (name === undefined ? `${node.id}` === text : node.name === name));
 }
 
-export const namesIn = ({ nodes, messages }: Omit<CommandContext, 'seed'>): Names => ({
+export const nameResolverOf = ({ nodes, messages }: Omit<CommandContext, 'seed'>): NameResolver => ({
   node: (text) => findNode(nodes, text)?.name,
   nodes: nodes.map(({ name }) => name),
   ...(messages && { messages }),
@@ -88,23 +88,23 @@ export const namesIn = ({ nodes, messages }: Omit<CommandContext, 'seed'>): Name
 
 /** `parts` is the text of one command, whole or split anywhere between words. An error states what was found and what is allowed. */
 export function parseClusterCommand(parts: readonly string[], context: CommandContext): ParsedCommand {
-  const [typed = '', ...words] = joinWords(parts, (word) => findNode(context.nodes, word) !== undefined);
+  const [typed = '', ...words] = tokenise(parts, (word) => findNode(context.nodes, word) !== undefined);
   const commandName = matchName(typed, commandNames);
   if (commandName === undefined) {
     const found = typed === '' ? 'the command is missing' : `there is no command ${typed}${didYouMean(typed, commandNames)}`;
-    return no(`${found}: use one of ${commandNames.join(', ')}`);
+    return parseFailure(`${found}: use one of ${commandNames.join(', ')}`);
   }
   const split = splitOptions(commandName, words, optionsOf(commandName));
   const command =
     typeof split === 'string' ? split : withDuration(parseArguments(commandName, split, context), commandName, split.options.get('for'));
-  return typeof command === 'string' ? no(command) : { ok: true, command };
+  return typeof command === 'string' ? parseFailure(command) : { ok: true, command };
 }
 
 type Result = ClusterCommand | string;
 
-function parseArguments(commandName: string, words: SplitWords, context: CommandContext): Result {
-  if (isLinkVerb(commandName)) return parseLinkFault(commandName, words, context);
-  if (isNodeVerb(commandName)) return parseNodeFault(commandName, words.args, context);
+function parseArguments(commandName: string, words: ArgsAndOptions, context: CommandContext): Result {
+  if (isLinkCommandName(commandName)) return parseLinkFault(commandName, words, context);
+  if (isNodeCommandName(commandName)) return parseNodeFault(commandName, words.args, context);
   if (commandName === 'drop') return parseDrop(words, context);
   if (commandName === 'switch') return parseSwitchCommand(words, context);
   if (commandName === 'scramble')
@@ -118,7 +118,7 @@ function withDuration(command: Result, commandName: string, text: string | undef
   if (typeof command === 'string' || text === undefined) return command;
   if ('lasts' in command) return `${commandName} has two durations, its last argument and --for ${text}: give one`;
   const lasts = parseDuration(text);
-  return isSpell(lasts) ? ({ ...command, lasts } as ClusterCommand) : durationError(commandName, text);
+  return isFaultDuration(lasts) ? ({ ...command, lasts } as ClusterCommand) : durationError(commandName, text);
 }
 
 function requireNode(commandName: string, text: string | undefined, { nodes }: CommandContext, role?: 'member'): NamedNode | string {
@@ -133,27 +133,27 @@ function requireNode(commandName: string, text: string | undefined, { nodes }: C
 const extraArgumentError = (commandName: string, found: string, usage: string): string =>
   `${commandName} has an unexpected argument "${found}": write ${commandName} ${usage}`;
 
-function parseLinkFault(commandName: LinkVerb, { args: [link, ...values], options }: SplitWords, context: CommandContext): Result {
+function parseLinkFault(commandName: LinkCommandName, { args: [link, ...values], options }: ArgsAndOptions, context: CommandContext): Result {
   const ends = link === undefined ? [] : [options.has('one-way') ? link.replace('/', ':') : link];
   const filters = ['message', 'nth'].flatMap((name) => (options.has(name) ? [`${name}=${options.get(name)}`] : []));
-  const parsed = parseDeed(commandName, [...ends, ...values, ...filters], namesIn(context));
+  const parsed = parseLinkFaultArguments(commandName, [...ends, ...values, ...filters], nameResolverOf(context));
   return parsed.ok ? parsed.fault : parsed.error;
 }
 
-function parseDrop({ args: [message, link = 'all', surplus], options }: SplitWords, context: CommandContext): Result {
+function parseDrop({ args: [message, link = 'all', surplus], options }: ArgsAndOptions, context: CommandContext): Result {
   if (message === undefined) return 'drop needs a kind of message and optionally a link, such as bully.ok kmc:mit';
   if (surplus !== undefined) return extraArgumentError('drop', surplus, 'MESSAGE [LINK] [--nth N] [--for TIME]');
   return parseLinkFault('lose', { args: [link, '1'], options: new Map([['message', message], ['nth', '1'], ...options]) }, context);
 }
 
-function parseNodeFault(commandName: NodeVerb, [target, ...values]: readonly string[], context: CommandContext): Result {
+function parseNodeFault(commandName: NodeCommandName, [target, ...values]: readonly string[], context: CommandContext): Result {
   const node = requireNode(commandName, target, context);
   if (typeof node === 'string') return node;
-  const parsed = parseNodeDeed(commandName, values, { node: node.name, known: namesIn(context).node, seed: context.seed });
+  const parsed = parseNodeFaultArguments(commandName, values, { node: node.name, known: nameResolverOf(context).node, seed: context.seed });
   return parsed.ok ? parsed.fault : parsed.error;
 }
 
-function parseRequest(commandName: 'elect' | 'enter' | 'commit', { args, options }: SplitWords, context: CommandContext): Result {
+function parseRequest(commandName: 'elect' | 'enter' | 'commit', { args, options }: ArgsAndOptions, context: CommandContext): Result {
   const from = options.get('from');
   const [target, surplus] = from === undefined ? args : [from, ...args];
   if (surplus !== undefined) return extraArgumentError(commandName, surplus, commandName === 'elect' ? '[--from NODE]' : 'NODE');
@@ -165,7 +165,7 @@ function parseRequest(commandName: 'elect' | 'enter' | 'commit', { args, options
   return typeof node === 'string' ? node : { verb: commandName, node: node.name };
 }
 
-function parseSwitchCommand({ args, options }: SplitWords, context: CommandContext): Result {
+function parseSwitchCommand({ args, options }: ArgsAndOptions, context: CommandContext): Result {
   const [first = '='] = args;
   const node = first.includes('=') || findNode(context.nodes, first) === undefined ? undefined : requireNode('switch', first, context, 'member');
   if (typeof node === 'string') return node;
@@ -179,19 +179,19 @@ function parseSeed(commandName: string, text = '1'): number | string {
   return /^\d{1,10}$/.test(text) && Number(text) < 2 ** 32 ? Number(text) : `${commandName} needs a seed from 0 to ${2 ** 32 - 1}, found ${text}`;
 }
 
-function parseNemesis({ args: [first, time, surplus], options }: SplitWords): Result {
+function parseNemesis({ args: [first, time, surplus], options }: ArgsAndOptions): Result {
   const extra = options.has('seed') ? first : surplus;
   if (extra !== undefined) return extraArgumentError('nemesis', extra, '[--seed N] [--for TIME] [--kinds NAMES]');
   const seed = parseSeed('nemesis', first ?? options.get('seed'));
   if (typeof seed === 'string') return seed;
   const typed = options.get('kinds')?.split(',');
-  const unknown = typed?.find((kind) => matchName(kind, misfortunes) === undefined);
-  if (unknown !== undefined) return `there is no kind of fault "${unknown}": use ${misfortunes.join(', ')}`;
-  const kinds = typed && [...new Set(typed.flatMap((kind) => matchName(kind, misfortunes) ?? []))];
+  const unknown = typed?.find((kind) => matchName(kind, nemesisKinds) === undefined);
+  if (unknown !== undefined) return `there is no kind of fault "${unknown}": use ${nemesisKinds.join(', ')}`;
+  const kinds = typed && [...new Set(typed.flatMap((kind) => matchName(kind, nemesisKinds) ?? []))];
   return withDuration({ verb: 'nemesis', seed, ...(kinds && { kinds }) }, 'nemesis', time);
 }
 
-function parseProfile({ args: [typed, target, surplus], options }: SplitWords, context: CommandContext): Result {
+function parseProfile({ args: [typed, target, surplus], options }: ArgsAndOptions, context: CommandContext): Result {
   const profile = matchName(typed ?? '', profiles);
   if (profile === undefined) return `profile needs ${listChoices(profiles)} and a node, found ${typed ?? 'nothing'}`;
   if (surplus !== undefined) return extraArgumentError('profile', surplus, 'PROFILE NODE [--seed N] [--for TIME]');

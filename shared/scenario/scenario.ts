@@ -6,22 +6,22 @@
  */
 
 import { progressLimitsOf } from '../checkers/clock/progress.ts';
-import { type Assumed, ClockJudge } from '../checkers/clock.ts';
+import { type ClockAssumptions, ClockChecker } from '../checkers/clock.ts';
 import { heartbeatFaults } from '../checkers/election/heartbeat-faults.ts';
-import { called, ElectionJudge } from '../checkers/election.ts';
-import { MutexJudge } from '../checkers/mutex.ts';
-import type { Finding, Verdict } from '../checkers/verdict.ts';
+import { ElectionChecker, manualElectionOf } from '../checkers/election.ts';
+import { MutexChecker } from '../checkers/mutex.ts';
+import type { Verdict, VerdictKind } from '../checkers/verdict.ts';
 import type { ElectionConfig } from '../elections/config.ts';
-import type { Deed as FaultDeed, LinkDeed } from '../faults/deeds.ts';
+import type { FaultAction as FaultDeed, LinkFault } from '../faults/deeds.ts';
 import type { Delay } from '../faults/delay.ts';
-import type { Rule } from '../faults/rules.ts';
+import type { LinkRule } from '../faults/rules.ts';
 import type { HistoryEvent } from '../history.ts';
 import type { MutexConfig } from '../locks/config.ts';
-import type { Choice, ClockRule, NodeConfig, Role } from '../node.ts';
+import type { Choice, ClockAlgorithmName, NodeConfig, Role } from '../node.ts';
 import type { ClockAt } from '../oracle.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Duration, later, longest, none, type Ppm, sum, type TrueTime } from '../time.ts';
-import { atPaceOf, delaysOf, electionOf, mutexOf, nodeConfig, type Tuning } from '../tuning.ts';
+import { delaysOf, electionConfigOf, mutexConfigOf, nodeConfig, type Tuning, tuneForDelays } from '../tuning.ts';
 
 export interface ScenarioNode {
   readonly id: NodeId;
@@ -32,11 +32,11 @@ export interface ScenarioNode {
 }
 
 /** A fault or a request, scheduled `at` after the start of the run. */
-export type Deed = { readonly at: Duration } & Action;
+export type TimelineEntry = { readonly at: Duration } & Action;
 
-export type Action = FaultDeed<string> | Use;
+export type Action = FaultDeed<string> | ClusterRequest;
 
-export type Use =
+export type ClusterRequest =
   /** The node starts an election. Default: the lowest member that is up. */
   | { readonly verb: 'elect'; readonly node?: string }
   /** The node requests the critical section. */
@@ -56,14 +56,14 @@ export interface Expiry {
 }
 
 /** Adds an expiry after each timed node fault. Links expire their own faults. */
-export const spelledOut = (timeline: readonly Deed[]): readonly (Deed | Expiry)[] =>
-  timeline.flatMap((entry): readonly (Deed | Expiry)[] =>
+export const withExpiries = (timeline: readonly TimelineEntry[]): readonly (TimelineEntry | Expiry)[] =>
+  timeline.flatMap((entry): readonly (TimelineEntry | Expiry)[] =>
     'node' in entry && 'lasts' in entry && entry.lasts !== undefined
       ? [entry, { at: sum(entry.at, entry.lasts), verb: 'expire', node: entry.node }]
       : [entry],
   );
 
-export const isUse = <A extends Action>(action: A): action is Extract<A, Use> =>
+export const isClusterRequest = <A extends Action>(action: A): action is Extract<A, ClusterRequest> =>
   ['elect', 'enter', 'commit', 'switch', 'scramble'].includes(action.verb);
 
 export interface Scenario {
@@ -72,7 +72,7 @@ export interface Scenario {
   readonly title: string;
   readonly seed: number;
   readonly nodes: readonly ScenarioNode[];
-  readonly clock: ClockRule;
+  readonly clock: ClockAlgorithmName;
   /** Election settings that differ from the live defaults. If omitted, the highest node is the leader and no election runs. */
   readonly election?: Partial<ElectionConfig>;
   /** Mutual exclusion settings that differ from the live defaults. If omitted, no node requests the critical section. */
@@ -83,15 +83,15 @@ export interface Scenario {
   readonly delay: Delay;
   readonly loss: number;
   /** Link faults that apply from the start, such as a different delay in one direction. */
-  readonly links?: readonly Exclude<LinkDeed<string>, { verb: 'heal' | 'break' }>[];
+  readonly links?: readonly Exclude<LinkFault<string>, { verb: 'heal' | 'break' }>[];
   readonly tuning?: Tuning;
   /** Only for a recorded live cluster: see `ClusterConfig`. */
   readonly prometheusWait?: Duration;
   readonly span: Duration;
-  readonly timeline: readonly Deed[];
+  readonly timeline: readonly TimelineEntry[];
   readonly expectations: readonly Expectation[];
   /** Expected verdicts other than `holds`, by invariant. They are the lesson of the scenario. */
-  readonly lessons?: Readonly<Record<string, Finding>>;
+  readonly lessons?: Readonly<Record<string, VerdictKind>>;
   /** Formats the run in the lab sheet's wording. Only for scenarios from the lab sheet. */
   readonly labSheet?: (run: Run) => readonly string[];
 }
@@ -116,7 +116,7 @@ export interface Run {
   readonly jitter: Duration;
 }
 
-export interface Judgement {
+export interface CheckResult {
   readonly verdicts: readonly Verdict[];
   readonly expectations: readonly { readonly says: string; readonly met: boolean }[];
   /** One message for each verdict that differs from the expected one. Without a lesson, `holds` and `at-risk` are expected. */
@@ -126,7 +126,7 @@ export interface Judgement {
 
 export const namesOf = ({ nodes }: Scenario): ReadonlyMap<NodeId, string> => new Map(nodes.map((n) => [n.id, n.name]));
 
-export const rulesOf = ({ delay, loss }: Pick<Scenario, 'delay' | 'loss'>): readonly Rule[] => [
+export const baseLinkRulesOf = ({ delay, loss }: Pick<Scenario, 'delay' | 'loss'>): readonly LinkRule[] => [
   ...(loss > 0 ? [{ does: 'lose', probability: loss } as const] : []),
   { does: 'delay', delay },
 ];
@@ -136,10 +136,10 @@ export const configOf = (scenario: Scenario, role: Role): NodeConfig => ({
   ...nodeConfig(
     role,
     scenario.clock,
-    atPaceOf(delaysOf(scenario), scenario.tuning),
-    scenario.election === undefined ? undefined : electionOf(scenario),
+    tuneForDelays(delaysOf(scenario), scenario.tuning),
+    scenario.election === undefined ? undefined : electionConfigOf(scenario),
   ),
-  ...(scenario.mutex === undefined ? {} : { mutex: mutexOf({ ...ledgerConfigOf(scenario), ...scenario.mutex }, delaysOf(scenario)) }),
+  ...(scenario.mutex === undefined ? {} : { mutex: mutexConfigOf({ ...ledgerConfigOf(scenario), ...scenario.mutex }, delaysOf(scenario)) }),
   ledger: { fencing: scenario.fencing ?? true },
 });
 
@@ -149,10 +149,14 @@ function ledgerConfigOf({ nodes }: Scenario): Pick<MutexConfig, 'ledger'> {
 }
 
 /** The assumptions of the clock algorithms, with the scenario's tuning. */
-export const assumedBy = (scenario: Scenario): Assumed => assumedByNode(configOf(scenario, 'member'), scenario.prometheusWait);
+export const clockAssumptionsOf = (scenario: Scenario): ClockAssumptions =>
+  nodeClockAssumptionsOf(configOf(scenario, 'member'), scenario.prometheusWait);
 
 /** `heldFor`: how long after its start the runtime may delay a node's first reading. */
-export function assumedByNode(config: Pick<NodeConfig, 'clock' | 'cristian' | 'berkeley' | 'marzullo'>, heldFor: Duration = none): Assumed {
+export function nodeClockAssumptionsOf(
+  config: Pick<NodeConfig, 'clock' | 'cristian' | 'berkeley' | 'marzullo'>,
+  heldFor: Duration = none,
+): ClockAssumptions {
   const progress = progressLimitsOf(config);
   const { rho, period } = config[config.clock];
   return {
@@ -166,19 +170,19 @@ export function assumedByNode(config: Pick<NodeConfig, 'clock' | 'cristian' | 'b
 }
 
 /** All checkers that apply to a scenario. Pass them its events one by one, ordered by true time. */
-export class Judges {
-  readonly clocks: ClockJudge;
-  readonly #elections: ElectionJudge | undefined;
-  readonly #mutex: MutexJudge | undefined;
+export class Checkers {
+  readonly clocks: ClockChecker;
+  readonly #elections: ElectionChecker | undefined;
+  readonly #mutex: MutexChecker | undefined;
 
   /** `switchesLockOn`: the cluster starts without a lock and gets one by a switch. `from`: when the timeline starts. */
   constructor(scenario: Scenario, switchesLockOn = false, from: TrueTime = 0 as TrueTime) {
     const { election, mutex, fencing = true } = scenario;
-    this.clocks = new ClockJudge(assumedBy(scenario));
-    const config = electionOf(scenario);
-    this.#elections = election && new ElectionJudge(config, undefined, heartbeatFaults(scenario, config.detector, from));
-    const lock = mutex && { ...mutexOf(mutex, delaysOf(scenario)), fencing };
-    this.#mutex = lock !== undefined || switchesLockOn ? new MutexJudge(lock, config.detector.every) : undefined;
+    this.clocks = new ClockChecker(clockAssumptionsOf(scenario));
+    const config = electionConfigOf(scenario);
+    this.#elections = election && new ElectionChecker(config, undefined, heartbeatFaults(scenario, config.detector, from));
+    const lock = mutex && { ...mutexConfigOf(mutex, delaysOf(scenario)), fencing };
+    this.#mutex = lock !== undefined || switchesLockOn ? new MutexChecker(lock, config.detector.every) : undefined;
   }
 
   observe(event: HistoryEvent): void {
@@ -194,7 +198,7 @@ export class Judges {
   }
 }
 
-export const judge = (run: Run): Judgement => judgementOf(run, verdictsOf(run));
+export const checkRun = (run: Run): CheckResult => compareWithExpectations(run, verdictsOf(run));
 
 export function verdictsOf(run: Run): readonly Verdict[] {
   const { history, scenario, from } = run;
@@ -202,7 +206,7 @@ export function verdictsOf(run: Run): readonly Verdict[] {
 }
 
 /** Compares the verdicts and the run with what the scenario expects. */
-export function judgementOf(run: Run, verdicts: readonly Verdict[]): Judgement {
+export function compareWithExpectations(run: Run, verdicts: readonly Verdict[]): CheckResult {
   const { scenario } = run;
   const { lessons = {} } = scenario;
   // On a busy machine a frame may take longer than assumed. `at-risk` means that the invariant still held, so it passes.
@@ -221,14 +225,14 @@ export function judgementOf(run: Run, verdicts: readonly Verdict[]): Judgement {
 /** The verdict on the message cost of a manually started election. */
 function electionCostVerdicts({ history, scenario }: Run): readonly Verdict[] {
   if (scenario.election === undefined) return [];
-  const config = electionOf(scenario);
-  const counted = config.begins === 'when-told' ? called(history, config, scenario.delay.distribution === 'constant') : undefined;
+  const config = electionConfigOf(scenario);
+  const counted = config.begins === 'when-told' ? manualElectionOf(history, config, scenario.delay.distribution === 'constant') : undefined;
   return counted === undefined ? [] : [counted.verdict];
 }
 
-function runCheckers({ history, scenario, from }: Run): Judges {
+function runCheckers({ history, scenario, from }: Run): Checkers {
   const switchesLockOn = scenario.mutex === undefined && history.some((event) => event.kind === 'node.switched' && event.mutex !== null);
-  const checkers = new Judges(scenario, switchesLockOn, from);
+  const checkers = new Checkers(scenario, switchesLockOn, from);
   for (const event of history) checkers.observe(event);
   return checkers;
 }

@@ -1,20 +1,20 @@
 /** Parses the lines of a scenario's `timeline` and `links`: commands as on the command line, after a time in the case of a timeline. */
 
-import { no, type Parsed } from '../faults/deed-text.ts';
-import { isLinkDeed } from '../faults/deeds.ts';
-import { type Misfortunes, nemesis } from '../faults/nemesis.ts';
-import { livingAs } from '../faults/profiles.ts';
-import { joinWords } from '../faults/words.ts';
+import { type ParsedFault, parseFailure } from '../faults/deed-text.ts';
+import { isLinkFault } from '../faults/deeds.ts';
+import { type FaultSchedule, planNemesis } from '../faults/nemesis.ts';
+import { planProfile } from '../faults/profiles.ts';
+import { tokenise } from '../faults/words.ts';
 import { type Duration, explainDuration, minus, none, parseDuration, seconds, shortest, sum } from '../time.ts';
 import { type ClusterCommand, type CommandContext, type FaultPlan, parseClusterCommand } from './command-parser.ts';
-import type { Deed, Scenario } from './scenario.ts';
+import type { Scenario, TimelineEntry } from './scenario.ts';
 
 export interface TimelineContext extends CommandContext {
   /** The length of the run. `nemesis` and `profile` inject nothing after it. */
   readonly span?: Duration;
 }
 
-export type ParsedLine = { readonly ok: true; readonly entries: readonly Deed[] } | { readonly ok: false; readonly error: string };
+export type ParsedLine = { readonly ok: true; readonly entries: readonly TimelineEntry[] } | { readonly ok: false; readonly error: string };
 
 export const defaultPlanDuration = seconds(60);
 
@@ -23,15 +23,15 @@ export function parseTimelineLine(line: string, context: TimelineContext): Parse
   const [, time = '', text = ''] = /^\s*([^\s\d]*[\d.,]+\s*[^\s\d:]*|\S*):?(.*)$/s.exec(line) ?? [];
   const at = parseDuration(time);
   if (at === undefined || at < 0) {
-    const [first = 'nothing'] = joinWords([line]);
+    const [first = 'nothing'] = tokenise([line]);
     const cause = explainDuration(first);
-    return no(`a line must begin with a time, as in "3s kill master", found ${first}${cause === undefined ? '' : `: ${cause}`}`);
+    return parseFailure(`a line must begin with a time, as in "3s kill master", found ${first}${cause === undefined ? '' : `: ${cause}`}`);
   }
   const parsed = parseClusterCommand([text.replace(/^\s*(?:npx\s+)?lockstep\s/, '')], context);
   return parsed.ok ? { ok: true, entries: scheduleCommand(parsed.command, at, context) } : parsed;
 }
 
-function scheduleCommand(command: ClusterCommand, at: Duration, { nodes, span }: TimelineContext): readonly Deed[] {
+function scheduleCommand(command: ClusterCommand, at: Duration, { nodes, span }: TimelineContext): readonly TimelineEntry[] {
   if (command.verb !== 'nemesis' && command.verb !== 'profile') return [{ at, ...command }];
   const isInRun = span !== undefined && at < span;
   const lasts = command.lasts ?? (isInRun ? shortest(defaultPlanDuration, minus(span, at)) : defaultPlanDuration);
@@ -40,19 +40,19 @@ function scheduleCommand(command: ClusterCommand, at: Duration, { nodes, span }:
 }
 
 /** The faults of a `nemesis` or a `profile`, timed from its start. */
-export function planFaults(plan: FaultPlan, nodes: CommandContext['nodes']): Misfortunes {
+export function planFaults(plan: FaultPlan, nodes: CommandContext['nodes']): FaultSchedule {
   const { seed, lasts = defaultPlanDuration } = plan;
-  if (plan.verb === 'profile') return livingAs(plan.profile, plan.node, lasts, seed);
-  return nemesis({ seed, nodes: nodes.map(({ name }) => name), from: none, until: lasts, kinds: plan.kinds });
+  if (plan.verb === 'profile') return planProfile(plan.profile, plan.node, lasts, seed);
+  return planNemesis({ seed, nodes: nodes.map(({ name }) => name), from: none, until: lasts, kinds: plan.kinds });
 }
 
 /** Parses a line of `links`, such as `delay kmc:mit constant:50ms`: a link fault that is part of the configuration, which `heal` leaves in place. */
-export function parseLinkLine(line: string, context: CommandContext): Parsed<NonNullable<Scenario['links']>[number]> {
+export function parseLinkLine(line: string, context: CommandContext): ParsedFault<NonNullable<Scenario['links']>[number]> {
   const allowed = 'use delay, lose, drop, burst, duplicate, reorder, corrupt or partition';
   const parsed = parseClusterCommand([line], context);
-  if (!parsed.ok) return no(parsed.error.replace(/^((?:there is no command|the command is missing).*): use one of .*/s, `$1: ${allowed}`));
+  if (!parsed.ok) return parseFailure(parsed.error.replace(/^((?:there is no command|the command is missing).*): use one of .*/s, `$1: ${allowed}`));
   const { command } = parsed;
-  if (isLinkDeed<string>(command) && command.verb !== 'heal' && command.verb !== 'break' && command.verb !== 'hold')
+  if (isLinkFault<string>(command) && command.verb !== 'heal' && command.verb !== 'break' && command.verb !== 'hold')
     return { ok: true, fault: command };
-  return no(`${command.verb} does not describe a link: ${allowed}`);
+  return parseFailure(`${command.verb} does not describe a link: ${allowed}`);
 }

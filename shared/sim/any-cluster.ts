@@ -5,23 +5,23 @@
 import { defaults as berkeley } from '../clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../clocks/cristian/cristian.ts';
 import { type Algorithm, electionDefaults, type Mode } from '../elections/config.ts';
-import { electionNames, isVariant } from '../elections/index.ts';
+import { electionNames, supportsMode } from '../elections/index.ts';
 import type { Delay } from '../faults/delay.ts';
-import { type Misfortune, nemesis } from '../faults/nemesis.ts';
+import { type NemesisKind, planNemesis } from '../faults/nemesis.ts';
 import { type MutexAlgorithm, mutexDefaults, type Workload } from '../locks/config.ts';
 import { lockNames } from '../locks/index.ts';
-import type { ClockRule, Role } from '../node.ts';
+import type { ClockAlgorithmName, Role } from '../node.ts';
 import { nodeId } from '../protocol.ts';
 import { between, pick, type Random, stream } from '../random.ts';
 import type { Scenario, ScenarioNode } from '../scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../time.ts';
 
 /** Settings that are fixed instead of random. */
-export interface Chosen {
+export interface RandomClusterOptions {
   readonly election?: readonly [Algorithm, Mode];
   readonly mutex?: MutexAlgorithm;
-  readonly clock?: ClockRule;
-  readonly kinds?: readonly Misfortune[];
+  readonly clock?: ClockAlgorithmName;
+  readonly kinds?: readonly NemesisKind[];
   /** The maximum number of faults. */
   readonly maxFaults?: number;
   /** The factor by which periods, timeouts and faults are longer than by default. Link delays do not change. */
@@ -41,10 +41,10 @@ const delays: readonly Delay[] = [
 /** Faults occur between the first two times, and the run ends at the third. */
 const [faultsFrom, faultsUntil, end] = [seconds(4), seconds(30), seconds(60)] as const;
 
-export function anyCluster(seed: number, options: Chosen = {}): Scenario {
+export function randomCluster(seed: number, options: RandomClusterOptions = {}): Scenario {
   const random = stream(seed, 'cluster');
   const [algorithm, candidateMode] = options.election ?? [pick(random, electionNames), pick(random, ['classic', 'safe'] as const)];
-  const mode = isVariant(algorithm, candidateMode) ? candidateMode : 'classic';
+  const mode = supportsMode(algorithm, candidateMode) ? candidateMode : 'classic';
   const randomNode = (id: number, name: string, role: Role): ScenarioNode => ({
     id: nodeId(id),
     name,
@@ -67,7 +67,7 @@ export function anyCluster(seed: number, options: Chosen = {}): Scenario {
     delay: pick(random, delays),
     loss: pick(random, [0, 0, 0.01, 0.05]),
     span: end,
-    timeline: nemesis({ seed, nodes: nodes.map(({ name }) => name), from: faultsFrom, until: faultsUntil, kinds: options.kinds }).slice(
+    timeline: planNemesis({ seed, nodes: nodes.map(({ name }) => name), from: faultsFrom, until: faultsUntil, kinds: options.kinds }).slice(
       0,
       options.maxFaults,
     ),

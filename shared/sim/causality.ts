@@ -13,7 +13,7 @@ export type Vector = Readonly<Record<string, number>>;
 type SendEvent = Extract<HistoryEvent, { kind: 'message.sent' }>;
 
 /** Returns a function that names the incarnation of an event: the node's name, with a number from the second incarnation on. */
-export function hosts(events: readonly HistoryEvent[], names: Names): (event: HistoryEvent) => string {
+export function createHostNamer(events: readonly HistoryEvent[], names: Names): (event: HistoryEvent) => string {
   const incarnations = new Map<NodeId, Set<Incarnation>>();
   for (const { node, incarnation } of events) incarnations.set(node, (incarnations.get(node) ?? new Set()).add(incarnation));
   return ({ node, incarnation }) => {
@@ -24,8 +24,8 @@ export function hosts(events: readonly HistoryEvent[], names: Names): (event: Hi
 }
 
 /** The vector of every event. Events are processed in Lamport order, which respects causality whatever the physical clocks show. */
-export function counted(events: readonly HistoryEvent[], hostOf: (event: HistoryEvent) => string): ReadonlyMap<HistoryEvent, Vector> {
-  const findSend = sendings(events);
+export function computeVectors(events: readonly HistoryEvent[], hostOf: (event: HistoryEvent) => string): ReadonlyMap<HistoryEvent, Vector> {
+  const findSend = createSendFinder(events);
   const vectors = new Map<HistoryEvent, Vector>();
   const last = new Map<string, Vector>();
   for (const event of events.toSorted((a, b) => a.lamport - b.lamport)) {
@@ -42,7 +42,7 @@ export function counted(events: readonly HistoryEvent[], hostOf: (event: History
 }
 
 /** Returns a function that finds the send event of a receive event. Lamport times are unique within an incarnation, but not across incarnations. */
-export function sendings(events: readonly HistoryEvent[]): (event: HistoryEvent) => SendEvent | undefined {
+export function createSendFinder(events: readonly HistoryEvent[]): (event: HistoryEvent) => SendEvent | undefined {
   const keyOf = (from: NodeId, to: NodeId, lamport: number): string => `${from}/${to}/${lamport}`;
   const sendsByKey = new Map<string, SendEvent[]>();
   for (const event of events) {
@@ -64,7 +64,7 @@ export interface Cone {
 }
 
 /** The causal past of `first` and the causal future of `last`. For a message, pass its send event and its receive event. */
-export function coneOf(events: readonly HistoryEvent[], first: HistoryEvent, last: HistoryEvent, findSend = sendings(events)): Cone {
+export function coneOf(events: readonly HistoryEvent[], first: HistoryEvent, last: HistoryEvent, findSend = createSendFinder(events)): Cone {
   const ordered = events.toSorted((a, b) => a.lamport - b.lamport);
   const [past, future] = [new Set([first]), new Set([last])];
   const [pastIncarnations, futureIncarnations] = [new IncarnationSet(), new IncarnationSet()];

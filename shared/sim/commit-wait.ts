@@ -3,12 +3,12 @@
  * timestamps must match the real order. Without it, clock skew causes inversions.
  */
 import { isPast } from '../clocks/estimation/interval.ts';
-import { glance, timeAt } from '../host/commit.ts';
+import { commitPollInterval, timeIntervalOf } from '../host/commit.ts';
 import type { NodeId } from '../protocol.ts';
 import { type ClockTime, elapsed, milliseconds } from '../time.ts';
 import type { Simulator } from './simulator.ts';
 
-export interface Committed {
+export interface CommitWaitFigures {
   readonly transactions: number;
   /** The number of transactions whose timestamp is not later than that of the previous transaction. */
   readonly inversions: number;
@@ -18,19 +18,20 @@ export interface Committed {
 }
 
 /** Runs `transactions` on `nodes` in turn, with or without commit wait. Skips nodes that have no error bound. */
-export function commitInTurn(sim: Simulator, nodes: readonly NodeId[], transactions: number, wait: boolean): Committed {
+export function measureCommitWait(sim: Simulator, nodes: readonly NodeId[], transactions: number, wait: boolean): CommitWaitFigures {
   let last = Number.NEGATIVE_INFINITY as ClockTime;
   let [done, inversions, totalWait, totalTwiceBound] = [0, 0, 0, 0];
   for (let turn = 0; done < transactions; turn++) {
     const node = nodes[turn % nodes.length] as NodeId;
     const began = sim.now();
-    const first = timeAt(sim.process(node));
+    const first = timeIntervalOf(sim.process(node));
     if (first === undefined) {
-      sim.run(glance);
+      sim.run(commitPollInterval);
       continue;
     }
     const timestamp = first.latest;
-    for (let now = timeAt(sim.process(node)); wait && now !== undefined && !isPast(timestamp, now); now = timeAt(sim.process(node))) sim.run(glance);
+    for (let now = timeIntervalOf(sim.process(node)); wait && now !== undefined && !isPast(timestamp, now); now = timeIntervalOf(sim.process(node)))
+      sim.run(commitPollInterval);
     if (timestamp <= last) inversions += 1;
     last = timestamp;
     totalWait += elapsed(began, sim.now());

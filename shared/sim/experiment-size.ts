@@ -1,16 +1,16 @@
 /** Estimates the steps (timers and deliveries) of a `simulate` experiment, so that one that would run for hours is rejected before it starts. */
 import { defaults as berkeleyDefaults } from '../clocks/berkeley/berkeley.ts';
 import { electionDefaults } from '../elections/config.ts';
-import { usualOf } from '../faults/delay.ts';
+import { p90DelayOf } from '../faults/delay.ts';
 import { type Duration, seconds } from '../time.ts';
-import { type Experiment, periodOf, spanOf } from './measure.ts';
+import { type ClockExperiment, periodOf, spanOf } from './measure.ts';
 import type { ElectionExperiment } from './measure-election.ts';
 import type { MutexExperiment } from './measure-mutex.ts';
 
 /** A request, a grant and a release, and the timers between them. Large clusters spend most steps on heartbeats. */
 const stepsPerEntry = 10;
 
-export function estimateClockSteps(experiment: Experiment): number {
+export function estimateClockSteps(experiment: ClockExperiment): number {
   const { clock, nodes, samples, attempts, runs } = experiment;
   const exchanges = clock === 'berkeley' ? berkeleyDefaults.probes : Math.min(samples, attempts);
   const rounds = Math.ceil(spanOf(experiment) / periodOf(experiment));
@@ -28,7 +28,7 @@ export function estimateMutexSteps(
   think: Duration | undefined,
 ): number {
   const running = nodes - down.length;
-  const span = seconds(3) + entries * Math.max(section + usualOf(delay) / 2, (think ?? 0) / running);
+  const span = seconds(3) + entries * Math.max(section + p90DelayOf(delay) / 2, (think ?? 0) / running);
   const heartbeat = loss > 0 || down.length > 0 ? electionDefaults.detector.every : seconds(1);
   return runs * (nodes + stepsPerEntry * entries + (running * running * span) / heartbeat);
 }

@@ -2,20 +2,20 @@
  * Measures the message cost of simulated elections and compares it with the algorithm's formula. Some nodes are down from the start, and the
  * initiators start an election at time zero.
  */
-import { judgeCounts, type Theory, theory } from '../checkers/election/counts.ts';
-import { ElectionJudge, settleOf } from '../checkers/election.ts';
+import { checkElectionCounts, type ExpectedCounts, expectedCountsOf } from '../checkers/election/counts.ts';
+import { ElectionChecker, settlingTimeOf } from '../checkers/election.ts';
 import type { Verdict } from '../checkers/verdict.ts';
 import { defaults as berkeleyDefaults } from '../clocks/berkeley/berkeley.ts';
 import { defaults as cristianDefaults } from '../clocks/cristian/cristian.ts';
-import { type Algorithm, appointed, type ElectionConfig, electionDefaults, type Mode } from '../elections/config.ts';
+import { type Algorithm, type ElectionConfig, electionDefaults, fixedLeaderConfig, type Mode } from '../elections/config.ts';
 import { electionKinds } from '../elections/index.ts';
-import { type Delay, longestOf } from '../faults/delay.ts';
+import { type Delay, maxDelayOf } from '../faults/delay.ts';
 import type { HistoryEvent, MessageCount } from '../history.ts';
 import { type Node, node } from '../node.ts';
 import { compareTerms, type NodeId, nodeId, type Protocol, type Term } from '../protocol.ts';
 import { stream } from '../random.ts';
-import { added, nothing, worse } from '../report/tally.ts';
-import { rulesOf } from '../scenario/scenario.ts';
+import { addCounts, worse, zeroCount } from '../report/tally.ts';
+import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../time.ts';
 import { Simulator } from './simulator.ts';
 
@@ -45,7 +45,7 @@ export interface MeasuredElection {
   readonly messages: Readonly<Record<string, MessageCount>>;
   readonly delivered: number;
   /** The predicted message counts of one run. */
-  readonly expected: Theory;
+  readonly expected: ExpectedCounts;
   readonly verdicts: readonly Verdict[];
 }
 
@@ -54,11 +54,11 @@ export function measureElection(experiment: ElectionExperiment, observe: (event:
   const config = configOf(experiment);
   const protocol = node({ role: 'member', election: config, clock: 'cristian', cristian: clockSyncDisabled, berkeley: berkeleyDefaults });
   const seeds = stream(seed, 'runs');
-  const messages: Record<string, MessageCount> = Object.fromEntries(electionKinds(algorithm, mode).map((kind) => [kind, nothing]));
+  const messages: Record<string, MessageCount> = Object.fromEntries(electionKinds(algorithm, mode).map((kind) => [kind, zeroCount]));
   const verdictByInvariant = new Map<string, Verdict>();
   let leader: NodeId | null = null;
   for (let run = 0; run < runs; run++) {
-    const checker = new ElectionJudge(config);
+    const checker = new ElectionChecker(config);
     const processes = Array.from({ length: nodes }, (_, i) => ({
       id: nodeId(i + 1),
       name: `p${i + 1}`,
@@ -72,15 +72,15 @@ export function measureElection(experiment: ElectionExperiment, observe: (event:
       checker.observe(event);
       observe(event);
     };
-    const sim = new Simulator({ seed: Math.floor(seeds() * 0x1_0000_0000), processes, rules: rulesOf(experiment), observe: onEvent });
+    const sim = new Simulator({ seed: Math.floor(seeds() * 0x1_0000_0000), processes, rules: baseLinkRulesOf(experiment), observe: onEvent });
     for (const id of initiators) sim.process(nodeId(id)).deliver({ kind: 'command', command: { kind: 'election.call' } });
-    sim.run(experiment.span ?? settleOf(config, nodes));
-    for (const [kind, count] of sim.counts) messages[kind] = added(messages[kind] ?? nothing, count);
+    sim.run(experiment.span ?? settlingTimeOf(config, nodes));
+    for (const [kind, count] of sim.counts) messages[kind] = addCounts(messages[kind] ?? zeroCount, count);
     leader = leaderOf(processes.map(({ id }) => sim.process(id).state));
     for (const verdict of checker.verdicts(sim.now())) verdictByInvariant.set(verdict.rule, worse(verdictByInvariant.get(verdict.rule), verdict));
   }
   const ids = Array.from({ length: nodes }, (_, i) => i + 1);
-  const expected = theory({ algorithm, mode, ids, down, initiators, equalDelays: delay.distribution === 'constant' });
+  const expected = expectedCountsOf({ algorithm, mode, ids, down, initiators, equalDelays: delay.distribution === 'constant' });
   const brokenAssumption =
     loss > 0 ? 'frames are lost' : delay.distribution === 'normal' || delay.distribution === 'exponential' ? 'delays are unbounded' : undefined;
   const delivered = Object.values(messages).reduce((n, count) => n + count.delivered, 0);
@@ -90,7 +90,7 @@ export function measureElection(experiment: ElectionExperiment, observe: (event:
     messages,
     delivered,
     expected,
-    verdicts: [...verdictByInvariant.values(), judgeCounts(expected, messages, runs, brokenAssumption)],
+    verdicts: [...verdictByInvariant.values(), checkElectionCounts(expected, messages, runs, brokenAssumption)],
   };
 }
 
@@ -98,9 +98,9 @@ export function measureElection(experiment: ElectionExperiment, observe: (event:
 const clockSyncDisabled = { ...cristianDefaults, settle: seconds(1_000_000) };
 
 function configOf({ algorithm, mode, delay, loss, span, config }: ElectionExperiment): ElectionConfig {
-  const maxDelay = Math.max(longestOf(delay), milliseconds(1));
+  const maxDelay = Math.max(maxDelayOf(delay), milliseconds(1));
   // Without message loss or leases to renew, no failure detection is needed.
-  const detector = loss > 0 || mode === 'safe' || span !== undefined ? electionDefaults.detector : appointed.detector;
+  const detector = loss > 0 || mode === 'safe' || span !== undefined ? electionDefaults.detector : fixedLeaderConfig.detector;
   const timeouts = { answerWithin: microseconds(3 * maxDelay), coordinatorWithin: microseconds(6 * maxDelay) };
   return { ...electionDefaults, algorithm, mode, begins: 'when-told', detector, ...timeouts, ...config };
 }

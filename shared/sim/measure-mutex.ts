@@ -4,13 +4,13 @@
  */
 
 import { costOf, quorumSize } from '../checkers/mutex/cost.ts';
-import { MutexJudge } from '../checkers/mutex.ts';
+import { MutexChecker } from '../checkers/mutex.ts';
 import type { Verdict } from '../checkers/verdict.ts';
 import { defaults as berkeleyDefaults } from '../clocks/berkeley/berkeley.ts';
 import { defaults as cristianDefaults } from '../clocks/cristian/cristian.ts';
 import { detectorDefaults } from '../detector/heartbeat.ts';
 import { type ElectionConfig, electionDefaults } from '../elections/config.ts';
-import { type Delay, longestOf } from '../faults/delay.ts';
+import { type Delay, maxDelayOf } from '../faults/delay.ts';
 import type { HistoryEvent, MessageCount } from '../history.ts';
 import { type MutexConfig, mutexDefaults } from '../locks/config.ts';
 import type { Cost } from '../locks/descriptor.ts';
@@ -19,9 +19,9 @@ import { log } from '../maths.ts';
 import { type Node, node } from '../node.ts';
 import { type NodeId, nodeId, type Protocol } from '../protocol.ts';
 import { stream } from '../random.ts';
-import { added, nothing, worse } from '../report/tally.ts';
+import { addCounts, worse, zeroCount } from '../report/tally.ts';
 import { Waits } from '../report/waits.ts';
-import { rulesOf } from '../scenario/scenario.ts';
+import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import { type Duration, later, microseconds, milliseconds, none, ppm, seconds, sum, type TrueTime } from '../time.ts';
 import { Simulator } from './simulator.ts';
 
@@ -57,14 +57,14 @@ export interface MutexFigures {
   readonly messagesPerEntry: number;
   readonly expected: Cost;
   /** Over all requests. A `pending` request counts with its wait until the end of its run. */
-  readonly waits: Times & { readonly pending: number };
-  readonly holds: Times;
+  readonly waits: TimeSummary & { readonly pending: number };
+  readonly holds: TimeSummary;
   /** The number of entries by other nodes while one node waited. */
   readonly bypass: { readonly largest: number; readonly mean: number };
 }
 
 /** In milliseconds. */
-export interface Times {
+export interface TimeSummary {
   readonly meanMs: number;
   readonly p50Ms: number;
   readonly p95Ms: number;
@@ -78,13 +78,13 @@ export function measureMutex(experiment: MutexExperiment, observe: (event: Histo
   const { nodes, down, seed, runs, lock: overrides } = experiment;
   const lock: MutexConfig = { ...mutexDefaults, workload: { think: 'saturated', shortest: defaultHold, longest: defaultHold }, ...overrides };
   const seeds = stream(seed, 'runs');
-  const messages: Record<string, MessageCount> = Object.fromEntries(kindsOf(lock.algorithm).map((kind) => [kind, nothing]));
+  const messages: Record<string, MessageCount> = Object.fromEntries(kindsOf(lock.algorithm).map((kind) => [kind, zeroCount]));
   const verdictByInvariant = new Map<string, Verdict>();
   const waits: number[] = [];
   const holds: number[] = [];
   const totals = { entries: 0, overlaps: 0, checkedEntries: 0, cost: 0, largest: 0, bypassed: 0, pending: 0 };
   for (let run = 0; run < runs; run++) {
-    const checker = new MutexJudge(lock);
+    const checker = new MutexChecker(lock);
     const requests = new Waits();
     const { counts, at } = runOnce({ ...experiment, seed: Math.floor(seeds() * 0x1_0000_0000) }, lock, (event) => {
       checker.observe(event);
@@ -92,7 +92,7 @@ export function measureMutex(experiment: MutexExperiment, observe: (event: Histo
       requests.observe(event);
       if (event.kind === 'mutex.exited') holds.push(event.held);
     });
-    for (const [kind, count] of counts) messages[kind] = added(messages[kind] ?? nothing, count);
+    for (const [kind, count] of counts) messages[kind] = addCounts(messages[kind] ?? zeroCount, count);
     for (const verdict of checker.verdicts(at)) verdictByInvariant.set(verdict.rule, worse(verdictByInvariant.get(verdict.rule), verdict));
     for (const waited of requests.durations(at)) waits.push(waited);
     totals.pending += requests.pending;
@@ -171,7 +171,7 @@ function runOnce(experiment: MutexExperiment, lock: MutexConfig, observe: (event
   const sim = new Simulator({
     seed,
     processes,
-    rules: rulesOf(experiment),
+    rules: baseLinkRulesOf(experiment),
     vectors: false,
     observe: onEvent,
   });
@@ -189,8 +189,8 @@ function runOnce(experiment: MutexExperiment, lock: MutexConfig, observe: (event
     () => exited >= entries || sim.now() - lastProgress > stuckAfter + (lock.workload.think === 'saturated' ? 0 : maxThinkTime(lock)),
   );
   // Wait for the messages in flight, except on a ring, where the token circulates for ever.
-  if (locks[lock.algorithm].topology !== 'ring') sim.run(sum(longestOf(delay), longestOf(delay)));
-  return { counts: new Map([...sim.counts].map(([kind, count]) => [kind, subtractCounts(count, before.get(kind) ?? nothing)])), at: sim.now() };
+  if (locks[lock.algorithm].topology !== 'ring') sim.run(sum(maxDelayOf(delay), maxDelayOf(delay)));
+  return { counts: new Map([...sim.counts].map(([kind, count]) => [kind, subtractCounts(count, before.get(kind) ?? zeroCount)])), at: sim.now() };
 }
 
 /** Subtracts the messages of the warm-up, such as a circulating token, which are not a cost of any entry. */
@@ -217,7 +217,7 @@ function expectedCostOf({ algorithm, tree, quorums }: MutexConfig, nodes: number
   return costOf({ algorithm, n, tree, quorum: locks[algorithm].topology === 'quorums' ? quorumSize(quorums, nodes) : 1 });
 }
 
-function summariseTimes(us: readonly number[]): Times {
+function summariseTimes(us: readonly number[]): TimeSummary {
   const sorted = us.toSorted((a, b) => a - b);
   const at = (fraction: number): number => (sorted[Math.min(sorted.length - 1, Math.floor(fraction * sorted.length))] ?? 0) / 1e3;
   return { meanMs: sorted.length === 0 ? 0 : sorted.reduce((a, b) => a + b, 0) / sorted.length / 1e3, p50Ms: at(0.5), p95Ms: at(0.95) };

@@ -3,7 +3,7 @@
  * of each run is derived from the experiment's seed.
  */
 
-import { ClockJudge } from '../checkers/clock.ts';
+import { ClockChecker } from '../checkers/clock.ts';
 import type { Verdict } from '../checkers/verdict.ts';
 import type { Average } from '../clocks/agreement.ts';
 import { defaults as berkeleyDefaults } from '../clocks/berkeley/berkeley.ts';
@@ -13,17 +13,17 @@ import type { Delay } from '../faults/delay.ts';
 import type { Lie } from '../faults/lies.ts';
 import type { HistoryEvent, MessageCount } from '../history.ts';
 import { square } from '../maths.ts';
-import { type ClockRule, type NodeConfig, node, syncStateOf } from '../node.ts';
+import { type ClockAlgorithmName, type NodeConfig, node, syncStateOf } from '../node.ts';
 import { type NodeId, nodeId } from '../protocol.ts';
 import { between, stream } from '../random.ts';
-import { added, nothing } from '../report/tally.ts';
-import { rulesOf } from '../scenario/scenario.ts';
+import { addCounts, zeroCount } from '../report/tally.ts';
+import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, type Ppm, ppm, seconds, sum, type TrueTime } from '../time.ts';
-import { type Committed, commitInTurn } from './commit-wait.ts';
+import { type CommitWaitFigures, measureCommitWait } from './commit-wait.ts';
 import { Simulator } from './simulator.ts';
 
-export interface Experiment {
-  readonly clock: ClockRule;
+export interface ClockExperiment {
+  readonly clock: ClockAlgorithmName;
   readonly nodes: number;
   readonly delay: Delay;
   readonly loss: number;
@@ -50,14 +50,14 @@ export interface Experiment {
   readonly seed: number;
 }
 
-export interface Measured {
+export interface MeasuredClocks {
   readonly seed: number;
   /** The leader at the end of the last run, or `null` if there was none. */
   readonly leader: NodeId | null;
   readonly messages: Readonly<Record<string, MessageCount>>;
   readonly delivered: number;
   readonly clock: ClockFigures;
-  readonly commits?: Committed;
+  readonly commits?: CommitWaitFigures;
   readonly verdicts: readonly Verdict[];
 }
 
@@ -71,24 +71,29 @@ export interface ClockFigures {
   readonly spreadUs: number;
 }
 
-export function measure(experiment: Experiment): Measured {
+export function measureClocks(experiment: ClockExperiment): MeasuredClocks {
   const { seed, runs } = experiment;
   const seeds = stream(seed, 'runs');
-  const checker = new ClockJudge({ rho: rhoOf(experiment), leastDelay: experiment.leastDelay, average: experiment.average, gamma: experiment.gamma });
+  const checker = new ClockChecker({
+    rho: rhoOf(experiment),
+    leastDelay: experiment.leastDelay,
+    average: experiment.average,
+    gamma: experiment.gamma,
+  });
   const readings = new ReadingStatistics(checker);
   const messages: Record<string, MessageCount> = {};
   let leader: NodeId | null = null;
   let spread = 0;
-  let commits: Committed | undefined;
+  let commits: CommitWaitFigures | undefined;
   for (let run = 0; run < runs; run++) {
     const sim = createSimulator(experiment, Math.floor(seeds() * 0x1_0000_0000), (event) => readings.observe(event));
     sim.setLies(liesOf(experiment));
     sim.run(spanOf(experiment));
     checker.bound.check(sim.now());
-    for (const [kind, count] of sim.counts) messages[kind] = added(messages[kind] ?? nothing, count);
+    for (const [kind, count] of sim.counts) messages[kind] = addCounts(messages[kind] ?? zeroCount, count);
     spread = Math.max(spread, spreadOf(sim, experiment));
     if (run === runs - 1 && experiment.transactions)
-      commits = commitInTurn(sim, followersOf(experiment), experiment.transactions, experiment.wait ?? true);
+      commits = measureCommitWait(sim, followersOf(experiment), experiment.transactions, experiment.wait ?? true);
     const { state } = sim.process(nodeId(experiment.nodes));
     leader = (state && syncStateOf(state).leader) ?? null;
   }
@@ -106,7 +111,7 @@ export function measure(experiment: Experiment): Measured {
 
 /** Checks each accepted reading against the true offset, at the start of the clock segment that the reading produces. */
 class ReadingStatistics {
-  readonly #checker: ClockJudge;
+  readonly #checker: ClockChecker;
   readonly #accepted = new Set<NodeId>();
   #samples = 0;
   #contained = 0;
@@ -114,7 +119,7 @@ class ReadingStatistics {
   #squaredErrorSum = 0;
   #maxError = 0;
 
-  constructor(checker: ClockJudge) {
+  constructor(checker: ClockChecker) {
     this.#checker = checker;
   }
 
@@ -147,7 +152,7 @@ class ReadingStatistics {
   }
 }
 
-function createSimulator(experiment: Experiment, seed: number, observe: (event: HistoryEvent) => void): Simulator {
+function createSimulator(experiment: ClockExperiment, seed: number, observe: (event: HistoryEvent) => void): Simulator {
   const random = stream(seed, 'clocks');
   const protocol = node(configOf(experiment));
   const processes = Array.from({ length: experiment.nodes }, (_, i) => ({
@@ -158,10 +163,10 @@ function createSimulator(experiment: Experiment, seed: number, observe: (event: 
     offset: microseconds(between(random, -experiment.offset, experiment.offset)),
     drift: ppm(i % 2 === 0 ? experiment.drift : -experiment.drift),
   }));
-  return new Simulator({ seed, processes, rules: rulesOf(experiment), observe });
+  return new Simulator({ seed, processes, rules: baseLinkRulesOf(experiment), observe });
 }
 
-function configOf(experiment: Experiment): NodeConfig {
+function configOf(experiment: ClockExperiment): NodeConfig {
   const { samples, attempts, acceptWithin, leastDelay, estimator, average, gamma, clock } = experiment;
   const rho = rhoOf(experiment);
   const period = periodOf({ ...experiment, clock: 'cristian' });
@@ -177,22 +182,23 @@ const answerWithin = milliseconds(200);
 const berkeleyPeriod = seconds(10);
 
 /** The assumed drift bound must cover the experiment's drift. */
-const rhoOf = ({ drift }: Experiment): Ppm => ppm(Math.max(50, Math.abs(drift)));
+const rhoOf = ({ drift }: ClockExperiment): Ppm => ppm(Math.max(50, Math.abs(drift)));
 
-const maxReadingTime = ({ attempts }: Experiment): Duration => (attempts * answerWithin) as Duration;
+const maxReadingTime = ({ attempts }: ClockExperiment): Duration => (attempts * answerWithin) as Duration;
 
 /** The time from one reading or round to the next. */
-export const periodOf = (e: Experiment): Duration => (e.clock === 'cristian' ? sum(seconds(1), maxReadingTime(e)) : berkeleyPeriod);
+export const periodOf = (e: ClockExperiment): Duration => (e.clock === 'cristian' ? sum(seconds(1), maxReadingTime(e)) : berkeleyPeriod);
 
-export const spanOf = (e: Experiment): Duration => e.span ?? (e.clock === 'cristian' ? sum(cristianDefaults.settle, maxReadingTime(e)) : seconds(60));
+export const spanOf = (e: ClockExperiment): Duration =>
+  e.span ?? (e.clock === 'cristian' ? sum(cristianDefaults.settle, maxReadingTime(e)) : seconds(60));
 
 /** Member 1 lies by one second, member 2 by two seconds, and so on. */
-const liesOf = ({ liars }: Experiment): readonly Lie[] => Array.from({ length: liars }, (_, i) => ({ from: nodeId(i + 1), by: seconds(i + 1) }));
+const liesOf = ({ liars }: ClockExperiment): readonly Lie[] => Array.from({ length: liars }, (_, i) => ({ from: nodeId(i + 1), by: seconds(i + 1) }));
 
-const followersOf = ({ nodes }: Experiment): readonly NodeId[] => Array.from({ length: nodes - 1 }, (_, i) => nodeId(i + 1));
+const followersOf = ({ nodes }: ClockExperiment): readonly NodeId[] => Array.from({ length: nodes - 1 }, (_, i) => nodeId(i + 1));
 
 /** The largest clock difference between members that do not lie. */
-function spreadOf(sim: Simulator, { nodes, liars }: Experiment): number {
+function spreadOf(sim: Simulator, { nodes, liars }: ClockExperiment): number {
   const clocks = Array.from({ length: nodes - liars }, (_, i) => sim.process(nodeId(liars + i + 1)).reading().clock);
   return Math.max(...clocks) - Math.min(...clocks);
 }

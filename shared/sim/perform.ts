@@ -2,18 +2,18 @@
  * Injects faults and delivers requests in the simulator. On real nodes, `services/common/control/own-deeds.ts` and the launchers inject the same
  * faults.
  */
-import { type Deed, isLinkDeed, type NodeDeed } from '../faults/deeds.ts';
+import { type FaultAction, isLinkFault, type NodeFault } from '../faults/deeds.ts';
 import { groupOf } from '../faults/overlap.ts';
 import { scrambleSteps } from '../faults/scramble.ts';
 import { commit } from '../host/commit.ts';
 import { compareTerms, type NodeId } from '../protocol.ts';
-import type { Use } from '../scenario/scenario.ts';
+import type { ClusterRequest } from '../scenario/scenario.ts';
 import { none } from '../time.ts';
 import type { Simulator } from './simulator.ts';
 
 /** Injects a fault now. The caller must call `expireFaults` at the end of a timed node fault. */
-export function perform(sim: Simulator, fault: Deed<NodeId>): void {
-  if (isLinkDeed(fault)) sim.applyLinkFault(fault);
+export function injectFault(sim: Simulator, fault: FaultAction<NodeId>): void {
+  if (isLinkFault(fault)) sim.applyLinkFault(fault);
   else if (isApplicable(sim, fault)) {
     sim.process(fault.node).faults.record(fault, sim.now());
     applyNodeFault(sim, fault);
@@ -21,15 +21,15 @@ export function perform(sim: Simulator, fault: Deed<NodeId>): void {
 }
 
 /** Reverts the timed faults of a node that have expired. */
-export function expire(sim: Simulator, node: NodeId): void {
+export function expireFaults(sim: Simulator, node: NodeId): void {
   for (const fault of sim.process(node).faults.expire(sim.now())) if (isApplicable(sim, fault)) applyNodeFault(sim, fault);
 }
 
 /** A node that is down has no process, so only the commands that kill, wipe or restart it apply. */
-const isApplicable = (sim: Simulator, fault: NodeDeed<NodeId>): boolean => sim.process(fault.node).up || groupOf(fault)?.group === 'down';
+const isApplicable = (sim: Simulator, fault: NodeFault<NodeId>): boolean => sim.process(fault.node).up || groupOf(fault)?.group === 'down';
 
 /** Delivers a request to the node `id`, or else to the node that the console would choose. Nothing happens if there is no such node. */
-export function request(sim: Simulator, clusterRequest: Use, id: NodeId | undefined): void {
+export function deliverRequest(sim: Simulator, clusterRequest: ClusterRequest, id: NodeId | undefined): void {
   if (clusterRequest.verb === 'scramble') {
     scramble(sim);
     return;
@@ -52,7 +52,7 @@ function scramble(sim: Simulator): void {
     up && !paused && own !== undefined ? [{ id, role: own.role }] : [],
   );
   for (const { node, by } of scrambleSteps(running, leader, state.setup))
-    perform(sim, { verb: 'clock', node: node.id, fault: { fault: 'step', by } });
+    injectFault(sim, { verb: 'clock', node: node.id, fault: { fault: 'step', by } });
 }
 
 /** The member with the latest term, among those that consider themselves the leader. */
@@ -65,7 +65,7 @@ function newestLeader(sim: Simulator): NodeId | undefined {
   return leaders.toSorted((a, b) => compareTerms(b.term, a.term))[0]?.id;
 }
 
-function applyNodeFault(sim: Simulator, fault: NodeDeed<NodeId>): void {
+function applyNodeFault(sim: Simulator, fault: NodeFault<NodeId>): void {
   const process = sim.process(fault.node);
   switch (fault.verb) {
     case 'kill':

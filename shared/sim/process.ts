@@ -3,9 +3,9 @@
  *
  * Its configured oscillator continues whatever happens to the process. Injected faults end with the process, as they do on a live node.
  */
-import { type ClockFault, oscillator } from '../clocks/oscillator.ts';
-import { NodeFaults } from '../faults/node-faults.ts';
-import type { Happening } from '../history.ts';
+import { type ClockFault, createOscillator } from '../clocks/oscillator.ts';
+import { ActiveNodeFaults } from '../faults/node-faults.ts';
+import type { EventBody } from '../history.ts';
 import { Host } from '../host/host.ts';
 import type { Ports } from '../host/ports.ts';
 import type { HostSetup } from '../host/setup.ts';
@@ -20,7 +20,7 @@ export const failPoints = ['before-persist', 'after-persist', 'before-send', 'af
 export type FailPoint = (typeof failPoints)[number];
 
 /** Thrown at a fail point to crash the process in the middle of a step. The simulator catches it. */
-export class Failed extends Error {
+export class FailPointCrash extends Error {
   readonly process: Process;
 
   constructor(process: Process) {
@@ -49,7 +49,7 @@ export interface ProcessSpec {
 }
 
 /** The part of the simulator that its processes use. */
-export interface Surroundings extends Omit<Ports, 'keep'> {
+export interface ProcessEnvironment extends Omit<Ports, 'keep'> {
   readonly seed: number;
   readonly members: readonly NodeId[];
   readonly shared: Pick<HostSetup, 'links' | 'counts' | 'numbers' | 'vectors'>;
@@ -57,12 +57,12 @@ export interface Surroundings extends Omit<Ports, 'keep'> {
 
 export class Process {
   readonly spec: ProcessSpec;
-  readonly #sim: Surroundings;
+  readonly #sim: ProcessEnvironment;
   readonly #random: Random;
   #clock: VirtualClock;
   #host: Host | undefined;
   #incarnation: Incarnation = incarnation(0);
-  #faults = new NodeFaults<NodeId>();
+  #faults = new ActiveNodeFaults<NodeId>();
   /** The start time of the oscillator, and whether a fault has changed the oscillator since. */
   #oscillatorStart: TrueTime;
   #isDisturbed = false;
@@ -74,7 +74,7 @@ export class Process {
   /** A new cluster's disks are blank. `undefined` means that the disk was lost. */
   #disk: PersistentState | undefined = { term: null };
 
-  constructor(sim: Surroundings, spec: ProcessSpec) {
+  constructor(sim: ProcessEnvironment, spec: ProcessSpec) {
     this.spec = spec;
     this.#sim = sim;
     this.#random = stream(sim.seed, 'chance', spec.id);
@@ -91,7 +91,7 @@ export class Process {
   get clock(): VirtualClock {
     return this.#clock;
   }
-  get faults(): NodeFaults<NodeId> {
+  get faults(): ActiveNodeFaults<NodeId> {
     return this.#faults;
   }
   get incarnation(): Incarnation {
@@ -114,12 +114,12 @@ export class Process {
 
   #configuredClock(): VirtualClock {
     const { offset, drift } = this.spec;
-    return new VirtualClock(oscillator(this.#oscillatorStart, offset, drift));
+    return new VirtualClock(createOscillator(this.#oscillatorStart, offset, drift));
   }
 
   start(): void {
     if (this.up) return;
-    this.#faults = new NodeFaults();
+    this.#faults = new ActiveNodeFaults();
     this.#incarnation = incarnation(this.#incarnation + 1);
     const { spec, clock } = this;
     const { members, shared } = this.#sim;
@@ -152,7 +152,7 @@ export class Process {
     this.#failPoint.left -= 1;
     if (this.#failPoint.left > 0) return;
     this.#failPoint = undefined;
-    throw new Failed(this);
+    throw new FailPointCrash(this);
   }
 
   /** Like SIGKILL: the state, timers, clock correction and injected faults are lost. The oscillator continues. */
@@ -255,7 +255,7 @@ export class Process {
   }
 
   /** Records an event that the runtime observed, as opposed to one that the protocol emitted. */
-  record(payload: Happening): void {
+  record(payload: EventBody): void {
     this.#host?.record(payload);
   }
 

@@ -4,23 +4,23 @@
  * True time starts at zero and jumps from one scheduled task to the next, so an hour of a small cluster takes well under a second. Tasks for the same
  * instant run in the order in which they were scheduled.
  */
-import type { LinkDeed } from '../faults/deeds.ts';
+import type { LinkFault } from '../faults/deeds.ts';
 import type { Lie } from '../faults/lies.ts';
-import { type Intervene, Links } from '../faults/links.ts';
-import type { Rule } from '../faults/rules.ts';
+import { Links, type OutcomeOverride } from '../faults/links.ts';
+import type { LinkRule } from '../faults/rules.ts';
 import type { HistoryEvent, MessageCount } from '../history.ts';
-import { Agenda, Due } from '../host/agenda.ts';
-import { Counts } from '../host/counts.ts';
+import { ScheduledTask, TaskQueue } from '../host/agenda.ts';
+import { MessageCounter } from '../host/counts.ts';
 import type { Envelope, Sender } from '../host/ports.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Duration, later, type TrueTime } from '../time.ts';
-import { Failed, Process, type ProcessSpec, type Surroundings } from './process.ts';
+import { FailPointCrash, Process, type ProcessEnvironment, type ProcessSpec } from './process.ts';
 
-export interface Setup {
+export interface SimulatorSetup {
   readonly seed: number;
   readonly processes: readonly ProcessSpec[];
   /** The configured link rules, which apply to every frame. */
-  readonly rules: readonly Rule[];
+  readonly rules: readonly LinkRule[];
   /**
    * If true, a frame spends its link delay in the sender, as on real nodes, so pausing the sender also holds its delayed frames. Otherwise the delay
    * is in the network, and frames arrive even if the sender is paused.
@@ -29,24 +29,24 @@ export interface Setup {
   /** Whether to record vector clocks, whose size grows with the cluster. They are only for display; no checker reads them. */
   readonly vectors?: boolean;
   /** Overrides the outcome of individual frames. */
-  readonly intervene?: Intervene;
+  readonly intervene?: OutcomeOverride;
   /** Called with every event, in order. */
   readonly observe: (event: HistoryEvent) => void;
 }
 
-export class Simulator implements Surroundings {
+export class Simulator implements ProcessEnvironment {
   readonly seed: number;
   readonly members: readonly NodeId[];
-  readonly shared: Surroundings['shared'];
+  readonly shared: ProcessEnvironment['shared'];
   readonly publish: (event: HistoryEvent) => void;
   readonly #processes = new Map<NodeId, Process>();
-  readonly #agenda = new Agenda();
+  readonly #agenda = new TaskQueue();
   readonly #links: Links;
-  readonly #counts = new Counts();
+  readonly #counts = new MessageCounter();
   readonly #delayedBySender: boolean;
   #now = 0 as TrueTime;
 
-  constructor({ seed, processes, rules, delayedBySender = false, vectors = false, intervene, observe }: Setup) {
+  constructor({ seed, processes, rules, delayedBySender = false, vectors = false, intervene, observe }: SimulatorSetup) {
     this.seed = seed;
     this.members = processes.flatMap(({ id, role }) => (role === 'member' ? [id] : [])).toSorted((a, b) => a - b);
     this.#links = new Links(seed, rules, intervene);
@@ -76,12 +76,12 @@ export class Simulator implements Surroundings {
   }
 
   /** Replaces the configured link rules and reverts all active link faults. */
-  setLinkRules(rules: readonly Rule[]): void {
+  setLinkRules(rules: readonly LinkRule[]): void {
     this.#links.setRules(rules);
   }
 
   /** Adds a link fault to the active ones. */
-  applyLinkFault(fault: LinkDeed<NodeId>): void {
+  applyLinkFault(fault: LinkFault<NodeId>): void {
     this.#links.applyFault(fault, this.#now);
     for (const { host } of this.#processes.values()) host?.recordLinkFault(fault);
   }
@@ -120,11 +120,11 @@ export class Simulator implements Surroundings {
     this.#now = until;
   }
 
-  #runTask(task: Due | undefined): void {
+  #runTask(task: ScheduledTask | undefined): void {
     try {
       task?.run();
     } catch (error) {
-      if (!(error instanceof Failed)) throw error;
+      if (!(error instanceof FailPointCrash)) throw error;
       error.process.crash();
     }
   }
@@ -143,7 +143,7 @@ export class Simulator implements Surroundings {
 }
 
 /** A message in flight. */
-class MessageInFlight extends Due {
+class MessageInFlight extends ScheduledTask {
   readonly #envelope: Envelope;
   readonly #sender: Sender;
   readonly #processes: ReadonlyMap<NodeId, Process>;

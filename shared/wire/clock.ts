@@ -1,5 +1,5 @@
 /** The wire schemas of the clock synchronisation messages. */
-import { clockShapes } from '../clocks/messages.ts';
-import { allSpoken } from '../model/schema.ts';
+import { clockSchemas } from '../clocks/messages.ts';
+import { messageSchemas } from '../model/schema.ts';
 
-export const clockMessages = allSpoken(clockShapes);
+export const clockMessages = messageSchemas(clockSchemas);

@@ -1,6 +1,6 @@
 /** Building blocks for event schemas, in addition to those shared with messages (`shared/model/schema.ts`). */
 import { z } from 'zod';
-import { anyone, count, term, whole } from '../model/schema.ts';
+import { anyNodeId, count, integer, term } from '../model/schema.ts';
 
 /** A vector clock: the number of known events of each node. */
 export const vector = z.record(z.string().regex(/^\d{1,4}$/), count);
@@ -14,13 +14,13 @@ export const token = z.strictObject({ term, count });
 
 const header = {
   seq: count,
-  node: anyone,
+  node: anyNodeId,
   incarnation: count,
   trueUs: count,
-  clockUs: whole,
+  clockUs: integer,
   lamport: count,
   vector,
-  hybrid: z.object({ l: whole, c: count }),
+  hybrid: z.object({ l: integer, c: count }),
 };
 
 /** The schema of one event kind. Extra fields from a later version are dropped. */

@@ -4,16 +4,16 @@
  * A buggy program or another version may omit fields. A checker that read a missing field would crash or report a false violation.
  */
 import { z } from 'zod';
-import type { Happening, Header, HistoryEvent } from '../history.ts';
+import type { EventBody, EventHeader, HistoryEvent } from '../history.ts';
 import { clockEvents } from './clock-events.ts';
 import { electionEvents } from './election-events.ts';
-import { knownPart } from './known.ts';
+import { dropUnknownFields } from './known.ts';
 import { mutexEvents } from './mutex-events.ts';
 import { nodeEvents } from './node-events.ts';
-import { beyond, furthest, type Roles, stranger } from './plausible.ts';
+import { findIdentityError, findImplausibleNumber, maxPlausibleNumber, type Roles } from './plausible.ts';
 import { tableOf } from './table.ts';
 
-export const events = tableOf<Happening, keyof Header>()({ ...nodeEvents, ...clockEvents, ...electionEvents, ...mutexEvents });
+export const events = tableOf<EventBody, keyof EventHeader>()({ ...nodeEvents, ...clockEvents, ...electionEvents, ...mutexEvents });
 
 const [first, ...others] = Object.values(events);
 const event = z.discriminatedUnion('kind', [first as NonNullable<typeof first>, ...others]);
@@ -21,7 +21,7 @@ const event = z.discriminatedUnion('kind', [first as NonNullable<typeof first>, 
 export type EventRead = { readonly ok: true; readonly event: HistoryEvent } | { readonly ok: false; readonly kind: string; readonly why: string };
 
 /** The node that reports an event, and the time of the report. */
-export interface Telling {
+export interface EventOrigin {
   readonly node: number;
   readonly cluster: Roles;
   readonly wallUs: number;
@@ -30,17 +30,17 @@ export interface Telling {
 }
 
 /** Validates an event that `node` reports about itself. `wallUs` is the current wall-clock time. */
-export function readEvent(value: unknown, { node, cluster, wallUs, isNewer }: Telling): EventRead {
+export function readEvent(value: unknown, { node, cluster, wallUs, isNewer }: EventOrigin): EventRead {
   const read = parseEvent(value, isNewer);
   if (!read.ok) return read;
   const { kind, node: of } = read.event;
-  const tooLarge = beyond(read.event, furthest(wallUs));
+  const tooLarge = findImplausibleNumber(read.event, maxPlausibleNumber(wallUs));
   const why =
     of !== node
       ? `the event belongs to node ${of}`
       : tooLarge !== undefined
         ? `the number ${tooLarge} is implausibly large`
-        : stranger(events[kind], read.event, cluster);
+        : findIdentityError(events[kind], read.event, cluster);
   return why === undefined ? read : { ok: false, kind, why };
 }
 
@@ -48,7 +48,7 @@ export function readEvent(value: unknown, { node, cluster, wallUs, isNewer }: Te
 function parseEvent(value: unknown, isNewer = false): EventRead {
   const parsed = event.safeParse(value);
   if (parsed.success) return { ok: true, event: parsed.data as HistoryEvent };
-  const known = isNewer ? knownPart(value, parsed.error.issues) : undefined;
+  const known = isNewer ? dropUnknownFields(value, parsed.error.issues) : undefined;
   if (known !== undefined) return parseEvent(known.value);
   const [issue] = parsed.error.issues;
   const { kind } = (value ?? {}) as { readonly kind?: unknown };

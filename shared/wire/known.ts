@@ -2,7 +2,10 @@
 import type { z } from 'zod';
 
 /** Returns the value without the unknown fields that `issues` reports, and their number (`left`). Returns `undefined` if there is any other issue. */
-export function knownPart(value: unknown, issues: readonly z.core.$ZodIssue[]): { readonly value: unknown; readonly left: number } | undefined {
+export function dropUnknownFields(
+  value: unknown,
+  issues: readonly z.core.$ZodIssue[],
+): { readonly value: unknown; readonly left: number } | undefined {
   const fields = unknownFields(issues);
   if (fields === undefined || fields.length === 0) return undefined;
   const rest = structuredClone(value);

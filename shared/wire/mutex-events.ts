@@ -1,24 +1,24 @@
 /** The schemas of the events of mutual exclusion and the ledger. */
 import { z } from 'zod';
-import { anyone, count, id, nullable, term, whole } from '../model/schema.ts';
-import { mostMembers } from '../protocol.ts';
+import { anyNodeId, count, id, integer, nullable, term } from '../model/schema.ts';
+import { maxMembers } from '../protocol.ts';
 import { eventSchema, kindName, token } from './event-schema.ts';
 import { highestToken, lockMessage } from './mutex.ts';
 
-const ids = z.array(id).max(mostMembers);
-const write = { from: anyone, start: count, request: count, part: z.enum(['open', 'close']), token: nullable(token) };
+const ids = z.array(id).max(maxMembers);
+const write = { from: anyNodeId, start: count, request: count, part: z.enum(['open', 'close']), token: nullable(token) };
 
 export const mutexEvents = {
   'mutex.requested': eventSchema('mutex.requested', { request: count, timestamp: count }),
-  'mutex.entered': eventSchema('mutex.entered', { request: count, generation: count, token: nullable(token), waited: whole }),
-  'mutex.exited': eventSchema('mutex.exited', { request: count, held: whole }),
+  'mutex.entered': eventSchema('mutex.entered', { request: count, generation: count, token: nullable(token), waited: integer }),
+  'mutex.exited': eventSchema('mutex.exited', { request: count, held: integer }),
   'mutex.blocked': eventSchema('mutex.blocked', { request: count, on: ids }),
   'mutex.skipped': eventSchema('mutex.skipped', { request: count, past: id }),
   'mutex.lapsed': eventSchema('mutex.lapsed', { request: count, token }),
-  'mutex.reclaimed': eventSchema('mutex.reclaimed', { from: anyone, why: z.enum(['crashed', 'lapsed']) }),
+  'mutex.reclaimed': eventSchema('mutex.reclaimed', { from: anyNodeId, why: z.enum(['crashed', 'lapsed']) }),
   'mutex.regenerated': eventSchema('mutex.regenerated', { term, instead: nullable(term) }),
-  'mutex.refused': eventSchema('mutex.refused', { message: kindName, from: anyone, why: z.enum(['stale-term', 'duplicate', 'outdated']) }),
-  'mutex.recovered': eventSchema('mutex.recovered', { from: anyone, message: lockMessage }),
+  'mutex.refused': eventSchema('mutex.refused', { message: kindName, from: anyNodeId, why: z.enum(['stale-term', 'duplicate', 'outdated']) }),
+  'mutex.recovered': eventSchema('mutex.recovered', { from: anyNodeId, message: lockMessage }),
   'mutex.written': eventSchema('mutex.written', { request: count, value: count }),
   'mutex.fenced': eventSchema('mutex.fenced', { request: count, token: nullable(token), highest: nullable(highestToken) }),
   'mutex.unwritten': eventSchema('mutex.unwritten', { request: count }),

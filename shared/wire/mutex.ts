@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { header, sessionMessages } from '../links/messages.ts';
 import type { LockMessage } from '../locks/index.ts';
 import { lockMessages } from '../locks/messages.ts';
-import { allSpoken, count, incarnation, nullable, own, persistedTerm, type Shapes, spoken, term } from '../model/schema.ts';
+import { count, incarnation, messageSchema, messageSchemas, nullable, persistedTerm, type Shapes, senderIncarnation, term } from '../model/schema.ts';
 
 const part = z.enum(['open', 'close']);
 const token = z.strictObject({ term, count });
@@ -18,9 +18,16 @@ export const lockMessage = z.discriminatedUnion('kind', [first as NonNullable<ty
 const linked = Object.fromEntries(Object.entries(lockMessages).map(([kind, fields]) => [kind, { ...fields, link: header.optional() }]));
 
 export const mutexMessages = {
-  ...allSpoken(linked as Linked<typeof lockMessages>),
-  ...allSpoken(sessionMessages(lockMessage)),
-  'ledger.write': spoken('ledger.write', { incarnation: own, request: count, part, generation: count, token: nullable(token), value: count }),
-  'ledger.accepted': spoken('ledger.accepted', { incarnation, request: count, part, value: count }),
-  'ledger.refused': spoken('ledger.refused', { incarnation, request: count, part, generation: count, highest: nullable(highestToken) }),
+  ...messageSchemas(linked as Linked<typeof lockMessages>),
+  ...messageSchemas(sessionMessages(lockMessage)),
+  'ledger.write': messageSchema('ledger.write', {
+    incarnation: senderIncarnation,
+    request: count,
+    part,
+    generation: count,
+    token: nullable(token),
+    value: count,
+  }),
+  'ledger.accepted': messageSchema('ledger.accepted', { incarnation, request: count, part, value: count }),
+  'ledger.refused': messageSchema('ledger.refused', { incarnation, request: count, part, generation: count, highest: nullable(highestToken) }),
 };

@@ -1,21 +1,21 @@
 /** The schemas of the events of a node and its runtime: starts and stops, clock segments, and the outcome of each message. */
 import { z } from 'zod';
-import { linkVerbs } from '../faults/deeds.ts';
-import { anyone, count, id, nullable, rate, whole } from '../model/schema.ts';
+import { linkCommandNames } from '../faults/deeds.ts';
+import { anyNodeId, count, id, integer, nullable, rate } from '../model/schema.ts';
 import { choices } from '../node/switching.ts';
-import { mostMembers } from '../protocol.ts';
+import { maxMembers } from '../protocol.ts';
 import { eventSchema, kindName, termText, text } from './event-schema.ts';
 import { message } from './messages.ts';
 
 /** A clock segment: the clock's error and rate, and the error bound that its node reports. */
-export const clockLine = {
-  errorUs: whole,
+export const clockSegmentFields = {
+  errorUs: integer,
   ratePpm: rate,
   driftPpm: rate,
   frequencyPpm: rate,
-  pendingUs: whole,
+  pendingUs: integer,
   slewing: z.boolean(),
-  offsetUs: nullable(whole),
+  offsetUs: nullable(integer),
   offsetPpm: rate,
   boundUs: nullable(count),
   boundPpm: rate,
@@ -40,28 +40,33 @@ const fault = <F extends string, S extends z.core.$ZodLooseShape>(name: F, shape
 export const nodeEvents = {
   'node.started': eventSchema('node.started', { name: text, role: text }),
   'node.stopped': eventSchema('node.stopped', { how: z.enum(['left', 'crashed']) }),
-  'node.ignored': eventSchema('node.ignored', { message: kindName, from: anyone }),
+  'node.ignored': eventSchema('node.ignored', { message: kindName, from: anyNodeId }),
   'node.switched': eventSchema('node.switched', { number: count, generation: count, ...setup }),
   'node.opened': eventSchema('node.opened', { number: count }),
   'node.unswitched': eventSchema('node.unswitched', { why: text }),
-  'node.lies': eventSchema('node.lies', { by: whole, to: z.array(anyone).max(mostMembers) }),
-  'clock.line': eventSchema('clock.line', clockLine),
+  'node.lies': eventSchema('node.lies', { by: integer, to: z.array(anyNodeId).max(maxMembers) }),
+  'clock.line': eventSchema('clock.line', clockSegmentFields),
   'clock.fault': z.discriminatedUnion('fault', [
-    fault('step', { by: whole }),
+    fault('step', { by: integer }),
     fault('drift', { rate }),
     fault('freeze', {}),
     fault('thaw', {}),
-    fault('wander', { deviation: rate, seed: whole }),
-    fault('strobe', { by: whole }),
+    fault('wander', { deviation: rate, seed: integer }),
+    fault('strobe', { by: integer }),
     fault('sine', { amplitude: rate, period: count }),
     fault('flip', { bit: count }),
     fault('steady', {}),
   ]),
-  'link.shaped': eventSchema('link.shaped', { verb: z.enum(linkVerbs), to: z.array(anyone).max(mostMembers), how: text, lasts: nullable(count) }),
-  'transaction.stamped': eventSchema('transaction.stamped', { timestamp: whole, bound: whole }),
-  'transaction.committed': eventSchema('transaction.committed', { timestamp: whole, waited: whole }),
-  'message.sent': eventSchema('message.sent', { to: anyone, message }),
-  'message.received': eventSchema('message.received', { from: anyone, message, delayUs: whole, sentLamport: count }),
-  'message.dropped': eventSchema('message.dropped', { to: anyone, message, why: z.enum(['lost', 'cut', 'corrupted']) }),
-  'message.unanswered': eventSchema('message.unanswered', { to: anyone, message }),
+  'link.shaped': eventSchema('link.shaped', {
+    verb: z.enum(linkCommandNames),
+    to: z.array(anyNodeId).max(maxMembers),
+    how: text,
+    lasts: nullable(count),
+  }),
+  'transaction.stamped': eventSchema('transaction.stamped', { timestamp: integer, bound: integer }),
+  'transaction.committed': eventSchema('transaction.committed', { timestamp: integer, waited: integer }),
+  'message.sent': eventSchema('message.sent', { to: anyNodeId, message }),
+  'message.received': eventSchema('message.received', { from: anyNodeId, message, delayUs: integer, sentLamport: count }),
+  'message.dropped': eventSchema('message.dropped', { to: anyNodeId, message, why: z.enum(['lost', 'cut', 'corrupted']) }),
+  'message.unanswered': eventSchema('message.unanswered', { to: anyNodeId, message }),
 };

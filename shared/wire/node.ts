@@ -1,6 +1,6 @@
 /** The wire schemas of the messages for leader discovery and for switching algorithms. */
 import { z } from 'zod';
-import { count, nullable, spoken, term } from '../model/schema.ts';
+import { count, messageSchema, nullable, term } from '../model/schema.ts';
 import { choices, isVariant, whichIsSafe } from '../node/switching.ts';
 import { highestToken } from './mutex.ts';
 
@@ -11,8 +11,8 @@ const disciplines = z.enum(choices.discipline);
 const locks = z.enum(choices.mutex);
 
 export const nodeMessages = {
-  'node.leader': spoken('node.leader', { term: nullable(term) }),
-  'node.switch': spoken('node.switch', {
+  'node.leader': messageSchema('node.leader', { term: nullable(term) }),
+  'node.switch': messageSchema('node.switch', {
     number: count,
     since: z.strictObject({ election: count, clock: count, mutex: count }),
     term: nullable(term),
@@ -28,6 +28,6 @@ export const nodeMessages = {
       ({ number, since }) => Math.max(since.election, since.clock, since.mutex) <= number,
       'a number in `since` is higher than the number of the switch',
     ),
-  'node.outrun': spoken('node.outrun', { generation: count, highest: highestToken }),
-  'node.switched': spoken('node.switched', { number: count, term: nullable(term), open: z.boolean() }),
+  'node.outrun': messageSchema('node.outrun', { generation: count, highest: highestToken }),
+  'node.switched': messageSchema('node.switched', { number: count, term: nullable(term), open: z.boolean() }),
 };

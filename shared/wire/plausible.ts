@@ -8,7 +8,7 @@
  * successors, even a node that has just started.
  */
 import { z } from 'zod';
-import { anyone, id, own, ownTerm, term } from '../model/schema.ts';
+import { anyNodeId, id, senderIncarnation, senderTerm, term } from '../model/schema.ts';
 import { vector } from './event-schema.ts';
 
 /** The role of each node in CLUSTER, by id. */
@@ -25,7 +25,7 @@ const deviceKinds: readonly string[] = ['cristian.request', 'node.leader'];
 const ledgerKinds: readonly string[] = ['ledger.accepted', 'ledger.refused'];
 
 /** Whether a node of this role may send messages of this kind. */
-export const says = (role: 'member' | 'device' | 'ledger' | undefined, kind: string): boolean =>
+export const maySend = (role: 'member' | 'device' | 'ledger' | undefined, kind: string): boolean =>
   role === 'member' ? !ledgerKinds.includes(kind) : (role === 'device' ? deviceKinds : role === 'ledger' ? ledgerKinds : []).includes(kind);
 
 /**
@@ -36,14 +36,14 @@ const minWallUs = Date.UTC(2026, 0) * 1_000;
 const maxWallSkewUs = 10 * 365 * 86_400 * 1e6;
 
 /** The largest absolute value that is accepted at wall-clock time `wallUs`, in microseconds since 1970. */
-export const furthest = (wallUs: number): number => Math.max(wallUs, minWallUs) + maxWallSkewUs;
+export const maxPlausibleNumber = (wallUs: number): number => Math.max(wallUs, minWallUs) + maxWallSkewUs;
 
 /** Returns a number in `value` whose absolute value exceeds `limit`, if there is one. */
-export function beyond(value: unknown, limit: number): number | undefined {
+export function findImplausibleNumber(value: unknown, limit: number): number | undefined {
   if (typeof value === 'number') return Math.abs(value) > limit ? value : undefined;
   if (typeof value !== 'object' || value === null) return undefined;
   for (const part of Object.values(value)) {
-    const found = beyond(part, limit);
+    const found = findImplausibleNumber(part, limit);
     if (found !== undefined) return found;
   }
   return undefined;
@@ -53,32 +53,35 @@ export function beyond(value: unknown, limit: number): number | undefined {
  * Returns an error text if `value`, which matches `schema`, names a node outside the cluster. If `from` is given, also checks that the sender's
  * incarnation and term are its own.
  */
-export function stranger(schema: z.core.$ZodType, value: unknown, cluster: Roles, from?: Sender): string | undefined {
-  if (schema instanceof z.ZodOptional) return stranger(schema.unwrap(), value, cluster, from);
-  if (schema instanceof z.ZodUnion) return firstError(optionsFor(schema, value), (option) => stranger(option, value, cluster, from));
+export function findIdentityError(schema: z.core.$ZodType, value: unknown, cluster: Roles, from?: Sender): string | undefined {
+  if (schema instanceof z.ZodOptional) return findIdentityError(schema.unwrap(), value, cluster, from);
+  if (schema instanceof z.ZodUnion) return firstError(optionsFor(schema, value), (option) => findIdentityError(option, value, cluster, from));
   if (typeof value === 'number') {
     if (schema === id && cluster.get(value) !== 'member') return `${value} is not a member of this cluster`;
-    if (schema === anyone && !cluster.has(value)) return `${value} is not a node of this cluster`;
-    return schema === own && from !== undefined && value !== from.incarnation ? `${value} is not the incarnation of the sender` : undefined;
+    if (schema === anyNodeId && !cluster.has(value)) return `${value} is not a node of this cluster`;
+    return schema === senderIncarnation && from !== undefined && value !== from.incarnation
+      ? `${value} is not the incarnation of the sender`
+      : undefined;
   }
   if (typeof value !== 'object' || value === null) return undefined;
-  if (schema === ownTerm && from !== undefined) {
+  if (schema === senderTerm && from !== undefined) {
     const { node, incarnation } = value as { readonly node: number; readonly incarnation: number };
     return node === from.id && incarnation === from.incarnation
       ? undefined
       : `the term of node ${node} is not a term of the sender, ${from.id}, in its current incarnation`;
   }
-  if (schema === ownTerm) return stranger(term, value, cluster);
-  if (schema === vector) return firstError(Object.keys(value), (key) => stranger(anyone, Number(key), cluster, from));
-  if (schema instanceof z.ZodArray) return firstError(value as readonly unknown[], (element) => stranger(schema.element, element, cluster, from));
+  if (schema === senderTerm) return findIdentityError(term, value, cluster);
+  if (schema === vector) return firstError(Object.keys(value), (key) => findIdentityError(anyNodeId, Number(key), cluster, from));
+  if (schema instanceof z.ZodArray)
+    return firstError(value as readonly unknown[], (element) => findIdentityError(schema.element, element, cluster, from));
   if (!(schema instanceof z.ZodObject)) return undefined;
   return firstError(nodeFieldsOf(schema), ([field, of]) => {
-    const found = stranger(of, (value as Readonly<Record<string, unknown>>)[field], cluster, from);
+    const found = findIdentityError(of, (value as Readonly<Record<string, unknown>>)[field], cluster, from);
     return found === undefined ? undefined : `${field}: ${found}`;
   });
 }
 
-const nodeSchemas: readonly z.core.$ZodType[] = [id, anyone, own, vector, ownTerm];
+const nodeSchemas: readonly z.core.$ZodType[] = [id, anyNodeId, senderIncarnation, vector, senderTerm];
 const fieldCache = new WeakMap<z.ZodObject, readonly (readonly [string, z.core.$ZodType])[]>();
 
 /** The fields of an object schema that can name a node. Most kinds have few, so the result is cached. */

@@ -15,7 +15,7 @@ export interface Versions {
 export const wireVersions: Versions = { least: 1, most: 2 };
 
 /** The version to use: that of the older build. `undefined` if it is too old for the other build. */
-export function common(ours: Versions, theirs: Versions): number | undefined {
+export function negotiateVersion(ours: Versions, theirs: Versions): number | undefined {
   const version = Math.min(ours.most, theirs.most);
   return version >= Math.max(ours.least, theirs.least) ? version : undefined;
 }

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { packed } from '../../services/web/simulation/experiment/address.ts';
+import { encodeSharedRun } from '../../services/web/simulation/experiment/address.ts';
 import { historyIn } from '../released-history.ts';
 import { lockstep, temporaryFolder } from '../run-command.ts';
 import { openPage, startChromium } from './chromium.ts';
@@ -87,18 +87,18 @@ it('explains a URL of a later version, and leaves it in the address bar', async 
 });
 
 it('shows why a URL cannot be played above any view, until that is dismissed', async () => {
-  const page = await open(`${site.url}#run=${await packed({ scenario: 'no-such-scenario', edits: [] })}&view=clocks`);
+  const page = await open(`${site.url}#run=${await encodeSharedRun({ scenario: 'no-such-scenario', edits: [] })}&view=clocks`);
   await page.getByRole('alert').getByText('no-such-scenario').waitFor();
   await page.locator('.fact.leader', { hasText: 'master' }).waitFor();
   await page.getByRole('button', { name: 'Dismiss' }).click();
   await page.getByRole('alert').waitFor({ state: 'detached' });
-  await page.goto(`${site.url}#run=${await packed({ scenario: 'split-classic', instead: { mutex: 'no-such-lock' }, edits: [] })}`);
+  await page.goto(`${site.url}#run=${await encodeSharedRun({ scenario: 'split-classic', instead: { mutex: 'no-such-lock' }, edits: [] })}`);
   await page.getByRole('alert').waitFor();
 });
 
 it('saves the same exports as the command line, with names as text', async () => {
   const names = ['=1+1', '<b>x</b>', 'a"b', 'a\nb', 'R&D'];
-  const run = await packed({ scenario: { nodes: names.map((name) => [name, 'member', 0, 0]), spanS: 4 }, edits: [] });
+  const run = await encodeSharedRun({ scenario: { nodes: names.map((name) => [name, 'member', 0, 0]), spanS: 4 }, edits: [] });
   const page = await open(`${site.url}#run=${run}&view=lab&at=3900000`);
   await page.getByRole('button', { name: /Copy the address/ }).waitFor();
   await page.getByRole('navigation').getByText('History').click();

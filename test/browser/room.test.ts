@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ConsoleEvent } from '../../services/console/protocol/live-frames.ts';
-import { signed } from '../../services/web/text/format.ts';
+import { formatSigned } from '../../services/web/text/format.ts';
 import { scriptsLoadedFirst } from './bundle.ts';
 import { openPage, startChromium, type Watched } from './chromium.ts';
 import { type Lab, startLab } from './lab.ts';
@@ -81,7 +81,7 @@ it('shows the numbers that the control room answers for the same instant', async
   await expect.poll(async () => ((await lab.state()).nodes[0]?.clock.clockUs ?? 0) - (clockUs ?? 0), patient).toBeGreaterThan(1_000_000);
   await go(`view=clocks&at=${atUs}`);
   await page.locator('.line.paused').waitFor();
-  await expect.poll(() => page.locator('.card .strong dd').allTextContents(), patient).toEqual(known.map(({ clock }) => signed(clock.errorUs)));
+  await expect.poll(() => page.locator('.card .strong dd').allTextContents(), patient).toEqual(known.map(({ clock }) => formatSigned(clock.errorUs)));
   await live();
   await go('view=room');
 });

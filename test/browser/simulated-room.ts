@@ -1,15 +1,15 @@
 /** The control room over a simulated cluster: its nodes tell what they do as real ones would, and obey commands. No sockets, and no time of its own. */
 
 import { parseNodeCommand } from '../../services/common/control/commands.ts';
-import { type Operator, operator } from '../../services/console/control/commands.ts';
+import { type CommandRouter, createCommandRouter } from '../../services/console/control/commands.ts';
 import { LinkFaults } from '../../services/console/control/link-faults.ts';
-import { outside, type Tell, undone } from '../../services/console/control/outside.ts';
-import { playable } from '../../services/console/control/timelines.ts';
-import { ControlRoom } from '../../services/console/monitor/control-room.ts';
+import { createProcessControl, type SendCommand, undoCommands } from '../../services/console/control/outside.ts';
+import { runnableScenarios } from '../../services/console/control/timelines.ts';
+import { Monitor } from '../../services/console/monitor/control-room.ts';
 import type { ConsoleEvent, HelloFrame, SetupView } from '../../services/console/protocol/live-frames.ts';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 import { electionDefaults } from '../../shared/elections/config.ts';
-import { uniform } from '../../shared/faults/delay.ts';
+import { uniformDelay } from '../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { mutexDefaults } from '../../shared/locks/config.ts';
 import { catalogue } from '../../shared/node/catalogue.ts';
@@ -17,10 +17,10 @@ import { switchable } from '../../shared/node/switching.ts';
 import type { State } from '../../shared/node.ts';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
 import { configOf, type Scenario } from '../../shared/scenario/scenario.ts';
-import { perform } from '../../shared/sim/perform.ts';
-import { staged } from '../../shared/sim/play.ts';
+import { injectFault } from '../../shared/sim/perform.ts';
+import { createScenarioSimulator } from '../../shared/sim/play.ts';
 import { later, milliseconds, ppm, seconds } from '../../shared/time.ts';
-import { mutexOf } from '../../shared/tuning.ts';
+import { mutexConfigOf } from '../../shared/tuning.ts';
 import { awaitedBy, structureOf } from '../../shared/view.ts';
 
 export const tickMs = 100;
@@ -29,8 +29,8 @@ export const tickMs = 100;
 export type Other = Partial<Pick<Scenario, 'clock' | 'election' | 'mutex' | 'timeline' | 'seed'>> & { readonly members?: number };
 
 export interface SimulatedRoom {
-  readonly room: ControlRoom;
-  readonly operates: Operator;
+  readonly room: Monitor;
+  readonly operates: CommandRouter;
   readonly hello: Pick<HelloFrame, 'cluster' | 'world' | 'grafana' | 'epoch' | 'choices' | 'catalogue' | 'scenarios' | 'structure'>;
   /** In microseconds of true time. */
   nowUs(): number;
@@ -53,17 +53,17 @@ export function simulatedRoom({ members, ...other }: Other = {}): SimulatedRoom 
     clock: 'berkeley',
     election: {},
     mutex: { workload: mutexDefaults.workload },
-    delay: uniform(milliseconds(2), milliseconds(8)),
+    delay: uniformDelay(milliseconds(2), milliseconds(8)),
     loss: 0,
     span: seconds(1),
     timeline: [],
     expectations: [],
     ...other,
   };
-  const mutex = mutexOf({ ...configOf(scenario, 'member').mutex });
-  const room = new ControlRoom(cluster, 'simulator', { rho: ppm(200) }, { ...electionDefaults, ...scenario.election }, { ...mutex, fencing: true });
+  const mutex = mutexConfigOf({ ...configOf(scenario, 'member').mutex });
+  const room = new Monitor(cluster, 'simulator', { rho: ppm(200) }, { ...electionDefaults, ...scenario.election }, { ...mutex, fencing: true });
   const untold: HistoryEvent[] = [];
-  const sim = staged(scenario, { seed: scenario.seed, vectors: true, observe: (event) => untold.push(event) });
+  const sim = createScenarioSimulator(scenario, { seed: scenario.seed, vectors: true, observe: (event) => untold.push(event) });
   const awaits = awaitedBy(mutex);
   const nowUs = (): number => sim.now();
   /** By node and start, how many events it has told. */
@@ -98,33 +98,33 @@ export function simulatedRoom({ members, ...other }: Other = {}): SimulatedRoom 
     room.tick(nowUs());
   }
 
-  const order: Tell = async ({ id }, verb, args) => {
+  const order: SendCommand = async ({ id }, verb, args) => {
     const parsed = parseNodeCommand(verb, args, cluster);
     if (!parsed.ok) return parsed;
     if (parsed.request.kind === 'command') sim.process(id).deliver(parsed.request);
-    else if (parsed.request.kind === 'deed') perform(sim, { ...parsed.request.fault, node: id });
+    else if (parsed.request.kind === 'deed') injectFault(sim, { ...parsed.request.fault, node: id });
     // Each node judges what it sends; the simulator's links judge for all of them.
-    else if (parsed.request.kind === 'links' && id === cluster[0]?.id) perform(sim, parsed.request.deed);
+    else if (parsed.request.kind === 'links' && id === cluster[0]?.id) injectFault(sim, parsed.request.deed);
     return { ok: true };
   };
-  const act: Parameters<typeof outside>[3] = async (verb, name, lasts) => {
+  const act: Parameters<typeof createProcessControl>[3] = async (verb, name, lasts) => {
     const node = cluster.find((one) => one.name === name)?.id ?? nodeId(1);
     const suffer = (what: typeof verb): void => {
-      perform(sim, { verb: what, node });
+      injectFault(sim, { verb: what, node });
       if (what === 'pause') still.add(node);
       else still.delete(node);
     };
     suffer(verb);
-    const end = undone[verb];
+    const end = undoCommands[verb];
     if (lasts !== undefined && end !== undefined) sim.at(later(sim.now(), lasts), () => suffer(end));
     return { ok: true };
   };
   const links = new LinkFaults(room, order, nowUs);
   return {
     room,
-    operates: operator(
+    operates: createCommandRouter(
       room,
-      outside(room, nowUs, order, act, () => undefined),
+      createProcessControl(room, nowUs, order, act, () => undefined),
       order,
       (verb, args) => links.execute(verb, args),
       nowUs,
@@ -136,7 +136,7 @@ export function simulatedRoom({ members, ...other }: Other = {}): SimulatedRoom 
       epoch: 1,
       choices: switchable,
       catalogue,
-      scenarios: playable(cluster),
+      scenarios: runnableScenarios(cluster),
       structure: structureOf(mutex, sim.members),
     },
     nowUs,

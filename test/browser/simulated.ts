@@ -8,7 +8,7 @@ import type { Page } from 'playwright-core';
 import type { Access } from '../../services/console/server/access.ts';
 import { createApp, createHttpPort } from '../../services/console/server/http.ts';
 import { serveLive } from '../../services/console/server/live.ts';
-import { openDoors } from '../../services/console/server/sockets.ts';
+import { routeWebSockets } from '../../services/console/server/sockets.ts';
 import { startChromium } from './chromium.ts';
 import { type Other, type SimulatedRoom, simulatedRoom, tickMs } from './simulated-room.ts';
 
@@ -31,7 +31,7 @@ export async function startSimulated(other: Other = {}, past = 10): Promise<Simu
   const access: Access = { hosts: new Set(['127.0.0.1']), origins: new Set(), basePath: '', operatorToken: token, viewerToken: undefined };
   const port = createHttpPort(createApp(access, room, operates));
   const live = serveLive({ access, monitor: room, pingMs: 1_000, wallUs: () => wallUs, hello, can: operates.executors });
-  openDoors(port.server, access, { '/live': live });
+  routeWebSockets(port.server, access, { '/live': live });
   port.server.listen(0, '127.0.0.1');
   await once(port.server, 'listening');
   let beganMs = performance.now() - nowUs() / 1_000;

@@ -6,15 +6,15 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { packed, unpacked } from '../../services/web/simulation/experiment/address.ts';
-import { type Experiment, prepared } from '../../services/web/simulation/experiment/experiment.ts';
-import type { Outcome } from '../../services/web/simulation/experiment/outcome.ts';
+import { decodeSharedRun, encodeSharedRun } from '../../services/web/simulation/experiment/address.ts';
+import { type Experiment, prepareExperiment } from '../../services/web/simulation/experiment/experiment.ts';
+import type { RunResult } from '../../services/web/simulation/experiment/outcome.ts';
 import { SimulatedCluster } from '../../services/web/simulation/worker/cluster.ts';
-import { parsePlace } from '../../services/web/state/place.ts';
+import { parseUrlState } from '../../services/web/state/place.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { judge, type Run, type Scenario } from '../../shared/scenario/scenario.ts';
+import { checkRun, type Run, type Scenario } from '../../shared/scenario/scenario.ts';
 import { digestOf } from '../../shared/sim/digest.ts';
-import { play } from '../../shared/sim/play.ts';
+import { runScenario } from '../../shared/sim/play.ts';
 import { scriptsLoadedFirst, withStaticImports } from './bundle.ts';
 import { openPage, startChromium, type Watched } from './chromium.ts';
 import { seriousIn } from './serious.ts';
@@ -43,7 +43,7 @@ async function open(hash = '', options: Parameters<typeof openPage>[1] = {}): Pr
 const assets = readdirSync(join(folder, 'assets'));
 const workerFile = assets.find((name) => name.startsWith('worker')) ?? '';
 
-type Found = Pick<Outcome, 'digest' | 'verdicts' | 'expectations'>;
+type Found = Pick<RunResult, 'digest' | 'verdicts' | 'expectations'>;
 
 /** What comes out of each experiment in the worker of the site, whose answer is `told`. */
 const inWorker = (experiments: readonly Experiment[]): string => `(async () => {
@@ -72,12 +72,12 @@ const startWorker = `
 /** The same here; what is as it was written, by the simulator alone. */
 function here(experiment: Experiment): Found {
   const named = scenarios.find(({ name }) => name === experiment.scenario && experiment.edits.length === 0);
-  const run = named === undefined ? played(experiment) : play(named);
-  return { digest: digestOf(run.history), ...judge(run) };
+  const run = named === undefined ? played(experiment) : runScenario(named);
+  return { digest: digestOf(run.history), ...checkRun(run) };
 }
 
 function played(experiment: Experiment): Run {
-  const found = prepared(experiment, scenarios);
+  const found = prepareExperiment(experiment, scenarios);
   if (!found.ok) throw new Error(found.errors.join());
   const cluster = new SimulatedCluster(found);
   while (!cluster.isOver) cluster.tick();
@@ -142,7 +142,7 @@ describe('the site', () => {
   });
 
   it.each([5, 12])('has a header of one row, also while the longest of %i names leads, and beside a scroll bar', async (nodes) => {
-    const run = await packed({ scenario: { nodes, spanS: 5 }, edits: nodes === 5 ? [] : ['100ms kill jim', '100ms kill nancy'] });
+    const run = await encodeSharedRun({ scenario: { nodes, spanS: 5 }, edits: nodes === 5 ? [] : ['100ms kill jim', '100ms kill nancy'] });
     const page = await open(`#run=${run}&view=lab`);
     await page.evaluate(`document.documentElement.style.paddingRight = '15px'`);
     await page.locator('.fact.leader', { hasText: nodes === 5 ? 'master' : 'barbara' }).waitFor();
@@ -163,7 +163,7 @@ describe('the site', () => {
   it('opens an address that is pasted into the front page, and again by Back and Forward', async () => {
     const page = await open();
     await page.getByRole('button', { name: 'Cut the network' }).waitFor();
-    const run = await packed({ scenario: 'split-classic', edits: ['2s kill sols'] });
+    const run = await encodeSharedRun({ scenario: 'split-classic', edits: ['2s kill sols'] });
     await page.evaluate(`location.hash = 'run=${run}&view=lab&at=3000000'`);
     const done = page.getByRole('region', { name: 'What was done' }).getByText('2 s kill sols');
     await done.waitFor();
@@ -183,7 +183,7 @@ describe('the site', () => {
     // Whoever plays on from a station does so as time passes.
     await page.getByRole('button', { name: 'Resume' }).waitFor();
     await expect.poll(() => page.getByRole('button', { name: '1', exact: true }).getAttribute('aria-pressed'), { timeout: 30_000 }).toBe('true');
-    const run = await packed({ scenario: 'split-safe', edits: [] });
+    const run = await encodeSharedRun({ scenario: 'split-safe', edits: [] });
     await page.evaluate(`location.hash = 'run=${run}&view=lab'`);
     await page.getByRole('region', { name: 'What runs' }).waitFor();
     await page.close();
@@ -199,7 +199,7 @@ describe('the site', () => {
       .getByRole('region', { name: 'What was done' })
       .getByText(/kill master/)
       .waitFor();
-    const edits = async () => (await unpacked(parsePlace(new URL(page.url()).hash).run ?? '')).shared?.edits.join();
+    const edits = async () => (await decodeSharedRun(parseUrlState(new URL(page.url()).hash).run ?? '')).shared?.edits.join();
     await expect.poll(edits, { timeout: 30_000 }).toMatch(/^\d+us kill master$/);
     await page.reload();
     await page
@@ -312,7 +312,7 @@ describe('the site', () => {
     await page.getByText(/notes.jsonl, line 1: this is no event/).waitFor();
     // What was shown stands where it stood.
     expect(await page.locator('.instant time').textContent()).toBe('00:00:09.000');
-    const { history } = play(scenarios.find(({ name }) => name === 'split-classic') as Scenario);
+    const { history } = runScenario(scenarios.find(({ name }) => name === 'split-classic') as Scenario);
     const text = history.map((event) => JSON.stringify(event)).join('\n');
     await file.setInputFiles({ name: 'run.jsonl', mimeType: 'text/plain', buffer: Buffer.from(text) });
     await page.getByText(/^run\.jsonl, bully/).waitFor();

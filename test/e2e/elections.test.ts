@@ -6,7 +6,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { fetchHistory } from '../../services/lab/client/console-client.ts';
-import { courseOf } from '../../services/lab/runner/course.ts';
+import { prepareHistory } from '../../services/lab/runner/course.ts';
 import { compareTerms } from '../../shared/protocol.ts';
 import { broken, commandsOf, lateSteps, lessons, reigns, termOf, verdictsOn } from '../integration/course.ts';
 import { type Cluster, claim, eventually, type Running, report, since as sinceThen, start, timed, type Watch } from './cluster.ts';
@@ -33,7 +33,7 @@ describe.each(stories)('with elections that are $mode', ({ mode, rule, taught })
   let newest = termOf('');
   let beforePause = newest;
 
-  const course = async () => courseOf(await fetchHistory({ consoleUrl: here.console }), new Set());
+  const course = async () => prepareHistory(await fetchHistory({ consoleUrl: here.console }), new Set());
 
   /** All but `gone` follow `leader` in one new term, the devices too; they are in step with it, and it holds one round after the other. */
   async function succeeded(leader: string, gone: readonly string[] = []): Promise<void> {

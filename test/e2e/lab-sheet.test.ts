@@ -1,15 +1,15 @@
 /** The lab sheet's elections in containers: ten and eight of them, of whom the highest is killed. They cost exactly what their closed forms say. */
 import { expect, it, vi } from 'vitest';
-import { perform } from '../../services/lab/runner/stage.ts';
+import { runInRealTime } from '../../services/lab/runner/stage.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { judge } from '../../shared/scenario/scenario.ts';
+import { checkRun } from '../../shared/scenario/scenario.ts';
 
 // The test runner sets a MODE of its own, which is none of ours.
 vi.stubEnv('MODE', undefined);
 
 it.each(['bully-10-crashed', 'ring-8-crashed'])('%s holds', { timeout: 240_000 }, async (name) => {
   const scenario = scenarios.find((s) => s.name === name) ?? expect.fail(`no scenario ${name}`);
-  const { verdicts, expectations, held } = judge(await perform(scenario, 'docker', scenario.seed));
+  const { verdicts, expectations, held } = checkRun(await runInRealTime(scenario, 'docker', scenario.seed));
   expect(expectations.filter(({ met }) => !met)).toEqual([]);
   expect(verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
   expect(held).toBe(true);

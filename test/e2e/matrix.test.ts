@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { fetchHistory, newestEvent, sendCommand } from '../../services/lab/client/console-client.ts';
+import { fetchHistory, fetchNewestSeq, sendCommand } from '../../services/lab/client/console-client.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { apart, type Cluster, eventually, inStep, named, type Running, report, since, start, timed, type Watch } from './cluster.ts';
 
@@ -25,7 +25,7 @@ async function order(verb: string, ...args: readonly string[]): Promise<void> {
 
 /** Waits until `node` tells of this, after what `cause` does. */
 async function told(node: string, kind: HistoryEvent['kind'], cause: () => Promise<unknown> = async () => undefined): Promise<void> {
-  const before = await newestEvent(place());
+  const before = await fetchNewestSeq(place());
   const { id } = named(observed.latest(), node);
   await cause();
   const events = () => fetchHistory(place(), before);

@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { LedgerView } from '../../services/console/protocol/live-frames.ts';
-import { fetchHistory, newestEvent, sendCommand } from '../../services/lab/client/console-client.ts';
+import { fetchHistory, fetchNewestSeq, sendCommand } from '../../services/lab/client/console-client.ts';
 import type { EventOf, HistoryEvent } from '../../shared/history.ts';
 import { compareTokens } from '../../shared/protocol.ts';
 import { type Cluster, eventually, named, type Running, report, start, type Watch, waitUntilHealthy } from './cluster.ts';
@@ -39,7 +39,7 @@ async function trial(
   holder: string,
   next: string,
 ): Promise<{ readonly first: EventOf<'mutex.entered'>; readonly second: EventOf<'mutex.entered'>; readonly since: number }> {
-  const since = await newestEvent(place());
+  const since = await fetchNewestSeq(place());
   await enter(holder);
   const first = await told(since, holder, 'mutex.entered');
   const paused = performance.now();

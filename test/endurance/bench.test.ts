@@ -1,14 +1,14 @@
 /** `lab bench failover` and `lab bench clock` on real processes: what they say, not how fast or how right anything is. */
 import { expect, test } from 'vitest';
 import type { Accuracy } from '../../services/lab/bench/clock.ts';
-import type { Compared } from '../../services/lab/bench/figures.ts';
+import type { ComparedCase } from '../../services/lab/bench/figures.ts';
 import { disciplineNames } from '../../shared/clocks/disciplines/index.ts';
 import { lab } from '../integration/lab/command-line.ts';
 
 test('failover is measured in each mode, with each settings, in each way', { timeout: 180_000 }, async () => {
   const { code, out, err } = await lab(['bench', 'failover', '--trials', '1', '--rest', '0', '--with', 'none', '--seed', '7', '--json']);
   expect([code, err]).toEqual([0, '']);
-  const said = JSON.parse(out) as { readonly cases: readonly Compared[] };
+  const said = JSON.parse(out) as { readonly cases: readonly ComparedCase[] };
   expect(said).toMatchObject({ ok: true, members: 5, trials: 1, seed: 7, linkDelay: 'none', etcd: null });
   expect(said.cases.map(({ system, mode, settings, fault }) => [system, mode, settings, fault].join(' ')).sort()).toEqual(
     ['classic', 'safe'].flatMap((mode) =>

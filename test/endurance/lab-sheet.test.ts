@@ -3,18 +3,18 @@
  * expectations judge them as judge the simulator, and each costs exactly what its closed form says.
  */
 import { describe, expect, it, vi } from 'vitest';
-import { perform } from '../../services/lab/runner/stage.ts';
+import { runInRealTime } from '../../services/lab/runner/stage.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { type Judgement, judge, type Run, type Scenario } from '../../shared/scenario/scenario.ts';
+import { type CheckResult, checkRun, type Run, type Scenario } from '../../shared/scenario/scenario.ts';
 
 // The test runner sets a MODE of its own, which is none of ours.
 vi.stubEnv('MODE', undefined);
 
 /** A run in which the machine was too busy for the frames of an election to arrive in time proves nothing of what one costs. */
-async function undisturbed(scenario: Scenario): Promise<readonly [Run, Judgement]> {
+async function undisturbed(scenario: Scenario): Promise<readonly [Run, CheckResult]> {
   for (let attempt = 1; ; attempt += 1) {
-    const run = await perform(scenario, 'processes', scenario.seed);
-    const judgement = judge(run);
+    const run = await runInRealTime(scenario, 'processes', scenario.seed);
+    const judgement = checkRun(run);
     const cost = judgement.verdicts.find(({ rule }) => rule === 'election.counts');
     if (cost?.verdict !== 'expected-violation' || attempt === 6) return [run, judgement];
   }

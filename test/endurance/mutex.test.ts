@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { fetchHistory, sendCommand } from '../../services/lab/client/console-client.ts';
-import { courseOf } from '../../services/lab/runner/course.ts';
+import { prepareHistory } from '../../services/lab/runner/course.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import { compareTokens, type FencingToken } from '../../shared/protocol.ts';
@@ -21,7 +21,7 @@ const isEntry = (event: HistoryEvent): event is Entered => event.kind === 'mutex
 function overlapsIn(told: readonly HistoryEvent[], killed: ReadonlySet<number> = new Set()): readonly Entered[] {
   const newest = new Map(told.flatMap(({ node, trueUs }) => (killed.has(node) ? [] : [[node, trueUs] as const])));
   const known = Math.min(...newest.values());
-  const course = courseOf(told, killed).filter(({ trueUs }) => trueUs <= known);
+  const course = prepareHistory(told, killed).filter(({ trueUs }) => trueUs <= known);
   const inside = new Set<number>();
   return course.filter((event): event is Entered => {
     if (event.kind === 'mutex.exited' || event.kind === 'node.stopped') inside.delete(event.node);

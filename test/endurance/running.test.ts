@@ -5,7 +5,7 @@
 import { rmSync } from 'node:fs';
 import { describe, expect, onTestFinished, vi } from 'vitest';
 import type { NodeView, StateView } from '../../services/console/protocol/live-frames.ts';
-import { fetchHistory, newestEvent, sendCommand } from '../../services/lab/client/console-client.ts';
+import { fetchHistory, fetchNewestSeq, sendCommand } from '../../services/lab/client/console-client.ts';
 import type { EventOf, HistoryEvent } from '../../shared/history.ts';
 import { compareTokens } from '../../shared/protocol.ts';
 import { inCluster, isAlive, type Up } from '../integration/lab/command-line.ts';
@@ -190,7 +190,7 @@ describe('a clock that is disturbed', () => {
 describe('a process', () => {
   it('that stands still says so, and one that ends itself or loses its disk comes back', async ({ cluster }) => {
     await cluster.until(synchronized);
-    const since = await newestEvent(cluster);
+    const since = await fetchNewestSeq(cluster);
     expect(await cluster.lab('stall', 'kmc', '1200ms')).toMatchObject({ code: 0, out: expect.stringContaining('kmc: stands still for 1.2 s') });
     const [stalled] = await told(cluster, since, 'heartbeat.stalled');
     expect(stalled).toMatchObject({ node: 1 });
@@ -228,7 +228,7 @@ describe('a link', () => {
 
   it('loses one message that is named, and what nobody can read, and the cluster gets over both', async ({ cluster }) => {
     await cluster.until(synchronized);
-    const since = await newestEvent(cluster);
+    const since = await fetchNewestSeq(cluster);
     expect(await cluster.lab('drop', 'berkeley.poll', 'tapmi:kmc')).toMatchObject({
       code: 0,
       out: expect.stringContaining('the next berkeley.poll'),
@@ -258,7 +258,7 @@ describe('the critical section', () => {
     const first = JSON.parse((await cluster.lab('enter', 'kmc', '--json')).out);
     expect(first).toMatchObject({ ok: true, node: 'kmc', write: 'written', token: expect.stringMatching(/^\d+\.3\.\d+\/\d+$/) });
 
-    const since = await newestEvent(cluster);
+    const since = await fetchNewestSeq(cluster);
     await cluster.act('enter', 'kmc');
     await told(cluster, since, 'mutex.entered');
     await cluster.act('pause', 'kmc');
@@ -304,7 +304,7 @@ describe('the critical section', () => {
 describe('what runs', () => {
   it('is another clock rule and another election, when the cluster is told to', async ({ cluster }) => {
     const before = await cluster.until(synchronized);
-    const since = await newestEvent(cluster);
+    const since = await fetchNewestSeq(cluster);
     const number = before.setup?.number ?? 0;
     const switched = await cluster.lab('switch', '--clock', 'cristian', '--election', 'ring', '--json');
     expect(JSON.parse(switched.out)).toMatchObject({ ok: true, setup: { number: number + 1, election: 'ring', clock: 'cristian' } });

@@ -3,14 +3,14 @@
  * checkers and held to the same expectations.
  */
 import { describe, expect, it, vi } from 'vitest';
-import { perform } from '../../services/lab/runner/stage.ts';
+import { runInRealTime } from '../../services/lab/runner/stage.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { judge, type Run, type Scenario } from '../../shared/scenario/scenario.ts';
-import { play } from '../../shared/sim/play.ts';
+import { checkRun, type Run, type Scenario } from '../../shared/scenario/scenario.ts';
+import { runScenario } from '../../shared/sim/play.ts';
 
 const worlds: Readonly<Record<string, (scenario: Scenario) => Promise<Run>>> = {
-  simulator: async (scenario) => play(scenario),
-  processes: (scenario) => perform(scenario, 'processes', scenario.seed),
+  simulator: async (scenario) => runScenario(scenario),
+  processes: (scenario) => runInRealTime(scenario, 'processes', scenario.seed),
 };
 
 // The test runner sets a MODE of its own, which is none of ours.
@@ -20,7 +20,7 @@ const named = (...names: readonly string[]) => scenarios.filter(({ name }) => na
 
 describe.each(Object.entries(worlds))('in the world %s', (_, run) => {
   it.each(named('cristian-devices', 'berkeley-four', 'member-returns'))('%s holds', { timeout: 90_000 }, async (_name, scenario) => {
-    const judgement = judge(await run(scenario));
+    const judgement = checkRun(await run(scenario));
     expect(judgement.expectations.filter((e) => !e.met)).toEqual([]);
     expect(judgement.verdicts.filter((v) => v.verdict !== 'holds')).toEqual([]);
     // A claim that was never made cannot have been false.
@@ -32,7 +32,7 @@ describe.each(Object.entries(worlds))('in the world %s', (_, run) => {
     '%s teaches its lesson',
     { timeout: 90_000 },
     async (_name, scenario) => {
-      const { held, ...found } = judge(await run(scenario));
+      const { held, ...found } = checkRun(await run(scenario));
       expect({ held, found: held ? undefined : found }).toEqual({ held: true, found: undefined });
     },
   );

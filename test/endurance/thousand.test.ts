@@ -1,14 +1,14 @@
 /** A thousand members, as many as the simulator is asked for: one election and one round of Berkeley, each exactly what its paper says. */
 import { expect, test } from 'vitest';
-import { constant, uniform } from '../../shared/faults/delay.ts';
-import { measure } from '../../shared/sim/measure.ts';
+import { constantDelay, uniformDelay } from '../../shared/faults/delay.ts';
+import { measureClocks } from '../../shared/sim/measure.ts';
 import { measureElection } from '../../shared/sim/measure-election.ts';
 import { milliseconds, none, ppm, seconds } from '../../shared/time.ts';
 
 const common = { nodes: 1_000, loss: 0, runs: 1, seed: 1 };
 
 test('a Bully election among a thousand costs what the closed forms say', () => {
-  const delay = constant(milliseconds(10));
+  const delay = constantDelay(milliseconds(10));
   const { leader, messages, verdicts } = measureElection({
     ...common,
     delay,
@@ -27,10 +27,10 @@ test('a Bully election among a thousand costs what the closed forms say', () => 
 });
 
 test('a round of Berkeley corrects every one of a thousand, and all that they claim is true', () => {
-  const { messages, clock, verdicts } = measure({
+  const { messages, clock, verdicts } = measureClocks({
     ...common,
     clock: 'berkeley',
-    delay: uniform(milliseconds(5), milliseconds(25)),
+    delay: uniformDelay(milliseconds(5), milliseconds(25)),
     drift: ppm(0),
     offset: milliseconds(10),
     samples: 8,

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { z } from 'zod';
-import { anyone, id, own, ownTerm } from '../../shared/model/schema.ts';
+import { anyNodeId, id, senderIncarnation, senderTerm } from '../../shared/model/schema.ts';
 import { termText, vector } from '../../shared/wire/event-schema.ts';
 import type { Roles, Sender } from '../../shared/wire/plausible.ts';
 
@@ -19,12 +19,12 @@ export function arbitrary(schema: z.core.$ZodType, named?: Named): fc.Arbitrary<
   if (named !== undefined) {
     const { cluster, from } = named;
     if (schema === id) return fc.constantFrom(...[...cluster].flatMap(([node, role]) => (role === 'member' ? [node] : [])));
-    if (schema === anyone) return fc.constantFrom(...cluster.keys());
-    if (schema === own) return fc.constant(from.incarnation);
-    if (schema === ownTerm) return fc.nat().map((number) => ({ number, node: from.id, incarnation: from.incarnation }));
+    if (schema === anyNodeId) return fc.constantFrom(...cluster.keys());
+    if (schema === senderIncarnation) return fc.constant(from.incarnation);
+    if (schema === senderTerm) return fc.nat().map((number) => ({ number, node: from.id, incarnation: from.incarnation }));
   }
   if (schema === termText) return fc.tuple(fc.nat(), fc.integer({ min: 1, max: 9_999 }), fc.maxSafeNat()).map((parts) => parts.join('.'));
-  if (schema === vector) return fc.dictionary(of(anyone).map(String), fc.maxSafeNat(), { maxKeys: 20 }).map((entries) => ({ ...entries }));
+  if (schema === vector) return fc.dictionary(of(anyNodeId).map(String), fc.maxSafeNat(), { maxKeys: 20 }).map((entries) => ({ ...entries }));
   // Who has a name is to be believed, and so counts no further than anybody could.
   if (schema instanceof z.ZodNumber) return number(schema, named === undefined ? Number.MAX_SAFE_INTEGER : 2 ** 40);
   if (schema instanceof z.ZodString) return fc.string({ maxLength: schema.maxLength ?? 64 });

@@ -4,8 +4,8 @@
  */
 import { createServer, type Server } from 'node:http';
 import { WebSocket, WebSocketServer } from 'ws';
-import { type Cluster, consoleId, fingerprint, linked, type Peer, rolesOf } from '../../services/common/cluster.ts';
-import { acceptor, dialler, type Identity, SeenNonces, shake } from '../../services/common/net/handshake.ts';
+import { type Cluster, consoleId, fingerprint, needsConnection, type Peer, rolesOf } from '../../services/common/cluster.ts';
+import { createAcceptor, createDialler, type Identity, runHandshake, SeenNonces } from '../../services/common/net/handshake.ts';
 import { Traitor } from './traitor.ts';
 
 /** As many frames a second as a peer may say to one node, less what its pings take. */
@@ -43,7 +43,7 @@ export class Intruder {
   /** Listens where the node did, and dials whom it would dial. */
   async start(): Promise<void> {
     await new Promise<void>((resolve, reject) => this.#server.once('error', reject).listen(this.#self.port, this.#self.host, resolve));
-    for (const peer of this.#cluster) if (linked(this.#self, peer) && peer.id > this.#self.id) this.#dial(peer);
+    for (const peer of this.#cluster) if (needsConnection(this.#self, peer) && peer.id > this.#self.id) this.#dial(peer);
   }
 
   async stop(): Promise<void> {
@@ -57,16 +57,16 @@ export class Intruder {
     if (this.#ended) return;
     const socket = this.#keep(new WebSocket(`ws://${host}:${port}/peer`));
     socket.once('close', () => setTimeout(() => this.#dial({ id, host, port } as Peer), 200));
-    shake(socket, dialler(this.#identity, id, 'peer'), (outcome) => {
+    runHandshake(socket, createDialler(this.#identity, id, 'peer'), (outcome) => {
       if (outcome.ok) this.#attack(socket);
     });
   }
 
   #welcome(socket: WebSocket, history: boolean): void {
     this.#keep(socket);
-    shake(
+    runHandshake(
       socket,
-      acceptor(this.#identity, (from, role) => (role === 'console' ? from === consoleId : from < this.#self.id), this.#seen),
+      createAcceptor(this.#identity, (from, role) => (role === 'console' ? from === consoleId : from < this.#self.id), this.#seen),
       (outcome) => {
         if (!outcome.ok) return;
         if (history) this.#tell(socket);

@@ -7,12 +7,12 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { WebSocket } from 'ws';
 import { type Cluster, fingerprint } from '../../services/common/cluster.ts';
-import { dialler, shake } from '../../services/common/net/handshake.ts';
+import { createDialler, runHandshake } from '../../services/common/net/handshake.ts';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { fetchState, sendCommand } from '../../services/lab/client/console-client.ts';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 import { keyFileIn, portOf } from '../../services/lab/launcher/environment.ts';
-import { type Death, type Launcher, launch } from '../../services/lab/launcher/launcher.ts';
+import { type Launcher, launch, type UnexpectedExit } from '../../services/lab/launcher/launcher.ts';
 import { loopback } from '../../services/lab/launcher/ports.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { Intruder } from './intruder.ts';
@@ -28,7 +28,7 @@ export interface Siege {
 export interface Outcome {
   readonly sent: number;
   readonly strangers: number;
-  readonly deaths: readonly Death[];
+  readonly deaths: readonly UnexpectedExit[];
   /** Resident memory of the largest program, in MiB, halfway and at the end of the siege. */
   readonly memory: readonly [halfway: number, end: number];
   /** What the rules found after the device alone, which may say next to nothing, had attacked. */
@@ -45,7 +45,7 @@ const usual = ['election=bully', 'mode=classic', 'clock=berkeley', 'mutex=centra
 const recoveryMs = 30_000;
 
 export async function besiege({ members, phase, seed, say = () => undefined }: Siege): Promise<Outcome> {
-  const deaths: Death[] = [];
+  const deaths: UnexpectedExit[] = [];
   const launcher = await launch({
     nodes: clusterOf(members),
     ports: { base: 0, console: 0 },
@@ -136,10 +136,14 @@ function knock(cluster: Cluster): { stop(): number } {
       sockets.add(socket);
       socket.once('close', () => sockets.delete(socket));
       const from = [1, 77, 100, 101][knocks % 4] as number;
-      shake(socket, dialler({ key: randomBytes(32), cluster: fingerprint(cluster), id: from, incarnation: Date.now() * 1_000 }, id, 'peer'), () => {
-        if (socket.readyState === socket.OPEN) socket.send('{"type":"ping"}');
-        setTimeout(() => socket.terminate(), 100);
-      });
+      runHandshake(
+        socket,
+        createDialler({ key: randomBytes(32), cluster: fingerprint(cluster), id: from, incarnation: Date.now() * 1_000 }, id, 'peer'),
+        () => {
+          if (socket.readyState === socket.OPEN) socket.send('{"type":"ping"}');
+          setTimeout(() => socket.terminate(), 100);
+        },
+      );
     }
   }, 500);
   return {

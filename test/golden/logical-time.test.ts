@@ -1,12 +1,12 @@
 /** Logical time in print: the shortest scenario once more, each line with its Lamport, vector and hybrid time. */
 import { expect, it } from 'vitest';
-import { report } from '../../shared/report/report.ts';
+import { formatRunReport } from '../../shared/report/report.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { judge } from '../../shared/scenario/scenario.ts';
-import { play } from '../../shared/sim/play.ts';
+import { checkRun } from '../../shared/scenario/scenario.ts';
+import { runScenario } from '../../shared/sim/play.ts';
 
 it('the textbook average is printed as before, with its logical time', async () => {
-  const run = play(scenarios.find(({ name }) => name === 'lab-sheet-average') ?? expect.fail());
-  const printed = report(run, judge(run), { withTranscript: true, stamps: true }).join('\n');
+  const run = runScenario(scenarios.find(({ name }) => name === 'lab-sheet-average') ?? expect.fail());
+  const printed = formatRunReport(run, checkRun(run), { withTranscript: true, stamps: true }).join('\n');
   await expect(`${printed}\n`).toMatchFileSnapshot('logical-time.txt');
 });

@@ -3,17 +3,17 @@
  * and where it is right, let `npx vitest run --project golden --update` write the new one.
  */
 import { describe, expect, it } from 'vitest';
-import { report } from '../../shared/report/report.ts';
+import { formatRunReport } from '../../shared/report/report.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { judge } from '../../shared/scenario/scenario.ts';
-import { play } from '../../shared/sim/play.ts';
+import { checkRun } from '../../shared/scenario/scenario.ts';
+import { runScenario } from '../../shared/sim/play.ts';
 
 describe.each(scenarios.map((s) => [s.name, s] as const))('%s', (name, scenario) => {
-  const run = play(scenario);
-  const judgement = judge(run);
+  const run = runScenario(scenario);
+  const judgement = checkRun(run);
 
   it('is printed as before', async () => {
-    await expect(`${report(run, judgement, { withTranscript: true }).join('\n')}\n`).toMatchFileSnapshot(`${name}.txt`);
+    await expect(`${formatRunReport(run, judgement, { withTranscript: true }).join('\n')}\n`).toMatchFileSnapshot(`${name}.txt`);
   });
 
   it('ends as it should', () => {
@@ -22,7 +22,7 @@ describe.each(scenarios.map((s) => [s.name, s] as const))('%s', (name, scenario)
   });
 
   it('gives the same bytes with the same seed, and others with another where chance has a part', () => {
-    const bytes = (seed: number): string => JSON.stringify(play(scenario, seed).history);
+    const bytes = (seed: number): string => JSON.stringify(runScenario(scenario, seed).history);
     expect(bytes(7)).toBe(bytes(7));
     expect(bytes(7) === bytes(8)).toBe(scenario.delay.distribution === 'constant');
   });

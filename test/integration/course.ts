@@ -1,7 +1,7 @@
 /** What the checkers, and the questions of a test, make of the course of a cluster of processes or containers. */
-import { ClockJudge } from '../../shared/checkers/clock.ts';
-import { commandOf } from '../../shared/checkers/election/terms.ts';
-import { ElectionJudge } from '../../shared/checkers/election.ts';
+import { ClockChecker } from '../../shared/checkers/clock.ts';
+import { commandTermOf } from '../../shared/checkers/election/terms.ts';
+import { ElectionChecker } from '../../shared/checkers/election.ts';
 import type { Verdict } from '../../shared/checkers/verdict.ts';
 import { type Algorithm, electionDefaults, type Mode } from '../../shared/elections/config.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
@@ -21,8 +21,8 @@ export function termOf(text: string | null | undefined): Term {
 
 /** All that the checkers of clocks and of elections find. */
 export function verdictsOn(course: readonly HistoryEvent[], held: Held = {}): readonly Verdict[] {
-  const clocks = new ClockJudge({ rho: ppm(200) });
-  const elections = new ElectionJudge({ ...electionDefaults, ...held });
+  const clocks = new ClockChecker({ rho: ppm(200) });
+  const elections = new ElectionChecker({ ...electionDefaults, ...held });
   for (const event of course) {
     clocks.observe(event);
     elections.observe(event);
@@ -60,6 +60,6 @@ export const reigns = (course: readonly HistoryEvent[]) =>
 /** What the leader of `term` told others to do after `at`. */
 export const commandsOf = (term: Term, course: readonly HistoryEvent[], at: number): readonly HistoryEvent[] =>
   course.filter((event) => {
-    const named = event.kind === 'message.sent' && event.trueUs > at ? commandOf(event.message) : undefined;
+    const named = event.kind === 'message.sent' && event.trueUs > at ? commandTermOf(event.message) : undefined;
     return named !== undefined && event.node === term.node && compareTerms(named, term) === 0;
   });

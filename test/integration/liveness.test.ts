@@ -6,10 +6,10 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { wallNow } from '../../services/common/clock.ts';
 import { parseCluster } from '../../services/common/cluster.ts';
-import { type Collector, collect } from '../../services/console/collector.ts';
-import { ControlRoom } from '../../services/console/monitor/control-room.ts';
-import { watching } from '../../services/lab/commands/cluster/status.ts';
-import { keepLive, type Socket } from '../../services/web/connection/live.ts';
+import { type Collector, startCollector } from '../../services/console/collector.ts';
+import { Monitor } from '../../services/console/monitor/control-room.ts';
+import { watchState } from '../../services/lab/commands/cluster/status.ts';
+import { connectLive, type Socket } from '../../services/web/connection/live.ts';
 import { createStore } from '../../services/web/state/store.ts';
 import { ppm } from '../../shared/time.ts';
 import { steady } from '../unit/console/cast.ts';
@@ -60,9 +60,9 @@ describe('over a line that goes dead', () => {
     await here.start(1, { PING_MS });
     const parsed = parseCluster(here.cluster.replace(`:${here.port(1)}`, `:${line.port}`));
     if (!parsed.ok) return expect.fail(parsed.errors.join());
-    const room = new ControlRoom(parsed.cluster, 'processes', { rho: ppm(200) });
+    const room = new Monitor(parsed.cluster, 'processes', { rho: ppm(200) });
     toBeEnded<Collector>(
-      collect(parsed.cluster, key, room, {
+      startCollector(parsed.cluster, key, room, {
         nowUs: () => performance.now() * 1_000,
         bootId: 'a host of its own',
         usesHostClocks: false,
@@ -86,7 +86,7 @@ describe('over a line that goes dead', () => {
     const sockets: WebSocket[] = [];
     ends.push(() => sockets.map((socket) => socket.terminate()));
     const faster = 20;
-    keepLive(store, undefined, {
+    connectLive(store, undefined, {
       dial() {
         const origin = `http://127.0.0.1:${line.port}`;
         const options = { origin, perMessageDeflate: false, closeTimeout: 100 };
@@ -112,7 +112,7 @@ describe('over a line that goes dead', () => {
     vi.stubEnv('PING_MS', PING_MS);
     ends.push(() => vi.unstubAllEnvs());
     let shownMs = 0;
-    const watched = watching({ consoleUrl: `http://127.0.0.1:${line.port}` }, () => {
+    const watched = watchState({ consoleUrl: `http://127.0.0.1:${line.port}` }, () => {
       shownMs = performance.now();
     });
     const ended = expect(watched).rejects.toThrow('the cluster has ended');

@@ -1,7 +1,7 @@
 /** Berkeley's algorithm in numbers: the lab sheet's example, wild clocks, majorities, convergence, and the cost of a round. */
 import { describe, expect, it } from 'vitest';
 import type { Average } from '../../shared/clocks/agreement.ts';
-import { constant, uniform } from '../../shared/faults/delay.ts';
+import { constantDelay, uniformDelay } from '../../shared/faults/delay.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { between, stream } from '../../shared/random.ts';
 import { milliseconds, ppm, seconds } from '../../shared/time.ts';
@@ -119,7 +119,7 @@ describe('the cost of a round', () => {
 describe('a group of clocks that drift by +100, +50, 0 and -50 ppm', () => {
   it('runs at the mean of their rates: 15 ms fast in ten minutes', () => {
     const members = [100, 50, 0, -50].map((rate) => ({ drift: ppm(rate) }));
-    const cluster = new Cluster({ rule: 'berkeley', members, rules: delayed(constant(milliseconds(10))), berkeley: { period: seconds(10) } });
+    const cluster = new Cluster({ rule: 'berkeley', members, rules: delayed(constantDelay(milliseconds(10))), berkeley: { period: seconds(10) } });
     const error = (): number => cluster.members.reduce((sum, id) => sum + cluster.clock(id).errorUs, 0) / 4;
     cluster.run(seconds(60));
     const before = error();
@@ -138,7 +138,7 @@ describe('five clocks that begin a second apart, over links of 2 to 8 ms', () =>
       [-240, -95],
       [30, 15],
     ].map(([offset = 0, drift = 0]) => ({ offset: milliseconds(offset), drift: ppm(drift) }));
-    const links = delayed(uniform(milliseconds(2), milliseconds(8)));
+    const links = delayed(uniformDelay(milliseconds(2), milliseconds(8)));
     const cluster = new Cluster({ rule: 'berkeley', members, rules: links }).run(seconds(60));
     const spreads = Array.from({ length: 60 }, () => {
       const errors = cluster.run(seconds(1)).members.map((id) => cluster.clock(id).errorUs);

@@ -1,14 +1,14 @@
 /** Berkeley's settings are obeyed by the algorithm and by its checker. */
 import { expect, it } from 'vitest';
-import { scenarioOf } from '../../shared/scenario/file/reader.ts';
-import { finalClocks, judge } from '../../shared/scenario/scenario.ts';
-import { play } from '../../shared/sim/play.ts';
+import { readScenario } from '../../shared/scenario/file/reader.ts';
+import { checkRun, finalClocks } from '../../shared/scenario/scenario.ts';
+import { runScenario } from '../../shared/sim/play.ts';
 
 function run(fields) {
-  const read = scenarioOf({ lockstep: 1, name: 'test', ...fields });
+  const read = readScenario({ lockstep: 1, name: 'test', ...fields });
   if (!read.ok) throw new Error(read.error);
-  const played = play(read.scenario);
-  const { verdicts } = judge(played);
+  const played = runScenario(read.scenario);
+  const { verdicts } = checkRun(played);
   return { clocks: [...finalClocks(played).values()], verdicts, average: verdicts.find(({ rule }) => rule === 'berkeley.average') };
 }
 

@@ -1,18 +1,18 @@
 /** Who is to blame where two are inside: whoever stood still inside, and not somebody who had stood still idle a while before. */
 import { expect, it } from 'vitest';
-import { uniform } from '../../shared/faults/delay.ts';
+import { uniformDelay } from '../../shared/faults/delay.ts';
 import { mutexDefaults } from '../../shared/locks/config.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import { nodeId } from '../../shared/protocol.ts';
-import { type Deed, judge, type Scenario } from '../../shared/scenario/scenario.ts';
-import { play } from '../../shared/sim/play.ts';
+import { checkRun, type Scenario, type TimelineEntry } from '../../shared/scenario/scenario.ts';
+import { runScenario } from '../../shared/sim/play.ts';
 import { milliseconds, ppm, seconds } from '../../shared/time.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const right = { offset: milliseconds(0), drift: ppm(0) };
-const does = (at: number, verb: 'pause' | 'resume' | 'enter', node: string): Deed => ({ at: seconds(at), verb, node });
+const does = (at: number, verb: 'pause' | 'resume' | 'enter', node: string): TimelineEntry => ({ at: seconds(at), verb, node });
 
-const verdictsOf = (span: number, timeline: readonly Deed[], other: Partial<Scenario> = {}) => {
+const verdictsOf = (span: number, timeline: readonly TimelineEntry[], other: Partial<Scenario> = {}) => {
   const scenario: Scenario = {
     name: 'blamed',
     title: 'Somebody stands still.',
@@ -24,16 +24,16 @@ const verdictsOf = (span: number, timeline: readonly Deed[], other: Partial<Scen
     clock: 'berkeley',
     election: {},
     mutex: { workload: { think: 'off', shortest: seconds(3), longest: seconds(3) } },
-    delay: uniform(milliseconds(2), milliseconds(8)),
+    delay: uniformDelay(milliseconds(2), milliseconds(8)),
     loss: 0,
     span: seconds(span),
     timeline,
     expectations: [],
     ...other,
   };
-  return judge(play(scenario)).verdicts;
+  return checkRun(runScenario(scenario)).verdicts;
 };
-const played = (span: number, timeline: readonly Deed[]) => {
+const played = (span: number, timeline: readonly TimelineEntry[]) => {
   const verdicts = verdictsOf(span, timeline);
   return (rule: string) => verdicts.find((v) => v.rule === rule);
 };

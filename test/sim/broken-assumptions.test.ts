@@ -1,12 +1,12 @@
 /** A sound algorithm whose assumption is broken gets a verdict that names the assumption, and never `bug`. */
 import { describe, expect, it } from 'vitest';
-import { scenarioOf } from '../../shared/scenario/file/reader.ts';
-import { judge } from '../../shared/scenario/scenario.ts';
-import { play } from '../../shared/sim/play.ts';
+import { readScenario } from '../../shared/scenario/file/reader.ts';
+import { checkRun } from '../../shared/scenario/scenario.ts';
+import { runScenario } from '../../shared/sim/play.ts';
 
 function verdictOn(invariant: string, fields: object) {
-  const read = scenarioOf({ lockstep: 1, name: 'x', nodes: 3, ...fields });
-  const { verdicts } = judge(play(read.ok ? read.scenario : expect.fail(read.errors.join())));
+  const read = readScenario({ lockstep: 1, name: 'x', nodes: 3, ...fields });
+  const { verdicts } = checkRun(runScenario(read.ok ? read.scenario : expect.fail(read.errors.join())));
   expect(verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
   return verdicts.find(({ rule }) => rule === invariant);
 }
@@ -56,7 +56,7 @@ it('expects a second Maekawa grant after the arbiter suspected the holder', () =
 });
 
 it('refuses a mistyped invariant with a suggestion', () => {
-  expect(scenarioOf({ lockstep: 1, name: 'x', expect: { verdicts: { 'mutex.exclusoin': 'holds' } } })).toMatchObject({
+  expect(readScenario({ lockstep: 1, name: 'x', expect: { verdicts: { 'mutex.exclusoin': 'holds' } } })).toMatchObject({
     errors: [expect.stringContaining('did you mean mutex.exclusion?')],
     paths: [['expect', 'verdicts', 'mutex.exclusoin']],
   });

@@ -2,15 +2,15 @@
  * A simulated cluster with its judge attached, for the suites of this room: the checkers hear of everything as it happens,
  * and judge every claim at regular instants as well, so that no claim escapes between two bends or at the end of a run.
  */
-import { ClockJudge } from '../../shared/checkers/clock.ts';
+import { ClockChecker } from '../../shared/checkers/clock.ts';
 import type { Verdict } from '../../shared/checkers/verdict.ts';
 import { defaults as berkeleyDefaults } from '../../shared/clocks/berkeley/berkeley.ts';
 import { defaults as cristianDefaults } from '../../shared/clocks/cristian/cristian.ts';
 import { defaults as marzulloDefaults } from '../../shared/clocks/marzullo/marzullo.ts';
-import { type Delay, uniform } from '../../shared/faults/delay.ts';
-import type { Rule } from '../../shared/faults/rules.ts';
+import { type Delay, uniformDelay } from '../../shared/faults/delay.ts';
+import type { LinkRule } from '../../shared/faults/rules.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
-import { type ClockRule, type Node, type NodeConfig, node, type Role } from '../../shared/node.ts';
+import { type ClockAlgorithmName, type Node, type NodeConfig, node, type Role } from '../../shared/node.ts';
 import type { ClockAt } from '../../shared/oracle.ts';
 import { type NodeId, nodeId, type Protocol } from '../../shared/protocol.ts';
 import { Simulator } from '../../shared/sim/simulator.ts';
@@ -23,7 +23,7 @@ export interface Clock {
 
 export interface Setup {
   readonly seed?: number;
-  readonly rule: ClockRule;
+  readonly rule: ClockAlgorithmName;
   /** Members 1, 2, ... and devices 101, 102, ...; the last member leads. */
   readonly members: readonly Clock[];
   readonly devices?: readonly Clock[];
@@ -31,7 +31,7 @@ export interface Setup {
   readonly cristian?: Partial<NodeConfig['cristian']>;
   /** Whom devices ask: the leader alone, or every member. */
   readonly servers?: 'leader' | 'all';
-  readonly rules?: readonly Rule[];
+  readonly rules?: readonly LinkRule[];
   /** Replaces the protocol of a node, for example by one with a bug. */
   readonly mutate?: (protocol: Protocol<Node>, id: NodeId) => Protocol<Node>;
   /** Replaces an event before it is judged. */
@@ -39,19 +39,19 @@ export interface Setup {
   readonly rho?: Ppm;
 }
 
-export const lan: Delay = uniform(milliseconds(5), milliseconds(25));
-export const delayed = (delay: Delay): readonly Rule[] => [{ does: 'delay', delay }];
+export const lan: Delay = uniformDelay(milliseconds(5), milliseconds(25));
+export const delayed = (delay: Delay): readonly LinkRule[] => [{ does: 'delay', delay }];
 
 export class Cluster {
   readonly sim: Simulator;
   readonly history: HistoryEvent[] = [];
   readonly ids: readonly NodeId[];
   readonly members: readonly NodeId[];
-  readonly #judge: ClockJudge;
+  readonly #judge: ClockChecker;
 
   constructor(setup: Setup) {
     const rho = setup.rho ?? ppm(200);
-    this.#judge = new ClockJudge({
+    this.#judge = new ClockChecker({
       rho,
       average: setup.berkeley?.average ?? berkeleyDefaults.average,
       gamma: setup.berkeley?.gamma ?? berkeleyDefaults.gamma,

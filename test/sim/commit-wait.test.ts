@@ -3,23 +3,23 @@ import { describe, expect, it } from 'vitest';
 import { node } from '../../shared/node.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { convergence } from '../../shared/scenario/catalog/clock/averaging.ts';
-import { rulesOf } from '../../shared/scenario/scenario.ts';
-import { type Committed, commitInTurn } from '../../shared/sim/commit-wait.ts';
+import { baseLinkRulesOf } from '../../shared/scenario/scenario.ts';
+import { type CommitWaitFigures, measureCommitWait } from '../../shared/sim/commit-wait.ts';
 import { Simulator } from '../../shared/sim/simulator.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
 import { nodeConfig } from '../../shared/tuning.ts';
 
 /** Five nodes in step, whose clocks are then disturbed, and 2,000 transactions on them in turn. */
-function commits(wait: boolean, disturb?: (sim: Simulator) => void): Committed {
+function commits(wait: boolean, disturb?: (sim: Simulator) => void): CommitWaitFigures {
   const sim = new Simulator({
     seed: 1,
     processes: convergence.nodes.map((n) => ({ ...n, protocol: node(nodeConfig(n.role, 'berkeley')) })),
-    rules: rulesOf(convergence),
+    rules: baseLinkRulesOf(convergence),
     observe: () => undefined,
   });
   sim.run(seconds(10));
   disturb?.(sim);
-  return commitInTurn(sim, [1, 2, 3, 4].map(nodeId), 2_000, wait);
+  return measureCommitWait(sim, [1, 2, 3, 4].map(nodeId), 2_000, wait);
 }
 
 describe('commit wait', () => {

@@ -1,7 +1,7 @@
 /** The same seed gives the same run, byte for byte; everything that is found in a simulation can be found again. */
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { measure } from '../../shared/sim/measure.ts';
+import { measureClocks } from '../../shared/sim/measure.ts';
 import { microseconds } from '../../shared/time.ts';
 import { oneReading } from './experiment.ts';
 import { play } from './plan.ts';
@@ -31,7 +31,7 @@ describe('a simulated run', () => {
 describe('a measurement', () => {
   const experiment = { ...oneReading, nodes: 3, loss: 0.1, offset: microseconds(500_000), runs: 20 };
   it('is the same for the same seed, and another for another', () => {
-    const measured = (seed: number) => JSON.stringify({ ...measure({ ...experiment, seed }), seed: 0 });
+    const measured = (seed: number) => JSON.stringify({ ...measureClocks({ ...experiment, seed }), seed: 0 });
     expect(measured(7)).toBe(measured(7));
     expect(measured(8)).not.toBe(measured(7));
   });

@@ -1,7 +1,7 @@
 /** What happens to a cluster all day: the leader is killed, paused, cut off, and comes back. */
 import { describe, expect, it } from 'vitest';
 import type { Mode } from '../../shared/elections/config.ts';
-import { partition } from '../../shared/faults/rules.ts';
+import { partitionRulesOf } from '../../shared/faults/rules.ts';
 import { compareTerms, type NodeId } from '../../shared/protocol.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
 import { algorithms, Electorate, links } from './electorate.ts';
@@ -83,7 +83,7 @@ describe('a partition of three and seven', () => {
     const cluster = new Electorate({ size: 10, election: { mode } });
     const sides = [cluster.ids.slice(7), cluster.ids.slice(0, 7)];
     return cluster
-      .at(seconds(5), () => cluster.sim.setLinkRules([...partition(sides), ...links]))
+      .at(seconds(5), () => cluster.sim.setLinkRules([...partitionRulesOf(sides), ...links]))
       .at(seconds(15), () => cluster.sim.setLinkRules(links));
   };
 
@@ -199,7 +199,7 @@ it('a process whose own call came to nothing, and was put off, does not stay wit
   const [, , , four, five] = cluster.ids as [NodeId, NodeId, NodeId, NodeId, NodeId];
   cluster.run(seconds(8));
   for (let i = 0; i < 4; i += 1) {
-    cluster.sim.setLinkRules([...partition([[four], [five]]), ...links]);
+    cluster.sim.setLinkRules([...partitionRulesOf([[four], [five]]), ...links]);
     cluster.call(3);
     cluster.run(milliseconds(600));
     cluster.sim.setLinkRules(links);

@@ -1,6 +1,6 @@
 /** Elections end with a leader when calls collide, and when a high process can send but not receive. */
 import { describe, expect, it } from 'vitest';
-import { constant } from '../../shared/faults/delay.ts';
+import { constantDelay } from '../../shared/faults/delay.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { measureElection } from '../../shared/sim/measure-election.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
@@ -10,7 +10,7 @@ it.each([
   { seed: 13, runs: 1 },
   { seed: 1, runs: 200 },
 ])('a postponed call of the timed election is made although the dead leader is still followed (seed $seed)', (draws) => {
-  const cluster = { nodes: 5, down: [5], initiators: [1, 2, 3, 4], delay: constant(milliseconds(10)), loss: 0, span: undefined };
+  const cluster = { nodes: 5, down: [5], initiators: [1, 2, 3, 4], delay: constantDelay(milliseconds(10)), loss: 0, span: undefined };
   const { leader, verdicts } = measureElection({ algorithm: 'timed', mode: 'classic', ...cluster, ...draws });
   expect(leader).not.toBeNull();
   expect(verdicts.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);

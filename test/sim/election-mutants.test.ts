@@ -1,6 +1,6 @@
 /** Bugs planted into elections, each of them one that somebody has written: a checker that never failed has proven nothing. */
 import { describe, expect, it } from 'vitest';
-import { constant } from '../../shared/faults/delay.ts';
+import { constantDelay } from '../../shared/faults/delay.ts';
 import type { Node } from '../../shared/node.ts';
 import { type Input, type Member, nodeId, type Protocol } from '../../shared/protocol.ts';
 import { type ElectionExperiment, measureElection } from '../../shared/sim/measure-election.ts';
@@ -17,7 +17,15 @@ const misled =
 
 const measured = (experiment: Partial<ElectionExperiment>) => {
   const elected: number[] = [];
-  const base = { algorithm: 'bully', mode: 'classic', nodes: 10, down: [], initiators: [5], delay: constant(milliseconds(10)), loss: 0 } as const;
+  const base = {
+    algorithm: 'bully',
+    mode: 'classic',
+    nodes: 10,
+    down: [],
+    initiators: [5],
+    delay: constantDelay(milliseconds(10)),
+    loss: 0,
+  } as const;
   const result = measureElection({ ...base, span: undefined, runs: 1, seed: 1, ...experiment }, (e) => {
     if (e.kind === 'election.elected' && e.leader === e.node && e.term.number > 1) elected.push(e.node);
   });

@@ -1,14 +1,14 @@
 /** A simulated cluster that elects its leader, with the judge of elections attached, for the suites of this room. */
-import { ElectionJudge } from '../../shared/checkers/election.ts';
+import { ElectionChecker } from '../../shared/checkers/election.ts';
 import type { Verdict } from '../../shared/checkers/verdict.ts';
 import { defaults as berkeley } from '../../shared/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../shared/clocks/cristian/cristian.ts';
 import { type ElectionConfig, electionDefaults } from '../../shared/elections/config.ts';
-import { aboutElection, electionNames } from '../../shared/elections/index.ts';
-import { uniform } from '../../shared/faults/delay.ts';
-import type { Rule } from '../../shared/faults/rules.ts';
+import { electionDescriptorOf, electionNames } from '../../shared/elections/index.ts';
+import { uniformDelay } from '../../shared/faults/delay.ts';
+import type { LinkRule } from '../../shared/faults/rules.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
-import { type Choice, type ClockRule, type Node, node, type Role } from '../../shared/node.ts';
+import { type Choice, type ClockAlgorithmName, type Node, node, type Role } from '../../shared/node.ts';
 import { type NodeId, nodeId, type Protocol } from '../../shared/protocol.ts';
 import type { Process } from '../../shared/sim/process.ts';
 import { Simulator } from '../../shared/sim/simulator.ts';
@@ -18,12 +18,12 @@ export interface Setup {
   readonly seed?: number;
   readonly size: number;
   readonly election?: Partial<ElectionConfig>;
-  readonly rules?: readonly Rule[];
+  readonly rules?: readonly LinkRule[];
   readonly driftOf?: (id: NodeId) => number;
   readonly offsetOf?: (id: NodeId) => Duration;
   readonly down?: readonly number[];
   /** The members' clock rule, Berkeley's where nothing is said. */
-  readonly clock?: ClockRule;
+  readonly clock?: ClockAlgorithmName;
   /** Clients of the leader's clock, which vote on nothing. */
   readonly devices?: readonly NodeId[];
   /** Whether frames wait with a sender that stands still, as between real nodes. */
@@ -35,21 +35,21 @@ export interface Setup {
 }
 
 /** Those by which the highest who lives leads in the end. */
-export const algorithms = electionNames.filter((name) => aboutElection(name, 'classic').anyLeads !== true);
+export const algorithms = electionNames.filter((name) => electionDescriptorOf(name, 'classic').anyLeads !== true);
 
 /** The live default. */
-export const links: readonly Rule[] = [{ does: 'delay', delay: uniform(milliseconds(2), milliseconds(8)) }];
+export const links: readonly LinkRule[] = [{ does: 'delay', delay: uniformDelay(milliseconds(2), milliseconds(8)) }];
 
 export class Electorate {
   readonly sim: Simulator;
   readonly history: HistoryEvent[] = [];
   readonly ids: readonly NodeId[];
-  readonly #judge: ElectionJudge;
+  readonly #judge: ElectionChecker;
 
   constructor({ seed = 1, size, election, rules = links, down = [], devices = [], delayedBySender = false, ...setup }: Setup) {
     const { driftOf = () => 0, offsetOf = () => none, clock = 'berkeley', mutate = (protocol) => protocol, observe } = setup;
     const config = { ...electionDefaults, ...election };
-    this.#judge = new ElectionJudge(config);
+    this.#judge = new ElectionChecker(config);
     this.ids = Array.from({ length: size }, (_, i) => nodeId(i + 1));
     const process = (role: Role) => {
       const protocol = mutate(node({ role, election: config, clock, cristian, berkeley }));

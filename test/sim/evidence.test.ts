@@ -1,12 +1,12 @@
 /** A run does not pass unless something was checked: `clock.progress`, and no `holds` without evidence. */
 import { describe, expect, it } from 'vitest';
-import { scenarioOf } from '../../shared/scenario/file/reader.ts';
-import { judge } from '../../shared/scenario/scenario.ts';
-import { play } from '../../shared/sim/play.ts';
+import { readScenario } from '../../shared/scenario/file/reader.ts';
+import { checkRun } from '../../shared/scenario/scenario.ts';
+import { runScenario } from '../../shared/sim/play.ts';
 
 function judged(fields: object) {
-  const read = scenarioOf({ lockstep: 1, name: 'evidence', nodes: 3, ...fields });
-  const { verdicts, held } = judge(play(read.ok ? read.scenario : expect.fail(read.errors.join())));
+  const read = readScenario({ lockstep: 1, name: 'evidence', nodes: 3, ...fields });
+  const { verdicts, held } = checkRun(runScenario(read.ok ? read.scenario : expect.fail(read.errors.join())));
   return { held, rules: verdicts.map(({ rule }) => rule), progress: verdicts.find(({ rule }) => rule === 'clock.progress') };
 }
 

@@ -1,9 +1,9 @@
 /** One reading of Cristian's, measured over many runs: what the tests of measurements begin with. */
-import type { Experiment } from '../../shared/sim/measure.ts';
+import type { ClockExperiment } from '../../shared/sim/measure.ts';
 import { milliseconds, none, ppm } from '../../shared/time.ts';
 import { lan } from './cluster.ts';
 
-export const oneReading: Experiment = {
+export const oneReading: ClockExperiment = {
   clock: 'cristian',
   nodes: 2,
   delay: lan,

@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { median } from '../../shared/clocks/agreement.ts';
 import { errorAt } from '../../shared/oracle.ts';
-import { scenarioOf } from '../../shared/scenario/file/reader.ts';
-import { Judges } from '../../shared/scenario/scenario.ts';
-import { staged } from '../../shared/sim/play.ts';
+import { readScenario } from '../../shared/scenario/file/reader.ts';
+import { Checkers } from '../../shared/scenario/scenario.ts';
+import { createScenarioSimulator } from '../../shared/sim/play.ts';
 
 const members = {
   kmc: { offset: '480ms', drift: '80ppm' },
@@ -17,11 +17,11 @@ const devices = { mobile: { role: 'device', offset: '-350ms', drift: '45ppm' }, 
 
 /** Plays the default cluster. Between two clock lines every clock is straight, so the extremes lie at those events. */
 function play(fields, seed = 1) {
-  const read = scenarioOf({ lockstep: 1, name: 'test', election: 'bully', delay: 'uniform:2ms:8ms', nodes: { ...members, ...devices }, ...fields });
+  const read = readScenario({ lockstep: 1, name: 'test', election: 'bully', delay: 'uniform:2ms:8ms', nodes: { ...members, ...devices }, ...fields });
   if (!read.ok) throw new Error(read.error);
   const { scenario } = read;
   const names = new Map(scenario.nodes.map(({ id, name }) => [id, name]));
-  const judges = new Judges(scenario);
+  const judges = new Checkers(scenario);
   const lines = new Map();
   const samples = [];
   const events = [];
@@ -33,7 +33,7 @@ function play(fields, seed = 1) {
     lines.set(names.get(event.node), event);
     sample(event.trueUs);
   };
-  staged(scenario, { seed, vectors: false, observe }).run(scenario.span);
+  createScenarioSimulator(scenario, { seed, vectors: false, observe }).run(scenario.span);
   sample(scenario.span);
   return {
     events,

@@ -3,15 +3,15 @@
  * its claims are true is known exactly; whoever sees it across hosts may doubt that, and must never be wrong about it.
  */
 import { describe, expect, it } from 'vitest';
-import { ClockJudge } from '../../shared/checkers/clock.ts';
-import type { Finding } from '../../shared/checkers/verdict.ts';
+import { ClockChecker } from '../../shared/checkers/clock.ts';
+import type { VerdictKind } from '../../shared/checkers/verdict.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { play } from '../../shared/sim/play.ts';
+import { runScenario } from '../../shared/sim/play.ts';
 import { type Duration, later, milliseconds, minus, none, ppm, sum } from '../../shared/time.ts';
 
-const { history } = play(scenarios.find(({ name }) => name === 'convergence') ?? expect.fail());
+const { history } = runScenario(scenarios.find(({ name }) => name === 'convergence') ?? expect.fail());
 const leader = history.findLast((event) => event.kind === 'clock.line')?.leader ?? expect.fail();
 
 /** Half of the nodes, and with them the leader or not, are observed by a clock that is ahead by `error`. */
@@ -28,8 +28,8 @@ function seen(event: HistoryEvent, error: Duration): HistoryEvent {
 const told = (event: HistoryEvent, lie: Duration): HistoryEvent =>
   event.kind === 'clock.line' && event.offsetUs !== null && event.node !== leader ? { ...event, offsetUs: sum(event.offsetUs, lie) } : event;
 
-function verdicts(lie: Duration, error: Duration, within: Duration): Readonly<Record<string, Finding>> {
-  const judge = new ClockJudge({ rho: ppm(200) });
+function verdicts(lie: Duration, error: Duration, within: Duration): Readonly<Record<string, VerdictKind>> {
+  const judge = new ClockChecker({ rho: ppm(200) });
   for (const { node } of history) judge.hosts.setHost(nodeId(node), { host: isThere(node) ? 'there' : 'here', within });
   const observed = history.map((event) => seen(told(event, lie), error)).toSorted((a, b) => a.trueUs - b.trueUs);
   for (const event of observed) judge.observe(event);

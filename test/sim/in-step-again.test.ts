@@ -1,14 +1,14 @@
 /** A group whose clocks came apart while nobody was to blame is brought together by its next leader. */
 import { describe, expect, it } from 'vitest';
-import { constant } from '../../shared/faults/delay.ts';
-import { partition, type Rule } from '../../shared/faults/rules.ts';
+import { constantDelay } from '../../shared/faults/delay.ts';
+import { type LinkRule, partitionRulesOf } from '../../shared/faults/rules.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
 import { Electorate, links } from './electorate.ts';
 
 describe('a group', () => {
   it('of which a busy leader read two clocks badly before it was lost', () => {
-    const late: Rule = { does: 'delay', from: [nodeId(2), nodeId(3)], to: [nodeId(5)], delay: constant(milliseconds(70)) };
+    const late: LinkRule = { does: 'delay', from: [nodeId(2), nodeId(3)], to: [nodeId(5)], delay: constantDelay(milliseconds(70)) };
     const cluster = new Electorate({ size: 5, rules: [late, ...links], driftOf: (id) => 20 * id });
     cluster.run(seconds(8));
     expect(spread(cluster, [1, 2, 3, 4])).toBeGreaterThan(25_000);
@@ -37,7 +37,7 @@ describe('a group', () => {
     const cluster = new Electorate({ size: 4, driftOf: (id) => 80 * (id % 2) - 40 });
     cluster.run(seconds(8));
     cluster.sim.setLinkRules([
-      ...partition([
+      ...partitionRulesOf([
         [nodeId(1), nodeId(3)],
         [nodeId(2), nodeId(4)],
       ]),

@@ -1,7 +1,7 @@
 /** What papers need links that keep the order for, and what Maekawa's lock needs its later corrections for. */
 import { describe, expect, it } from 'vitest';
 import type { MutexConfig, Workload } from '../../shared/locks/config.ts';
-import type { Plant } from '../../shared/locks/options.ts';
+import type { LockMutator } from '../../shared/locks/options.ts';
 import { incarnation, nodeId } from '../../shared/protocol.ts';
 import { milliseconds } from '../../shared/time.ts';
 import { equal, Locks, onDemand, type Setup } from './mutex-harness.ts';
@@ -73,7 +73,7 @@ describe("Maekawa's lock", () => {
 
   it("stands still now and then without Sanders' correction, in a moderate load", () => {
     /** Nobody is told of a FAILED but the one that asks. */
-    const uncorrected: Plant = (_, paper) => ({
+    const uncorrected: LockMutator = (_, paper) => ({
       ...paper,
       receive(s, from, message, here) {
         const [next, ...sends] = paper.receive(s, from, message, here);
@@ -83,7 +83,7 @@ describe("Maekawa's lock", () => {
       },
     });
     const workload: Workload = { think: milliseconds(30), shortest: milliseconds(1), longest: milliseconds(3) };
-    const stuck = (plant?: Plant): number =>
+    const stuck = (plant?: LockMutator): number =>
       Array.from(
         { length: 60 },
         (_, seed) => new Locks({ config: { algorithm: 'maekawa', workload, ...(plant && { plant }) }, size: 4, each: 20, delay: equal(5), seed }),

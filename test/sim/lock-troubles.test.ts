@@ -4,11 +4,11 @@
  */
 import { expect, it } from 'vitest';
 import type { Algorithm } from '../../shared/elections/config.ts';
-import { uniform } from '../../shared/faults/delay.ts';
+import { uniformDelay } from '../../shared/faults/delay.ts';
 import type { MutexAlgorithm } from '../../shared/locks/config.ts';
 import { nodeId } from '../../shared/protocol.ts';
-import { type Deed, Judges, type Scenario } from '../../shared/scenario/scenario.ts';
-import { staged } from '../../shared/sim/play.ts';
+import { Checkers, type Scenario, type TimelineEntry } from '../../shared/scenario/scenario.ts';
+import { createScenarioSimulator } from '../../shared/sim/play.ts';
 import { milliseconds, none, ppm, seconds } from '../../shared/time.ts';
 
 interface Trouble {
@@ -20,17 +20,17 @@ interface Trouble {
   readonly think: number;
   readonly stay: readonly [shortest: number, longest: number];
   readonly span: number;
-  readonly timeline: readonly Deed[];
+  readonly timeline: readonly TimelineEntry[];
 }
 
 const names = ['p1', 'p2', 'p3', 'p4', 'p5'];
 const right = { offset: none, drift: ppm(0) };
 
 const spell = (from: number, to: number) => ({ at: milliseconds(from), lasts: milliseconds(to - from) });
-const crash = (node: string, from: number, to: number): Deed => ({ ...spell(from, to), verb: 'kill', node });
-const pause = (node: string, from: number, to: number): Deed => ({ ...spell(from, to), verb: 'pause', node });
+const crash = (node: string, from: number, to: number): TimelineEntry => ({ ...spell(from, to), verb: 'kill', node });
+const pause = (node: string, from: number, to: number): TimelineEntry => ({ ...spell(from, to), verb: 'pause', node });
 /** The ledger stays with the others. */
-const cut = (side: readonly string[], from: number, to: number): Deed => ({
+const cut = (side: readonly string[], from: number, to: number): TimelineEntry => ({
   ...spell(from, to),
   verb: 'partition',
   sides: [side, [...names.filter((name) => !side.includes(name)), 'ledger']],
@@ -58,14 +58,14 @@ function bugsOf({
     clock: 'berkeley',
     election: { algorithm: election },
     mutex: { algorithm, workload },
-    delay: uniform(milliseconds(2), milliseconds(8)),
+    delay: uniformDelay(milliseconds(2), milliseconds(8)),
     loss,
     span: seconds(span),
     timeline,
     expectations: [],
   };
-  const judges = new Judges(scenario);
-  const sim = staged(scenario, { seed, delayedBySender: true, observe: (event) => judges.observe(event) });
+  const judges = new Checkers(scenario);
+  const sim = createScenarioSimulator(scenario, { seed, delayedBySender: true, observe: (event) => judges.observe(event) });
   sim.run(scenario.span);
   return judges.verdicts(sim.now()).flatMap(({ rule, verdict, detail }) => (verdict === 'bug' ? [`${rule}: ${detail}`] : []));
 }

@@ -6,19 +6,19 @@ import { describe, expect, it } from 'vitest';
 import { electionNames } from '../../shared/elections/index.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { lockNames } from '../../shared/locks/index.ts';
-import { unstamped } from '../../shared/logical/stamp.ts';
+import { initialStamp } from '../../shared/logical/stamp.ts';
 import type { MemberState, Node } from '../../shared/node.ts';
 import { compareTokens, incarnation, nodeId, type PersistentState, type Protocol, type Register } from '../../shared/protocol.ts';
 import { pick, type Random, stream } from '../../shared/random.ts';
-import { Judges, type Scenario } from '../../shared/scenario/scenario.ts';
-import { staged } from '../../shared/sim/play.ts';
+import { Checkers, type Scenario } from '../../shared/scenario/scenario.ts';
+import { createScenarioSimulator } from '../../shared/sim/play.ts';
 import { type ClockTime, milliseconds, none, ppm, seconds } from '../../shared/time.ts';
 import { readEvent } from '../../shared/wire/events.ts';
-import { type Frame, implausible } from '../../shared/wire.ts';
+import { type Frame, findImplausibility } from '../../shared/wire.ts';
 
 const ledger = nodeId(103);
 const wallUs = Date.UTC(2026, 11) * 1_000;
-const stamp = unstamped(0 as ClockTime);
+const stamp = initialStamp(0 as ClockTime);
 
 type Lock = (typeof lockNames)[number];
 /** The disks that outlive a cluster, by node. A node without an entry is new or was wiped. */
@@ -71,14 +71,14 @@ function deploy(deployment: Deployment, disks: Disks, round: number, seed: numbe
     step(state, input, now) {
       if (input.kind !== 'message') return protocol.step(state, input, now);
       const frame = { type: 'message', seq: 1, stamp, message: input.message, departed: 0, oracle: { sentUs: 0 } } as Frame;
-      const why = implausible(frame, roles, { id: input.from, incarnation: round + 1 }, wallUs);
+      const why = findImplausibility(frame, roles, { id: input.from, incarnation: round + 1 }, wallUs);
       if (why === undefined) return protocol.step(state, input, now);
       rejected.add(`${input.message.kind}: ${why}`);
       return { state, effects: [] };
     },
   });
   const history: HistoryEvent[] = [];
-  const sim = staged(scenario, { seed, vectors: false, mutate: gated, observe: (event) => history.push(event) });
+  const sim = createScenarioSimulator(scenario, { seed, vectors: false, mutate: gated, observe: (event) => history.push(event) });
   const stateOf = (id: number) => sim.process(nodeId(id)).state as MemberState;
 
   let register = disks.get(ledger)?.register ?? { value: 0, generation: 0, highest: null };
@@ -109,7 +109,7 @@ function deploy(deployment: Deployment, disks: Disks, round: number, seed: numbe
   runUntilAllWrite();
   expect(register.value, context).toBeGreaterThan(first.value);
 
-  const judges = new Judges(scenario);
+  const judges = new Checkers(scenario);
   for (const event of history) {
     const read = readEvent(event, { node: event.node, cluster: roles, wallUs, isNewer: false });
     if (read.ok) judges.observe(event);

@@ -4,13 +4,13 @@
  */
 import TinyQueue from 'tinyqueue';
 import { type MutexConfig, mutexDefaults, type Workload } from '../../shared/locks/config.ts';
-import { type Mutex, type MutexProtocol, type MutexState, mutex } from '../../shared/locks/contention.ts';
+import { type MutexProtocol, type MutexState, type MutexTypes, mutex } from '../../shared/locks/contention.ts';
 import type { MutexEvent } from '../../shared/locks/events.ts';
 import { type Effect, type Input, incarnation, type NodeId, nodeId, type Reading, type Term } from '../../shared/protocol.ts';
 import { between, type Random, stream } from '../../shared/random.ts';
 import { type ClockTime, type MonoTime, milliseconds, none, ppm, type RawTime } from '../../shared/time.ts';
 
-type Message = Mutex['message'];
+type Message = MutexTypes['message'];
 /** How long a message takes, in milliseconds; `undefined` where it is lost. */
 export type Delay = (from: number, to: number, message: Message, random: Random) => number | undefined;
 
@@ -143,7 +143,7 @@ export class Locks {
     for (const take of missed) take();
   }
 
-  signal(id: number, input: Input<Mutex>): void {
+  signal(id: number, input: Input<MutexTypes>): void {
     this.#input(this.site(id), input);
   }
 
@@ -193,7 +193,7 @@ export class Locks {
     return { ...readings, pending: none, slewing: ppm(0), frequency: ppm(0), random: this.#random(), lamport: site.lamport };
   }
 
-  #input(site: Site, input: Input<Mutex>): void {
+  #input(site: Site, input: Input<MutexTypes>): void {
     if (!site.up) return;
     if (site.paused !== undefined) {
       site.paused.push(() => this.#input(site, input));
@@ -204,7 +204,7 @@ export class Locks {
     this.#perform(site, effects);
   }
 
-  #perform(site: Site, effects: readonly Effect<Mutex>[]): void {
+  #perform(site: Site, effects: readonly Effect<MutexTypes>[]): void {
     for (const effect of effects) {
       if (effect.kind === 'send') this.#send(site, effect.to, effect.message);
       if (effect.kind === 'set-timer') this.#setTimer(site, effect.timer, effect.after / 1_000);
@@ -231,7 +231,7 @@ export class Locks {
     });
   }
 
-  #setTimer(site: Site, timer: Mutex['timer'], afterMs: number): void {
+  #setTimer(site: Site, timer: MutexTypes['timer'], afterMs: number): void {
     if (timer === 'mutex.want' && site.entries >= (this.#setup.each ?? Number.POSITIVE_INFINITY)) return;
     const armed = Symbol(timer);
     site.timers.set(timer, armed);
@@ -248,7 +248,7 @@ export class Locks {
     this.at(this.now + afterMs, ring);
   }
 
-  #observe(site: Site, event: Mutex['event']): void {
+  #observe(site: Site, event: MutexTypes['event']): void {
     site.lamport += 1;
     if (event.kind !== 'mutex.recovered') this.events.push({ ...event, node: site.id, at: this.now });
     if (event.kind === 'mutex.requested') site.wanting = { request: event.request, timestamp: event.timestamp, requested: this.now };

@@ -3,7 +3,7 @@ import type { Average } from '../../shared/clocks/agreement.ts';
 import type { Estimator } from '../../shared/clocks/cristian/estimators.ts';
 import { type Discipline, disciplineNames } from '../../shared/clocks/disciplines/index.ts';
 import type { Delay } from '../../shared/faults/delay.ts';
-import { partition } from '../../shared/faults/rules.ts';
+import { partitionRulesOf } from '../../shared/faults/rules.ts';
 import type { NodeId } from '../../shared/protocol.ts';
 import { between, pick, type Random, stream } from '../../shared/random.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds, sum } from '../../shared/time.ts';
@@ -60,7 +60,7 @@ export function play(seed: number, clocksFail = false): Cluster {
     const cut = whole(random, 1, cluster.ids.length - 1);
     const sides = [cluster.ids.slice(0, cut), cluster.ids.slice(cut)];
     const at = within(random, span);
-    cluster.at(at, () => cluster.sim.setLinkRules([...partition(sides), ...rules]));
+    cluster.at(at, () => cluster.sim.setLinkRules([...partitionRulesOf(sides), ...rules]));
     cluster.at(sum(at, within(random, seconds(10))), () => cluster.sim.setLinkRules(rules));
   }
   return cluster.run(span, milliseconds(250));

@@ -1,12 +1,12 @@
 /** Every planted bug is named by its rule, in a whole cluster, and nothing is found in the same cluster without it. */
 import { expect, it } from 'vitest';
 import { mutants } from '../../services/lab/mutants/index.ts';
-import { trial } from '../../services/lab/mutants/mutant.ts';
+import { runMutant } from '../../services/lab/mutants/mutant.ts';
 import { electionNames } from '../../shared/elections/index.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 
 it.each(mutants)('$name: $says', (mutant) => {
-  const { caughtBy, alarms } = trial(mutant);
+  const { caughtBy, alarms } = runMutant(mutant);
   expect(alarms).toEqual([]);
   expect(caughtBy.map(({ rule }) => rule)).toContain(mutant.rule);
 });

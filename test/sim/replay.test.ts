@@ -2,13 +2,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { editOf, prepared } from '../../services/web/simulation/experiment/experiment.ts';
+import { parseEdit, prepareExperiment } from '../../services/web/simulation/experiment/experiment.ts';
 import { SimulatedCluster } from '../../services/web/simulation/worker/cluster.ts';
 import { writeHistorySpan } from '../../shared/formats/history.ts';
 import { between, pick, stream } from '../../shared/random.ts';
-import { judgeReplay, replayOf } from '../../shared/replay/replay.ts';
+import { checkReplay, replayOf } from '../../shared/replay/replay.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { anyCluster } from '../../shared/sim/any-cluster.ts';
+import { randomCluster } from '../../shared/sim/any-cluster.ts';
 import { historyIn, playInPage } from '../released-history.ts';
 import { lockstep, temporaryFolder } from '../run-command.ts';
 
@@ -49,13 +49,14 @@ function save(played, fromUs, untilUs) {
   const events = played.between(fromUs, untilUs).toSorted((a, b) => a.trueUs - b.trueUs);
   return writeHistorySpan({ header: played.header, events, untilUs });
 }
-const check = (text) => judgeReplay(replayOf(historyIn(text)));
+const check = (text) => checkReplay(replayOf(historyIn(text)));
 const findings = ({ verdicts }) => verdicts.map(({ rule, verdict }) => `${rule} ${verdict}`);
 const bugsIn = (text) => check(text).verdicts.filter(({ verdict }) => verdict === 'bug');
 
 describe('a history that the web UI saves', () => {
   const edits = ['2s switch mode=safe', '4s switch mutex=raymond', '11s pause kmc 1s'];
-  const switched = () => playToEnd(prepared({ scenario: { nodes: 3, thinkMs: 300, spanS: 14 }, instead: { mutex: null }, edits }, scenarios));
+  const switched = () =>
+    playToEnd(prepareExperiment({ scenario: { nodes: 3, thinkMs: 300, spanS: 14 }, instead: { mutex: null }, edits }, scenarios));
 
   it('has the verdicts of its run, also for a lock that was switched on', () => {
     const cluster = switched();
@@ -89,13 +90,15 @@ describe('a history that the web UI saves', () => {
   });
 
   it('has every event, however many', () => {
-    const cluster = playToEnd(prepared({ scenario: { nodes: 7, thinkMs: 50, spanS: 30 }, instead: { mutex: 'lamport' }, edits: [] }, scenarios));
+    const cluster = playToEnd(
+      prepareExperiment({ scenario: { nodes: 7, thinkMs: 50, spanS: 30 }, instead: { mutex: 'lamport' }, edits: [] }, scenarios),
+    );
     expect(cluster.history.length).toBeGreaterThan(10_000);
     expect(historyIn(save(cluster, 0, cluster.uptoUs)).events).toHaveLength(cluster.history.length);
   });
 
   it('shows no bug if it ends during an election', () => {
-    const cluster = playToEnd(prepared({ scenario: 'bully-10-crashed', edits: [] }, scenarios));
+    const cluster = playToEnd(prepareExperiment({ scenario: 'bully-10-crashed', edits: [] }, scenarios));
     const calledUs = cluster.history.find(({ kind }) => kind === 'election.started').trueUs;
     for (const afterMs of [0, 1, 20, 60, 90, 150]) expect(bugsIn(save(cluster, 0, calledUs + afterMs * 1_000)), `after ${afterMs} ms`).toEqual([]);
   });
@@ -103,9 +106,9 @@ describe('a history that the web UI saves', () => {
   const seeds = Array.from({ length: 4 }, (_, i) => i + 1);
   it.each(seeds)('shows no bug in any span of a random cluster with faults and a switch: seed %i', (seed) => {
     const random = stream(seed, 'spans');
-    const scenario = { ...anyCluster(seed), span: 20e6 };
+    const scenario = { ...randomCluster(seed), span: 20e6 };
     const change = pick(random, ['mutex=maekawa', 'mutex=central-lease', 'election=ring mode=classic', 'election=bully mode=safe', 'clock=cristian']);
-    const cluster = playToEnd({ scenario, edits: [editOf(`3s switch ${change}`, scenario)] });
+    const cluster = playToEnd({ scenario, edits: [parseEdit(`3s switch ${change}`, scenario)] });
     for (const isFromStart of [true, true, false, false]) {
       const fromUs = isFromStart ? 0 : Math.round(between(random, 0, 15e6));
       const untilUs = Math.round(between(random, fromUs + 2e6, 20e6));

@@ -1,14 +1,14 @@
 /** A group stays in step, or comes back into step, whichever of its members starts anew and whatever it averages by. */
 import { describe, expect, it } from 'vitest';
-import { averages, fewest } from '../../shared/clocks/agreement.ts';
-import { uniform } from '../../shared/faults/delay.ts';
+import { averages, minClocksFor } from '../../shared/clocks/agreement.ts';
+import { uniformDelay } from '../../shared/faults/delay.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { milliseconds, ppm, seconds } from '../../shared/time.ts';
 import { Cluster, delayed } from './cluster.ts';
 
 /** Median and trimmed mean cannot do with fewer than three clocks. */
 const cases = averages.flatMap((average) =>
-  [2, 3, 5].filter((size) => size >= fewest(average)).flatMap((size) => [1, size].map((restarted) => ({ average, size, restarted }))),
+  [2, 3, 5].filter((size) => size >= minClocksFor(average)).flatMap((size) => [1, size].map((restarted) => ({ average, size, restarted }))),
 );
 
 describe.each(cases)('a group of $size by the rule $average', ({ average, size, restarted }) => {
@@ -31,7 +31,7 @@ describe.each(cases)('a group of $size by the rule $average', ({ average, size, 
 it('a member whose disk is lost reads another raw clock, and what was heard of the one before says nothing of it', () => {
   // The two are 4 ms apart after a minute at 80 ppm, no more than exchanges leave open.
   const members = [80, 0, -20, 40, 10].map((drift) => ({ offset: milliseconds(0), drift: ppm(drift) }));
-  const cluster = new Cluster({ rule: 'berkeley', members, rules: delayed(uniform(milliseconds(2), milliseconds(8))) });
+  const cluster = new Cluster({ rule: 'berkeley', members, rules: delayed(uniformDelay(milliseconds(2), milliseconds(8))) });
   const process = cluster.sim.process(nodeId(1));
   cluster.at(seconds(60), () => {
     process.crash();

@@ -1,9 +1,9 @@
 /** `scramble` sets the clocks apart, and every clock algorithm brings them together again. */
 import { describe, expect, it } from 'vitest';
 import { errorAt } from '../../shared/oracle.ts';
-import { scenarioOf } from '../../shared/scenario/file/reader.ts';
-import { Judges } from '../../shared/scenario/scenario.ts';
-import { staged } from '../../shared/sim/play.ts';
+import { readScenario } from '../../shared/scenario/file/reader.ts';
+import { Checkers } from '../../shared/scenario/scenario.ts';
+import { createScenarioSimulator } from '../../shared/sim/play.ts';
 
 const nodes = {
   kmc: {},
@@ -17,16 +17,16 @@ const nodes = {
 };
 
 function start(fields, seed = 1) {
-  const read = scenarioOf({ lockstep: 1, name: 'test', election: 'bully', delay: 'uniform:2ms:8ms', span: '100s', nodes, ...fields });
+  const read = readScenario({ lockstep: 1, name: 'test', election: 'bully', delay: 'uniform:2ms:8ms', span: '100s', nodes, ...fields });
   if (!read.ok) throw new Error(read.error);
   const { scenario } = read;
-  const judges = new Judges(scenario);
+  const judges = new Checkers(scenario);
   const lines = new Map();
   const observe = (event) => {
     judges.observe(event);
     if (event.kind === 'clock.line') lines.set(scenario.nodes.find(({ id }) => id === event.node).name, event);
   };
-  const sim = staged(scenario, { seed, vectors: false, observe });
+  const sim = createScenarioSimulator(scenario, { seed, vectors: false, observe });
   /** Runs until that second, and returns each clock's distance from the reference node in milliseconds. */
   const offsetsAt = (second, reference = 'master') => {
     sim.run(second * 1e6 - sim.now());

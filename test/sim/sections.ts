@@ -1,12 +1,12 @@
 /** Critical sections of a whole simulated cluster, with the judge of mutual exclusion attached, for the suites of this room. */
 
 import type { Verdict } from '../../shared/checkers/verdict.ts';
-import { uniform } from '../../shared/faults/delay.ts';
+import { uniformDelay } from '../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import type { Run, Scenario } from '../../shared/scenario/scenario.ts';
-import { judge } from '../../shared/scenario/scenario.ts';
+import { checkRun } from '../../shared/scenario/scenario.ts';
 import { type MeasuredMutex, type MutexExperiment, measureMutex } from '../../shared/sim/measure-mutex.ts';
-import { play } from '../../shared/sim/play.ts';
+import { runScenario } from '../../shared/sim/play.ts';
 import { milliseconds } from '../../shared/time.ts';
 
 type Asked = Pick<MutexExperiment, 'lock' | 'nodes' | 'entries'> & Partial<MutexExperiment>;
@@ -18,7 +18,7 @@ export interface Found extends MeasuredMutex {
 }
 
 export function sections(asked: Asked, observe?: (event: HistoryEvent) => void): Found {
-  const delay = uniform(milliseconds(5), milliseconds(25));
+  const delay = uniformDelay(milliseconds(5), milliseconds(25));
   const measured = measureMutex({ down: [], delay, loss: 0, runs: 1, seed: 1, ...asked }, observe);
   return {
     ...measured,
@@ -34,7 +34,7 @@ export interface Played {
 }
 
 export function played(scenario: Scenario, seed: number): Played {
-  const run = play(scenario, seed);
-  const { verdicts, held } = judge(run);
+  const run = runScenario(scenario, seed);
+  const { verdicts, held } = checkRun(run);
   return { run, held, finding: (rule) => verdicts.find((v) => v.rule === rule)?.verdict };
 }

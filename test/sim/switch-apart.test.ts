@@ -1,7 +1,7 @@
 /** A change is ordered while not all can hear of it: once they can, all run the same and follow one leader, whoever ordered what. */
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, Mode } from '../../shared/elections/config.ts';
-import { partition } from '../../shared/faults/rules.ts';
+import { partitionRulesOf } from '../../shared/faults/rules.ts';
 import type { Choice, MemberState } from '../../shared/node.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { seconds } from '../../shared/time.ts';
@@ -14,7 +14,7 @@ function parted(side: readonly number[], election: { readonly algorithm: Algorit
   const cluster = new Electorate({ seed, size: 5, election });
   const sides = [side.map(nodeId), cluster.ids.filter((id) => !side.includes(id))];
   return cluster
-    .at(seconds(5), () => cluster.sim.setLinkRules([...partition(sides), ...links]))
+    .at(seconds(5), () => cluster.sim.setLinkRules([...partitionRulesOf(sides), ...links]))
     .at(seconds(12), () => cluster.sim.setLinkRules(links));
 }
 

@@ -1,11 +1,11 @@
 /** A cluster that runs is told to run something else: nobody jumps, nobody loses its leader, and no two are inside together. */
 import { describe, expect, it } from 'vitest';
-import { ClockJudge } from '../../shared/checkers/clock.ts';
+import { ClockChecker } from '../../shared/checkers/clock.ts';
 import { defaults as berkeley } from '../../shared/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../shared/clocks/cristian/cristian.ts';
 import { electionDefaults } from '../../shared/elections/config.ts';
-import { uniform } from '../../shared/faults/delay.ts';
-import { partition, type Rule } from '../../shared/faults/rules.ts';
+import { uniformDelay } from '../../shared/faults/delay.ts';
+import { type LinkRule, partitionRulesOf } from '../../shared/faults/rules.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { mutexDefaults } from '../../shared/locks/config.ts';
 import { type Choice, type MemberState, node, type Role } from '../../shared/node.ts';
@@ -16,12 +16,12 @@ import { milliseconds, ppm, seconds } from '../../shared/time.ts';
 const ledger = nodeId(103);
 const device = nodeId(101);
 const members = [1, 2, 3, 4, 5].map(nodeId);
-const links: readonly Rule[] = [{ does: 'delay', delay: uniform(milliseconds(2), milliseconds(8)) }];
+const links: readonly LinkRule[] = [{ does: 'delay', delay: uniformDelay(milliseconds(2), milliseconds(8)) }];
 const started = { election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'central' } as const satisfies Choice;
 
 class Cluster {
   readonly history: HistoryEvent[] = [];
-  readonly clocks = new ClockJudge({ rho: ppm(200), average: 'gamma' });
+  readonly clocks = new ClockChecker({ rho: ppm(200), average: 'gamma' });
   readonly sim: Simulator;
 
   constructor(seed = 1) {
@@ -156,7 +156,7 @@ describe('a lock', () => {
   });
   it('is changed also where the leader dies on the way', () => {
     const cluster = new Cluster();
-    cluster.sim.setLinkRules([...partition([[nodeId(5)], [nodeId(1)]]), ...links]);
+    cluster.sim.setLinkRules([...partitionRulesOf([[nodeId(5)], [nodeId(1)]]), ...links]);
     cluster.order({ mutex: 'central-lease' });
     cluster.sim.run(milliseconds(20));
     cluster.sim.process(nodeId(5)).crash();
@@ -224,7 +224,7 @@ describe('whoever missed a change', () => {
   });
   it('follows the later order, where two leaders of a partition gave different ones', () => {
     const cluster = new Cluster();
-    cluster.sim.setLinkRules([...partition([members.slice(0, 3), members.slice(3)]), ...links]);
+    cluster.sim.setLinkRules([...partitionRulesOf([members.slice(0, 3), members.slice(3)]), ...links]);
     cluster.run(5).order({ clock: 'cristian' }).order({ clock: 'berkeley', election: 'ring' }, 3).run(3);
     cluster.sim.setLinkRules(links);
     cluster.run(15);

@@ -1,6 +1,6 @@
 /** The election of timed: whoever stands first leads, and leads on; of two who lead after a partition, one quits. */
 import { describe, expect, it } from 'vitest';
-import { partition } from '../../shared/faults/rules.ts';
+import { partitionRulesOf } from '../../shared/faults/rules.ts';
 import { seconds } from '../../shared/time.ts';
 import { Electorate, links } from './electorate.ts';
 
@@ -37,7 +37,7 @@ describe('who leads by the election of timed', () => {
     let conflicts = 0;
     for (const seed of seeds) {
       const running = cluster(seed).run(seconds(8));
-      running.sim.setLinkRules([...partition([running.ids.slice(0, 2), running.ids.slice(2)]), ...links]);
+      running.sim.setLinkRules([...partitionRulesOf([running.ids.slice(0, 2), running.ids.slice(2)]), ...links]);
       running.run(seconds(8));
       expect(running.leaders()).toHaveLength(2);
       running.sim.setLinkRules(links);

@@ -2,12 +2,12 @@
 import { expect, it } from 'vitest';
 import { averages } from '../../shared/clocks/agreement.ts';
 import { disciplineNames } from '../../shared/clocks/disciplines/index.ts';
-import { uniform } from '../../shared/faults/delay.ts';
+import { uniformDelay } from '../../shared/faults/delay.ts';
 import { between, pick, stream } from '../../shared/random.ts';
-import { finalClocks, judge } from '../../shared/scenario/scenario.ts';
-import { fileOf } from '../../shared/scenario/text.ts';
-import { anyCluster } from '../../shared/sim/any-cluster.ts';
-import { play } from '../../shared/sim/play.ts';
+import { checkRun, finalClocks } from '../../shared/scenario/scenario.ts';
+import { toScenarioFile } from '../../shared/scenario/text.ts';
+import { randomCluster } from '../../shared/sim/any-cluster.ts';
+import { runScenario } from '../../shared/sim/play.ts';
 import { milliseconds, ppm, seconds } from '../../shared/time.ts';
 import { bugsIn } from './hours.ts';
 import { swarm } from './swarm.ts';
@@ -29,9 +29,9 @@ function randomTuning(seed) {
 
 it('no checker finds a bug under other clock settings', () => {
   swarm(8, (seed) => {
-    const { mutex, ...cluster } = anyCluster(seed);
+    const { mutex, ...cluster } = randomCluster(seed);
     const scenario = { ...cluster, tuning: randomTuning(seed) };
-    expect([...bugsIn(scenario)], JSON.stringify(fileOf(scenario))).toEqual([]);
+    expect([...bugsIn(scenario)], JSON.stringify(toScenarioFile(scenario))).toEqual([]);
   });
 });
 
@@ -39,19 +39,19 @@ it('clocks agree soon after a slow start, whatever its order', () => {
   swarm(20, (seed) => {
     const random = stream(seed, 'start');
     const upTo = (ms) => milliseconds(Math.ceil(between(random, 1, ms)));
-    const { mutex, ...cluster } = anyCluster(seed, { election: ['bully', 'classic'] });
+    const { mutex, ...cluster } = randomCluster(seed, { election: ['bully', 'classic'] });
     const nodes = cluster.nodes.filter(({ role }) => role !== 'ledger');
     const late = nodes.filter(() => random() < 0.7).map(({ name }) => ({ at: 0, verb: 'kill', node: name, lasts: upTo(9_000) }));
     const stalls = nodes.map(() => ({ at: upTo(14_000), verb: 'stall', node: pick(random, nodes).name, lasts: upTo(3_000) }));
-    const delay = uniform(milliseconds(2), milliseconds(8));
+    const delay = uniformDelay(milliseconds(2), milliseconds(8));
     const scenario = { ...cluster, nodes, delay, loss: 0, span: seconds(50), timeline: [...late, ...stalls] };
-    const run = play(scenario);
+    const run = runScenario(scenario);
     const errors = [...finalClocks(run).values()].map(({ errorUs }) => errorUs);
-    const file = JSON.stringify(fileOf(scenario));
+    const file = JSON.stringify(toScenarioFile(scenario));
     expect(errors, file).toHaveLength(nodes.length);
     expect(Math.max(...errors) - Math.min(...errors), file).toBeLessThan(5_000);
     expect(
-      judge(run).verdicts.filter(({ verdict }) => verdict === 'bug'),
+      checkRun(run).verdicts.filter(({ verdict }) => verdict === 'bug'),
       file,
     ).toEqual([]);
   });

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
-import { uniform } from '../../shared/faults/delay.ts';
+import { uniformDelay } from '../../shared/faults/delay.ts';
 import type { Role } from '../../shared/node.ts';
 import { milliseconds, ppm, seconds } from '../../shared/time.ts';
 import { Cluster, delayed } from '../sim/cluster.ts';
@@ -73,7 +73,7 @@ describe('the cluster of `npm start`', () => {
 
   it.each(['berkeley', 'cristian'] as const)('is within 0.3 ms of each other after a minute of %s, in most runs', (rule) => {
     const spreads = Array.from({ length: 21 }, (_, seed) => {
-      const rules = delayed(uniform(milliseconds(2), milliseconds(8)));
+      const rules = delayed(uniformDelay(milliseconds(2), milliseconds(8)));
       const cluster = new Cluster({ seed, rule, rules, members: clocksOf('member'), devices: clocksOf('device') }).run(seconds(60));
       const errors = cluster.ids.map((id) => cluster.clock(id).errorUs);
       return Math.max(...errors) - Math.min(...errors);

@@ -1,9 +1,9 @@
 /** Cristian's algorithm in numbers: what theory says of its bounds and errors, measured over thousands of simulated readings. */
 import { describe, expect, it } from 'vitest';
-import { constant, uniform } from '../../shared/faults/delay.ts';
-import type { Rule } from '../../shared/faults/rules.ts';
+import { constantDelay, uniformDelay } from '../../shared/faults/delay.ts';
+import type { LinkRule } from '../../shared/faults/rules.ts';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
-import { measure } from '../../shared/sim/measure.ts';
+import { measureClocks } from '../../shared/sim/measure.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../../shared/time.ts';
 import { Cluster, delayed, lan } from '../sim/cluster.ts';
 import { oneReading as usual } from '../sim/experiment.ts';
@@ -23,7 +23,7 @@ function errors(cluster: Cluster, readings: number, of: NodeId = client): readon
 }
 
 describe('the smallest round trip of eight, under delays of 5 to 25 ms', () => {
-  const measured = measure(oneReading);
+  const measured = measureClocks(oneReading);
 
   it('bounds the truth in each of thousands of readings', () => {
     expect(measured.clock.samples).toBe(readings);
@@ -37,13 +37,13 @@ describe('the smallest round trip of eight, under delays of 5 to 25 ms', () => {
   });
 
   it('is surer by the minimum delay, where that is known', () => {
-    const known = measure({ ...oneReading, leastDelay: milliseconds(5) });
+    const known = measureClocks({ ...oneReading, leastDelay: milliseconds(5) });
     expect(known.clock.contained).toBe(readings);
     expect(Math.abs(known.clock.boundMeanUs / 4_230 - 1)).toBeLessThan(amount(0.04, 0.02));
   });
 
   it('is beaten by the intersection of all samples, whose error is at most 0.6 of its own', () => {
-    const all = measure({ ...oneReading, estimator: 'intersection' });
+    const all = measureClocks({ ...oneReading, estimator: 'intersection' });
     expect(all.clock.contained).toBe(readings);
     expect(all.clock.errorRmsUs).toBeLessThanOrEqual(0.6 * measured.clock.errorRmsUs);
   });
@@ -55,9 +55,9 @@ describe('the smallest round trip of eight, under delays of 5 to 25 ms', () => {
 });
 
 describe('paths that take 5 to 25 ms out and 25 to 45 ms back', () => {
-  const asymmetric: readonly Rule[] = [
+  const asymmetric: readonly LinkRule[] = [
     { does: 'delay', from: [client], delay: lan },
-    { does: 'delay', delay: uniform(milliseconds(25), milliseconds(45)) },
+    { does: 'delay', delay: uniformDelay(milliseconds(25), milliseconds(45)) },
   ];
   const cluster = (estimator: 'single' | 'min-rtt' | 'intersection') =>
     new Cluster({ rule: 'cristian', members: [{}, {}], rules: asymmetric, cristian: { estimator, period: seconds(1) } });
@@ -103,7 +103,7 @@ describe('a device that accepts round trips of at most 20 ms', () => {
 });
 
 describe('a client that is cut off', () => {
-  const cut: readonly Rule[] = [{ does: 'cut' }];
+  const cut: readonly LinkRule[] = [{ does: 'cut' }];
   const rho = ppm(50);
   const lonely = () =>
     new Cluster({
@@ -151,7 +151,7 @@ describe('a correction', () => {
     ['by a step', milliseconds(-420)],
     ['by a slew', milliseconds(80)],
   ])('really reaches the clock: %s', (_, offset) => {
-    const cluster = new Cluster({ rule: 'cristian', members: [{ offset }, {}], rules: delayed(constant(milliseconds(10))) });
+    const cluster = new Cluster({ rule: 'cristian', members: [{ offset }, {}], rules: delayed(constantDelay(milliseconds(10))) });
     const apart = () => cluster.clock(client).errorUs - cluster.clock(server).errorUs;
     cluster.run(milliseconds(400));
     expect(apart()).toBe(offset);

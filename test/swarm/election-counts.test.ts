@@ -3,13 +3,13 @@
  * election costs is exactly what the closed forms say, and the highest who lives leads.
  */
 import { describe, expect, it } from 'vitest';
-import { constant, type Delay, uniform } from '../../shared/faults/delay.ts';
+import { constantDelay, type Delay, uniformDelay } from '../../shared/faults/delay.ts';
 import { type ElectionExperiment, type MeasuredElection, measureElection } from '../../shared/sim/measure-election.ts';
 import { microseconds, milliseconds } from '../../shared/time.ts';
 import { algorithms } from '../sim/electorate.ts';
 import { amount } from './swarm.ts';
 
-const lan: Delay = uniform(milliseconds(5), milliseconds(25));
+const lan: Delay = uniformDelay(milliseconds(5), milliseconds(25));
 const numbers = (n: number): readonly number[] => Array.from({ length: n }, (_, i) => i + 1);
 
 /** Every choice of up to `most` of `from`. */
@@ -19,7 +19,7 @@ const choices = (from: readonly number[], most: number): readonly (readonly numb
 const measure = (
   experiment: Pick<ElectionExperiment, 'algorithm' | 'nodes' | 'down' | 'initiators'> & Partial<ElectionExperiment>,
 ): MeasuredElection =>
-  measureElection({ mode: 'classic', delay: constant(milliseconds(10)), loss: 0, span: undefined, runs: 1, seed: 1, ...experiment });
+  measureElection({ mode: 'classic', delay: constantDelay(milliseconds(10)), loss: 0, span: undefined, runs: 1, seed: 1, ...experiment });
 
 /** What is not as it should be about one election. */
 function amiss(experiment: Parameters<typeof measure>[0]): readonly string[] {

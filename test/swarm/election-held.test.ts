@@ -3,8 +3,8 @@
  * over links whose delays are random.
  */
 import { describe, expect, it } from 'vitest';
-import type { Held } from '../../shared/checkers/election/held.ts';
-import { ElectionJudge } from '../../shared/checkers/election.ts';
+import type { FinishedElection } from '../../shared/checkers/election/held.ts';
+import { ElectionChecker } from '../../shared/checkers/election.ts';
 import { electionDefaults } from '../../shared/elections/config.ts';
 import { electionNames } from '../../shared/elections/index.ts';
 import { seconds } from '../../shared/time.ts';
@@ -13,11 +13,11 @@ import { algorithms, Electorate } from '../sim/electorate.ts';
 import { isReplay, swarm } from './swarm.ts';
 
 describe.each([...algorithms.map((algorithm) => [algorithm, 'classic'] as const), ['bully', 'safe'] as const])('%s, %s', (algorithm, mode) => {
-  function held(seed: number, story: (cluster: Electorate) => void): Held {
+  function held(seed: number, story: (cluster: Electorate) => void): FinishedElection {
     const cluster = new Electorate({ seed, size: 5, election: { algorithm, mode } });
     story(cluster);
     cluster.run(seconds(28));
-    const elections = new ElectionJudge({ ...electionDefaults, algorithm, mode }, { equalDelays: false, members: cluster.ids });
+    const elections = new ElectionChecker({ ...electionDefaults, algorithm, mode }, { equalDelays: false, members: cluster.ids });
     for (const event of cluster.history) elections.observe(event);
     return elections.last(cluster.sim.now()) ?? expect.fail('no election was over');
   }

@@ -5,12 +5,12 @@
  * its seed, which is all that is needed to see it again.
  */
 import { describe, expect, it } from 'vitest';
-import { ClockJudge } from '../../shared/checkers/clock.ts';
+import { ClockChecker } from '../../shared/checkers/clock.ts';
 import type { Algorithm, Mode } from '../../shared/elections/config.ts';
 import { electionNames } from '../../shared/elections/index.ts';
-import { uniform } from '../../shared/faults/delay.ts';
-import { partition, type Rule } from '../../shared/faults/rules.ts';
-import type { ClockRule, MemberState } from '../../shared/node.ts';
+import { uniformDelay } from '../../shared/faults/delay.ts';
+import { type LinkRule, partitionRulesOf } from '../../shared/faults/rules.ts';
+import type { ClockAlgorithmName, MemberState } from '../../shared/node.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { between, pick, type Random, stream } from '../../shared/random.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds, sum } from '../../shared/time.ts';
@@ -26,8 +26,8 @@ const within = (random: Random, most: Duration): Duration => microseconds(betwee
 function play(seed: number, algorithm: Algorithm, mode: Mode): Electorate {
   const random = stream(seed, 'plan');
   const size = whole(random, 3, 7);
-  const delay: Rule = { does: 'delay', delay: uniform(milliseconds(2), milliseconds(random() < 0.5 ? 8 : 25)) };
-  const lossy: readonly Rule[] = [{ does: 'lose', probability: random() < 0.5 ? 0 : between(random, 0, 0.1) }, delay];
+  const delay: LinkRule = { does: 'delay', delay: uniformDelay(milliseconds(2), milliseconds(random() < 0.5 ? 8 : 25)) };
+  const lossy: readonly LinkRule[] = [{ does: 'lose', probability: random() < 0.5 ? 0 : between(random, 0, 0.1) }, delay];
   const drifts = new Map(Array.from({ length: size }, (_, i) => [i + 1, between(random, -200, 200)]));
   const cluster = new Electorate({ seed, size, election: { algorithm, mode }, rules: lossy, driftOf: (id) => drifts.get(id) ?? 0 });
   for (let at = seconds(3); at < trouble; at = sum(at, within(random, seconds(3)))) misfortune(cluster, random, at, lossy);
@@ -35,7 +35,7 @@ function play(seed: number, algorithm: Algorithm, mode: Mode): Electorate {
 }
 
 /** Some time after the last misfortune everybody runs, and the links lose nothing any more. */
-const mended = (cluster: Electorate, delay: Rule): Electorate =>
+const mended = (cluster: Electorate, delay: LinkRule): Electorate =>
   cluster.at(sum(trouble, seconds(5)), () => {
     cluster.sim.setLinkRules([delay]);
     for (const id of cluster.ids) {
@@ -44,7 +44,7 @@ const mended = (cluster: Electorate, delay: Rule): Electorate =>
     }
   });
 
-function misfortune(cluster: Electorate, random: Random, at: Duration, usual: readonly Rule[]): void {
+function misfortune(cluster: Electorate, random: Random, at: Duration, usual: readonly LinkRule[]): void {
   const id = whole(random, 1, cluster.ids.length);
   const process = cluster.process(id);
   const over = sum(at, within(random, seconds(4)));
@@ -66,7 +66,7 @@ function misfortune(cluster: Electorate, random: Random, at: Duration, usual: re
     case 4: {
       const side = cluster.ids.filter(() => random() < 0.5);
       const rest = cluster.ids.filter((other) => !side.includes(other));
-      const cut = random() < 0.3 ? [{ from: side, to: rest, does: 'cut' } as const] : partition([side, rest]);
+      const cut = random() < 0.3 ? [{ from: side, to: rest, does: 'cut' } as const] : partitionRulesOf([side, rest]);
       cluster.at(at, () => cluster.sim.setLinkRules([...cut, ...usual])).at(over, () => cluster.sim.setLinkRules(usual));
       break;
     }
@@ -75,7 +75,7 @@ function misfortune(cluster: Electorate, random: Random, at: Duration, usual: re
   }
 }
 
-const rules = ['berkeley', 'cristian'] as const satisfies readonly ClockRule[];
+const rules = ['berkeley', 'cristian'] as const satisfies readonly ClockAlgorithmName[];
 const device = nodeId(101);
 
 /** Through misfortunes, and orders to whoever leads, on both sides of a partition; and what is wrong once all that is over. */
@@ -84,10 +84,10 @@ function switching(seed: number): readonly string[] {
   const size = whole(random, 2, 6);
   const algorithm = pick(random, algorithms);
   const mode: Mode = algorithm === 'bully' && random() < 0.5 ? 'safe' : 'classic';
-  const delay: Rule = { does: 'delay', delay: uniform(milliseconds(2), milliseconds(random() < 0.5 ? 8 : 25)) };
-  const lossy: readonly Rule[] = [{ does: 'lose', probability: random() < 0.5 ? 0 : between(random, 0, 0.3) }, delay];
+  const delay: LinkRule = { does: 'delay', delay: uniformDelay(milliseconds(2), milliseconds(random() < 0.5 ? 8 : 25)) };
+  const lossy: readonly LinkRule[] = [{ does: 'lose', probability: random() < 0.5 ? 0 : between(random, 0, 0.3) }, delay];
   const crystals = new Map([...Array.from({ length: size }, (_, i) => i + 1), device].map((id) => [id, between(random, -1, 1)]));
-  const judge = new ClockJudge({ rho: ppm(200), average: 'gamma' });
+  const judge = new ClockChecker({ rho: ppm(200), average: 'gamma' });
   const cluster = new Electorate({
     seed,
     size,

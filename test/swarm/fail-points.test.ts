@@ -7,9 +7,9 @@ import type { Algorithm, Mode } from '../../shared/elections/config.ts';
 import { electionNames } from '../../shared/elections/index.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import { between, stream } from '../../shared/random.ts';
-import { Judges } from '../../shared/scenario/scenario.ts';
-import { anyCluster, type Chosen } from '../../shared/sim/any-cluster.ts';
-import { staged } from '../../shared/sim/play.ts';
+import { Checkers } from '../../shared/scenario/scenario.ts';
+import { type RandomClusterOptions, randomCluster } from '../../shared/sim/any-cluster.ts';
+import { createScenarioSimulator } from '../../shared/sim/play.ts';
 import { failPoints } from '../../shared/sim/process.ts';
 import { later, milliseconds, seconds, type TrueTime } from '../../shared/time.ts';
 import { isReplay, swarm } from './swarm.ts';
@@ -18,11 +18,11 @@ const killed = seconds(5);
 const back = seconds(9);
 
 /** What is wrong, and how many crashed in the middle of an instant. */
-function crashing(seed: number, chosen: Chosen): { readonly bugs: readonly string[]; readonly crashed: number } {
-  const scenario = { ...anyCluster(seed, chosen), timeline: [], span: seconds(30) };
+function crashing(seed: number, chosen: RandomClusterOptions): { readonly bugs: readonly string[]; readonly crashed: number } {
+  const scenario = { ...randomCluster(seed, chosen), timeline: [], span: seconds(30) };
   const random = stream(seed, 'fail points');
-  const judges = new Judges(scenario);
-  const sim = staged(scenario, { seed, vectors: false, observe: (event) => judges.observe(event) });
+  const judges = new Checkers(scenario);
+  const sim = createScenarioSimulator(scenario, { seed, vectors: false, observe: (event) => judges.observe(event) });
   const ids = scenario.nodes.filter(({ role }) => role !== 'device').map(({ id }) => id);
   const leader = Math.max(...scenario.nodes.flatMap(({ id, role }) => (role === 'member' ? [id] : [])));
   const others = ids.filter((id) => id !== leader);
@@ -48,7 +48,7 @@ function crashing(seed: number, chosen: Chosen): { readonly bugs: readonly strin
 }
 
 const elections: readonly (readonly [Algorithm, Mode])[] = [...electionNames.map((name) => [name, 'classic'] as const), ['bully', 'safe']];
-const endures = (few: number, chosen: Chosen): void => {
+const endures = (few: number, chosen: RandomClusterOptions): void => {
   const play = (seed: number): number => {
     const found = crashing(seed, chosen);
     expect(found.bugs).toEqual([]);

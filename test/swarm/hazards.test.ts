@@ -4,16 +4,16 @@
  * misfortune excuses what comes of that, it is planted as a bug (`lockstep mutants`).
  */
 import { expect, it } from 'vitest';
-import { noticed } from '../../services/lab/mutants/clusters.ts';
+import { singleElectionScenario } from '../../services/lab/mutants/clusters.ts';
 import { mutants } from '../../services/lab/mutants/index.ts';
-import { trial } from '../../services/lab/mutants/mutant.ts';
-import { asMember, isTimer, type Mutation, remembering, taking } from '../../services/lab/mutants/mutations.ts';
-import { constant, uniform } from '../../shared/faults/delay.ts';
+import { runMutant } from '../../services/lab/mutants/mutant.ts';
+import { isTimer, type Mutation, mutateInputs, mutateState, updateMemberState } from '../../services/lab/mutants/mutations.ts';
+import { constantDelay, uniformDelay } from '../../shared/faults/delay.ts';
 import type { MutexConfig } from '../../shared/locks/config.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { cluster, guarded, wanting } from '../../shared/scenario/catalog/mutex/cluster.ts';
-import { type Deed, judge, type Scenario } from '../../shared/scenario/scenario.ts';
-import { play } from '../../shared/sim/play.ts';
+import { manualMutex, mutexNodes, requestsAt } from '../../shared/scenario/catalog/mutex/cluster.ts';
+import { checkRun, type Scenario, type TimelineEntry } from '../../shared/scenario/scenario.ts';
+import { runScenario } from '../../shared/sim/play.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
 import { swarm } from './swarm.ts';
 
@@ -35,53 +35,53 @@ const of = (without: string, hardened: string, rule: string, cause: RegExp): Haz
   cause,
 });
 
-const five = (timeline: readonly Deed[], more: Partial<Scenario>): Scenario => ({
+const five = (timeline: readonly TimelineEntry[], more: Partial<Scenario>): Scenario => ({
   name: 'hazard',
   title: 'Five members, and one misfortune.',
   seed: 1,
-  nodes: cluster(),
+  nodes: mutexNodes(),
   clock: 'berkeley',
   election: {},
-  delay: uniform(milliseconds(2), milliseconds(8)),
+  delay: uniformDelay(milliseconds(2), milliseconds(8)),
   loss: 0,
   span: seconds(14),
   timeline,
   expectations: [],
   ...more,
 });
-const pausedLeader: readonly Deed[] = [{ at: seconds(5), verb: 'pause', node: 'master', lasts: seconds(6) }];
-const calledFor: readonly Deed[] = [
+const pausedLeader: readonly TimelineEntry[] = [{ at: seconds(5), verb: 'pause', node: 'master', lasts: seconds(6) }];
+const calledFor: readonly TimelineEntry[] = [
   { at: seconds(5), verb: 'kill', node: 'master' },
   { at: seconds(7), verb: 'elect', node: 'kmc' },
 ];
 /** An answer takes 40 ms. A failure detector, where there is one, knows that whoever has not answered lives. */
-const twentyEachWay = constant(milliseconds(20));
-const pausedHolder: readonly Deed[] = [
-  ...wanting(3, 'kmc'),
+const twentyEachWay = constantDelay(milliseconds(20));
+const pausedHolder: readonly TimelineEntry[] = [
+  ...requestsAt(3, 'kmc'),
   { at: seconds(3.2), verb: 'pause', node: 'kmc', lasts: seconds(5) },
-  ...wanting(3.5, 'mit'),
+  ...requestsAt(3.5, 'mit'),
 ];
 /** The request of kmc travels for as long as both sections take, and everything else overtakes it. */
-const overtaken: readonly Deed[] = [
+const overtaken: readonly TimelineEntry[] = [
   {
     at: seconds(2.9),
     verb: 'delay',
     links: { from: ['kmc'], to: ['mit'] },
     message: 'lamport.request',
-    delay: constant(milliseconds(400)),
+    delay: constantDelay(milliseconds(400)),
     lasts: seconds(1),
   },
-  ...wanting(3, 'kmc', 'mit'),
+  ...requestsAt(3, 'kmc', 'mit'),
 ];
 /** The token of the leader is lost on its way to kmc. */
-const lost: readonly Deed[] = [
+const lost: readonly TimelineEntry[] = [
   { at: seconds(2.9), verb: 'lose', links: {}, message: 'suzuki-kasami.token', nth: 1, probability: 1 },
-  ...wanting(3, 'kmc'),
+  ...requestsAt(3, 'kmc'),
 ];
 /** The second highest has answered those below it, and is gone before it announces itself. */
 const winnerCrashes: Scenario = {
-  ...noticed({ answerWithin: milliseconds(60), coordinatorWithin: milliseconds(130) }, 5),
-  delay: uniform(milliseconds(5), milliseconds(25)),
+  ...singleElectionScenario({ answerWithin: milliseconds(60), coordinatorWithin: milliseconds(130) }, 5),
+  delay: uniformDelay(milliseconds(5), milliseconds(25)),
   timeline: [
     { at: seconds(2), verb: 'kill', node: 'p5' },
     { at: seconds(2.1), verb: 'elect', node: 'p1' },
@@ -92,7 +92,7 @@ const winnerCrashes: Scenario = {
 const deaf: Scenario = five([{ at: seconds(5), verb: 'partition', sides: [['master'], ['kmc']], oneWay: true, lasts: seconds(12) }], {
   span: seconds(18),
 });
-const locked = (timeline: readonly Deed[], mutex: Partial<MutexConfig>): Scenario => five(timeline, { mutex, span: seconds(20) });
+const locked = (timeline: readonly TimelineEntry[], mutex: Partial<MutexConfig>): Scenario => five(timeline, { mutex, span: seconds(20) });
 
 const hazards: Readonly<Record<string, Hazard>> = {
   'a network that is split': of('split-classic', 'split-safe', 'election.one-leader', /is cut/),
@@ -112,32 +112,34 @@ const hazards: Readonly<Record<string, Hazard>> = {
     without: winnerCrashes,
     hardened: winnerCrashes,
     rule: 'election.agreement',
-    mutate: taking((input) => (isTimer(input, 'bully.coordinator') ? undefined : input)),
+    mutate: mutateInputs((input) => (isTimer(input, 'bully.coordinator') ? undefined : input)),
     cause: /p4 crashed/,
   },
   'a link that is open in one direction only': {
     without: deaf,
     hardened: deaf,
     rule: 'election.calm',
-    mutate: remembering((state) => asMember(state, ({ election }) => ({ election: { ...election, backoff: { ...election.backoff, streak: 0 } } }))),
+    mutate: mutateState((state) =>
+      updateMemberState(state, ({ election }) => ({ election: { ...election, backoff: { ...election.backoff, streak: 0 } } })),
+    ),
     cause: /is cut/,
   },
   'a late write': of('holder-paused-unfenced', 'holder-paused', 'ledger.value', /fencing is off/),
   'a holder that is taken for crashed': {
-    without: locked(pausedHolder, { ...guarded('ricart-agrawala', 600), onCrash: 'suspect' }),
-    hardened: locked(pausedHolder, { ...guarded('ricart-agrawala', 600), onCrash: 'block' }),
+    without: locked(pausedHolder, { ...manualMutex('ricart-agrawala', 600), onCrash: 'suspect' }),
+    hardened: locked(pausedHolder, { ...manualMutex('ricart-agrawala', 600), onCrash: 'block' }),
     rule: 'mutex.exclusion',
     cause: /kmc/,
   },
   'messages that overtake others': {
-    without: locked(overtaken, { ...guarded('lamport', 500), links: 'fair-loss' }),
-    hardened: locked(overtaken, guarded('lamport', 500)),
+    without: locked(overtaken, { ...manualMutex('lamport', 500), links: 'fair-loss' }),
+    hardened: locked(overtaken, manualMutex('lamport', 500)),
     rule: 'mutex.exclusion',
     cause: /overt/,
   },
   'a token that is lost on its way': {
-    without: locked(lost, { ...guarded('suzuki-kasami'), links: 'fair-loss' }),
-    hardened: locked(lost, guarded('suzuki-kasami')),
+    without: locked(lost, { ...manualMutex('suzuki-kasami'), links: 'fair-loss' }),
+    hardened: locked(lost, manualMutex('suzuki-kasami')),
     rule: 'mutex.progress',
     cause: /lost/,
   },
@@ -149,7 +151,7 @@ const hazards: Readonly<Record<string, Hazard>> = {
 };
 
 const broken = (scenario: Scenario, seed: number, mutate?: Mutation): readonly string[] =>
-  judge(play(scenario, seed, mutate)).verdicts.flatMap(({ rule, verdict, detail }) =>
+  checkRun(runScenario(scenario, seed, mutate)).verdicts.flatMap(({ rule, verdict, detail }) =>
     verdict === 'expected-violation' || verdict === 'bug' ? [`${verdict} ${rule}: ${detail}`] : [],
   );
 
@@ -163,5 +165,5 @@ it.each(Object.entries(hazards))('%s', (_, { without, hardened, rule, mutate, ca
 
 it.each(['node/follows-the-past', 'detector/misses-a-restart', 'node/numbers-terms-anew'])('%s', (name) => {
   const bug = mutants.find((mutant) => mutant.name === name) ?? expect.fail(`no ${name}`);
-  swarm(1, (seed) => expect(trial({ ...bug, baseline: { ...bug.baseline, seed } })).toMatchObject({ isCaught: true, alarms: [] }));
+  swarm(1, (seed) => expect(runMutant({ ...bug, baseline: { ...bug.baseline, seed } })).toMatchObject({ isCaught: true, alarms: [] }));
 });

@@ -5,16 +5,16 @@
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
-import { Judges, type Scenario } from '../../shared/scenario/scenario.ts';
-import { anyCluster } from '../../shared/sim/any-cluster.ts';
-import { staged } from '../../shared/sim/play.ts';
+import { Checkers, type Scenario } from '../../shared/scenario/scenario.ts';
+import { randomCluster } from '../../shared/sim/any-cluster.ts';
+import { createScenarioSimulator } from '../../shared/sim/play.ts';
 import type { Reached } from './marks.ts';
 
 /** The bugs that checkers find in a run, by their rules. */
 export function bugsIn(scenario: Scenario, reached?: Reached): ReadonlyMap<string, string> {
-  const judges = new Judges(scenario);
+  const judges = new Checkers(scenario);
   reached?.anew();
-  const sim = staged(scenario, {
+  const sim = createScenarioSimulator(scenario, {
     seed: scenario.seed,
     vectors: false,
     observe(event) {
@@ -42,7 +42,7 @@ const hourUs = 3_600e6;
 
 /** Plays seed 1 and so on, until the clusters have lived so many hours together. */
 export async function playHours(hours: number): Promise<Played> {
-  const work: Work = { seeds: Math.ceil((hours * hourUs) / anyCluster(1).span), taken: new Int32Array(new SharedArrayBuffer(4)) };
+  const work: Work = { seeds: Math.ceil((hours * hourUs) / randomCluster(1).span), taken: new Int32Array(new SharedArrayBuffer(4)) };
   const threads = Array.from({ length: availableParallelism() }, () => new Worker(new URL(import.meta.url), { workerData: { work }, execArgv: [] }));
   const shares = (await Promise.all(threads.map((thread) => once(thread, 'message')))).flat() as ReturnType<typeof playShare>[];
   return {
@@ -56,7 +56,7 @@ function playShare({ seeds, taken }: Work) {
   const failed: number[] = [];
   let livedUs = 0;
   for (let seed = next(); seed <= seeds; seed = next()) {
-    const scenario = anyCluster(seed);
+    const scenario = randomCluster(seed);
     livedUs += scenario.span;
     try {
       if (bugsIn(scenario).size > 0) failed.push(seed);

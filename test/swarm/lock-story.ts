@@ -4,16 +4,16 @@
  * noticed, the ledger's absence, and another lock in the middle of it all. Then everything is healed, and time passes in
  * which everyone should get on.
  */
-import { MutexJudge } from '../../shared/checkers/mutex.ts';
+import { MutexChecker } from '../../shared/checkers/mutex.ts';
 import type { Verdict } from '../../shared/checkers/verdict.ts';
 import { defaults as berkeley } from '../../shared/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../shared/clocks/cristian/cristian.ts';
 import { type Algorithm, electionDefaults, type Mode } from '../../shared/elections/config.ts';
-import { uniform } from '../../shared/faults/delay.ts';
-import { partition, type Rule } from '../../shared/faults/rules.ts';
+import { uniformDelay } from '../../shared/faults/delay.ts';
+import { type LinkRule, partitionRulesOf } from '../../shared/faults/rules.ts';
 import { type MutexAlgorithm, mutexDefaults } from '../../shared/locks/config.ts';
 import { lockNames } from '../../shared/locks/index.ts';
-import { asItIs, type Plant } from '../../shared/locks/options.ts';
+import { type LockMutator, noMutation } from '../../shared/locks/options.ts';
 import { node, type Role } from '../../shared/node.ts';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
 import { between, type Random, stream } from '../../shared/random.ts';
@@ -28,12 +28,12 @@ export interface Story {
   /** The share of frames that every link loses, none by default. */
   readonly loss?: number;
   /** Plants a bug into each lock. */
-  readonly plant?: Plant;
+  readonly plant?: LockMutator;
 }
 
 const ledger = nodeId(103);
 const members = [1, 2, 3, 4, 5].map(nodeId);
-const links: readonly Rule[] = [{ does: 'delay', delay: uniform(milliseconds(2), milliseconds(8)) }];
+const links: readonly LinkRule[] = [{ does: 'delay', delay: uniformDelay(milliseconds(2), milliseconds(8)) }];
 const workload = { think: milliseconds(300), shortest: milliseconds(20), longest: milliseconds(100) };
 
 /** Trouble comes between these; after `healed` there is none, and from `calm` on all should be well. */
@@ -50,13 +50,13 @@ export function told(story: Story): readonly string[] {
 export class Contended {
   readonly story: string[] = [];
   readonly #random: Random;
-  readonly #judge: MutexJudge;
+  readonly #judge: MutexChecker;
   readonly #sim: Simulator;
   readonly #entered = new Set<NodeId>();
-  readonly #links: readonly Rule[];
+  readonly #links: readonly LinkRule[];
   #cuts = 0;
 
-  constructor({ seed, lock, election, mode, loss = 0, plant = asItIs }: Story) {
+  constructor({ seed, lock, election, mode, loss = 0, plant = noMutation }: Story) {
     this.#links = loss === 0 ? links : [{ does: 'lose', probability: loss }, ...links];
     this.#random = stream(seed, 'story', lock, election, mode);
     const mutex = { ...mutexDefaults, algorithm: lock, ledger, workload, plant };
@@ -65,7 +65,7 @@ export class Contended {
       const protocol = node({ role, ...config });
       return { id, name: `p${id}`, role, protocol, offset: none, drift: ppm(0) };
     };
-    this.#judge = new MutexJudge(mutex);
+    this.#judge = new MutexChecker(mutex);
     this.#sim = new Simulator({
       seed,
       rules: this.#links,
@@ -137,7 +137,7 @@ export class Contended {
     this.#tell(`split ${side.join('+')} off ${when}`);
     this.#at(from, () => {
       this.#cuts += 1;
-      this.#sim.setLinkRules([...partition([[...rest, ledger], side]), ...this.#links]);
+      this.#sim.setLinkRules([...partitionRulesOf([[...rest, ledger], side]), ...this.#links]);
     });
     this.#at(over, () => {
       this.#cuts -= 1;

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { compare } from '../../shared/logical/hybrid.ts';
 import * as vector from '../../shared/logical/vector.ts';
-import { type ClockLine, errorAt } from '../../shared/oracle.ts';
+import { type ClockSegment, errorAt } from '../../shared/oracle.ts';
 import type { NodeId } from '../../shared/protocol.ts';
 import { stream } from '../../shared/random.ts';
 import { elapsed, microseconds, milliseconds, ppm, seconds, type TrueTime } from '../../shared/time.ts';
@@ -110,7 +110,7 @@ describe('in a run of ten thousand events', () => {
     const pairs = Array.from({ length: 100_000 }, () => [any(), any()] as const);
     const wrong = pairs.filter(([i, j]) => {
       const before = (((past[j]?.[i >> 5] ?? 0) >>> (i & 31)) & 1) === 1;
-      return vector.before(events[i]?.vector ?? {}, events[j]?.vector ?? {}) !== before;
+      return vector.happenedBefore(events[i]?.vector ?? {}, events[j]?.vector ?? {}) !== before;
     });
     expect(wrong).toEqual([]);
   });
@@ -132,7 +132,7 @@ describe('in a run of ten thousand events', () => {
 describe('a hybrid time', () => {
   /** How far each is ahead of its event's own clock, how far the clock that is furthest ahead is at that instant, and how far all lie apart. */
   const leads = (() => {
-    const lines = new Map<NodeId, ClockLine>();
+    const lines = new Map<NodeId, ClockSegment>();
     return events.flatMap((event) => {
       if (event.kind === 'clock.line') lines.set(event.node, event);
       if (lines.size < cluster.ids.length) return [];

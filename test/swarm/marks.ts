@@ -5,7 +5,7 @@
 import { Cluster } from '../../shared/checkers/cluster.ts';
 import type { EventOf, HistoryEvent } from '../../shared/history.ts';
 import type { Scenario } from '../../shared/scenario/scenario.ts';
-import type { Chosen } from '../../shared/sim/any-cluster.ts';
+import type { RandomClusterOptions } from '../../shared/sim/any-cluster.ts';
 import { ppm, seconds } from '../../shared/time.ts';
 
 type Kind = HistoryEvent['kind'];
@@ -64,7 +64,7 @@ const marks: Readonly<Record<string, (event: HistoryEvent, before: Cluster) => b
 };
 
 /** What makes a mark likely that chance alone reaches too seldom. */
-export const aims: Readonly<Record<string, Chosen & { readonly timeline?: Scenario['timeline'] }>> = {
+export const aims: Readonly<Record<string, RandomClusterOptions & { readonly timeline?: Scenario['timeline'] }>> = {
   'a majority lives, and nobody leads': { kinds: ['crash'] },
   'a leader steps down, as it stood still': { kinds: ['pause'] },
   'a ring passes over one who cannot be reached': { election: ['ring', 'classic'], kinds: ['crash'] },

@@ -6,11 +6,11 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { linkVerbs } from '../../shared/faults/deeds.ts';
-import { smallest } from '../../shared/faults/shrink.ts';
+import { linkCommandNames } from '../../shared/faults/deeds.ts';
+import { shrinkPlan } from '../../shared/faults/shrink.ts';
 import type { Scenario } from '../../shared/scenario/scenario.ts';
-import { fileOf } from '../../shared/scenario/text.ts';
-import { anyCluster } from '../../shared/sim/any-cluster.ts';
+import { toScenarioFile } from '../../shared/scenario/text.ts';
+import { randomCluster } from '../../shared/sim/any-cluster.ts';
 import { bugsIn, playHours } from './hours.ts';
 import { aims, Reached } from './marks.ts';
 import { hasBudget, hoursAsked, isLong, isReplay, swarm } from './swarm.ts';
@@ -18,16 +18,16 @@ import { hasBudget, hoursAsked, isLong, isReplay, swarm } from './swarm.ts';
 /** Leaves out of the plan what the first of the bugs does without, and tells how to see the rest. */
 function explained(scenario: Scenario, bugs: ReadonlyMap<string, string>): string {
   const [[rule, detail] = ['', '']] = bugs;
-  const timeline = smallest(scenario.timeline, (part) => bugsIn({ ...scenario, timeline: part }).has(rule));
+  const timeline = shrinkPlan(scenario.timeline, (part) => bugsIn({ ...scenario, timeline: part }).has(rule));
   const file = join(mkdtempSync(join(tmpdir(), 'lockstep-swarm-')), `${scenario.name}.json`);
   const small = { ...scenario, timeline };
-  writeFileSync(file, `${JSON.stringify(fileOf(small), undefined, 2)}\n`);
+  writeFileSync(file, `${JSON.stringify(toScenarioFile(small), undefined, 2)}\n`);
   const told = bugsIn(small).get(rule) ?? detail;
   return `${rule}: ${told}\n${timeline.length} of ${scenario.timeline.length} misfortunes are needed: npx lockstep run ${file}`;
 }
 
 /** Every deed of a nemesis, by its verb; a clock can be wrong in several ways. */
-const deeds = [...linkVerbs.filter((verb) => verb !== 'heal'), 'kill', 'wipe', 'pause', 'stall', 'slow', 'lie'];
+const deeds = [...linkCommandNames.filter((verb) => verb !== 'heal'), 'kill', 'wipe', 'pause', 'stall', 'slow', 'lie'];
 const clockFaults = ['step', 'strobe', 'freeze', 'wander', 'sine', 'flip'];
 
 it('of random clusters finds no bug, whatever befalls them, and sees all that should happen sometimes', () => {
@@ -38,11 +38,11 @@ it('of random clusters finds no bug, whatever befalls them, and sees all that sh
     const bugs = bugsIn(scenario, reached);
     if (bugs.size > 0) expect.fail(explained(scenario, bugs));
   };
-  swarm(isLong ? 16 : 5, (seed) => play(anyCluster(seed)));
+  swarm(isLong ? 16 : 5, (seed) => play(randomCluster(seed)));
   if (!isLong || isReplay) return;
   for (const [mark, { timeline, ...chosen }] of Object.entries(aims))
     for (let seed = 1; seed <= 30 && reached.missing.includes(mark); seed += 1)
-      play({ ...anyCluster(seed, chosen), ...(timeline === undefined ? {} : { timeline }) });
+      play({ ...randomCluster(seed, chosen), ...(timeline === undefined ? {} : { timeline }) });
   expect(reached.missing).toEqual([]);
   expect([...deeds, ...clockFaults].filter((deed) => !fired.has(deed))).toEqual([]);
 });
@@ -64,7 +64,7 @@ const kept = [
   [3817, 'the clock of a coordinator that is left out of its own average jumps'],
   [5056, 'a write without a token arrives after its section'],
 ] as const;
-it.each(kept)('of seed %i finds no bug: %s', (seed) => expect([...bugsIn(anyCluster(seed))]).toEqual([]));
+it.each(kept)('of seed %i finds no bug: %s', (seed) => expect([...bugsIn(randomCluster(seed))]).toEqual([]));
 
 /**
  * How many times slower than the lab they live, and how many hours are played in all. The lab hurries, since people watch it. Others send a
@@ -76,9 +76,9 @@ const paces = [
 ];
 
 it.each(paces)('of clusters that live $slower times slower finds no bug either, in hours of their lives', ({ slower, hours }) => {
-  const clusters = Math.ceil((hours * 3_600e6) / anyCluster(1, { slowdown: slower }).span);
+  const clusters = Math.ceil((hours * 3_600e6) / randomCluster(1, { slowdown: slower }).span);
   const played = swarm(hasBudget ? clusters : 2, (seed) => {
-    const scenario = anyCluster(seed, { slowdown: slower });
+    const scenario = randomCluster(seed, { slowdown: slower });
     const bugs = bugsIn(scenario);
     if (bugs.size > 0) expect.fail(explained(scenario, bugs));
     return scenario.span;
@@ -88,11 +88,11 @@ it.each(paces)('of clusters that live $slower times slower finds no bug either, 
 
 it('of a planted bug leaves only the misfortune that shows it', () => {
   const needs = ['pause', 'kill'];
-  const { timeline } = anyCluster(11, { kinds: ['crash', 'pause', 'slow', 'loss'] });
+  const { timeline } = randomCluster(11, { kinds: ['crash', 'pause', 'slow', 'loss'] });
   const fails = (part: Scenario['timeline']): boolean => needs.every((verb) => part.some((deed) => deed.verb === verb));
   expect(fails(timeline)).toBe(true);
   expect(
-    smallest(timeline, fails)
+    shrinkPlan(timeline, fails)
       .map(({ verb }) => verb)
       .toSorted(),
   ).toEqual(needs.toSorted());

@@ -4,15 +4,15 @@
  * for whoever knows all, and for a control room that hears nothing of a node as long as it is paused.
  */
 import { describe, expect, it } from 'vitest';
-import { ControlRoom } from '../../services/console/monitor/control-room.ts';
+import { Monitor } from '../../services/console/monitor/control-room.ts';
 import type { ConsoleEvent } from '../../services/console/protocol/live-frames.ts';
-import { ClockJudge } from '../../shared/checkers/clock.ts';
+import { ClockChecker } from '../../shared/checkers/clock.ts';
 import type { Verdict } from '../../shared/checkers/verdict.ts';
 import { defaults as berkeley } from '../../shared/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../shared/clocks/cristian/cristian.ts';
 import { electionDefaults, type Mode } from '../../shared/elections/config.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
-import { type ClockRule, node } from '../../shared/node.ts';
+import { type ClockAlgorithmName, node } from '../../shared/node.ts';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
 import { between, type Random, stream } from '../../shared/random.ts';
 import { Simulator } from '../../shared/sim/simulator.ts';
@@ -28,7 +28,7 @@ const turn = milliseconds(20);
 
 /** A control room whose nodes tell it what happens to them, as long as they run. */
 class Watch {
-  readonly #room = new ControlRoom(
+  readonly #room = new Monitor(
     members.map((id) => ({ id, name: `p${id}`, role: 'member' as const })),
     'processes',
     { rho },
@@ -72,7 +72,7 @@ class Watch {
     return this.#room.snapshot.state.verdicts.find(({ rule }) => rule === 'clock.bound');
   }
 
-  #hear(id: NodeId, frame: Parameters<ControlRoom['handleFrame']>[1], at: number): void {
+  #hear(id: NodeId, frame: Parameters<Monitor['handleFrame']>[1], at: number): void {
     for (const watched of this.#room.nodes) if (watched.id === id) this.#room.handleFrame(watched, frame, at);
   }
 }
@@ -85,7 +85,7 @@ interface Played {
   readonly late: number;
 }
 
-function play(seed: number, clock: ClockRule, mode: Mode): Played {
+function play(seed: number, clock: ClockAlgorithmName, mode: Mode): Played {
   const random = stream(seed, 'plan');
   const protocol = node({
     role: 'member',
@@ -94,7 +94,7 @@ function play(seed: number, clock: ClockRule, mode: Mode): Played {
     cristian: { ...cristian, rho },
     berkeley: { ...berkeley, rho },
   });
-  const judge = new ClockJudge({ rho });
+  const judge = new ClockChecker({ rho });
   const watch = new Watch();
   const pauses = new Pauses(watch, random);
   const terms = new Set<number>();

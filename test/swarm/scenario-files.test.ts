@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { Failure } from '../../services/lab/failure.ts';
 import { readScenarioFile } from '../../services/lab/runner/scenario-source.ts';
-import { playWithinLimits } from '../../services/lab/runner/simulated.ts';
-import { report } from '../../shared/report/report.ts';
-import { judge } from '../../shared/scenario/scenario.ts';
+import { simulateWithinLimits } from '../../services/lab/runner/simulated.ts';
+import { formatRunReport } from '../../shared/report/report.ts';
+import { checkRun } from '../../shared/scenario/scenario.ts';
 import { temporaryFolder } from '../run-command.ts';
 import { randomScenarioFile } from './scenario-generator.ts';
 import { isReplay, swarm } from './swarm.ts';
@@ -21,9 +21,9 @@ it('plays or refuses a random scenario file', () => {
     writeFileSync(path, text);
     try {
       const scenario = readScenarioFile(path);
-      const run = playWithinLimits(scenario, scenario.seed, limits);
-      const judgement = judge(run);
-      expect(report(run, judgement, { withTranscript: true }).length).toBeGreaterThan(0);
+      const run = simulateWithinLimits(scenario, scenario.seed, limits);
+      const judgement = checkRun(run);
+      expect(formatRunReport(run, judgement, { withTranscript: true }).length).toBeGreaterThan(0);
       const bugs = judgement.verdicts.filter(({ verdict }) => verdict === 'bug');
       expect(bugs, text).toEqual([]);
       return 'played';

@@ -1,18 +1,18 @@
 /** Real processes draw other delays than the simulator, and add some of their own: no scenario may rest on its seed, or on delays that are exact. */
 import { expect, it } from 'vitest';
-import { longestOf, uniform } from '../../shared/faults/delay.ts';
+import { maxDelayOf, uniformDelay } from '../../shared/faults/delay.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { judge, type Scenario } from '../../shared/scenario/scenario.ts';
-import { play } from '../../shared/sim/play.ts';
+import { checkRun, type Scenario } from '../../shared/scenario/scenario.ts';
+import { runScenario } from '../../shared/sim/play.ts';
 import { milliseconds, sum } from '../../shared/time.ts';
 import { swarm } from './swarm.ts';
 
 const jitter = milliseconds(2);
 
 function missed(scenario: Scenario, seed: number): readonly string[] {
-  const exact = longestOf(scenario.delay);
-  const delay = scenario.delay.distribution === 'constant' ? uniform(sum(exact, milliseconds(0.2)), sum(exact, jitter)) : scenario.delay;
-  const { expectations, unexpected } = judge({ ...play({ ...scenario, delay, seed }), jitter });
+  const exact = maxDelayOf(scenario.delay);
+  const delay = scenario.delay.distribution === 'constant' ? uniformDelay(sum(exact, milliseconds(0.2)), sum(exact, jitter)) : scenario.delay;
+  const { expectations, unexpected } = checkRun({ ...runScenario({ ...scenario, delay, seed }), jitter });
   return [...unexpected, ...expectations.flatMap(({ says, met }) => (met ? [] : [says]))].map((what) => `${scenario.name}: ${what}`);
 }
 

@@ -1,7 +1,7 @@
 /** The token algorithms without misfortunes: nobody overlaps, an entry costs what the papers say, and nobody is passed by for long. */
 import { describe, expect, it } from 'vitest';
 import type { MutexConfig, Workload } from '../../shared/locks/config.ts';
-import { lockMutants, planting } from '../../shared/locks/mutants.ts';
+import { lockMutants, mutateLock } from '../../shared/locks/mutants.ts';
 import { microseconds } from '../../shared/time.ts';
 import { Locks, light, onDemand, saturated } from '../sim/mutex-harness.ts';
 import { amount } from './swarm.ts';
@@ -95,7 +95,7 @@ describe("Suzuki and Kasami's lock", () => {
   });
 
   it('passes someone by for ever where the last to come is served first, and that shows', () => {
-    const plant = planting('suzuki-kasami', lockMutants['suzuki-kasami'].find(({ name }) => name === 'serves-the-last-first') ?? expect.fail());
+    const plant = mutateLock('suzuki-kasami', lockMutants['suzuki-kasami'].find(({ name }) => name === 'serves-the-last-first') ?? expect.fail());
     const locks = new Locks({ config: { algorithm: 'suzuki-kasami', workload: saturated(40), plant }, size: 9, seed: 1 });
     locks.lead(9);
     expect(longestPassing(locks.run(60_000))).toBeGreaterThan(100);

@@ -1,6 +1,6 @@
 /** Watches tokens: how many there are of each epoch, whether one comes twice, and whether two are inside with tokens of one epoch. */
-import type { Mutex, MutexProtocol, MutexState } from '../../shared/locks/contention.ts';
-import type { HandOver } from '../../shared/locks/token/one-token.ts';
+import type { MutexProtocol, MutexState, MutexTypes } from '../../shared/locks/contention.ts';
+import type { RegenerationState } from '../../shared/locks/token/one-token.ts';
 import { compareTerms, formatTerm, type NodeId, type Step, type Term } from '../../shared/protocol.ts';
 
 export class TokenWatch {
@@ -25,7 +25,7 @@ export class TokenWatch {
     return [...this.states].flatMap(([id, state]) => (heldBy(state) === undefined ? [] : [id]));
   }
 
-  #stepped(before: MutexState | undefined, step: Step<Mutex>): Step<Mutex> {
+  #stepped(before: MutexState | undefined, step: Step<MutexTypes>): Step<MutexTypes> {
     const { state } = step;
     const { self } = state.contender.member;
     const held = heldBy(state);
@@ -55,6 +55,6 @@ export class TokenWatch {
 
 /** The token that a process has, of which epoch and at which hop. */
 function heldBy({ contender, lock }: MutexState): { readonly epoch: Term; readonly hop: number } | undefined {
-  const { epochState: runs, location: place } = lock as HandOver<unknown, never>;
+  const { epochState: runs, location: place } = lock as RegenerationState<unknown, never>;
   return runs.epoch !== undefined && place.at === contender.member.self ? { epoch: runs.epoch, hop: place.hop } : undefined;
 }

@@ -5,16 +5,16 @@
  */
 import { expect, it } from 'vitest';
 import { lockNames } from '../../shared/locks/index.ts';
-import { unstamped } from '../../shared/logical/stamp.ts';
-import { type Node, toldOf } from '../../shared/node.ts';
+import { initialStamp } from '../../shared/logical/stamp.ts';
+import { type Node, toRecordedMessage } from '../../shared/node.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { pick, stream } from '../../shared/random.ts';
-import { cluster } from '../../shared/scenario/catalog/mutex/cluster.ts';
+import { mutexNodes } from '../../shared/scenario/catalog/mutex/cluster.ts';
 import type { Scenario } from '../../shared/scenario/scenario.ts';
-import { staged } from '../../shared/sim/play.ts';
+import { createScenarioSimulator } from '../../shared/sim/play.ts';
 import type { Simulator } from '../../shared/sim/simulator.ts';
 import { type ClockTime, milliseconds, type RawTime, seconds } from '../../shared/time.ts';
-import { implausible } from '../../shared/wire.ts';
+import { findImplausibility } from '../../shared/wire.ts';
 import { Traitor } from '../fuzz/traitor.ts';
 import { algorithms } from '../sim/electorate.ts';
 import { swarm } from './swarm.ts';
@@ -31,7 +31,7 @@ function honest(seed: number): Scenario {
     name: 'traitor',
     title: 'A member that says anything.',
     seed,
-    nodes: cluster(pick(random, [3, 4, 5])),
+    nodes: mutexNodes(pick(random, [3, 4, 5])),
     clock: pick(random, ['berkeley', 'cristian']),
     election: { algorithm, mode: algorithm === 'bully' ? pick(random, ['classic', 'safe']) : 'classic' },
     mutex: { algorithm: pick(random, lockNames), workload: { think: seconds(1), shortest: milliseconds(20), longest: milliseconds(60) } },
@@ -52,11 +52,11 @@ function attack(sim: Simulator, { nodes }: Scenario, seed: number): void {
   for (let turn = 0; turn < 1_000; turn += 1) {
     for (const { id } of nodes) {
       const message = says.message() as Node['message'];
-      const stamp = { ...unstamped(0 as ClockTime), lamport: says.number() };
+      const stamp = { ...initialStamp(0 as ClockTime), lamport: says.number() };
       const departed = says.number() as RawTime;
       const frame = { type: 'message', seq: 1, stamp, message, departed, oracle: { sentUs: sim.now() } } as const;
-      if (id === traitor || implausible(frame, roles, from, wallUs) !== undefined) continue;
-      sim.process(id).host?.receive({ from: traitor, message, recorded: toldOf(message), stamp, departed, sent: sim.now() });
+      if (id === traitor || findImplausibility(frame, roles, from, wallUs) !== undefined) continue;
+      sim.process(id).host?.receive({ from: traitor, message, recorded: toRecordedMessage(message), stamp, departed, sent: sim.now() });
     }
     sim.run(milliseconds(5));
   }
@@ -69,7 +69,7 @@ function attack(sim: Simulator, { nodes }: Scenario, seed: number): void {
 function besieged(seed: number): void {
   const scenario = honest(seed);
   let written = 0;
-  const sim = staged(scenario, {
+  const sim = createScenarioSimulator(scenario, {
     seed,
     vectors: false,
     observe: ({ kind }) => {

@@ -1,6 +1,6 @@
 /** Type-level tests: mixing timescales or units must not compile. `test/unit/types.test.ts` runs the compiler on this file. */
 import type { ClockTime, Duration, MonoTime, Ppm, RawTime, TrueTime } from '../../shared/time.ts';
-import { elapsed, gained, later, sum } from '../../shared/time.ts';
+import { driftOver, elapsed, later, sum } from '../../shared/time.ts';
 
 declare const truth: TrueTime;
 declare const mono: MonoTime;
@@ -11,7 +11,7 @@ declare const rate: Ppm;
 
 elapsed(mono, mono) satisfies Duration;
 later(raw, span) satisfies RawTime;
-gained(span, rate) satisfies Duration;
+driftOver(span, rate) satisfies Duration;
 
 // @ts-expect-error a monotonic and a raw reading
 elapsed(mono, raw);
@@ -32,4 +32,4 @@ sum(span, mono);
 // @ts-expect-error a rate is not a duration
 later(mono, rate);
 // @ts-expect-error a duration is not a rate
-gained(span, span);
+driftOver(span, span);

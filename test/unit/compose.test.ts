@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { variables } from '../../services/common/config/variables.ts';
-import { clusterText, composeFile, withAbsolutePaths } from '../../services/lab/compose/compose-file.ts';
+import { formatClusterVariable, generateComposeFile, withAbsolutePaths } from '../../services/lab/compose/compose-file.ts';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 import { byDefault, type Compose, deviations, type Service } from './posture.ts';
 
@@ -109,32 +109,34 @@ describe('lockstep compose', () => {
   const env = readFileSync(new URL('../../ten.env', import.meta.url), 'utf8');
 
   test('makes the file that is checked in, and the CLUSTER of the profile `ten`', () => {
-    expect(composeFile(text, { members: 5, spare: 5 })).toBe(text);
-    expect(env).toContain(`\nCLUSTER=${clusterText(clusterOf(10))}\n`);
+    expect(generateComposeFile(text, { members: 5, spare: 5 })).toBe(text);
+    expect(env).toContain(`\nCLUSTER=${formatClusterVariable(clusterOf(10))}\n`);
   });
 
   test.each([
     ['reworded', text.replaceAll(/^( *)#.*/gm, '$1# Other text.')],
     ['removed', text.replaceAll(/^ *#.*\n/gm, '')],
   ])('gives the same services if the comments are %s', (_, template) => {
-    expect(composeFile(template, { members: 5, spare: 5 })).toBe(template);
-    expect(parse(composeFile(template, { members: 20 }), { merge: true })).toEqual(parse(composeFile(text, { members: 20 }), { merge: true }));
+    expect(generateComposeFile(template, { members: 5, spare: 5 })).toBe(template);
+    expect(parse(generateComposeFile(template, { members: 20 }), { merge: true })).toEqual(
+      parse(generateComposeFile(text, { members: 20 }), { merge: true }),
+    );
   });
 
   test('keeps a comment on the line of an empty value', () => {
     const template = text.replace('  SEED:\n', '  SEED: # An integer.\n');
-    expect(composeFile(template, { members: 5 })).toContain('  SEED: # An integer.\n');
+    expect(generateComposeFile(template, { members: 5 })).toContain('  SEED: # An integer.\n');
   });
 
   test('drops the comment of the profile `ten` if its members always start', () => {
     const template = text.replace('  p6:\n', '  # About the profile.\n  p6:\n');
-    expect(composeFile(template, { members: 5, spare: 5 })).toContain('About the profile');
-    expect(composeFile(template, { members: 9 })).not.toContain('About the profile');
+    expect(generateComposeFile(template, { members: 5, spare: 5 })).toContain('About the profile');
+    expect(generateComposeFile(template, { members: 9 })).not.toContain('About the profile');
   });
 
   test('names the part that a template lacks', () => {
-    expect(() => composeFile('services: {}', { members: 3 })).toThrow('no value at x-env.CLUSTER');
-    expect(() => composeFile(text.replace('  kmc:\n', '  other:\n'), { members: 3 })).toThrow('no mapping at services.kmc');
+    expect(() => generateComposeFile('services: {}', { members: 3 })).toThrow('no value at x-env.CLUSTER');
+    expect(() => generateComposeFile(text.replace('  kmc:\n', '  other:\n'), { members: 3 })).toThrow('no mapping at services.kmc');
   });
 
   test('points to the build context and the config files of an installed package, whatever its path', () => {
@@ -145,11 +147,11 @@ describe('lockstep compose', () => {
   });
 
   test.each([1, 5, 9, 50])('makes one of %i members that is as sound', (members) => {
-    const made: Compose = parse(composeFile(text, { members }), { merge: true });
+    const made: Compose = parse(generateComposeFile(text, { members }), { merge: true });
     const services = Object.values(made.services).filter(({ environment }) => environment?.NODE_ID !== undefined);
     expect(deviations(made)).toEqual([]);
     expect(services).toHaveLength(members + 3);
-    for (const service of services) expect(byDefault(service.environment?.CLUSTER ?? '')).toBe(clusterText(clusterOf(members)));
+    for (const service of services) expect(byDefault(service.environment?.CLUSTER ?? '')).toBe(formatClusterVariable(clusterOf(members)));
     const mounted = Object.values(made.services).flatMap(({ volumes = [] }) => volumes.map((volume) => `${volume}`.split(':')[0]));
     expect(new Set(mounted)).toEqual(new Set(Object.keys(made.volumes)));
   });

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { counted, orNobody, verdictsOn } from '../../grafana/build/expressions.ts';
+import { exactIncrease, orNone, verdictsOn } from '../../grafana/build/expressions.ts';
 import { files } from '../../grafana/build/files.ts';
 import { panels, panelsOf } from './dashboards.ts';
 import { alerts, chosen, recording, wrong } from './expressions.ts';
@@ -92,7 +92,7 @@ describe.skipIf(!has)(`promtool${why}`, () => {
   describe('counts to the last message', () => {
     const sent = 'lockstep_messages_total{node="kmc",kind="bully.election"}';
     const began = 'process_start_time_seconds{node="kmc"}';
-    const live = chosen(counted('lockstep_messages_total', 'kind'));
+    const live = chosen(exactIncrease('lockstep_messages_total', 'kind'));
     const bully = (count: number) => ({ '{kind="bully.election"}': count });
     const old = '-1000x100';
 
@@ -112,7 +112,7 @@ describe.skipIf(!has)(`promtool${why}`, () => {
 
     test('where a step is long, the most in any ten seconds of it', () => {
       const course = { [sent]: '0x20 9x10 12x60', [began]: old };
-      const zoomed = chosen(counted('lockstep_messages_total', 'kind'), false, 20);
+      const zoomed = chosen(exactIncrease('lockstep_messages_total', 'kind'), false, 20);
       expect(answers(zoomed, course, { '20s': bully(0), '40s': bully(9), '60s': bully(3), '80s': bully(0) })).toBe('ok');
     });
 
@@ -211,7 +211,7 @@ describe.skipIf(!has)(`promtool${why}`, () => {
     const course = { 'lockstep_election_is_leader{node="mit"}': '1x10 0x10', 'lockstep_election_is_leader{node="kmc"}': '0x20' };
     const who = (name: string, value: number, metric = '') => ({ [`${metric}{node="${name}"}`]: value });
     const expected = { '5s': who('mit', 1, 'lockstep_election_is_leader'), '15s': who('nobody', 0) };
-    expect(answers(orNobody('lockstep_election_is_leader == 1'), course, expected)).toBe('ok');
+    expect(answers(orNone('lockstep_election_is_leader == 1'), course, expected)).toBe('ok');
   });
 
   test('takes twenty elections in a minute for no storm, and one more for one, wherever scrapes fall', () => {

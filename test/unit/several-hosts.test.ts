@@ -7,8 +7,8 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { parseCluster } from '../../services/common/cluster.ts';
-import { composeFile } from '../../services/lab/compose/compose-file.ts';
-import { stackFile } from '../../services/lab/compose/stack-file.ts';
+import { generateComposeFile } from '../../services/lab/compose/compose-file.ts';
+import { generateStackFile } from '../../services/lab/compose/stack-file.ts';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -78,14 +78,14 @@ describe('on Kubernetes', () => {
 describe('on Docker Swarm', () => {
   const checkedIn = read('docker-stack.yml');
 
-  test('the stack is made by lockstep compose', () => expect(stackFile(checkedIn, { members: 5, hosts: 2 })).toBe(checkedIn));
+  test('the stack is made by lockstep compose', () => expect(generateStackFile(checkedIn, { members: 5, hosts: 2 })).toBe(checkedIn));
 
   test.each([
     [1, 1],
     [9, 3],
     [50, 4],
   ])('%i members go to %i hosts in turn', (members, hosts) => {
-    const { services, volumes } = parse(stackFile(checkedIn, { members, hosts }), document);
+    const { services, volumes } = parse(generateStackFile(checkedIn, { members, hosts }), document);
     const voters = clusterOf(members).filter(({ role }) => role === 'member');
     const on = voters.map(({ name }) => services[name].deploy.placement.constraints[0]);
     expect(on).toEqual(voters.map((_, i) => `node.labels.lockstep == ${(i % hosts) + 1}`));
@@ -101,7 +101,7 @@ describe('on Docker Swarm', () => {
 });
 
 test('a crowd in containers talks less often, as one of processes does', () => {
-  const { services } = parse(composeFile(read('docker-compose.yml'), { members: 50 }), document);
+  const { services } = parse(generateComposeFile(read('docker-compose.yml'), { members: 50 }), document);
   expect(services.kmc.environment.HEARTBEAT_MS).toBe(`\${HEARTBEAT_MS:-2440}`);
   expect(services.console.environment.HEARTBEAT_MS).toBe(services.kmc.environment.HEARTBEAT_MS);
 });

@@ -1,12 +1,13 @@
 /** Reads the election settings from the environment. The nodes and the console's checkers must use the same settings. */
 import type { ElectionConfig } from '../../../shared/elections/config.ts';
 import { microseconds } from '../../../shared/time.ts';
-import { electionOf } from '../../../shared/tuning.ts';
+import { electionConfigOf } from '../../../shared/tuning.ts';
 import { isVariant, whichIsSafe } from '../../../shared/wire.ts';
 import { type NetworkValues, networkOf } from './network.ts';
-import type { Values } from './variables.ts';
+import type { VariableValues } from './variables.ts';
 
-type ElectionValues = Pick<Values, 'ELECTION' | 'ELECTION_BEGINS' | 'ELECTION_RING' | 'MODE' | 'HEARTBEAT_MS' | 'ELECTION_OK_MS'> & NetworkValues;
+type ElectionValues = Pick<VariableValues, 'ELECTION' | 'ELECTION_BEGINS' | 'ELECTION_RING' | 'MODE' | 'HEARTBEAT_MS' | 'ELECTION_OK_MS'> &
+  NetworkValues;
 
 /**
  * Scales the default timeouts in proportion to HEARTBEAT_MS and ELECTION_OK_MS. A starting node listens for two heartbeat intervals. A lease lasts
@@ -15,7 +16,7 @@ type ElectionValues = Pick<Values, 'ELECTION' | 'ELECTION_BEGINS' | 'ELECTION_RI
 export function electionConfig(values: ElectionValues): ElectionConfig {
   const { ELECTION: algorithm = 'bully', ELECTION_BEGINS: begins = 'by-itself', MODE: mode = 'classic' } = values;
   const { HEARTBEAT_MS, ELECTION_OK_MS } = values;
-  const election = electionOf({ election: { algorithm, begins, mode }, ...(ELECTION_OK_MS === undefined && networkOf(values)) });
+  const election = electionConfigOf({ election: { algorithm, begins, mode }, ...(ELECTION_OK_MS === undefined && networkOf(values)) });
   const { detector, listen, lease, answerWithin, coordinatorWithin } = election;
   const heartbeatScale = (HEARTBEAT_MS ?? detector.every) / detector.every;
   const timeoutScale = (ELECTION_OK_MS ?? answerWithin) / answerWithin;
@@ -31,5 +32,5 @@ export function electionConfig(values: ElectionValues): ElectionConfig {
 }
 
 /** Returns an error if the election algorithm does not support the mode: ring algorithms have no safe variant. */
-export const unheld = ({ ELECTION = 'bully', MODE = 'classic' }: ElectionValues): readonly string[] =>
+export const validateElection = ({ ELECTION = 'bully', MODE = 'classic' }: ElectionValues): readonly string[] =>
   isVariant(ELECTION, MODE) ? [] : [`MODE=safe cannot be used with ELECTION=${ELECTION}: ${whichIsSafe}`];

@@ -1,26 +1,26 @@
 /** Reads the link delays and link faults from the environment. Timeouts are derived from the delays. */
 
-import { type Names, type Parsed, parseDeed } from '../../../shared/faults/deed-text.ts';
-import { isLinkVerb, type LinkDeed, linkVerbs, renamed, rulesOfDeed } from '../../../shared/faults/deeds.ts';
-import type { Rule } from '../../../shared/faults/rules.ts';
+import { type NameResolver, type ParsedFault, parseLinkFaultArguments } from '../../../shared/faults/deed-text.ts';
+import { isLinkCommandName, type LinkFault, linkCommandNames, mapFaultNodes, rulesOfFault } from '../../../shared/faults/deeds.ts';
+import type { LinkRule } from '../../../shared/faults/rules.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
-import { findNode, namesIn } from '../../../shared/scenario/command-parser.ts';
+import { findNode, nameResolverOf } from '../../../shared/scenario/command-parser.ts';
 import type { Network } from '../../../shared/tuning.ts';
 import { messageKinds } from '../../../shared/wire.ts';
 import type { Cluster } from '../cluster.ts';
-import type { Values } from './variables.ts';
+import type { VariableValues } from './variables.ts';
 
-export type NetworkValues = Pick<Values, 'LINK_DELAY' | 'LINKS'>;
+export type NetworkValues = Pick<VariableValues, 'LINK_DELAY' | 'LINKS'>;
 
-export type LinkFault = Exclude<LinkDeed<string>, { verb: 'heal' | 'break' }>;
+export type ConfiguredLinkFault = Exclude<LinkFault<string>, { verb: 'heal' | 'break' }>;
 
-function parseLinks(text: string, names: Names): readonly Parsed<LinkDeed<string>>[] {
+function parseLinks(text: string, names: NameResolver): readonly ParsedFault<LinkFault<string>>[] {
   const entries = text.split(';').filter((entry) => entry.trim() !== '');
   return entries.map((entry) => {
     const [command = '', ...args] = entry.trim().split(/\s+/);
-    return isLinkVerb(command)
-      ? parseDeed(command, args, names)
-      : { ok: false, error: `unknown link fault "${command}": use one of ${linkVerbs.join(', ')}` };
+    return isLinkCommandName(command)
+      ? parseLinkFaultArguments(command, args, names)
+      : { ok: false, error: `unknown link fault "${command}": use one of ${linkCommandNames.join(', ')}` };
   });
 }
 
@@ -31,8 +31,8 @@ export function networkOf({ LINK_DELAY, LINKS = '' }: NetworkValues): Network {
 }
 
 /** The faults of LINKS, or an error message. */
-export function linkFaultsOf({ LINKS = '' }: NetworkValues, cluster: Cluster): readonly LinkFault[] | string {
-  const entries = parseLinks(LINKS, namesIn({ nodes: cluster, messages: messageKinds }));
+export function linkFaultsOf({ LINKS = '' }: NetworkValues, cluster: Cluster): readonly ConfiguredLinkFault[] | string {
+  const entries = parseLinks(LINKS, nameResolverOf({ nodes: cluster, messages: messageKinds }));
   const invalid = entries.find((entry) => !entry.ok);
   return invalid === undefined
     ? entries.flatMap((entry) => (entry.ok && entry.fault.verb !== 'heal' && entry.fault.verb !== 'break' ? [entry.fault] : []))
@@ -40,9 +40,9 @@ export function linkFaultsOf({ LINKS = '' }: NetworkValues, cluster: Cluster): r
 }
 
 /** The link rules of LINKS, or an error message. */
-export function linkRulesOf(values: NetworkValues, cluster: Cluster): readonly Rule[] | string {
+export function linkRulesOf(values: NetworkValues, cluster: Cluster): readonly LinkRule[] | string {
   const faults = linkFaultsOf(values, cluster);
   return typeof faults === 'string'
     ? faults
-    : faults.flatMap((fault) => rulesOfDeed(renamed(fault, (name) => findNode(cluster, name)?.id as NodeId)));
+    : faults.flatMap((fault) => rulesOfFault(mapFaultNodes(fault, (name) => findNode(cluster, name)?.id as NodeId)));
 }

@@ -4,18 +4,18 @@
  * Every value is validated before the node opens a port. Each error names the variable, its value and the allowed values.
  */
 import { randomInt } from 'node:crypto';
-import type { Rule } from '../../../shared/faults/rules.ts';
+import type { LinkRule } from '../../../shared/faults/rules.ts';
 import type { NodeConfig } from '../../../shared/node.ts';
 import type { Duration, Ppm } from '../../../shared/time.ts';
 import { type Cluster, type Peer, parseCluster } from '../cluster.ts';
-import { readKey, unwritable } from '../files.ts';
+import { checkWritable, readKey } from '../files.ts';
 import type { TrueTimeSource } from '../hosts.ts';
-import { type LogFormat, plain } from '../log.ts';
-import { unheld } from './elections.ts';
-import { unguarded } from './mutexes.ts';
+import { type LogFormat, sanitise } from '../log.ts';
+import { validateElection } from './elections.ts';
+import { validateQuorums } from './mutexes.ts';
 import { linkRulesOf } from './network.ts';
 import { protocolConfig } from './protocol-config.ts';
-import { type Name, readVariables, settingOf, type Values } from './variables.ts';
+import { readVariables, settingOf, type VariableName, type VariableValues } from './variables.ts';
 
 export interface Config {
   readonly cluster: Cluster;
@@ -26,7 +26,7 @@ export interface Config {
   readonly oscillator: OscillatorConfig;
   readonly node: NodeConfig;
   readonly mode: 'classic' | 'safe';
-  readonly rules: readonly Rule[];
+  readonly rules: readonly LinkRule[];
   readonly seed: number;
   /** The interval between pings on each connection. */
   readonly pingMs: number;
@@ -46,13 +46,13 @@ export interface OscillatorConfig {
   readonly wander: Ppm;
 }
 
-export type Read = { readonly ok: true; readonly config: Config } | { readonly ok: false; readonly errors: readonly string[] };
+export type NodeConfigResult = { readonly ok: true; readonly config: Config } | { readonly ok: false; readonly errors: readonly string[] };
 
-export function readConfig(env: NodeJS.ProcessEnv): Read {
+export function readConfig(env: NodeJS.ProcessEnv): NodeConfigResult {
   const errors: string[] = [];
-  const addError = (name: Name, problem: string): void => {
+  const addError = (name: VariableName, problem: string): void => {
     const given = settingOf(env, name);
-    errors.push(given === undefined ? `${name} is not set, and ${problem}` : `${name}=${plain(given).slice(0, 200)} ${problem}`);
+    errors.push(given === undefined ? `${name} is not set, and ${problem}` : `${name}=${sanitise(given).slice(0, 200)} ${problem}`);
   };
   const values = readVariables(env, (name, allowed) =>
     addError(name, settingOf(env, name) ? `is invalid: expected ${allowed}` : `must be ${allowed}`),
@@ -61,9 +61,9 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
   const self = findSelf(values, cluster, addError);
   const key = values.KEY_FILE === undefined ? undefined : readKey(values.KEY_FILE);
   if (typeof key === 'string') errors.push(`KEY_FILE=${values.KEY_FILE} ${key}`);
-  const directoryError = values.STATE_DIR === undefined ? undefined : unwritable(values.STATE_DIR);
+  const directoryError = values.STATE_DIR === undefined ? undefined : checkWritable(values.STATE_DIR);
   if (directoryError !== undefined) errors.push(`STATE_DIR=${values.STATE_DIR} ${directoryError}`);
-  errors.push(...unheld(values), ...unguarded(values, cluster));
+  errors.push(...validateElection(values), ...validateQuorums(values, cluster));
   const links = linkRulesOf(values, cluster ?? []);
   if (typeof links === 'string') errors.push(links);
   const node = protocolConfig(values, self?.role ?? 'member', cluster ?? []);
@@ -73,7 +73,7 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
   if (errors.length > 0 || cluster === undefined || self === undefined || typeof key !== 'object' || typeof links === 'string')
     return { ok: false, errors };
   const { LISTEN_HOST, STATE_DIR, OFFSET_MS, DRIFT_PPM, WANDER_PPM, MODE, SEED, PING_MS, NTP_PORT, TRUE_TIME, LOG_LEVEL, LOG_FORMAT } =
-    values as Required<Values>;
+    values as Required<VariableValues>;
   const oscillator = { offset: OFFSET_MS, drift: DRIFT_PPM, wander: WANDER_PPM };
   const seed = SEED ?? randomInt(2 ** 32);
   const config = {
@@ -97,16 +97,16 @@ export function readConfig(env: NodeJS.ProcessEnv): Read {
   return { ok: true, config };
 }
 
-function readCluster({ CLUSTER }: Values, errors: string[]): Cluster | undefined {
+function readCluster({ CLUSTER }: VariableValues, errors: string[]): Cluster | undefined {
   const parsed = CLUSTER === undefined ? undefined : parseCluster(CLUSTER);
   if (parsed?.ok === false) errors.push(...parsed.errors.map((error) => `CLUSTER ${error}`));
   return parsed?.ok === true ? parsed.cluster : undefined;
 }
 
 function findSelf(
-  { NODE_ID, NODE_NAME }: Values,
+  { NODE_ID, NODE_NAME }: VariableValues,
   cluster: Cluster | undefined,
-  addError: (name: Name, problem: string) => void,
+  addError: (name: VariableName, problem: string) => void,
 ): Config['self'] | undefined {
   if (cluster === undefined || NODE_ID === undefined) return undefined;
   const self = cluster.find((peer) => peer.id === NODE_ID);
@@ -119,7 +119,7 @@ function findSelf(
 }
 
 /** The loss rule comes before the delay rules, which then apply to the messages that are not lost. */
-const buildLinkRules = ({ LINK_LOSS = 0, LINK_DELAY }: Values, links: readonly Rule[]): readonly Rule[] => [
+const buildLinkRules = ({ LINK_LOSS = 0, LINK_DELAY }: VariableValues, links: readonly LinkRule[]): readonly LinkRule[] => [
   ...(LINK_LOSS > 0 ? [{ does: 'lose', probability: LINK_LOSS } as const] : []),
   ...links,
   ...(LINK_DELAY ? [{ does: 'delay', delay: LINK_DELAY } as const] : []),

@@ -1,14 +1,14 @@
 /** The algorithms and their settings, from the environment. The nodes run them; the console checks against them and records them. */
 import type { NodeConfig, Role } from '../../../shared/node.ts';
-import { atPaceOf, delaysOf, nodeConfig } from '../../../shared/tuning.ts';
+import { delaysOf, nodeConfig, tuneForDelays } from '../../../shared/tuning.ts';
 import type { Cluster } from '../cluster.ts';
 import { electionConfig } from './elections.ts';
 import { mutexConfig } from './mutexes.ts';
 import { networkOf } from './network.ts';
-import type { Values } from './variables.ts';
+import type { VariableValues } from './variables.ts';
 
-export function protocolConfig(values: Values, role: Role, cluster: Cluster): NodeConfig {
-  const { cristian, berkeley, marzullo } = nodeConfig(role, 'berkeley', atPaceOf(delaysOf(networkOf(values))));
+export function protocolConfig(values: VariableValues, role: Role, cluster: Cluster): NodeConfig {
+  const { cristian, berkeley, marzullo } = nodeConfig(role, 'berkeley', tuneForDelays(delaysOf(networkOf(values))));
   const mutex = mutexConfig(values, cluster);
   const { CLOCK = 'berkeley', CLOCK_PERIOD_MS: period, RHO_PPM: rho, SETTLE_MS: settle } = values;
   return {

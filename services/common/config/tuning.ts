@@ -2,10 +2,10 @@
 
 import { z } from 'zod';
 import { parseJson } from '../../../shared/formats/json.ts';
-import { clockRules } from '../../../shared/scenario/file/fields.ts';
+import { clockSettingsSchemas } from '../../../shared/scenario/file/fields.ts';
 import type { Tuning } from '../../../shared/tuning.ts';
 
-const schema = z.strictObject(clockRules(z.int().min(0).max(3_600_000_000)));
+const schema = z.strictObject(clockSettingsSchemas(z.int().min(0).max(3_600_000_000)));
 
 type ClockTuning = Pick<Tuning, 'cristian' | 'berkeley'>;
 

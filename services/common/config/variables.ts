@@ -4,7 +4,7 @@ import { type Delay, delayExamples, parseDelay } from '../../../shared/faults/de
 import { matchName } from '../../../shared/names.ts';
 import { type NodeId, nodeId } from '../../../shared/protocol.ts';
 import { type Duration, milliseconds, type Ppm, ppm } from '../../../shared/time.ts';
-import { mutexOf, parseElectionStart } from '../../../shared/tuning.ts';
+import { mutexConfigOf, parseElectionStart } from '../../../shared/tuning.ts';
 import { choices } from '../../../shared/wire.ts';
 import { membersOf, parseCluster } from '../cluster.ts';
 import type { TrueTimeSource } from '../hosts.ts';
@@ -35,8 +35,8 @@ const delay = z.string().transform((text, context): Delay | null => {
 });
 
 /** The values of MUTEX. The default is the same as in scenarios. */
-export const guards = [...choices.mutex, 'off'] as const;
-export const usualGuard = mutexOf({}).algorithm;
+export const mutexChoices = [...choices.mutex, 'off'] as const;
+export const defaultMutex = mutexConfigOf({}).algorithm;
 
 const onOrOff = choice(['on', 'off', 'true', 'false', 'yes', 'no']).transform((word) => ['on', 'true', 'yes'].includes(word));
 const text = z.string().min(1).max(4_096);
@@ -126,7 +126,7 @@ export const variables = {
   },
   CRISTIAN_SAMPLES: { type: integer(1, 64).optional(), allowed: 'a whole number, 1 to 64' },
   ESTIMATOR: { type: choice(['single', 'min-rtt', 'intersection']).optional(), allowed: 'single, min-rtt or intersection' },
-  MUTEX: { type: choice(guards).default(usualGuard), allowed: `one of ${guards.join(', ')}` },
+  MUTEX: { type: choice(mutexChoices).default(defaultMutex), allowed: `one of ${mutexChoices.join(', ')}` },
   MUTEX_THINK_MS: {
     type: z.union([choice(['saturated', 'off']), duration(0, 3_600_000)]).optional(),
     allowed: 'saturated, off, or a mean in milliseconds, 0 to 3600000',
@@ -159,9 +159,9 @@ export const variables = {
   LOG_FORMAT: { type: choice(['text', 'json']).default('json'), allowed: 'text or json' },
 } as const;
 
-export type Name = keyof typeof variables;
+export type VariableName = keyof typeof variables;
 /** The parsed variables. A variable with an invalid value is missing. */
-export type Values = { readonly [N in Name]?: z.output<(typeof variables)[N]['type']> };
+export type VariableValues = { readonly [N in VariableName]?: z.output<(typeof variables)[N]['type']> };
 
 /**
  * Returns the trimmed value of a variable. An empty value counts as unset, because Compose passes unset variables as empty strings. Trimming also
@@ -170,18 +170,18 @@ export type Values = { readonly [N in Name]?: z.output<(typeof variables)[N]['ty
 export const settingOf = (env: NodeJS.ProcessEnv, name: string): string | undefined => env[name]?.trim() || undefined;
 
 /** Parses every variable, and calls `onInvalid` for each invalid one. */
-export function readVariables(env: NodeJS.ProcessEnv, onInvalid: (name: Name, allowed: string) => void): Values {
-  const entries = (Object.keys(variables) as Name[]).map((name) => {
+export function readVariables(env: NodeJS.ProcessEnv, onInvalid: (name: VariableName, allowed: string) => void): VariableValues {
+  const entries = (Object.keys(variables) as VariableName[]).map((name) => {
     const { data, success } = variables[name].type.safeParse(settingOf(env, name));
     if (!success) onInvalid(name, variables[name].allowed);
     return [name, data] as const;
   });
-  const values: Values = Object.fromEntries(entries);
+  const values: VariableValues = Object.fromEntries(entries);
   if (!isRingOfCluster(values)) onInvalid('ELECTION_RING', variables.ELECTION_RING.allowed);
   return values;
 }
 
-function isRingOfCluster({ ELECTION_RING, CLUSTER = '' }: Values): boolean {
+function isRingOfCluster({ ELECTION_RING, CLUSTER = '' }: VariableValues): boolean {
   if (ELECTION_RING === undefined) return true;
   const parsed = parseCluster(CLUSTER);
   return !parsed.ok || ELECTION_RING.toSorted((a, b) => a - b).join() === membersOf(parsed.cluster).join();

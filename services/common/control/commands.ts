@@ -4,36 +4,43 @@
  * Faults act on the oscillator, the process, or the messages between the driver and the link. The algorithms are not notified of them.
  */
 import { randomInt } from 'node:crypto';
-import { isSpell, parseDeed } from '../../../shared/faults/deed-text.ts';
-import { isLinkVerb, type LinkDeed, type LinkVerb, linkVerbs, longestSpell, renamed } from '../../../shared/faults/deeds.ts';
-import { isNodeVerb, nodeVerbs, parseNodeDeed } from '../../../shared/faults/node-deed-text.ts';
+import { isFaultDuration, parseLinkFaultArguments } from '../../../shared/faults/deed-text.ts';
+import {
+  isLinkCommandName,
+  type LinkCommandName,
+  type LinkFault,
+  linkCommandNames,
+  mapFaultNodes,
+  maxFaultDuration,
+} from '../../../shared/faults/deeds.ts';
+import { isNodeCommandName, nodeCommandNames, parseNodeFaultArguments } from '../../../shared/faults/node-deed-text.ts';
 import { parseSwitch } from '../../../shared/node/switching.ts';
 import type { Node } from '../../../shared/node.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
-import { findNode, namesIn } from '../../../shared/scenario/command-parser.ts';
+import { findNode, nameResolverOf } from '../../../shared/scenario/command-parser.ts';
 import { type Duration, parseDuration } from '../../../shared/time.ts';
 import { messageKinds } from '../../../shared/wire.ts';
-import type { OwnDeed } from './own-deeds.ts';
+import type { LocalFault } from './own-deeds.ts';
 
 type Arguments = readonly (string | number)[];
 /** The nodes that a command can refer to. */
 type NodeNames = readonly { readonly id: number; readonly name: string }[];
 
 /** A fault that a node injects into its own process, for runtimes in which no other program can, such as containers. */
-export interface ProcessDeed {
+export interface LocalProcessFault {
   readonly action: 'kill' | 'pause' | 'restart';
   /** The time until the node resumes or restarts. */
   readonly duration?: Duration | undefined;
 }
 
 export type NodeCommand =
-  | { readonly kind: 'deed'; readonly fault: OwnDeed }
+  | { readonly kind: 'deed'; readonly fault: LocalFault }
   | { readonly kind: 'command'; readonly command: Node['command'] }
   | { readonly kind: 'commit' }
   /** The process exits at once, as in a power failure. */
   | { readonly kind: 'crash' }
-  | ({ readonly kind: 'process' } & ProcessDeed)
-  | { readonly kind: 'links'; readonly deed: LinkDeed<NodeId> };
+  | ({ readonly kind: 'process' } & LocalProcessFault)
+  | { readonly kind: 'links'; readonly deed: LinkFault<NodeId> };
 
 export type ParsedNodeCommand = { readonly ok: true; readonly request: NodeCommand } | { readonly ok: false; readonly error: string };
 
@@ -46,15 +53,15 @@ const simpleCommands: Readonly<Record<string, NodeCommand>> = {
 };
 const externalCommands: readonly string[] = ['kill', 'wipe', 'restart', 'pause', 'resume', 'stop'];
 /** The commands that affect only the node that receives them. */
-export const insideVerbs: readonly string[] = [
+export const localCommands: readonly string[] = [
   ...Object.keys(simpleCommands),
   'switch',
-  ...nodeVerbs.filter((commandName) => !externalCommands.includes(commandName) && !(commandName in simpleCommands)),
+  ...nodeCommandNames.filter((commandName) => !externalCommands.includes(commandName) && !(commandName in simpleCommands)),
 ];
 
 export function parseNodeCommand(commandName: string, rawArgs: Arguments, cluster: NodeNames): ParsedNodeCommand {
   const args = rawArgs.map(String);
-  if (isLinkVerb(commandName)) return parseLinkCommand(commandName, args, cluster);
+  if (isLinkCommandName(commandName)) return parseLinkCommand(commandName, args, cluster);
   if (commandName === 'switch') {
     const parsed = parseSwitch(args);
     return parsed.ok ? { ok: true, request: { kind: 'command', command: parsed.command } } : parsed;
@@ -63,15 +70,19 @@ export function parseNodeCommand(commandName: string, rawArgs: Arguments, cluste
   if (simple !== undefined)
     return args[0] === undefined ? { ok: true, request: simple } : reject(`${commandName} takes no arguments, but got "${args[0]}"`);
   if (commandName === 'kill' || commandName === 'pause' || commandName === 'restart') return parseProcessFault(commandName, args);
-  if (!isNodeVerb(commandName) || externalCommands.includes(commandName))
-    return reject(`a node has no command "${commandName}": use ${[...insideVerbs, ...linkVerbs].join(', ')}`);
-  const parsed = parseNodeDeed(commandName, args, { node: 0 as NodeId, known: (text) => findNodeId(cluster, text), seed: randomInt(2 ** 32) });
-  return parsed.ok ? { ok: true, request: { kind: 'deed', fault: parsed.fault as OwnDeed } } : parsed;
+  if (!isNodeCommandName(commandName) || externalCommands.includes(commandName))
+    return reject(`a node has no command "${commandName}": use ${[...localCommands, ...linkCommandNames].join(', ')}`);
+  const parsed = parseNodeFaultArguments(commandName, args, {
+    node: 0 as NodeId,
+    known: (text) => findNodeId(cluster, text),
+    seed: randomInt(2 ** 32),
+  });
+  return parsed.ok ? { ok: true, request: { kind: 'deed', fault: parsed.fault as LocalFault } } : parsed;
 }
 
-function parseProcessFault(fault: ProcessDeed['action'], [time, surplus]: readonly string[]): ParsedNodeCommand {
+function parseProcessFault(fault: LocalProcessFault['action'], [time, surplus]: readonly string[]): ParsedNodeCommand {
   const lasts = time === undefined ? undefined : parseDuration(time);
-  if (surplus !== undefined || (time !== undefined && (fault === 'restart' || !isSpell(lasts))))
+  if (surplus !== undefined || (time !== undefined && (fault === 'restart' || !isFaultDuration(lasts))))
     return reject(`${fault} takes ${fault === 'restart' ? 'no arguments' : 'a duration of up to 10min, such as 30s'}`);
   return { ok: true, request: { kind: 'process', action: fault, duration: lasts } };
 }
@@ -79,17 +90,20 @@ function parseProcessFault(fault: ProcessDeed['action'], [time, surplus]: readon
 const reject = (error: string): ParsedNodeCommand => ({ ok: false, error });
 const findNodeId = (cluster: NodeNames, text: string): NodeId | undefined => findNode(cluster, text)?.id as NodeId | undefined;
 
-type ParsedLinkCommand = { readonly ok: true; readonly fault: LinkDeed<NodeId> } | { readonly ok: false; readonly error: string };
+type ParsedLinkCommand = { readonly ok: true; readonly fault: LinkFault<NodeId> } | { readonly ok: false; readonly error: string };
 
-function resolveLinkFault(commandName: LinkVerb, args: readonly string[], cluster: NodeNames): ParsedLinkCommand {
-  const parsed = parseDeed(commandName, args, namesIn({ nodes: cluster, messages: messageKinds }));
-  return parsed.ok ? { ok: true, fault: renamed(parsed.fault, (name) => findNodeId(cluster, name) as NodeId) } : parsed;
+function resolveLinkFault(commandName: LinkCommandName, args: readonly string[], cluster: NodeNames): ParsedLinkCommand {
+  const parsed = parseLinkFaultArguments(commandName, args, nameResolverOf({ nodes: cluster, messages: messageKinds }));
+  return parsed.ok ? { ok: true, fault: mapFaultNodes(parsed.fault, (name) => findNodeId(cluster, name) as NodeId) } : parsed;
 }
 
 /** Parses a link fault. A fault without a duration gets the maximum one, so that every link fault on a live node expires. */
-function parseLinkCommand(commandName: LinkVerb, args: readonly string[], cluster: NodeNames): ParsedNodeCommand {
+function parseLinkCommand(commandName: LinkCommandName, args: readonly string[], cluster: NodeNames): ParsedNodeCommand {
   const parsed = resolveLinkFault(commandName, args, cluster);
   if (!parsed.ok) return parsed;
   const { fault } = parsed;
-  return { ok: true, request: { kind: 'links', deed: fault.verb === 'heal' || fault.verb === 'break' ? fault : { lasts: longestSpell, ...fault } } };
+  return {
+    ok: true,
+    request: { kind: 'links', deed: fault.verb === 'heal' || fault.verb === 'break' ? fault : { lasts: maxFaultDuration, ...fault } },
+  };
 }

@@ -5,48 +5,48 @@
  * every 100 ms, as it would under a CPU limit of the kernel (CFS bandwidth control).
  */
 import type { ClockFault } from '../../../shared/clocks/oscillator.ts';
-import { longestSpell, type NodeDeed } from '../../../shared/faults/deeds.ts';
-import { NodeFaults } from '../../../shared/faults/node-faults.ts';
+import { maxFaultDuration, type NodeFault } from '../../../shared/faults/deeds.ts';
+import { ActiveNodeFaults } from '../../../shared/faults/node-faults.ts';
 import { groupOf } from '../../../shared/faults/overlap.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import { type Duration, later, type TrueTime } from '../../../shared/time.ts';
 import { trueNow } from '../clock.ts';
 
-export type OwnDeed = Extract<NodeDeed<NodeId>, { verb: 'clock' | 'lie' | 'slow' | 'stall' }>;
+export type LocalFault = Extract<NodeFault<NodeId>, { verb: 'clock' | 'lie' | 'slow' | 'stall' }>;
 
 /** The operations that a node provides for fault injection. */
-export interface Sufferer {
+export interface LocalFaultTarget {
   applyClockFault(fault: ClockFault): void;
   lie(by: Duration, to: readonly NodeId[] | undefined): void;
   at(due: TrueTime, run: () => void): void;
 }
 
 /** The time that the response to a command needs to leave the process. */
-export const answeredMs = 20;
+export const responseDelayMs = 20;
 const periodMs = 100;
 const waitCell = new Int32Array(new SharedArrayBuffer(4));
 
 const blockThread = (ms: number): void => void Atomics.wait(waitCell, 0, 0, ms);
 
-export class OwnDeeds {
-  readonly #node: Sufferer;
-  readonly #faults = new NodeFaults<NodeId>();
+export class LocalFaultInjector {
+  readonly #node: LocalFaultTarget;
+  readonly #faults = new ActiveNodeFaults<NodeId>();
   #throttle: NodeJS.Timeout | undefined;
 
-  constructor(node: Sufferer) {
+  constructor(node: LocalFaultTarget) {
     this.#node = node;
   }
 
   /** Applies the fault and schedules its end, so that it is reverted even if the operator has disconnected. */
-  applyFault(requested: OwnDeed): void {
-    const fault: OwnDeed = lingers(requested) ? { lasts: longestSpell, ...requested } : requested;
+  applyFault(requested: LocalFault): void {
+    const fault: LocalFault = needsRevert(requested) ? { lasts: maxFaultDuration, ...requested } : requested;
     this.#inject(fault);
     const now = trueNow();
     this.#faults.record(fault, now);
     if (fault.lasts === undefined) return;
     const end = later(now, fault.lasts);
     this.#node.at(end, () => {
-      for (const next of this.#faults.expire(end)) this.#inject(next as OwnDeed);
+      for (const next of this.#faults.expire(end)) this.#inject(next as LocalFault);
     });
   }
 
@@ -54,7 +54,7 @@ export class OwnDeeds {
     clearTimeout(this.#throttle);
   }
 
-  #inject(fault: OwnDeed): void {
+  #inject(fault: LocalFault): void {
     switch (fault.verb) {
       case 'clock':
         this.#node.applyClockFault(fault.fault);
@@ -66,7 +66,7 @@ export class OwnDeeds {
         this.#slow(fault.factor);
         break;
       case 'stall':
-        setTimeout(() => blockThread(fault.lasts / 1_000), answeredMs);
+        setTimeout(() => blockThread(fault.lasts / 1_000), responseDelayMs);
         break;
     }
   }
@@ -86,4 +86,4 @@ export class OwnDeeds {
 }
 
 /** Whether the fault stays active until it is reverted. */
-export const lingers = (fault: OwnDeed): boolean => groupOf(fault)?.undoes === false;
+export const needsRevert = (fault: LocalFault): boolean => groupOf(fault)?.undoes === false;

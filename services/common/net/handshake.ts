@@ -8,10 +8,10 @@
 import { randomBytes } from 'node:crypto';
 import type { WebSocket } from 'ws';
 import { z } from 'zod';
-import { common, type Versions, wireVersions } from '../../../shared/wire.ts';
-import { type Proven, prove, proves } from './proof.ts';
+import { negotiateVersion, type Versions, wireVersions } from '../../../shared/wire.ts';
+import { computeProof, type ProofInput, verifyProof } from './proof.ts';
 
-export type JoinedAs = 'peer' | 'console';
+export type ConnectionRole = 'peer' | 'console';
 
 /** The credentials of one program. */
 export interface Identity {
@@ -34,22 +34,22 @@ export interface Session {
   readonly isNewer: boolean;
 }
 
-export const refusals = ['bad_proof', 'replay', 'version', 'cluster', 'peer', 'malformed', 'timeout'] as const;
-export type Refusal = (typeof refusals)[number];
+export const handshakeFailures = ['bad_proof', 'replay', 'version', 'cluster', 'peer', 'malformed', 'timeout'] as const;
+export type HandshakeFailure = (typeof handshakeFailures)[number];
 
-export type Outcome =
+export type HandshakeOutcome =
   | { readonly ok: true; readonly session: Session }
-  | { readonly ok: false; readonly reason: Refusal | 'closed'; readonly detail: string };
+  | { readonly ok: false; readonly reason: HandshakeFailure | 'closed'; readonly detail: string };
 
 /** The reply of one side to a frame, and the outcome if the handshake has ended. */
-export interface Move {
+export interface HandshakeStep {
   readonly send?: string;
-  readonly outcome?: Outcome;
+  readonly outcome?: HandshakeOutcome;
 }
 
-export interface Side {
+export interface HandshakeSide {
   readonly firstFrame?: string;
-  receive(text: string): Move;
+  receive(text: string): HandshakeStep;
 }
 
 const timeoutMs = 3_000;
@@ -82,7 +82,7 @@ const accept = z.object({
 });
 const proofFrame = z.object({ type: z.literal('proof'), proof: bytes32 });
 
-export function dialler(self: Identity, to: number, role: JoinedAs, nonce = createNonce()): Side {
+export function createDialler(self: Identity, to: number, role: ConnectionRole, nonce = createNonce()): HandshakeSide {
   const { versions = wireVersions } = self;
   const helloFrame = {
     type: 'hello',
@@ -100,8 +100,9 @@ export function dialler(self: Identity, to: number, role: JoinedAs, nonce = crea
       const answer = parse(accept, text);
       if (answer === undefined) return reject('malformed', 'expected an accept frame');
       const { version, newest = version } = answer;
-      if (common(versions, { least: version, most: version }) !== version) return reject('version', `it chose the unsupported version ${version}`);
-      const proofInput: Proven = {
+      if (negotiateVersion(versions, { least: version, most: version }) !== version)
+        return reject('version', `it chose the unsupported version ${version}`);
+      const proofInput: ProofInput = {
         role,
         version,
         cluster: self.cluster,
@@ -112,9 +113,9 @@ export function dialler(self: Identity, to: number, role: JoinedAs, nonce = crea
         diallerNonce: nonce,
         acceptorNonce: answer.nonce,
       };
-      if (!proves(answer.proof, self.key, 'acceptor', proofInput)) return reject('bad_proof', 'it does not have the key of this cluster');
+      if (!verifyProof(answer.proof, self.key, 'acceptor', proofInput)) return reject('bad_proof', 'it does not have the key of this cluster');
       return {
-        send: JSON.stringify({ type: 'proof', proof: prove(self.key, 'dialler', proofInput) }),
+        send: JSON.stringify({ type: 'proof', proof: computeProof(self.key, 'dialler', proofInput) }),
         outcome: { ok: true, session: { peer: to, incarnation: answer.incarnation, version, isNewer: newest > versions.most } },
       };
     },
@@ -122,16 +123,21 @@ export function dialler(self: Identity, to: number, role: JoinedAs, nonce = crea
 }
 
 /** `admits` decides whether an id may connect in a role. `seen` holds the nonces of earlier diallers. */
-export function acceptor(self: Identity, admits: (from: number, role: JoinedAs) => boolean, seen: SeenNonces, nonce = createNonce()): Side {
+export function createAcceptor(
+  self: Identity,
+  admits: (from: number, role: ConnectionRole) => boolean,
+  seen: SeenNonces,
+  nonce = createNonce(),
+): HandshakeSide {
   const { versions = wireVersions } = self;
-  let proofInput: Proven | undefined;
+  let proofInput: ProofInput | undefined;
   let isNewer = false;
   return {
     receive(text) {
       if (proofInput !== undefined) return conclude(text, proofInput);
       const helloFrame = parse(hello, text);
       if (helloFrame === undefined) return reject('malformed', 'expected a hello frame');
-      const version = common(versions, helloFrame.versions);
+      const version = negotiateVersion(versions, helloFrame.versions);
       if (version === undefined)
         return reject('version', `it supports only wire versions ${helloFrame.versions.least} to ${helloFrame.versions.most}`);
       if (helloFrame.cluster !== self.cluster) return reject('cluster', 'it has a different CLUSTER');
@@ -152,14 +158,16 @@ export function acceptor(self: Identity, admits: (from: number, role: JoinedAs) 
       };
       const newest = versions.most > version ? { newest: versions.most } : {};
       const { incarnation } = self;
-      return { send: JSON.stringify({ type: 'accept', version, ...newest, incarnation, nonce, proof: prove(self.key, 'acceptor', proofInput) }) };
+      return {
+        send: JSON.stringify({ type: 'accept', version, ...newest, incarnation, nonce, proof: computeProof(self.key, 'acceptor', proofInput) }),
+      };
     },
   };
 
-  function conclude(text: string, agreed: Proven): Move {
+  function conclude(text: string, agreed: ProofInput): HandshakeStep {
     const last = parse(proofFrame, text);
     if (last === undefined) return reject('malformed', 'expected a proof frame');
-    if (!proves(last.proof, self.key, 'dialler', agreed)) return reject('bad_proof', 'it does not have the key of this cluster');
+    if (!verifyProof(last.proof, self.key, 'dialler', agreed)) return reject('bad_proof', 'it does not have the key of this cluster');
     return { outcome: { ok: true, session: { peer: agreed.dialler, incarnation: agreed.diallerIncarnation, version: agreed.version, isNewer } } };
   }
 }
@@ -168,7 +176,7 @@ export function acceptor(self: Identity, admits: (from: number, role: JoinedAs) 
  * Runs one side of the handshake over a socket, which need not be open yet, and passes the outcome to `onEnd`. On success `onEnd` runs before the
  * next frame is read, so it can add its own listener. On rejection the socket is already closing.
  */
-export function shake(socket: WebSocket, side: Side, onEnd: (outcome: Outcome) => void, withinMs = timeoutMs): void {
+export function runHandshake(socket: WebSocket, side: HandshakeSide, onEnd: (outcome: HandshakeOutcome) => void, withinMs = timeoutMs): void {
   let deadline: NodeJS.Timeout | undefined;
   const onMessage = (data: WebSocket.RawData, binary: boolean): void => {
     const { send, outcome } = binary ? reject('malformed', 'expected text') : side.receive(String(data));
@@ -191,7 +199,7 @@ export function shake(socket: WebSocket, side: Side, onEnd: (outcome: Outcome) =
   if (socket.readyState === socket.OPEN) onOpen();
   else socket.once('open', onOpen);
 
-  function finishWith(outcome: Outcome): void {
+  function finishWith(outcome: HandshakeOutcome): void {
     clearTimeout(deadline);
     socket.off('message', onMessage).off('close', onClose).off('open', onOpen);
     // Keep an error listener: without one, a late error would crash the process.
@@ -218,7 +226,7 @@ export class SeenNonces {
 
 const createNonce = (): string => randomBytes(32).toString('hex');
 
-const reject = (reason: Refusal, detail: string): Move => ({ outcome: { ok: false, reason, detail } });
+const reject = (reason: HandshakeFailure, detail: string): HandshakeStep => ({ outcome: { ok: false, reason, detail } });
 
 function parse<T>(schema: z.ZodType<T>, text: string): T | undefined {
   if (text.length > maxFrameLength) return undefined;

@@ -9,12 +9,12 @@ import express, { type Express } from 'express';
 import helmet from 'helmet';
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { Cluster } from '../cluster.ts';
-import { type Knows, namesOf } from './names.ts';
-import { openPort, type Port, prove } from './port.ts';
+import { createHostCheck, type HostCheck } from './names.ts';
+import { markAuthenticated, openPort, type Port } from './port.ts';
 import { socketLimits } from './socket-limits.ts';
 
 /** The data behind the HTTP routes. */
-export interface Answers {
+export interface RouteSources {
   /** The conditions for readiness that are not met yet; empty once the program is ready. */
   missing(): readonly string[];
   /** Extra fields for the body of `/readyz`. */
@@ -39,17 +39,17 @@ export interface Scrape {
   text(): Promise<string>;
 }
 
-export type Path = '/peer' | '/history';
+export type SocketPath = '/peer' | '/history';
 
 /** Called with each new WebSocket. The handler must call `admit` once the other end has authenticated. */
-export type Joined = (path: Path, socket: WebSocket, admit: () => void) => void;
+export type SocketHandler = (path: SocketPath, socket: WebSocket, admit: () => void) => void;
 
 /** Peers, consoles and Prometheus are few and send their requests at once, so a low limit is enough. */
 const maxUnauthenticated = 64;
 
-export function serve(cluster: Cluster, sources: Answers, paths: readonly Path[], onSocket: Joined): Port {
-  const isKnownHost = namesOf(cluster);
-  const port = openPort(routes(isKnownHost, sources), maxUnauthenticated);
+export function serve(cluster: Cluster, sources: RouteSources, paths: readonly SocketPath[], onSocket: SocketHandler): Port {
+  const isKnownHost = createHostCheck(cluster);
+  const port = openPort(createRoutes(isKnownHost, sources), maxUnauthenticated);
   const sockets = new WebSocketServer({ noServer: true, clientTracking: false, ...socketLimits });
   sockets.on('wsClientError', (_, socket) => socket.destroy());
   port.server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
@@ -59,7 +59,7 @@ export function serve(cluster: Cluster, sources: Answers, paths: readonly Path[]
     if (request.headers.origin !== undefined || !isKnownHost(request.headers.host)) return rejectUpgrade(socket, '403 Forbidden');
     sockets.handleUpgrade(request, socket, head, (opened) => {
       opened.on('error', () => undefined);
-      onSocket(path, opened, () => prove(socket));
+      onSocket(path, opened, () => markAuthenticated(socket));
     });
   });
   return port;
@@ -70,7 +70,7 @@ function rejectUpgrade(socket: Duplex, status: string): void {
 }
 
 /** The routes that every program serves on its internal, unpublished port. */
-export function routes(isKnownHost: Knows, { missing, readiness, errorFields, state, metrics, targets }: Answers): Express {
+export function createRoutes(isKnownHost: HostCheck, { missing, readiness, errorFields, state, metrics, targets }: RouteSources): Express {
   const app = express();
   app.disable('x-powered-by');
   app.disable('etag');

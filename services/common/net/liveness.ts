@@ -7,7 +7,7 @@
  */
 import type { WebSocket } from 'ws';
 
-export interface Pace {
+export interface KeepAlivePolicy {
   /** The interval between ticks, in milliseconds. */
   readonly everyMs: number;
   /** The number of consecutive silent ticks after which the other end counts as gone. Pings start after the first. */
@@ -15,13 +15,13 @@ export interface Pace {
 }
 
 /** For connections between peers: they carry little data, so a pong arrives at once and a failure can be detected early. */
-export const promptly = (everyMs: number): Pace => ({ everyMs, misses: 3 });
+export const fastKeepAlive = (everyMs: number): KeepAlivePolicy => ({ everyMs, misses: 3 });
 
 /** For monitoring connections: a ping may queue behind a megabyte of data, or wait for a node that gets little CPU time. */
-export const patiently = (everyMs: number): Pace => ({ everyMs, misses: 12 });
+export const slowKeepAlive = (everyMs: number): KeepAlivePolicy => ({ everyMs, misses: 12 });
 
 /** Watches an open socket until it closes. Calls `onDead` with the reason just before it terminates a silent socket. */
-export function keepAlive(socket: WebSocket, { everyMs, misses }: Pace, onDead: (reason: string) => void = () => undefined): void {
+export function keepAlive(socket: WebSocket, { everyMs, misses }: KeepAlivePolicy, onDead: (reason: string) => void = () => undefined): void {
   let silentTicks = 0;
   const resetSilence = (): void => {
     silentTicks = 0;

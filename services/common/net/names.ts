@@ -9,17 +9,17 @@ import { hostname } from 'node:os';
 import type { Cluster } from '../cluster.ts';
 
 /** The name in a request's `Host`, in lower case and without the port. */
-export const askedName = (host = ''): string | undefined => /^(\[[0-9a-f:.]+\]|[a-z0-9._-]+)(?::\d{1,5})?$/i.exec(host)?.[1]?.toLowerCase();
+export const parseHostHeader = (host = ''): string | undefined => /^(\[[0-9a-f:.]+\]|[a-z0-9._-]+)(?::\d{1,5})?$/i.exec(host)?.[1]?.toLowerCase();
 
 /** Whether a `Host` header names a program of the cluster. */
-export type Knows = (host: string | undefined) => boolean;
+export type HostCheck = (host: string | undefined) => boolean;
 
-export function namesOf(cluster: Cluster): Knows {
+export function createHostCheck(cluster: Cluster): HostCheck {
   const knownNames = new Set(
     ['localhost', 'console', hostname(), ...cluster.flatMap(({ name, host }) => [name, host])].map((name) => name.toLowerCase()),
   );
   return (host) => {
-    const name = askedName(host);
+    const name = parseHostHeader(host);
     return name !== undefined && (knownNames.has(name) || isIP(name.replace(/^\[|\]$/g, '')) !== 0);
   };
 }

@@ -38,7 +38,7 @@ const maxPipelined = 4;
 const authenticatedEvent = 'proven';
 
 /** Marks a connection whose client has shown a key or a token. It no longer counts towards the limit of unauthenticated connections. */
-export const prove = (socket: Duplex): void => void socket.emit(authenticatedEvent);
+export const markAuthenticated = (socket: Duplex): void => void socket.emit(authenticatedEvent);
 
 export function openPort(handle: RequestListener, maxUnauthenticated: number): Port {
   const pendingRequests = new WeakMap<Socket, number>();
@@ -52,7 +52,7 @@ export function openPort(handle: RequestListener, maxUnauthenticated: number): P
   });
   server.setTimeout(idleTimeoutMs);
   const connections = new Set<Socket>();
-  const unauthenticated = new Crowd(maxUnauthenticated);
+  const unauthenticated = new BoundedSockets(maxUnauthenticated);
   server.on('connection', (socket) => {
     connections.add(socket);
     socket.once('close', () => connections.delete(socket));
@@ -70,7 +70,7 @@ export function openPort(handle: RequestListener, maxUnauthenticated: number): P
 }
 
 /** A set of sockets with a maximum size. Adding a socket beyond the maximum closes another one. */
-export class Crowd {
+export class BoundedSockets {
   readonly #sockets = new Set<Socket>();
   readonly #max: number;
 

@@ -7,7 +7,7 @@
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 
-export interface Proven {
+export interface ProofInput {
   /** The role in which the dialler connects. */
   readonly role: string;
   readonly version: number;
@@ -21,9 +21,9 @@ export interface Proven {
   readonly acceptorNonce: string;
 }
 
-export type ProvenBy = 'dialler' | 'acceptor';
+export type ProofSide = 'dialler' | 'acceptor';
 
-export function prove(key: Uint8Array, side: ProvenBy, input: Proven): string {
+export function computeProof(key: Uint8Array, side: ProofSide, input: ProofInput): string {
   const mac = createHmac('sha256', key);
   const fields = [
     'lockstep',
@@ -48,8 +48,8 @@ export function prove(key: Uint8Array, side: ProvenBy, input: Proven): string {
 }
 
 /** Compares in constant time, so that the timing does not reveal how much of a proof is correct. */
-export const proves = (proof: string, key: Uint8Array, side: ProvenBy, input: Proven): boolean => {
+export const verifyProof = (proof: string, key: Uint8Array, side: ProofSide, input: ProofInput): boolean => {
   const given = Buffer.from(proof, 'hex');
-  const expected = Buffer.from(prove(key, side, input), 'hex');
+  const expected = Buffer.from(computeProof(key, side, input), 'hex');
   return given.length === expected.length && timingSafeEqual(given, expected);
 };

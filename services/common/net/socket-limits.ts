@@ -2,16 +2,16 @@
  * The limits of every WebSocket between programs, equal on both ends. The library's defaults suit the public web instead: 100 MiB per message,
  * compression, and 30 seconds to close.
  */
-import { largestFrame } from '../../../shared/wire.ts';
+import { maxFrameBytes } from '../../../shared/wire.ts';
 
 /**
  * A frame can arrive in many chunks over a slow link or through a proxy. Each chunk costs a few hundred bytes of extra memory, so the number of
  * chunks is limited to one per 64 bytes of the maximum payload.
  */
-export const payload = (bytes: number) => ({ maxPayload: bytes, maxBufferedChunks: bytes / 64 });
+export const payloadLimits = (bytes: number) => ({ maxPayload: bytes, maxBufferedChunks: bytes / 64 });
 
 export const socketLimits = {
-  ...payload(largestFrame),
+  ...payloadLimits(maxFrameBytes),
   maxFragments: 16,
   maxPendingAutoPongs: 8,
   perMessageDeflate: false,
@@ -19,7 +19,7 @@ export const socketLimits = {
 };
 
 /** The connect timeout is six ping intervals, which allows for two lost packets. */
-export const answerMs = (pingMs: number): number => 6 * pingMs;
+export const connectTimeoutMs = (pingMs: number): number => 6 * pingMs;
 
 /** The limits for the side that dials. */
-export const dialLimits = (pingMs: number) => ({ ...socketLimits, handshakeTimeout: answerMs(pingMs), followRedirects: false });
+export const dialLimits = (pingMs: number) => ({ ...socketLimits, handshakeTimeout: connectTimeoutMs(pingMs), followRedirects: false });

@@ -2,13 +2,13 @@
  * Sends process commands (kill, restart, pause and so on) over any message channel, and matches the replies. The receiver is the launcher that
  * started this process, or the agent on the Docker host.
  */
-import type { Act, OutsideVerb, Result } from './outside.ts';
+import type { ProcessCommandName, Result, RunProcessCommand } from './outside.ts';
 
 /** The console's request. `ActedMessage` is the reply. */
 export interface ActMessage {
   readonly type: 'act';
   readonly id: number;
-  readonly verb: OutsideVerb;
+  readonly verb: ProcessCommandName;
   readonly node: string;
   /** The duration in microseconds, after which the command is undone. */
   readonly lasts?: number;
@@ -18,8 +18,8 @@ export interface ActedMessage extends Result {
   readonly id: number;
 }
 
-export interface ActLine {
-  readonly act: Act;
+export interface ProcessChannel {
+  readonly act: RunProcessCommand;
   /** Call this with each incoming message. It ignores everything but replies. */
   handleMessage(message: unknown): void;
   /** Fails all pending requests. Call this when the channel closes. */
@@ -29,7 +29,7 @@ export interface ActLine {
 const replyTimeoutMs = 15_000;
 
 /** `receiver` names the other side in error messages. */
-export function actLine(receiver: string, send: (message: ActMessage) => void): ActLine {
+export function createProcessChannel(receiver: string, send: (message: ActMessage) => void): ProcessChannel {
   const pending = new Map<number, (result: Result) => void>();
   let requestCount = 0;
   return {

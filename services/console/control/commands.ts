@@ -6,22 +6,22 @@
  */
 import { randomInt } from 'node:crypto';
 import { z } from 'zod';
-import { isLinkVerb, type LinkDeed, type LinkVerb, linkVerbs } from '../../../shared/faults/deeds.ts';
+import { isLinkCommandName, type LinkCommandName, type LinkFault, linkCommandNames } from '../../../shared/faults/deeds.ts';
 import type { Choice } from '../../../shared/node.ts';
 import { parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
 import type { Action } from '../../../shared/scenario/scenario.ts';
-import { commandOf, shorter } from '../../../shared/scenario/text.ts';
+import { commandOf, shortenDurations } from '../../../shared/scenario/text.ts';
 import { isVariant, whichIsSafe } from '../../../shared/wire.ts';
-import { insideVerbs } from '../../common/control/commands.ts';
-import type { ControlRoom } from '../monitor/control-room.ts';
-import type { Watched } from '../monitor/watched.ts';
-import type { Way } from '../protocol/live-frames.ts';
-import { type Outside, type OutsideVerb, outsideVerbs, type Result, type Tell } from './outside.ts';
-import { rememberOwn } from './own-faults.ts';
+import { localCommands } from '../../common/control/commands.ts';
+import type { Monitor } from '../monitor/control-room.ts';
+import type { NodeRecord } from '../monitor/watched.ts';
+import type { CommandExecutor } from '../protocol/live-frames.ts';
+import { type ProcessCommandName, type ProcessControl, processCommands, type Result, type SendCommand } from './outside.ts';
+import { recordNodeFault } from './own-faults.ts';
 import { scramble } from './scramble.ts';
-import { isTimelineVerb, Timelines, timelineVerbs } from './timelines.ts';
+import { isTimelineCommand, Timelines, timelineCommands } from './timelines.ts';
 
-export interface Answer extends Result {
+export interface CommandOutcome extends Result {
   /** `false` if the command is invalid, for example if its name or its node is unknown. Nothing was executed. */
   readonly understood: boolean;
   /** The term has changed since the operator saw it, so nothing was executed. */
@@ -37,7 +37,7 @@ export interface Command {
 }
 
 /** Applies a link command to the whole cluster. */
-export type Shape = (verb: LinkVerb | 'drop', args: Command['args']) => Promise<Answer>;
+export type ApplyLinkCommand = (verb: LinkCommandName | 'drop', args: Command['args']) => Promise<CommandOutcome>;
 
 const command = z.strictObject({
   id: z.string().regex(/^[\w.:-]{1,64}$/, 'must be 1 to 64 letters, digits, dots, colons or dashes'),
@@ -49,32 +49,38 @@ const command = z.strictObject({
   when: z.strictObject({ term: z.string().max(64).nullable() }).optional(),
 });
 
-export type Parsed = { readonly ok: true; readonly command: Command } | { readonly ok: false; readonly error: string };
+export type CommandParseResult = { readonly ok: true; readonly command: Command } | { readonly ok: false; readonly error: string };
 
-export function parseCommand(body: unknown): Parsed {
+export function parseCommand(body: unknown): CommandParseResult {
   const parsed = command.safeParse(body);
   if (parsed.success) return { ok: true, command: parsed.data };
   return { ok: false, error: parsed.error.issues.map(({ path, message }) => `${path.join('.') || 'body'}: ${message}`).join('; ') };
 }
 
-type NodeAction = Exclude<Action, LinkDeed<string>>;
+type NodeAction = Exclude<Action, LinkFault<string>>;
 
-const internalCommands = [...insideVerbs, ...linkVerbs, ...timelineVerbs, 'drop', 'scramble'];
-const commandNames = [...outsideVerbs, ...internalCommands];
+const internalCommands = [...localCommands, ...linkCommandNames, ...timelineCommands, 'drop', 'scramble'];
+const commandNames = [...processCommands, ...internalCommands];
 
 const maxRememberedCommands = 1_000;
 
-export interface Operator {
-  execute(command: Command): Promise<Answer>;
+export interface CommandRouter {
+  execute(command: Command): Promise<CommandOutcome>;
   /** Returns how each command would be executed now. */
-  executors(): Readonly<Record<string, Way>>;
+  executors(): Readonly<Record<string, CommandExecutor>>;
 }
 
-export function operator(monitor: ControlRoom, processControl: Outside, sendCommand: Tell, applyLinkCommand: Shape, nowUs: () => number): Operator {
+export function createCommandRouter(
+  monitor: Monitor,
+  processControl: ProcessControl,
+  sendCommand: SendCommand,
+  applyLinkCommand: ApplyLinkCommand,
+  nowUs: () => number,
+): CommandRouter {
   const timelines = new Timelines(monitor, nowUs, (verb, args) => execute({ id: '', verb, args }));
-  const executed = new Map<string, { readonly signature: string; readonly result: Promise<Answer> }>();
+  const executed = new Map<string, { readonly signature: string; readonly result: Promise<CommandOutcome> }>();
 
-  async function execute({ verb: typed, args, when }: Command): Promise<Answer> {
+  async function execute({ verb: typed, args, when }: Command): Promise<CommandOutcome> {
     const verb = typed.toLowerCase();
     if (!commandNames.includes(verb)) return invalidCommand(`unknown command ${verb}: use one of ${commandNames.join(', ')}`);
     const { leader, term } = monitor.snapshot.state;
@@ -82,8 +88,8 @@ export function operator(monitor: ControlRoom, processControl: Outside, sendComm
       const error = `${leader === null ? 'there is no leader any more' : `${leader} is now the leader, in a new term`}: check the cluster, then repeat the command`;
       return { ok: false, error, understood: true, outdated: true };
     }
-    if (isLinkVerb(verb) || verb === 'drop') return applyLinkCommand(verb, args);
-    if (isTimelineVerb(verb)) return { ...(await timelines.execute(verb, args)), understood: true };
+    if (isLinkCommandName(verb) || verb === 'drop') return applyLinkCommand(verb, args);
+    if (isTimelineCommand(verb)) return { ...(await timelines.execute(verb, args)), understood: true };
     const parsed = parseClusterCommand([verb, ...args.map(String)], { nodes: monitor.nodes, seed: randomInt(2 ** 32) });
     if (!parsed.ok) return invalidCommand(parsed.error);
     // Link faults and fault plans are handled above.
@@ -101,12 +107,12 @@ export function operator(monitor: ControlRoom, processControl: Outside, sendComm
     return { ...result, understood: true };
   }
 
-  async function executeOn(node: Watched, action: NodeAction): Promise<Result> {
+  async function executeOn(node: NodeRecord, action: NodeAction): Promise<Result> {
     const { verb, args } = commandOf(action);
     if (isProcessCommand(verb)) return processControl.act(verb, node, 'lasts' in action ? action.lasts : undefined);
-    const values = args.slice(action.node === undefined ? 0 : 1).map(shorter);
+    const values = args.slice(action.node === undefined ? 0 : 1).map(shortenDurations);
     const result = await sendCommand(node, verb, values);
-    if (result.ok) rememberOwn(monitor, node.name, verb, values, nowUs());
+    if (result.ok) recordNodeFault(monitor, node.name, verb, values, nowUs());
     return result;
   }
 
@@ -130,15 +136,15 @@ export function operator(monitor: ControlRoom, processControl: Outside, sendComm
 }
 
 /** Returns the reason if the choice conflicts with what the cluster runs. */
-function switchConflict({ snapshot: picture }: ControlRoom, choice: Partial<Choice>): string | undefined {
+function switchConflict({ snapshot: picture }: Monitor, choice: Partial<Choice>): string | undefined {
   const { election, mode } = { ...picture.state.setup, ...choice };
   if (election === undefined || mode === undefined || isVariant(election, mode)) return undefined;
   return `there is no safe variant of ${election}: ${whichIsSafe}`;
 }
 
-const lowestMemberUp = ({ snapshot: picture }: ControlRoom): string | undefined =>
+const lowestMemberUp = ({ snapshot: picture }: Monitor): string | undefined =>
   picture.state.nodes.filter(({ role, up }) => role === 'member' && up).toSorted((a, b) => a.id - b.id)[0]?.name;
 
-const invalidCommand = (error: string): Answer => ({ ok: false, error, understood: false });
+const invalidCommand = (error: string): CommandOutcome => ({ ok: false, error, understood: false });
 
-const isProcessCommand = (verb: string): verb is OutsideVerb => (outsideVerbs as readonly string[]).includes(verb);
+const isProcessCommand = (verb: string): verb is ProcessCommandName => (processCommands as readonly string[]).includes(verb);

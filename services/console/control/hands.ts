@@ -6,18 +6,18 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { WebSocket } from 'ws';
 import { parseJson } from '../../../shared/formats/json.ts';
-import { keepAlive, patiently } from '../../common/net/liveness.ts';
-import { type Access, bearer, mayCommand } from '../server/access.ts';
-import type { Door } from '../server/sockets.ts';
-import { type ActLine, actLine } from './act-line.ts';
-import type { Act } from './outside.ts';
+import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
+import { type Access, bearerTokenOf, mayCommand } from '../server/access.ts';
+import type { SocketEndpoint } from '../server/sockets.ts';
+import { createProcessChannel, type ProcessChannel } from './act-line.ts';
+import type { RunProcessCommand } from './outside.ts';
 
 const goingAwayCode = 1001;
 
-export class Hands implements Door {
+export class Agent implements SocketEndpoint {
   readonly #access: Access;
   readonly #pingMs: number;
-  #current: { readonly socket: WebSocket; readonly channel: ActLine } | undefined;
+  #current: { readonly socket: WebSocket; readonly channel: ProcessChannel } | undefined;
 
   constructor(access: Access, pingMs: number) {
     this.#access = access;
@@ -25,21 +25,21 @@ export class Hands implements Door {
   }
 
   /** Sends a process command to the agent; `undefined` while no agent is connected. */
-  get act(): Act | undefined {
+  get act(): RunProcessCommand | undefined {
     return this.#current?.channel.act;
   }
 
   /** Rejects browsers: they always send an Origin header, and cannot add the token header to a WebSocket. */
   admits(headers: IncomingHttpHeaders): boolean {
-    return headers.origin === undefined && mayCommand(this.#access, bearer(headers));
+    return headers.origin === undefined && mayCommand(this.#access, bearerTokenOf(headers));
   }
 
   /** The newest agent replaces the previous one. */
   handleOpen(socket: WebSocket): void {
-    const channel = actLine('the agent', (message) => socket.send(JSON.stringify(message)));
+    const channel = createProcessChannel('the agent', (message) => socket.send(JSON.stringify(message)));
     this.#current?.socket.close(goingAwayCode, 'another agent replaced this one');
     this.#current = { socket, channel };
-    keepAlive(socket, patiently(this.#pingMs));
+    keepAlive(socket, slowKeepAlive(this.#pingMs));
     socket.on('error', () => socket.terminate());
     socket.on('message', (data) => channel.handleMessage(parseJson(String(data))));
     socket.on('close', () => {

@@ -5,28 +5,28 @@
  * If the launcher dies, the channel closes and this process exits too, so that no orphan processes remain.
  */
 import type { Duration } from '../../../shared/time.ts';
-import { actLine } from './act-line.ts';
-import type { Act, OutsideVerb, Result } from './outside.ts';
+import { createProcessChannel } from './act-line.ts';
+import type { ProcessCommandName, Result, RunProcessCommand } from './outside.ts';
 
 /** Reports a process command that the launcher received directly, not from the console. */
 export interface DoneMessage extends Result {
   readonly type: 'done';
-  readonly verb: OutsideVerb;
+  readonly verb: ProcessCommandName;
   readonly node: string;
   /** The launcher undoes the command after this time. */
   readonly lasts?: Duration | undefined;
 }
 
-export interface LauncherLine {
-  readonly act: Act;
+export interface LauncherChannel {
+  readonly act: RunProcessCommand;
   ready(): void;
 }
 
 /** Returns `undefined` if no launcher started this process. */
-export function launcherLine(onDisconnect: () => void, onDone: (message: DoneMessage) => void): LauncherLine | undefined {
+export function connectToLauncher(onDisconnect: () => void, onDone: (message: DoneMessage) => void): LauncherChannel | undefined {
   const send = process.send?.bind(process);
   if (send === undefined) return undefined;
-  const { act, handleMessage } = actLine('the launcher', (message) => void send(message));
+  const { act, handleMessage } = createProcessChannel('the launcher', (message) => void send(message));
   process.on('disconnect', onDisconnect);
   process.on('message', (message) => {
     if ((message as { readonly type?: unknown }).type === 'done') onDone(message as DoneMessage);

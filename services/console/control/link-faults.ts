@@ -5,40 +5,40 @@
  * active faults when it reconnects. Each node ends a fault by itself after at most ten minutes, even if the console is gone by then.
  */
 
-import { deedArguments } from '../../../shared/faults/deed-text.ts';
-import { isLinkVerb, type LinkDeed, type LinkVerb, longestSpell } from '../../../shared/faults/deeds.ts';
+import { formatLinkFaultArguments } from '../../../shared/faults/deed-text.ts';
+import { isLinkCommandName, type LinkCommandName, type LinkFault, maxFaultDuration } from '../../../shared/faults/deeds.ts';
 import { overlapOf } from '../../../shared/faults/overlap.ts';
 import { parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
 import { messageKinds } from '../../../shared/wire.ts';
-import type { ControlRoom } from '../monitor/control-room.ts';
-import type { Watched } from '../monitor/watched.ts';
+import type { Monitor } from '../monitor/control-room.ts';
+import type { NodeRecord } from '../monitor/watched.ts';
 import type { FaultView } from '../protocol/live-frames.ts';
-import type { Answer } from './commands.ts';
-import type { Tell } from './outside.ts';
+import type { CommandOutcome } from './commands.ts';
+import type { SendCommand } from './outside.ts';
 
-type TimedLinkFault = Exclude<LinkDeed<string>, { verb: 'heal' | 'break' }>;
-const isTimed = (linkFault: LinkDeed<string>): linkFault is TimedLinkFault => linkFault.verb !== 'heal' && linkFault.verb !== 'break';
+type TimedLinkFault = Exclude<LinkFault<string>, { verb: 'heal' | 'break' }>;
+const isTimed = (linkFault: LinkFault<string>): linkFault is TimedLinkFault => linkFault.verb !== 'heal' && linkFault.verb !== 'break';
 /** An `--nth` fault is sent to a node only once: the node would start to count again, and hit a second message. */
 const isNth = ({ args }: FaultView): boolean => args.some((arg) => `${arg}`.startsWith('nth='));
 
 /** A node that is down or silent gets the fault when it is back. */
-const isRefusal = ({ ok, error = '' }: Awaited<ReturnType<Tell>>): boolean => !ok && !/ (?:is down|does not answer)$/.test(error);
+const isRefusal = ({ ok, error = '' }: Awaited<ReturnType<SendCommand>>): boolean => !ok && !/ (?:is down|does not answer)$/.test(error);
 
 export class LinkFaults {
-  readonly #monitor: ControlRoom;
-  readonly #sendCommand: Tell;
+  readonly #monitor: Monitor;
+  readonly #sendCommand: SendCommand;
   readonly #nowUs: () => number;
   /** The nodes that may have missed a command, and so may still apply a fault that was healed. */
-  readonly #outOfDate = new Set<Watched>();
+  readonly #outOfDate = new Set<NodeRecord>();
 
-  constructor(monitor: ControlRoom, sendCommand: Tell, nowUs: () => number) {
+  constructor(monitor: Monitor, sendCommand: SendCommand, nowUs: () => number) {
     this.#monitor = monitor;
     this.#sendCommand = sendCommand;
     this.#nowUs = nowUs;
   }
 
   /** `heal 3` reverts the active fault number 3, and `heal` reverts all link faults. */
-  async execute(verb: LinkVerb | 'drop', args: readonly (string | number)[]): Promise<Answer> {
+  async execute(verb: LinkCommandName | 'drop', args: readonly (string | number)[]): Promise<CommandOutcome> {
     const { activeFaults: inForce, nodes } = this.#monitor;
     const [number] = args;
     if (verb === 'heal' && args.length === 1) {
@@ -50,25 +50,25 @@ export class LinkFaults {
     }
     const parsed = parseClusterCommand([verb, ...args.map(String)], { nodes, seed: 0, messages: messageKinds });
     if (!parsed.ok) return { ...parsed, understood: false };
-    const linkFault = parsed.command as LinkDeed<string>;
-    const send = (node: Watched): ReturnType<Tell> => this.#sendCommand(node, linkFault.verb, deedArguments(linkFault));
-    if (linkFault.verb === 'heal') inForce.end(({ verb }) => isLinkVerb(verb));
+    const linkFault = parsed.command as LinkFault<string>;
+    const send = (node: NodeRecord): ReturnType<SendCommand> => this.#sendCommand(node, linkFault.verb, formatLinkFaultArguments(linkFault));
+    if (linkFault.verb === 'heal') inForce.end(({ verb }) => isLinkCommandName(verb));
     if (!isTimed(linkFault)) return this.#broadcast(verb, args, send);
-    const { lasts = longestSpell, ...withoutDuration } = linkFault;
+    const { lasts = maxFaultDuration, ...withoutDuration } = linkFault;
     const fault = inForce.begin(
-      { verb: linkFault.verb, args: deedArguments(withoutDuration as TimedLinkFault), untilUs: this.#nowUs() + lasts },
+      { verb: linkFault.verb, args: formatLinkFaultArguments(withoutDuration as TimedLinkFault), untilUs: this.#nowUs() + lasts },
       overlapOf(linkFault),
     );
     return { ...(await this.#broadcast(verb, args, send)), fault };
   }
 
   /** Sends the active faults to a node that has connected or reconnected. */
-  async syncNode(node: Watched): Promise<void> {
+  async syncNode(node: NodeRecord): Promise<void> {
     if (this.#outOfDate.delete(node)) await this.#resetNode(node);
     else await this.#resendFaults(node);
   }
 
-  async #broadcast(verb: string, args: readonly (string | number)[], send: (node: Watched) => ReturnType<Tell>): Promise<Answer> {
+  async #broadcast(verb: string, args: readonly (string | number)[], send: (node: NodeRecord) => ReturnType<SendCommand>): Promise<CommandOutcome> {
     const { nodes, snapshot: picture } = this.#monitor;
     const up = new Set(picture.state.nodes.flatMap(({ name, up }) => (up ? [name] : [])));
     const replies = nodes.map(async (node) => {
@@ -86,19 +86,19 @@ export class LinkFaults {
   }
 
   /** Heals the node's links and resends the active faults. Both are sent without waiting, so that they arrive together. */
-  async #resetNode(node: Watched): ReturnType<Tell> {
+  async #resetNode(node: NodeRecord): ReturnType<SendCommand> {
     const replies = [this.#sendCommand(node, 'heal', []), this.#resendFaults(node)] as const;
     const [healed, resent] = await Promise.all(replies);
     return [healed, ...resent].find(({ ok }) => !ok) ?? { ok: true };
   }
 
-  #resendFaults(node: Watched): Promise<Awaited<ReturnType<Tell>>[]> {
+  #resendFaults(node: NodeRecord): Promise<Awaited<ReturnType<SendCommand>>[]> {
     const now = this.#nowUs();
     const faults = this.#activeLinkFaults().filter((fault) => !isNth(fault));
     return Promise.all(faults.map(({ verb, args, untilUs }) => this.#sendCommand(node, verb, [...args, `${Math.ceil((untilUs ?? now) - now)}us`])));
   }
 
   #activeLinkFaults(): readonly FaultView[] {
-    return this.#monitor.activeFaults.at(this.#nowUs()).filter(({ verb }) => isLinkVerb(verb));
+    return this.#monitor.activeFaults.at(this.#nowUs()).filter(({ verb }) => isLinkCommandName(verb));
   }
 }

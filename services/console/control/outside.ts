@@ -2,12 +2,12 @@
  * Kills, restarts, pauses and resumes a node's process. A command goes to the launcher if there is one, otherwise to the agent on the Docker host,
  * otherwise to the node itself if the node can execute it. If none of them can, the error contains the shell command for the user to run.
  */
-import { longestSpell, type NodeDeed } from '../../../shared/faults/deeds.ts';
+import { maxFaultDuration, type NodeFault } from '../../../shared/faults/deeds.ts';
 import { overlapOf } from '../../../shared/faults/overlap.ts';
 import { type Duration, later, type TrueTime } from '../../../shared/time.ts';
-import type { ControlRoom } from '../monitor/control-room.ts';
-import type { Watched } from '../monitor/watched.ts';
-import type { Way } from '../protocol/live-frames.ts';
+import type { Monitor } from '../monitor/control-room.ts';
+import type { NodeRecord } from '../monitor/watched.ts';
+import type { CommandExecutor } from '../protocol/live-frames.ts';
 
 export interface Result {
   readonly ok: boolean;
@@ -18,28 +18,28 @@ export interface Result {
   readonly steps?: readonly { readonly node: string; readonly byUs: number }[];
 }
 
-export const outsideVerbs = ['kill', 'wipe', 'stop', 'restart', 'pause', 'resume'] as const;
-export type OutsideVerb = (typeof outsideVerbs)[number];
+export const processCommands = ['kill', 'wipe', 'stop', 'restart', 'pause', 'resume'] as const;
+export type ProcessCommandName = (typeof processCommands)[number];
 
 /** The command that undoes each command that can have a duration. */
-export const undone: Readonly<Partial<Record<OutsideVerb, OutsideVerb>>> = { kill: 'restart', wipe: 'restart', pause: 'resume' };
+export const undoCommands: Readonly<Partial<Record<ProcessCommandName, ProcessCommandName>>> = { kill: 'restart', wipe: 'restart', pause: 'resume' };
 
 /** Executes a process command, and undoes it after the duration `lasts`. */
-export type Act = (verb: OutsideVerb, node: string, lasts?: Duration) => Promise<Result>;
+export type RunProcessCommand = (verb: ProcessCommandName, node: string, lasts?: Duration) => Promise<Result>;
 /** Sends a command to the node itself. */
-export type Tell = (node: Watched, verb: string, args: readonly (string | number)[]) => Promise<Result>;
+export type SendCommand = (node: NodeRecord, verb: string, args: readonly (string | number)[]) => Promise<Result>;
 
-export interface Outside {
+export interface ProcessControl {
   /** Returns how each command would be executed now. */
-  executors(): Readonly<Record<OutsideVerb, Way>>;
-  act(verb: OutsideVerb, node: Watched, lasts?: Duration): Promise<Result>;
+  executors(): Readonly<Record<ProcessCommandName, CommandExecutor>>;
+  act(verb: ProcessCommandName, node: NodeRecord, lasts?: Duration): Promise<Result>;
 }
 
 /** The commands that a node in a container can execute on itself. */
-const selfCommands: readonly OutsideVerb[] = ['kill', 'restart', 'pause'];
+const selfCommands: readonly ProcessCommandName[] = ['kill', 'restart', 'pause'];
 
 /** The shell command for each process command. Compose has no equivalent of `wipe`. */
-const shellCommands: Readonly<Record<OutsideVerb, string>> = {
+const shellCommands: Readonly<Record<ProcessCommandName, string>> = {
   kill: 'docker compose kill',
   wipe: 'npx lockstep wipe',
   stop: 'docker compose stop',
@@ -52,20 +52,20 @@ const restartRetryMs = 500;
 const maxRestartRetries = 20;
 
 /** `launcher` is `undefined` if there is no launcher. `agent` returns `undefined` while no agent is connected. */
-export function outside(
-  monitor: ControlRoom,
+export function createProcessControl(
+  monitor: Monitor,
   nowUs: () => number,
-  sendCommand: Tell,
-  launcher: Act | undefined,
-  agent: () => Act | undefined,
-): Outside {
-  const executorOf = (verb: OutsideVerb): Way => {
+  sendCommand: SendCommand,
+  launcher: RunProcessCommand | undefined,
+  agent: () => RunProcessCommand | undefined,
+): ProcessControl {
+  const executorOf = (verb: ProcessCommandName): CommandExecutor => {
     if (launcher !== undefined) return 'launcher';
     if (agent() !== undefined) return 'hands';
     return monitor.runtime === 'docker' && selfCommands.includes(verb) ? 'inside' : 'line';
   };
 
-  async function execute(verb: OutsideVerb, node: Watched, lasts: Duration | undefined): Promise<Result> {
+  async function execute(verb: ProcessCommandName, node: NodeRecord, lasts: Duration | undefined): Promise<Result> {
     const act = launcher ?? agent();
     if (act !== undefined) return act(verb, node.name, lasts);
     if (executorOf(verb) === 'line') return manualCommandError(monitor, verb, node.name);
@@ -83,32 +83,33 @@ export function outside(
   }
 
   return {
-    executors: () => Object.fromEntries(outsideVerbs.map((verb) => [verb, executorOf(verb)])) as Record<OutsideVerb, Way>,
+    executors: () => Object.fromEntries(processCommands.map((verb) => [verb, executorOf(verb)])) as Record<ProcessCommandName, CommandExecutor>,
     async act(verb, node, requestedDuration) {
       // A pause from inside the container gets no default duration: no command could end it early, so the user must state one.
       const lasts =
-        requestedDuration ?? (undone[verb] !== undefined && !(verb === 'pause' && executorOf(verb) === 'inside') ? longestSpell : undefined);
+        requestedDuration ??
+        (undoCommands[verb] !== undefined && !(verb === 'pause' && executorOf(verb) === 'inside') ? maxFaultDuration : undefined);
       const result = await execute(verb, node, lasts);
-      if (result.ok) remember(monitor, verb, node.name, lasts === undefined ? null : later(nowUs() as TrueTime, lasts));
+      if (result.ok) recordProcessFault(monitor, verb, node.name, lasts === undefined ? null : later(nowUs() as TrueTime, lasts));
       return result;
     },
   };
 }
 
 /** Records a process command in the active faults. The fault stays active until it is undone or expires. */
-export function remember({ activeFaults: inForce }: ControlRoom, verb: OutsideVerb, node: string, untilUs: number | null): void {
-  const inverse = undone[verb];
+export function recordProcessFault({ activeFaults: inForce }: Monitor, verb: ProcessCommandName, node: string, untilUs: number | null): void {
+  const inverse = undoCommands[verb];
   // When a process ends, its pause and its clock faults end too. Only a restart ends a kill.
   const isEnded = (undo: string): boolean => (verb === 'resume' ? undo === verb : verb !== 'pause' && (undo !== 'restart' || verb === 'restart'));
   inForce.end(({ args, undo }) => args[0] === node && undo.verb !== 'heal' && undo.verb !== 'calm' && isEnded(undo.verb));
   if (inverse !== undefined)
-    inForce.begin({ verb, args: [node], untilUs, undo: { verb: inverse, args: [node] } }, overlapOf({ verb, node } as NodeDeed<string>));
+    inForce.begin({ verb, args: [node], untilUs, undo: { verb: inverse, args: [node] } }, overlapOf({ verb, node } as NodeFault<string>));
 }
 
 /** The shell command that ends a pause. It kills the helper process that the paused node waits for. */
 const resumeHint = (node: string): string => `run: docker compose exec ${node} sh -c 'kill $(cat /tmp/paused)'`;
 
-function manualCommandError({ runtime: world, activeFaults: inForce }: ControlRoom, verb: OutsideVerb, node: string): Result {
+function manualCommandError({ runtime: world, activeFaults: inForce }: Monitor, verb: ProcessCommandName, node: string): Result {
   if (world !== 'docker') return { ok: false, error: `cannot ${verb} a node: the nodes were not started by a launcher` };
   const error = verb === 'resume' && inForce.isPaused(node) ? resumeHint(node) : `run: ${shellCommands[verb]} ${node}`;
   return { ok: false, error };

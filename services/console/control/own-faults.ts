@@ -2,17 +2,17 @@
  * Tracks the faults inside a node: a frozen or unsteady clock, false clock readings, a slow process. Each fault lasts until it is undone or expires.
  * The node times the fault itself; the console only records it.
  */
-import { endOf, longestSpell, type NodeDeed } from '../../../shared/faults/deeds.ts';
-import { nodeDeedText } from '../../../shared/faults/node-deed-text.ts';
+import { maxFaultDuration, type NodeFault, undoActionOf } from '../../../shared/faults/deeds.ts';
+import { formatNodeFault } from '../../../shared/faults/node-deed-text.ts';
 import { overlapOf } from '../../../shared/faults/overlap.ts';
 import { later, type TrueTime } from '../../../shared/time.ts';
 import { parseNodeCommand } from '../../common/control/commands.ts';
-import { lingers } from '../../common/control/own-deeds.ts';
-import type { ControlRoom } from '../monitor/control-room.ts';
+import { needsRevert } from '../../common/control/own-deeds.ts';
+import type { Monitor } from '../monitor/control-room.ts';
 
 /** Call this after a node has accepted a command. A lasting fault becomes active, and an undo command ends the fault that it reverts. */
-export function rememberOwn(
-  { activeFaults: inForce, nodes }: ControlRoom,
+export function recordNodeFault(
+  { activeFaults: inForce, nodes }: Monitor,
   node: string,
   verb: string,
   args: readonly (string | number)[],
@@ -26,19 +26,19 @@ export function rememberOwn(
     ...parsedFault,
     node,
     ...('to' in parsedFault && parsedFault.to !== undefined ? { to: parsedFault.to.map(nameOf) } : {}),
-  } as NodeDeed<string>;
-  const toCommand = (nodeFault: NodeDeed<string>) => {
-    const [name, ...rest] = nodeDeedText(nodeFault);
+  } as NodeFault<string>;
+  const toCommand = (nodeFault: NodeFault<string>) => {
+    const [name, ...rest] = formatNodeFault(nodeFault);
     return { verb: name, args: [node, ...rest] };
   };
   const commandJson = JSON.stringify(toCommand(fault));
   inForce.end(({ undo }) => JSON.stringify(undo) === commandJson);
-  if (!lingers(parsedFault)) return;
-  const { lasts = longestSpell, ...withoutDuration } = fault as NodeDeed<string> & { readonly lasts?: typeof longestSpell };
-  const end = endOf({ ...withoutDuration, lasts } as NodeDeed<string>);
+  if (!needsRevert(parsedFault)) return;
+  const { lasts = maxFaultDuration, ...withoutDuration } = fault as NodeFault<string> & { readonly lasts?: typeof maxFaultDuration };
+  const end = undoActionOf({ ...withoutDuration, lasts } as NodeFault<string>);
   if (end !== undefined)
     inForce.begin(
-      { ...toCommand(withoutDuration as NodeDeed<string>), untilUs: later(nowUs as TrueTime, lasts), undo: toCommand(end) },
+      { ...toCommand(withoutDuration as NodeFault<string>), untilUs: later(nowUs as TrueTime, lasts), undo: toCommand(end) },
       overlapOf(fault),
     );
 }

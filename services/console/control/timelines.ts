@@ -3,51 +3,51 @@
  * executed as an operator's command. Only one timeline runs at a time. When it ends, or on the command `calm`, all active faults are undone.
  */
 
-import { misfortunes } from '../../../shared/faults/nemesis.ts';
+import { nemesisKinds } from '../../../shared/faults/nemesis.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { type FaultPlan, parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
-import { type Deed, isUse } from '../../../shared/scenario/scenario.ts';
+import { isClusterRequest, type TimelineEntry } from '../../../shared/scenario/scenario.ts';
 import { commandOf } from '../../../shared/scenario/text.ts';
 import { defaultPlanDuration, planFaults } from '../../../shared/scenario/timeline.ts';
 import type { Duration } from '../../../shared/time.ts';
-import type { ControlRoom } from '../monitor/control-room.ts';
+import type { Monitor } from '../monitor/control-room.ts';
 import type { Result } from './outside.ts';
 
-export const timelineVerbs = ['nemesis', 'profile', 'scenario', 'calm'] as const;
-export type TimelineVerb = (typeof timelineVerbs)[number];
-export const isTimelineVerb = (verb: string): verb is TimelineVerb => (timelineVerbs as readonly string[]).includes(verb);
+export const timelineCommands = ['nemesis', 'profile', 'scenario', 'calm'] as const;
+export type TimelineCommandName = (typeof timelineCommands)[number];
+export const isTimelineCommand = (verb: string): verb is TimelineCommandName => (timelineCommands as readonly string[]).includes(verb);
 
 type Command = (verb: string, args: readonly (string | number)[]) => Promise<Result>;
 
 interface NamedTimeline {
   readonly name: string;
   readonly span: Duration;
-  readonly timeline: readonly Deed[];
+  readonly timeline: readonly TimelineEntry[];
 }
 
 /** Lists the built-in scenarios that inject faults and use only nodes that this cluster has. */
-export const playable = (nodes: readonly { readonly name: string }[]): readonly { readonly name: string; readonly title: string }[] =>
+export const runnableScenarios = (nodes: readonly { readonly name: string }[]): readonly { readonly name: string; readonly title: string }[] =>
   scenarios
     .filter(
       ({ timeline, nodes: scenarioNodes }) =>
-        timeline.some((entry) => !isUse(entry)) && scenarioNodes.every(({ name }) => nodes.some((node) => node.name === name)),
+        timeline.some((entry) => !isClusterRequest(entry)) && scenarioNodes.every(({ name }) => nodes.some((node) => node.name === name)),
     )
     .map(({ name, title }) => ({ name, title }));
 
 export class Timelines {
-  readonly #monitor: ControlRoom;
+  readonly #monitor: Monitor;
   readonly #nowUs: () => number;
   readonly #command: Command;
   #timers: readonly NodeJS.Timeout[] = [];
 
-  constructor(monitor: ControlRoom, nowUs: () => number, command: Command) {
+  constructor(monitor: Monitor, nowUs: () => number, command: Command) {
     this.#monitor = monitor;
     this.#nowUs = nowUs;
     this.#command = command;
   }
 
   /** Returns as soon as the timeline has started, or with an error if it cannot start. */
-  async execute(verb: TimelineVerb, args: readonly (string | number)[]): Promise<Result> {
+  async execute(verb: TimelineCommandName, args: readonly (string | number)[]): Promise<Result> {
     const chosen = verb === 'calm' ? undefined : this.#timelineOf(verb, args.map(String));
     if (typeof chosen === 'string') return { ok: false, error: chosen };
     await this.#calm();
@@ -62,10 +62,10 @@ export class Timelines {
     return { ok: true };
   }
 
-  #timelineOf(verb: Exclude<TimelineVerb, 'calm'>, args: readonly string[]): NamedTimeline | string {
+  #timelineOf(verb: Exclude<TimelineCommandName, 'calm'>, args: readonly string[]): NamedTimeline | string {
     const { nodes } = this.#monitor;
     if (verb === 'scenario') {
-      const known = playable(nodes).map(({ name }) => name);
+      const known = runnableScenarios(nodes).map(({ name }) => name);
       return (
         scenarios.find(({ name }) => name === args[0] && known.includes(name)) ??
         `choose a scenario whose nodes are all in this cluster: ${known.join(', ')}`
@@ -77,7 +77,7 @@ export class Timelines {
     const span = plan.lasts ?? defaultPlanDuration;
     if (plan.verb === 'profile') return { name: `${plan.profile} ${plan.node}`, span, timeline: planFaults(plan, nodes) };
     // A node cannot wipe its own disk.
-    const kinds = plan.kinds ?? misfortunes.filter((kind) => kind !== 'amnesia');
+    const kinds = plan.kinds ?? nemesisKinds.filter((kind) => kind !== 'amnesia');
     return { name: `${plan.seed}`, span, timeline: planFaults({ ...plan, kinds }, nodes) };
   }
 
@@ -86,7 +86,7 @@ export class Timelines {
     for (const timer of this.#timers) clearTimeout(timer);
     this.#timers = [];
     const { activeFaults: inForce } = this.#monitor;
-    inForce.end(({ verb }) => isTimelineVerb(verb));
+    inForce.end(({ verb }) => isTimelineCommand(verb));
     await Promise.all(inForce.at(this.#nowUs()).map(({ undo }) => this.#command(undo.verb, undo.args)));
   }
 }

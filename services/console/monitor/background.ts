@@ -31,7 +31,7 @@ class HistorySummary {
 }
 
 /** Summarises `events`, which must be in order of true time. */
-export function leftBy(events: readonly HistoryEvent[], at: number): readonly HistoryEvent[] {
+export function summariseHistory(events: readonly HistoryEvent[], at: number): readonly HistoryEvent[] {
   const summary = new HistorySummary();
   for (const event of events) summary.observe(event);
   return summary.eventsAt(at);

@@ -1,8 +1,8 @@
 /** Groups the running nodes by build. More than one build means that the cluster is being upgraded. */
 import type { BuildView } from '../protocol/live-frames.ts';
-import type { Watched } from './watched.ts';
+import type { NodeRecord } from './watched.ts';
 
-export function buildsOf(nodes: readonly Watched[], up: ReadonlySet<number>): readonly BuildView[] {
+export function buildsOf(nodes: readonly NodeRecord[], up: ReadonlySet<number>): readonly BuildView[] {
   const reported = nodes.flatMap(({ id, name, build }) => (build !== undefined && up.has(id) ? [{ name, ...build }] : []));
   const builds = Map.groupBy(reported, ({ version, wire }) => `${version} ${wire}`);
   return [...builds.values()]

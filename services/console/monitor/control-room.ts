@@ -3,88 +3,88 @@
  *
  * The monitor has no sockets and no clock. The collector passes it the nodes' frames and the current time, so it can be tested without a cluster.
  */
-import type { Breach } from '../../../shared/checkers/breaches.ts';
-import type { Assumed } from '../../../shared/checkers/clock.ts';
-import type { JudgedMutex } from '../../../shared/checkers/mutex.ts';
+import type { BrokenAssumption } from '../../../shared/checkers/breaches.ts';
+import type { ClockAssumptions } from '../../../shared/checkers/clock.ts';
+import type { MutexCheckerConfig } from '../../../shared/checkers/mutex.ts';
 import type { ElectionConfig } from '../../../shared/elections/config.ts';
 import type { RunInfo } from '../../../shared/formats/run-record.ts';
 import type { HistoryEvent, Note } from '../../../shared/history.ts';
 import type { MutexConfig } from '../../../shared/locks/config.ts';
-import type { Running } from '../../../shared/metrics/kinds.ts';
+import type { RunningAlgorithms } from '../../../shared/metrics/kinds.ts';
 import type { Incarnation, NodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
-import { mutexOf } from '../../../shared/tuning.ts';
-import type { Role, SetupView, StateView, VerdictWord, WorldName } from '../protocol/live-frames.ts';
-import { HistoryRing, type Kept } from './history-ring.ts';
-import { InForce } from './in-force.ts';
-import { Judge } from './judge.ts';
+import { mutexConfigOf } from '../../../shared/tuning.ts';
+import type { Role, RuntimeName, SetupView, StateView, VerdictName } from '../protocol/live-frames.ts';
+import { HistoryRing, type HistoryStore } from './history-ring.ts';
+import { ActiveFaults } from './in-force.ts';
+import { LiveChecker } from './judge.ts';
 import { MessageRows } from './message-rows.ts';
-import { Past } from './past.ts';
-import { type Picture, picture } from './picture.ts';
-import { standingAt } from './sections.ts';
+import { RecentCurves } from './past.ts';
+import { type Snapshot, takeSnapshot } from './picture.ts';
+import { sectionStateAt } from './sections.ts';
 import { Suspicions } from './suspicions.ts';
 import { SwitchLog } from './switch-log.ts';
 import type { NodeFrame } from './told.ts';
-import { greeted, happened, reached, type Watched, watched } from './watched.ts';
+import { createNodeRecord, type NodeRecord, recordEvent, recordHello, recordWatermark } from './watched.ts';
 
-export interface Watchable {
+export interface MonitoredNode {
   readonly id: NodeId;
   readonly name: string;
   readonly role: Role;
 }
 
 interface Options {
-  readonly history?: Kept;
+  readonly history?: HistoryStore;
   /** Written into the histories that are saved from this cluster. */
   readonly origin?: Pick<RunInfo, 'release' | 'config'>;
   /** The configured losses and delays that can keep heartbeats from arriving. */
-  readonly heartbeatFaults?: readonly Breach[];
+  readonly heartbeatFaults?: readonly BrokenAssumption[];
 }
 
-export class ControlRoom {
-  readonly history: Kept;
-  readonly recentCurves = new Past();
+export class Monitor {
+  readonly history: HistoryStore;
+  readonly recentCurves = new RecentCurves();
   readonly messages = new MessageRows();
   readonly suspicions = new Suspicions();
-  readonly activeFaults = new InForce();
-  readonly runtime: WorldName;
-  readonly nodes: readonly Watched[];
+  readonly activeFaults = new ActiveFaults();
+  readonly runtime: RuntimeName;
+  readonly nodes: readonly NodeRecord[];
   /** The configured lock settings. They apply to whichever lock algorithm runs. */
   readonly lock: MutexConfig;
-  readonly #checker: Judge;
+  readonly #checker: LiveChecker;
   /** The nodes that were up and are now silent. */
-  readonly #silent = new Set<Watched>();
+  readonly #silent = new Set<NodeRecord>();
   readonly #violations = new Map<string, number>();
   readonly #origin: Options['origin'];
   readonly #switches = new SwitchLog();
-  #snapshot: Picture;
+  #snapshot: Snapshot;
   /** The algorithms that the members last reported to run. */
-  #running: Running;
+  #running: RunningAlgorithms;
 
   constructor(
-    cluster: readonly Watchable[],
-    runtime: WorldName,
-    clocks: Assumed,
+    cluster: readonly MonitoredNode[],
+    runtime: RuntimeName,
+    clocks: ClockAssumptions,
     election?: ElectionConfig,
-    mutex?: MutexConfig & JudgedMutex,
+    mutex?: MutexConfig & MutexCheckerConfig,
     { history = new HistoryRing(), origin, heartbeatFaults }: Options = {},
   ) {
     this.#origin = origin;
     this.history = history;
     this.runtime = runtime;
-    this.nodes = cluster.map(({ id, name, role }) => watched(id, name, role));
-    this.lock = mutex ?? mutexOf({});
+    this.nodes = cluster.map(({ id, name, role }) => createNodeRecord(id, name, role));
+    this.lock = mutex ?? mutexConfigOf({});
     this.#running = { clock: 'berkeley', election, mutex: mutex?.algorithm };
-    this.#checker = new Judge(clocks, this.nodes, election, mutex, heartbeatFaults);
-    this.#snapshot = picture(this.nodes, 0 as TrueTime, 0, runtime, this.#checker.verdicts());
+    this.#checker = new LiveChecker(clocks, this.nodes, election, mutex, heartbeatFaults);
+    this.#snapshot = takeSnapshot(this.nodes, 0 as TrueTime, 0, runtime, this.#checker.verdicts());
   }
 
   /** The newest snapshot. */
-  get snapshot(): Picture {
+  get snapshot(): Snapshot {
     return this.#snapshot;
   }
 
-  get running(): Running {
+  get running(): RunningAlgorithms {
     return this.#running;
   }
 
@@ -93,11 +93,11 @@ export class ControlRoom {
   }
 
   /** Handles a frame from a node. `nowUs` is the console's monotonic clock. */
-  handleFrame(node: Watched, frame: Exclude<NodeFrame, { type: 'result' }>, nowUs: number): void {
+  handleFrame(node: NodeRecord, frame: Exclude<NodeFrame, { type: 'result' }>, nowUs: number): void {
     switch (frame.type) {
       case 'hello': {
         const previousIncarnation = node.incarnation;
-        greeted(node, frame.bootId, frame.incarnation as Incarnation);
+        recordHello(node, frame.bootId, frame.incarnation as Incarnation);
         node.setup = frame.setup ?? node.setup;
         if (frame.setup !== undefined && frame.generation !== undefined) this.#switches.announce({ ...frame.setup, generation: frame.generation });
         node.host = frame.host;
@@ -110,7 +110,7 @@ export class ControlRoom {
       case 'events':
         node.unreadable += frame.unreadable?.length ?? 0;
         for (const event of frame.events) {
-          if (!happened(node, event)) continue;
+          if (!recordEvent(node, event)) continue;
           this.#checker.addEvent(event);
           this.#trackEvent(node, event);
           this.history.append(event);
@@ -118,7 +118,7 @@ export class ControlRoom {
         }
         break;
       case 'upto':
-        reached(node, frame, nowUs);
+        recordWatermark(node, frame, nowUs);
         this.suspicions.recordSignOfLife(node.id, frame.trueUs);
         this.activeFaults.handleWatermark(node.name, frame.trueUs);
         break;
@@ -129,13 +129,13 @@ export class ControlRoom {
   }
 
   /** Records that the connection to a node closed. `isGone` is `false` if the process may still exist. */
-  handleDisconnect(node: Watched, isGone = true): void {
+  handleDisconnect(node: NodeRecord, isGone = true): void {
     node.connected = false;
     node.gone = isGone;
   }
 
   /** Adds an event of the console's own to the history: a command for a node, or an observation of it. */
-  recordNote(node: Watched, kind: Note, fields: Readonly<Record<string, unknown>>, atUs: number = this.#snapshot.atUs): void {
+  recordNote(node: NodeRecord, kind: Note, fields: Readonly<Record<string, unknown>>, atUs: number = this.#snapshot.atUs): void {
     this.history.append({
       ...fields,
       seq: 0,
@@ -156,8 +156,8 @@ export class ControlRoom {
   }
 
   /** Takes the next snapshot and checks the history up to its time. */
-  tick(nowUs: number): Picture {
-    const snapshot = picture(this.nodes, this.#snapshot.atUs, nowUs, this.runtime, []);
+  tick(nowUs: number): Snapshot {
+    const snapshot = takeSnapshot(this.nodes, this.#snapshot.atUs, nowUs, this.runtime, []);
     // A crashed node cannot report its end, so it counts as silent from its last watermark on.
     for (const node of this.nodes) {
       const isUp = snapshot.up.has(node.id);
@@ -184,17 +184,17 @@ export class ControlRoom {
     return this.#snapshot;
   }
 
-  #trackEvent(node: Watched, event: HistoryEvent): void {
+  #trackEvent(node: NodeRecord, event: HistoryEvent): void {
     this.suspicions.recordSignOfLife(node.id, event.trueUs);
     if (event.kind === 'node.switched') this.#switches.observe(event);
     if (event.kind === 'heartbeat.suspected') this.suspicions.recordSuspicion(event.peer, event.trueUs);
   }
 
   /** Returns the nodes in the critical section and the state of the ledger. */
-  #mutexState({ atUs, state }: Picture): Pick<StateView, 'mutex' | 'ledger'> {
+  #mutexState({ atUs, state }: Snapshot): Pick<StateView, 'mutex' | 'ledger'> {
     const { mutex: algorithm } = this.running;
     const holders = state.nodes.flatMap(({ name, mutex }) => (mutex?.state === 'held' ? [name] : []));
-    const entries = this.nodes.reduce((sum, { sections }) => sum + standingAt(sections, atUs).entries, 0);
+    const entries = this.nodes.reduce((sum, { sections }) => sum + sectionStateAt(sections, atUs).entries, 0);
     const ledger = this.nodes.find(({ role }) => role === 'ledger')?.ledger;
     return {
       mutex: algorithm === undefined ? null : { algorithm, holders, entries },
@@ -203,10 +203,10 @@ export class ControlRoom {
   }
 
   /** Returns how often the invariant's verdict has changed to `verdict`. */
-  violations(rule: string, verdict: VerdictWord): number {
+  violations(rule: string, verdict: VerdictName): number {
     return this.#violations.get(`${rule} ${verdict}`) ?? 0;
   }
 }
 
-const runningOf = (setup: SetupView | null): Running | undefined =>
+const runningOf = (setup: SetupView | null): RunningAlgorithms | undefined =>
   setup === null ? undefined : { clock: setup.clock, election: { algorithm: setup.election, mode: setup.mode }, mutex: setup.mutex ?? undefined };

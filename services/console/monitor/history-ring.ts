@@ -4,7 +4,7 @@
  * A cluster that runs overnight must not fill the console's memory. So events are stored as text within a byte budget, and are parsed only when a
  * reader requests them. The console numbers the events itself. A reader that passes the last number it has seen gets every later event exactly once.
  */
-import { KeptLines, type Page } from '../../../shared/kept-lines.ts';
+import { LineBuffer, type LinePage } from '../../../shared/kept-lines.ts';
 import type { ConsoleEvent } from '../protocol/live-frames.ts';
 
 export interface HistoryPage {
@@ -19,19 +19,19 @@ const defaultBudget = 16 * 1024 * 1024;
 const maxPageChars = 512 * 1024;
 
 /** The storage for a monitor's history. */
-export interface Kept {
+export interface HistoryStore {
   readonly newest: number;
   append(event: ConsoleEvent): void;
   after(seq: number, limit: number): HistoryPage;
   between(from: number, to: number, seq: number, limit: number): HistoryPage;
 }
 
-export class HistoryRing implements Kept {
-  readonly #lines: KeptLines;
+export class HistoryRing implements HistoryStore {
+  readonly #lines: LineBuffer;
 
   /** `budget` is in bytes. */
   constructor(budget = defaultBudget) {
-    this.#lines = new KeptLines(budget);
+    this.#lines = new LineBuffer(budget);
   }
 
   get newest(): number {
@@ -56,7 +56,7 @@ export class HistoryRing implements Kept {
   }
 }
 
-const pageOf = ({ lines, last }: Page): HistoryPage => ({ events: lines.map((line) => JSON.parse(line) as ConsoleEvent), next: last });
+const pageOf = ({ lines, last }: LinePage): HistoryPage => ({ events: lines.map((line) => JSON.parse(line) as ConsoleEvent), next: last });
 
 /** Reads an event's true time without parsing the whole line. */
 function trueTimeOf(line: string): number {

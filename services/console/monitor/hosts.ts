@@ -1,8 +1,8 @@
 /** Groups the nodes by host, with each host's error bound on true time. */
 import type { HostView } from '../protocol/live-frames.ts';
-import type { Watched } from './watched.ts';
+import type { NodeRecord } from './watched.ts';
 
-export function hostsOf(nodes: readonly Watched[]): readonly HostView[] {
+export function hostsOf(nodes: readonly NodeRecord[]): readonly HostView[] {
   const hosts = Map.groupBy(
     nodes.filter(({ bootId }) => bootId !== undefined),
     ({ bootId }) => bootId,

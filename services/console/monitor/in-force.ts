@@ -5,7 +5,7 @@ import type { FaultView } from '../protocol/live-frames.ts';
 /** In microseconds. A paused node has resumed if its watermark is this far past the start of the pause. */
 const pauseGraceUs = 1_000_000;
 
-export class InForce {
+export class ActiveFaults {
   #faults: readonly FaultView[] = [];
   readonly #keys = new WeakMap<FaultView, string | undefined>();
   #lastId = 0;

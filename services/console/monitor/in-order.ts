@@ -10,13 +10,13 @@
  * too late or are lost, the history is incomplete.
  */
 
-import { type Happening, type HistoryEvent, isClockEvent, isElectionEvent, isMessageEvent, isNote } from '../../../shared/history.ts';
-import type { ClockLine } from '../../../shared/oracle.ts';
+import { type EventBody, type HistoryEvent, isClockEvent, isElectionEvent, isMessageEvent, isNote } from '../../../shared/history.ts';
+import type { ClockSegment } from '../../../shared/oracle.ts';
 import { type NodeId, parseTerm } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
-import { leftBy } from './background.ts';
-import { lineOf } from './told.ts';
-import { lineAt, type Watched } from './watched.ts';
+import { summariseHistory } from './background.ts';
+import { clockSegmentOf } from './told.ts';
+import { clockSegmentAt, type NodeRecord } from './watched.ts';
 
 /** How long to wait at the start for nodes that do not respond. */
 const startupTimeoutUs = 5_000_000;
@@ -34,7 +34,7 @@ interface Gap {
 /** Reports that events of the nodes `of` were lost or arrived too late, between `from` and `until`. */
 type OnMissed = (assumption: 'complete-history' | 'awake-observer', of: readonly NodeId[], why: string, from: TrueTime, until: TrueTime) => void;
 
-export class InOrder {
+export class EventMerger {
   readonly #observe: (event: HistoryEvent) => void;
   readonly #onMissed: OnMissed;
   #buffer: HistoryEvent[] = [];
@@ -78,7 +78,7 @@ export class InOrder {
   }
 
   /** Delivers the events that are due at the snapshot time `at`. `living` holds the nodes in `up` and those that may only be silent. */
-  advanceTo(nodes: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>, living: ReadonlySet<NodeId> = up): void {
+  advanceTo(nodes: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>, living: ReadonlySet<NodeId> = up): void {
     const members = nodes.filter(({ role }) => role !== 'device');
     const allUp = members.every((node) => up.has(node.id) && this.#isKnown(node, at));
     if (!this.#begun && !this.#tryBegin(members, at, up, allUp)) return;
@@ -98,11 +98,11 @@ export class InOrder {
   }
 
   /** A node's leader is unknown until the node has reported its start or a clock segment. */
-  #isKnown({ id, incarnation, segments: lines }: Watched, at: TrueTime): boolean {
+  #isKnown({ id, incarnation, segments: lines }: NodeRecord, at: TrueTime): boolean {
     return incarnation !== undefined && (this.#starts.get(id) === incarnation || lines.some(({ trueUs }) => trueUs <= at));
   }
 
-  #tryBegin(members: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>, allUp: boolean): boolean {
+  #tryBegin(members: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>, allUp: boolean): boolean {
     if (up.size === 0) return false;
     this.#firstSnapshotAt ??= at;
     if (!allUp && at - this.#firstSnapshotAt < startupTimeoutUs) return false;
@@ -118,13 +118,13 @@ export class InOrder {
     this.#buffer = [
       ...absent.map((node) => syntheticEvent(node, 0, since, { kind: 'node.started', name: node.name, role: node.role })),
       ...absent.map((node) => syntheticEvent(node, 0, since, { kind: 'node.stopped', how: 'crashed' })),
-      ...leftBy(before, since),
+      ...summariseHistory(before, since),
       ...rest,
     ];
     return true;
   }
 
-  #deliverUpTo(nodes: readonly Watched[], to: TrueTime): void {
+  #deliverUpTo(nodes: readonly NodeRecord[], to: TrueTime): void {
     const due = sortByTime(this.#buffer.filter(({ trueUs }) => trueUs <= to));
     this.#buffer = this.#buffer.filter(({ trueUs }) => trueUs > to);
     const late = due.filter((event) => this.#isLate(event));
@@ -139,7 +139,7 @@ export class InOrder {
   }
 
   /** Handles late events. A member counts as restarted, with a summary of its late events. The late events of other nodes are delivered first. */
-  #handleLateEvents(nodes: readonly Watched[], late: readonly HistoryEvent[]): void {
+  #handleLateEvents(nodes: readonly NodeRecord[], late: readonly HistoryEvent[]): void {
     const isDevice = (id: NodeId): boolean => nodes.some((node) => node.id === id && node.role === 'device');
     // Delivery does not wait for devices, so their events from before it began are late, but no checker needs them.
     const relevant = late.filter(({ node, kind, trueUs }) => !(isDevice(node) && (isStartOrMessage(kind) || trueUs <= this.#beganAt)));
@@ -155,7 +155,7 @@ export class InOrder {
       if (last === undefined) continue;
       if (node.role !== 'member') for (const event of own) this.#observe({ ...event, trueUs: this.#at });
       else {
-        const summary = leftBy(own, this.#at);
+        const summary = summariseHistory(own, this.#at);
         if (last.kind !== 'node.stopped') this.#observe(syntheticEvent(node, last.incarnation, this.#at, { kind: 'node.stopped', how: 'crashed' }));
         if (!summary.some(({ kind }) => kind === 'node.started' || kind === 'node.stopped'))
           this.#observe(syntheticEvent(node, last.incarnation, this.#at, { kind: 'node.started', name: node.name, role: node.role }));
@@ -168,7 +168,7 @@ export class InOrder {
   }
 
   /** After lost events a node's state is unknown. The node counts as restarted, with the leader that its clock segment names. */
-  #handleGap(nodes: readonly Watched[], { node: id, incarnation, before, missing }: Gap): void {
+  #handleGap(nodes: readonly NodeRecord[], { node: id, incarnation, before, missing }: Gap): void {
     const node = nodes.find((one) => one.id === id);
     if (node === undefined) return;
     const at = Math.max(this.#at, before.trueUs) as TrueTime;
@@ -190,7 +190,7 @@ export class InOrder {
     );
   }
 
-  #insertCrash(node: Watched, incarnation: number): void {
+  #insertCrash(node: NodeRecord, incarnation: number): void {
     const last = this.#buffer.findLast((e) => e.node === node.id && e.incarnation === incarnation);
     if (this.#starts.get(node.id) === incarnation) this.#starts.delete(node.id);
     // The crash goes after the node's last buffered event, or before all buffered events if it has none.
@@ -199,7 +199,7 @@ export class InOrder {
   }
 
   /** Inserts a start event if the node reported none, because it was only silent for a while or started long ago. */
-  #insertStart(node: Watched, incarnation: number, at: TrueTime): void {
+  #insertStart(node: NodeRecord, incarnation: number, at: TrueTime): void {
     // If the node's crash is still buffered, withdraw it. A start before that crash would leave the node down for ever.
     const isEnd = (e: HistoryEvent): boolean => e.kind === 'node.stopped' && e.seq === 0 && e.node === node.id && e.incarnation === incarnation;
     if (this.#buffer.some(isEnd)) {
@@ -220,15 +220,15 @@ export class InOrder {
 
   /** Returns an election event for the node's first leader, taken from its clock segment, unless the node reported one itself. */
   #leaderEvents(
-    node: Watched,
+    node: NodeRecord,
     incarnation: number,
     since: number,
-    newest: ClockLine | undefined,
+    newest: ClockSegment | undefined,
     own: readonly HistoryEvent[],
   ): readonly HistoryEvent[] {
     const first = own.find(({ kind }) => kind === 'election.elected' || kind === 'clock.line');
     if (first?.kind === 'election.elected') return [];
-    const segment = first === undefined ? newest : lineOf(first);
+    const segment = first === undefined ? newest : clockSegmentOf(first);
     const term = segment?.term == null ? undefined : parseTerm(segment.term);
     return segment?.leader == null || term === undefined
       ? []
@@ -237,7 +237,7 @@ export class InOrder {
 }
 
 /** Returns the clock segment at `at`, or the oldest retained one. After a long silence, the older segments have been dropped. */
-const segmentAtOrFirst = (node: Watched, at: TrueTime): ClockLine | undefined => lineAt(node, at) ?? node.segments[0];
+const segmentAtOrFirst = (node: NodeRecord, at: TrueTime): ClockSegment | undefined => clockSegmentAt(node, at) ?? node.segments[0];
 
 /** Only a device's clock segments are checked. Its start and its messages prove nothing, so they may arrive late. */
 const isStartOrMessage = (kind: HistoryEvent['kind']): boolean => kind === 'node.started' || isMessageEvent(kind);
@@ -245,7 +245,7 @@ const isStartOrMessage = (kind: HistoryEvent['kind']): boolean => kind === 'node
 const sortByTime = (events: readonly HistoryEvent[]): readonly HistoryEvent[] => events.toSorted((a, b) => a.trueUs - b.trueUs);
 
 /** Creates an event that the node did not emit. Such events have `seq` 0. */
-const syntheticEvent = ({ id }: Watched, incarnation: number, trueUs: number, fields: Happening): HistoryEvent =>
+const syntheticEvent = ({ id }: NodeRecord, incarnation: number, trueUs: number, fields: EventBody): HistoryEvent =>
   ({
     seq: 0,
     node: id,

@@ -6,10 +6,10 @@
  * stall of the console itself.
  */
 
-import type { Breach } from '../../../shared/checkers/breaches.ts';
-import { type Assumed, ClockJudge } from '../../../shared/checkers/clock.ts';
-import { ElectionJudge } from '../../../shared/checkers/election.ts';
-import { type JudgedMutex, MutexJudge } from '../../../shared/checkers/mutex.ts';
+import type { BrokenAssumption } from '../../../shared/checkers/breaches.ts';
+import { type ClockAssumptions, ClockChecker } from '../../../shared/checkers/clock.ts';
+import { ElectionChecker } from '../../../shared/checkers/election.ts';
+import { MutexChecker, type MutexCheckerConfig } from '../../../shared/checkers/mutex.ts';
 import type { Observer } from '../../../shared/checkers/observer.ts';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import type { ElectionConfig } from '../../../shared/elections/config.ts';
@@ -18,22 +18,22 @@ import type { Assumption } from '../../../shared/model/assumptions.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../shared/time.ts';
 import type { ElectionView } from '../protocol/live-frames.ts';
-import { InOrder } from './in-order.ts';
-import { lastElection } from './last-election.ts';
-import { truthOf } from './picture.ts';
-import { lineEvent, type Watched } from './watched.ts';
+import { EventMerger } from './in-order.ts';
+import { toElectionView } from './last-election.ts';
+import { trueTimeScopeOf } from './picture.ts';
+import { type NodeRecord, segmentEventAt } from './watched.ts';
 
 const forever = Number.POSITIVE_INFINITY as TrueTime;
 /** After a stall, the console waits this long for the nodes that disconnected in the meantime. */
 const catchUpTimeoutUs = 5_000_000;
 const crashDetectionUs = 500_000;
 
-export class Judge {
-  readonly #clocks: ClockJudge;
-  readonly #elections: ElectionJudge;
-  readonly #exclusion: MutexJudge;
+export class LiveChecker {
+  readonly #clocks: ClockChecker;
+  readonly #elections: ElectionChecker;
+  readonly #exclusion: MutexChecker;
   readonly #observers: readonly Observer[];
-  readonly #merger: InOrder;
+  readonly #merger: EventMerger;
   /** The nodes that were up in the last snapshot. `#silent` holds those that no longer are; their error bounds are not checked. */
   #up: ReadonlySet<NodeId> = new Set();
   readonly #silent: Set<NodeId>;
@@ -43,16 +43,22 @@ export class Judge {
   #stallEndedAt: TrueTime | undefined;
   #severalHosts = false;
 
-  constructor(clocks: Assumed, nodes: readonly Watched[], election?: ElectionConfig, mutex?: JudgedMutex, heartbeatFaults?: readonly Breach[]) {
+  constructor(
+    clocks: ClockAssumptions,
+    nodes: readonly NodeRecord[],
+    election?: ElectionConfig,
+    mutex?: MutexCheckerConfig,
+    heartbeatFaults?: readonly BrokenAssumption[],
+  ) {
     const members = nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
     // The console does not wait for devices to start, so their first clock segments arrive late.
     this.#silent = new Set(nodes.flatMap(({ id, role }) => (role === 'device' ? [id] : [])));
-    this.#clocks = new ClockJudge(clocks);
-    this.#elections = new ElectionJudge(election, { equalDelays: false, members }, heartbeatFaults);
-    this.#exclusion = new MutexJudge(mutex, election?.detector.every);
+    this.#clocks = new ClockChecker(clocks);
+    this.#elections = new ElectionChecker(election, { equalDelays: false, members }, heartbeatFaults);
+    this.#exclusion = new MutexChecker(mutex, election?.detector.every);
     this.#observers = [this.#clocks, this.#elections, this.#exclusion].map(({ observer }) => observer);
     for (const { cluster } of this.#observers) for (const { id, name } of nodes) cluster.setName(id, name);
-    this.#merger = new InOrder(
+    this.#merger = new EventMerger(
       (event) => this.#observe(event),
       (assumption, of, why, from, until) => this.#reportBrokenAssumption(assumption, of, why, from, until),
     );
@@ -81,7 +87,7 @@ export class Judge {
   }
 
   /** Checks all events up to the snapshot time `at`. `up` holds the nodes that are up in that snapshot. */
-  checkUpTo(nodes: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>): void {
+  checkUpTo(nodes: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>): void {
     this.#trackHosts(nodes, at);
     if (this.#stallEndedAt !== undefined && !this.#hasCaughtUp(nodes, at, up)) return;
     for (const id of this.#up)
@@ -94,7 +100,7 @@ export class Judge {
     const living = new Set([...up, ...nodes.flatMap(({ id, gone }) => (gone ? [] : [id]))]);
     this.#trackSilence(nodes, at, up, living);
     for (const node of returned) {
-      const segment = lineEvent(node, at);
+      const segment = segmentEventAt(node, at);
       if (segment !== undefined) this.#merger.insert(segment);
     }
     this.#merger.advanceTo(nodes, at, up, living);
@@ -109,9 +115,9 @@ export class Judge {
   }
 
   /** Returns the last finished election, or `null` if there is none. */
-  lastElection(nodes: readonly Watched[]): ElectionView | null {
+  lastElection(nodes: readonly NodeRecord[]): ElectionView | null {
     const election = this.#elections.last(this.#merger.at);
-    return election === undefined ? null : lastElection(election, nodes, election.verdict);
+    return election === undefined ? null : toElectionView(election, nodes, election.verdict);
   }
 
   #observe(event: HistoryEvent): void {
@@ -124,7 +130,7 @@ export class Judge {
   }
 
   /** Whether the console has caught up after a stall: every node that was up is up again, or the wait has timed out. */
-  #hasCaughtUp(nodes: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>): boolean {
+  #hasCaughtUp(nodes: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>): boolean {
     const since = this.#stallEndedAt ?? at;
     const areAllBack = nodes.every(({ id }) => !this.#up.has(id) || up.has(id));
     if (!areAllBack && at - since < catchUpTimeoutUs) return false;
@@ -134,7 +140,7 @@ export class Judge {
   }
 
   /** A node that is alive but silent counts as paused. When it is back, its own events show whether it really was. */
-  #trackSilence(nodes: readonly Watched[], at: TrueTime, up: ReadonlySet<NodeId>, living: ReadonlySet<NodeId>): void {
+  #trackSilence(nodes: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>, living: ReadonlySet<NodeId>): void {
     for (const { id, name, role, watermark: upto } of nodes) {
       const isSilent = role !== 'device' && upto !== undefined && living.has(id) && !up.has(id);
       // Wait briefly, because a crash is detected a moment after the node falls silent.
@@ -150,10 +156,10 @@ export class Judge {
     }
   }
 
-  #trackHosts(nodes: readonly Watched[], at: TrueTime): void {
+  #trackHosts(nodes: readonly NodeRecord[], at: TrueTime): void {
     for (const { id, bootId, host } of nodes)
       if (bootId !== undefined) this.#clocks.hosts.setHost(id, { host: bootId, within: (host?.maximumUs ?? Number.POSITIVE_INFINITY) as Duration });
-    const several = truthOf(nodes) === 'several-hosts';
+    const several = trueTimeScopeOf(nodes) === 'several-hosts';
     if (several === this.#severalHosts) return;
     this.#severalHosts = several;
     // The clock checker allows for the hosts' clock errors. The other checkers need the order of events, which is unknown across hosts.

@@ -1,11 +1,11 @@
 /** Builds the view of the last election: its initiators, the crashed nodes, the winner, and the actual and expected message counts. */
-import { delivered, type Limits } from '../../../shared/checkers/election/counts.ts';
-import type { Held } from '../../../shared/checkers/election/held.ts';
+import { type Limits, totalDelivered } from '../../../shared/checkers/election/counts.ts';
+import type { FinishedElection } from '../../../shared/checkers/election/held.ts';
 import { formatTerm, type NodeId } from '../../../shared/protocol.ts';
 import type { ElectionView, LimitsView, VerdictView } from '../protocol/live-frames.ts';
-import { total, type Watched } from './watched.ts';
+import { type NodeRecord, sumMessageCounts } from './watched.ts';
 
-export function lastElection(election: Held, nodes: readonly Watched[], verdict: VerdictView): ElectionView {
+export function toElectionView(election: FinishedElection, nodes: readonly NodeRecord[], verdict: VerdictView): ElectionView {
   const nameOf = (id: NodeId): string => nodes.find((node) => node.id === id)?.name ?? `${id}`;
   const theory = new Map(Object.entries(election.expected));
   const messages = Object.entries(election.messages).map(([kind, counted]) => {
@@ -22,8 +22,8 @@ export function lastElection(election: Held, nodes: readonly Watched[], verdict:
     beganUs: election.began,
     durationUs: election.lasted,
     messages: Object.fromEntries(messages),
-    delivered: Object.values(total([election.messages])).reduce((n, { delivered: arrived }) => n + arrived, 0),
-    expected: toLimitsView(delivered(election.expected)),
+    delivered: Object.values(sumMessageCounts([election.messages])).reduce((n, { delivered: arrived }) => n + arrived, 0),
+    expected: toLimitsView(totalDelivered(election.expected)),
     verdict,
   };
 }

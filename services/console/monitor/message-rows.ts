@@ -5,7 +5,7 @@
  * message without an outcome after a short time is reported as in flight, and again when it has one. If there are too many messages to draw, rare
  * kinds have priority, and the omitted messages are counted per link.
  */
-import { columns, type Fate, fates } from '../protocol/fates.ts';
+import { type MessageRowOutcome, messageColumns, messageRowOutcomes } from '../protocol/fates.ts';
 import type { ConsoleEvent, MessagesFrame } from '../protocol/live-frames.ts';
 
 interface Message {
@@ -17,7 +17,7 @@ interface Message {
 }
 interface ReportedMessage extends Message {
   readonly delayUs: number;
-  readonly outcome: Fate;
+  readonly outcome: MessageRowOutcome;
 }
 /** The messages reported in one tick. */
 interface Batch {
@@ -112,8 +112,8 @@ export class MessageRows {
     const reported = batches.flatMap((batch) => batch.reported);
     const kinds = [...new Set(reported.map(({ kind }) => kind))];
     const row = (message: ReportedMessage): readonly number[] =>
-      columns.map((column) =>
-        column === 'kind' ? kinds.indexOf(message.kind) : column === 'outcome' ? fates.indexOf(message.outcome) : message[column],
+      messageColumns.map((column) =>
+        column === 'kind' ? kinds.indexOf(message.kind) : column === 'outcome' ? messageRowOutcomes.indexOf(message.outcome) : message[column],
       );
     const more = batches.flatMap((batch) => [...batch.more].flatMap(([link, n]) => [...link.split('/').map(Number), n]));
     return { uptoUs: last.uptoUs, kinds, rows: reported.flatMap(row), more };

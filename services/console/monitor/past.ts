@@ -4,7 +4,7 @@
  */
 import { type CurvePoints, pointsOf } from '../protocol/curves.ts';
 import type { PastFrame } from '../protocol/live-frames.ts';
-import type { Picture } from './picture.ts';
+import type { Snapshot } from './picture.ts';
 
 interface Sample {
   readonly atUs: number;
@@ -16,11 +16,11 @@ const retentionUs = 60_000_000;
 /** The maximum number of points (three numbers each) to send. For a large cluster, only every second or third sample is sent. */
 const maxPoints = 9_600;
 
-export class Past {
+export class RecentCurves {
   #samples: readonly Sample[] = [];
 
   /** Adds a sample from the snapshot, unless there already is one for that time. */
-  addSnapshot({ atUs, state }: Picture): void {
+  addSnapshot({ atUs, state }: Snapshot): void {
     if (atUs <= (this.#samples.at(-1)?.atUs ?? 0)) return;
     const first = this.#samples.findIndex((sample) => sample.atUs >= atUs - retentionUs);
     const retained = first === -1 ? [] : this.#samples.slice(first);

@@ -8,13 +8,13 @@
 import { clockAt } from '../../../shared/oracle.ts';
 import { compareTerms, type NodeId, parseTerm } from '../../../shared/protocol.ts';
 import { type Duration, later, type TrueTime } from '../../../shared/time.ts';
-import type { ClockView, MutexView, NodeView, SetupView, StateView, VerdictView, WorldName } from '../protocol/live-frames.ts';
+import type { ClockView, MutexView, NodeView, RuntimeName, SetupView, StateView, VerdictView } from '../protocol/live-frames.ts';
 import { buildsOf } from './builds.ts';
 import { hostsOf } from './hosts.ts';
-import { standingAt } from './sections.ts';
-import { isUp, lineAt, total, type Watched } from './watched.ts';
+import { sectionStateAt } from './sections.ts';
+import { clockSegmentAt, isUp, type NodeRecord, sumMessageCounts } from './watched.ts';
 
-export interface Picture {
+export interface Snapshot {
   readonly atUs: TrueTime;
   /** The nodes that were up at that instant. */
   readonly up: ReadonlySet<NodeId>;
@@ -22,12 +22,18 @@ export interface Picture {
 }
 
 /** Returns the time of the next snapshot: not before the last one, and not after the watermark of any node that is up. */
-function nextSnapshotTime(nodes: readonly Watched[], last: TrueTime, nowUs: number): TrueTime {
+function nextSnapshotTime(nodes: readonly NodeRecord[], last: TrueTime, nowUs: number): TrueTime {
   const watermarks = nodes.flatMap((node) => (isUp(node, last, nowUs) && node.watermark !== undefined ? [node.watermark] : []));
   return watermarks.length === 0 ? last : (Math.min(...watermarks) as TrueTime);
 }
 
-export function picture(nodes: readonly Watched[], last: TrueTime, nowUs: number, runtime: WorldName, verdicts: readonly VerdictView[]): Picture {
+export function takeSnapshot(
+  nodes: readonly NodeRecord[],
+  last: TrueTime,
+  nowUs: number,
+  runtime: RuntimeName,
+  verdicts: readonly VerdictView[],
+): Snapshot {
   const atUs = nextSnapshotTime(nodes, last, nowUs);
   const up = new Set(nodes.flatMap((node) => (isUp(node, atUs, nowUs) ? [node.id] : [])));
   const views = nodes.map((node) => toNodeView(node, nodes, up, atUs));
@@ -38,14 +44,14 @@ export function picture(nodes: readonly Watched[], last: TrueTime, nowUs: number
     world: runtime,
     leader: followed?.leader ?? null,
     term: followed?.term ?? null,
-    truth: truthOf(nodes),
+    truth: trueTimeScopeOf(nodes),
     hosts: hostsOf(nodes),
     builds: buildsOf(nodes, up),
     nodes: views,
     spreadUs: spread(views),
     setup: newestSetup(nodes, up),
     verdicts,
-    messages: total(nodes.flatMap(({ earlierMessages: earlier, messages }) => [earlier, messages])),
+    messages: sumMessageCounts(nodes.flatMap(({ earlierMessages: earlier, messages }) => [earlier, messages])),
     elections: { last: null },
     mutex: null,
     ledger: null,
@@ -55,18 +61,18 @@ export function picture(nodes: readonly Watched[], last: TrueTime, nowUs: number
 }
 
 /** Whether all nodes share one source of true time, or run on several machines. */
-export const truthOf = (nodes: readonly Watched[]): 'one-host' | 'several-hosts' =>
+export const trueTimeScopeOf = (nodes: readonly NodeRecord[]): 'one-host' | 'several-hosts' =>
   new Set(nodes.flatMap(({ bootId }) => bootId ?? [])).size > 1 ? 'several-hosts' : 'one-host';
 
 /** In microseconds. A node whose estimated offset from the leader is larger is still catching up, however small its error bound is. */
 const maxSynchronisedOffsetUs = 100_000;
 
-function toNodeView(node: Watched, nodes: readonly Watched[], up: ReadonlySet<NodeId>, at: TrueTime): NodeView {
+function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: ReadonlySet<NodeId>, at: TrueTime): NodeView {
   const { id, name, role } = node;
-  const segment = up.has(id) ? lineAt(node, at) : undefined;
+  const segment = up.has(id) ? clockSegmentAt(node, at) : undefined;
   if (segment === undefined) return { id, name, role, up: up.has(id), leader: null, term: null, incarnation: null, clock: unknownClock, mutex: null };
   const leader = nodes.find((n) => n.id === segment.leader);
-  const reference = leader === undefined || !up.has(leader.id) ? undefined : lineAt(leader, at);
+  const reference = leader === undefined || !up.has(leader.id) ? undefined : clockSegmentAt(leader, at);
   const reading = clockAt(segment, reference, at);
   const clock: ClockView = {
     ...reading,
@@ -91,8 +97,8 @@ function toNodeView(node: Watched, nodes: readonly Watched[], up: ReadonlySet<No
   };
 }
 
-function toMutexView({ sections, awaits }: Watched, nodes: readonly Watched[], at: TrueTime): MutexView {
-  const section = standingAt(sections, at);
+function toMutexView({ sections, awaits }: NodeRecord, nodes: readonly NodeRecord[], at: TrueTime): MutexView {
+  const section = sectionStateAt(sections, at);
   // `awaits` comes with the watermark, so it can lag behind the state.
   const waitingFor = section.state === 'wanted' ? nodes.flatMap(({ id, name }) => (awaits.includes(id) ? [name] : [])) : [];
   return { ...section, waitingFor };
@@ -121,7 +127,7 @@ function viewWithHighestTerm(views: readonly NodeView[]): NodeView | undefined {
 }
 
 /** Returns the newest setup among the running nodes. A node that missed a switch learns of it from the others. */
-const newestSetup = (nodes: readonly Watched[], up: ReadonlySet<NodeId>): SetupView | null =>
+const newestSetup = (nodes: readonly NodeRecord[], up: ReadonlySet<NodeId>): SetupView | null =>
   nodes.flatMap((node) => (up.has(node.id) && node.setup !== undefined ? [node.setup] : [])).toSorted((a, b) => b.number - a.number)[0] ?? null;
 
 function spread(views: readonly NodeView[]): number | null {

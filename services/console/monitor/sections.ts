@@ -10,23 +10,23 @@ import type { ConsoleEvent, LedgerView, MutexView } from '../protocol/live-frame
 export type SectionState = Pick<MutexView, 'state' | 'token' | 'entries'>;
 
 /** State changes in order of true time. The list is mutable, because a busy cluster reports hundreds a second. */
-export interface Sections {
+export interface SectionLog {
   readonly changes: { readonly atUs: number; readonly section: SectionState }[];
 }
 
 const idle: SectionState = { state: 'idle', token: null, entries: 0 };
 
-export const noSections = (): Sections => ({ changes: [] });
+export const emptySectionLog = (): SectionLog => ({ changes: [] });
 
 /** A restarted node is outside the critical section. The entries of its earlier incarnations still count. */
-export const restarted = ({ changes }: Sections): Sections => ({
+export const sectionLogAfterRestart = ({ changes }: SectionLog): SectionLog => ({
   changes: [{ atUs: Number.NEGATIVE_INFINITY, section: { ...idle, entries: changes.at(-1)?.section.entries ?? 0 } }],
 });
 
 /** More changes than a snapshot can lag behind. Watermarks normally prune the list, but a node may fail to send them. */
 const maxChanges = 2_000;
 
-export function took({ changes }: Sections, { kind, trueUs, token, number, generation }: ConsoleEvent): void {
+export function recordSectionEvent({ changes }: SectionLog, { kind, trueUs, token, number, generation }: ConsoleEvent): void {
   const last = changes.at(-1)?.section ?? idle;
   if (changes.length >= maxChanges) changes.splice(0, maxChanges / 2);
   switch (kind) {
@@ -46,10 +46,10 @@ export function took({ changes }: Sections, { kind, trueUs, token, number, gener
   }
 }
 
-export const standingAt = ({ changes }: Sections, at: TrueTime): SectionState => changes.findLast(({ atUs }) => atUs <= at)?.section ?? idle;
+export const sectionStateAt = ({ changes }: SectionLog, at: TrueTime): SectionState => changes.findLast(({ atUs }) => atUs <= at)?.section ?? idle;
 
 /** Drops old changes, and retains the state at `since` and all later changes. */
-export function forget({ changes }: Sections, since: number): void {
+export function pruneSectionLog({ changes }: SectionLog, since: number): void {
   const current = changes.findLastIndex(({ atUs }) => atUs <= since);
   if (current > 0) changes.splice(0, current);
 }
@@ -57,7 +57,7 @@ export function forget({ changes }: Sections, since: number): void {
 /** The initial ledger totals. They count the writes since the console connected. */
 export const noWrites: Omit<LedgerView, 'overlaps'> = { value: null, accepted: 0, refused: 0, stale: 0, highest: null };
 
-export function written(ledger: typeof noWrites, event: ConsoleEvent): typeof noWrites {
+export function applyLedgerEvent(ledger: typeof noWrites, event: ConsoleEvent): typeof noWrites {
   const { kind, value, token, stale } = event;
   if (kind === 'ledger.refused') return { ...ledger, refused: ledger.refused + 1 };
   if (kind !== 'ledger.accepted' || typeof value !== 'number') return ledger;

@@ -1,6 +1,6 @@
 /** The frames that nodes send to the monitor, independent of the transport, and helpers that read single events. */
 import type { HistoryEvent } from '../../../shared/history.ts';
-import type { ClockLine } from '../../../shared/oracle.ts';
+import type { ClockSegment } from '../../../shared/oracle.ts';
 import type { EventRead } from '../../../shared/wire/events.ts';
 import type { HostClockView, MessageCount, SetupView } from '../protocol/live-frames.ts';
 
@@ -42,6 +42,6 @@ export function setupOf(event: HistoryEvent): SetupView | undefined {
 }
 
 /** Returns the clock segment of a `clock.line` event. The segment's fields are fields of the event itself. */
-export function lineOf(event: HistoryEvent): ClockLine | undefined {
+export function clockSegmentOf(event: HistoryEvent): ClockSegment | undefined {
   return event.kind === 'clock.line' ? event : undefined;
 }

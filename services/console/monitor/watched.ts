@@ -5,14 +5,22 @@
  * exactly. After it, the clock's rate may already have changed. So a snapshot is never taken later than the watermark of a node that is up.
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
-import { type ClockLine, clockAt, pendingAt } from '../../../shared/oracle.ts';
+import { type ClockSegment, clockAt, pendingAt } from '../../../shared/oracle.ts';
 import type { Incarnation, NodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import type { HostClockView, MessageCount, Role, SetupView } from '../protocol/live-frames.ts';
-import { forget, noSections, noWrites, restarted, type Sections, took, written } from './sections.ts';
-import { lineOf, setupOf, type Watermark } from './told.ts';
+import {
+  applyLedgerEvent,
+  emptySectionLog,
+  noWrites,
+  pruneSectionLog,
+  recordSectionEvent,
+  type SectionLog,
+  sectionLogAfterRestart,
+} from './sections.ts';
+import { clockSegmentOf, setupOf, type Watermark } from './told.ts';
 
-export interface Watched {
+export interface NodeRecord {
   readonly id: NodeId;
   readonly name: string;
   readonly role: Role;
@@ -35,12 +43,12 @@ export interface Watched {
   /** The smallest lag of a watermark on arrival. It is the network delay plus the difference between the two monotonic clocks. */
   minLagUs: number;
   /** In order of true time. Segments that end long before the watermark are dropped. */
-  segments: readonly ClockLine[];
+  segments: readonly ClockSegment[];
   /** The last clock status that the node reported, and the reason. */
   lastStatus: { readonly status: string; readonly why: string } | undefined;
   /** The algorithms that the node runs; `undefined` if it is not a member. */
   setup: SetupView | undefined;
-  sections: Sections;
+  sections: SectionLog;
   /** The nodes whose permission it needs to enter the critical section, as of its watermark. */
   awaits: readonly number[];
   /** The write totals, if the node is the ledger. */
@@ -52,7 +60,7 @@ export interface Watched {
 
 export type MessageCounts = Readonly<Record<string, MessageCount>>;
 
-export const watched = (id: NodeId, name: string, role: Role): Watched => ({
+export const createNodeRecord = (id: NodeId, name: string, role: Role): NodeRecord => ({
   id,
   name,
   role,
@@ -70,7 +78,7 @@ export const watched = (id: NodeId, name: string, role: Role): Watched => ({
   segments: [],
   lastStatus: undefined,
   setup: undefined,
-  sections: noSections(),
+  sections: emptySectionLog(),
   awaits: [],
   ledger: noWrites,
   messages: {},
@@ -87,7 +95,7 @@ const maxWatermarkLagUs = 1_500_000;
 const maxRelativeDrift = 1e-3;
 
 /** Handles a node's hello. A new incarnation invalidates everything known about its clock. */
-export function greeted(node: Watched, bootId: string, incarnation: Incarnation): void {
+export function recordHello(node: NodeRecord, bootId: string, incarnation: Incarnation): void {
   node.connected = true;
   node.gone = false;
   if (node.bootId !== bootId) node.minLagUs = Number.POSITIVE_INFINITY;
@@ -98,9 +106,9 @@ export function greeted(node: Watched, bootId: string, incarnation: Incarnation)
   node.watermark = undefined;
   node.segments = [];
   node.lastStatus = undefined;
-  node.sections = restarted(node.sections);
+  node.sections = sectionLogAfterRestart(node.sections);
   node.awaits = [];
-  node.earlierMessages = total([node.earlierMessages, node.messages]);
+  node.earlierMessages = sumMessageCounts([node.earlierMessages, node.messages]);
   node.messages = {};
 }
 
@@ -111,20 +119,20 @@ const maxSeqJump = 1e8;
 const maxSegments = 1_000;
 
 /** Records an event and returns whether it is new. An event of another incarnation than the connected one is ignored. */
-export function happened(node: Watched, event: HistoryEvent): boolean {
+export function recordEvent(node: NodeRecord, event: HistoryEvent): boolean {
   if (event.incarnation !== node.incarnation || event.seq <= node.seq) return false;
   if (node.seq > 0 && event.seq > node.seq + maxSeqJump) return false;
   node.seq = event.seq;
-  const segment = event.kind === 'clock.line' ? lineOf(event) : undefined;
+  const segment = event.kind === 'clock.line' ? clockSegmentOf(event) : undefined;
   if (segment !== undefined) node.segments = [...node.segments.slice(-maxSegments), segment];
   node.setup = setupOf(event) ?? node.setup;
-  took(node.sections, event);
-  node.ledger = written(node.ledger, event);
+  recordSectionEvent(node.sections, event);
+  node.ledger = applyLedgerEvent(node.ledger, event);
   if (event.kind === 'clock.status') node.lastStatus = { status: event.status, why: event.why };
   return true;
 }
 
-export function reached(node: Watched, { trueUs, messages, awaits, host }: Watermark, nowUs: number): void {
+export function recordWatermark(node: NodeRecord, { trueUs, messages, awaits, host }: Watermark, nowUs: number): void {
   const upto = trueUs as TrueTime;
   node.watermark = upto;
   node.minLagUs = Math.min(nowUs - upto, node.minLagUs + (nowUs - node.watermarkReceivedUs) * maxRelativeDrift);
@@ -132,21 +140,21 @@ export function reached(node: Watched, { trueUs, messages, awaits, host }: Water
   node.messages = messages;
   node.awaits = awaits;
   node.host = host ?? node.host;
-  forget(node.sections, upto - retentionUs);
+  pruneSectionLog(node.sections, upto - retentionUs);
   const current = node.segments.findLastIndex((segment) => segment.trueUs <= upto - retentionUs);
   if (current > 0) node.segments = node.segments.slice(current);
 }
 
 /** Whether the node is connected, still reports, and has a known clock at `at`. A node that is still catching up is not up yet. */
-export const isUp = (node: Watched, at: number, nowUs: number): boolean =>
+export const isUp = (node: NodeRecord, at: number, nowUs: number): boolean =>
   node.connected && node.watermark !== undefined && node.watermark >= at && nowUs - node.watermark - node.minLagUs <= maxWatermarkLagUs;
 
 /** Returns the clock segment that applies at `at`. If several begin at the same instant, the last one applies. */
-export const lineAt = (node: Watched, at: TrueTime): ClockLine | undefined => node.segments.findLast((segment) => segment.trueUs <= at);
+export const clockSegmentAt = (node: NodeRecord, at: TrueTime): ClockSegment | undefined => node.segments.findLast((segment) => segment.trueUs <= at);
 
 /** Returns the clock segment at `at` as an event that begins there. It has `seq` 0, because the node did not emit it. */
-export function lineEvent(node: Watched, at: TrueTime): HistoryEvent | undefined {
-  const segment = lineAt(node, at);
+export function segmentEventAt(node: NodeRecord, at: TrueTime): HistoryEvent | undefined {
+  const segment = clockSegmentAt(node, at);
   if (segment === undefined) return undefined;
   const { trueOffsetUs: _, ...now } = clockAt(segment, undefined, at);
   // The node recorded no logical time for this event, so true time stands in for its hybrid clock.
@@ -155,7 +163,7 @@ export function lineEvent(node: Watched, at: TrueTime): HistoryEvent | undefined
   return { ...segment, ...header, kind: 'clock.line', trueUs: at, ...now, pendingUs: pendingAt(segment, at) } as HistoryEvent;
 }
 
-export function total(counts: readonly MessageCounts[]): MessageCounts {
+export function sumMessageCounts(counts: readonly MessageCounts[]): MessageCounts {
   const sums: Record<string, MessageCount> = {};
   for (const count of counts) {
     for (const [kind, { attempted, delivered, dropped, unanswered }] of Object.entries(count)) {

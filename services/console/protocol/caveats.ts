@@ -10,14 +10,14 @@ export const caveatsOf = ({ builds, hosts }: Pick<StateView, 'builds' | 'hosts'>
  * Returns the maximum difference between the true time of two hosts, in microseconds: the sum of the two largest error bounds. It is infinite if a
  * bound is unknown.
  */
-export function apartUs(hosts: readonly HostView[]): number {
+export function maxHostSkewUs(hosts: readonly HostView[]): number {
   if (hosts.length < 2) return 0;
   const errors = hosts.map(({ maximumUs }) => maximumUs ?? Number.POSITIVE_INFINITY).toSorted((a, b) => b - a);
   return errors.slice(0, 2).reduce((sum, error) => sum + error, 0);
 }
 
 function describeHosts(hosts: readonly HostView[]): string {
-  const skewUs = apartUs(hosts);
+  const skewUs = maxHostSkewUs(hosts);
   if (hosts.some(({ source }) => source === 'counter'))
     return `${hosts.length} hosts without a shared true time: set TRUE_TIME=hosts for every node and the console`;
   if (!Number.isFinite(skewUs))

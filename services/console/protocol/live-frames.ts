@@ -8,7 +8,7 @@
 import type { Status } from '../../../shared/clocks/sync-state.ts';
 import type { Algorithm, Mode } from '../../../shared/elections/config.ts';
 import type { RunInfo } from '../../../shared/formats/run-record.ts';
-import type { Header } from '../../../shared/history.ts';
+import type { EventHeader } from '../../../shared/history.ts';
 import type { Catalogue } from '../../../shared/node/catalogue.ts';
 import type { Choice } from '../../../shared/node.ts';
 import type { LockStructure } from '../../../shared/view.ts';
@@ -16,8 +16,8 @@ import type { LockStructure } from '../../../shared/view.ts';
 /** `catching-up`: the node has a good estimate of its offset, but the offset is still large. */
 export type SyncStatus = Status | 'catching-up';
 export type Role = 'member' | 'device' | 'ledger';
-export type WorldName = 'simulator' | 'processes' | 'docker' | 'browser';
-export type VerdictWord = 'holds' | 'at-risk' | 'expected-violation' | 'bug' | 'inconclusive';
+export type RuntimeName = 'simulator' | 'processes' | 'docker' | 'browser';
+export type VerdictName = 'holds' | 'at-risk' | 'expected-violation' | 'bug' | 'inconclusive';
 
 /** One node's clock: the true values from the oracle, and the node's own estimates. */
 export interface ClockView {
@@ -83,7 +83,7 @@ export interface LedgerView {
 
 export interface VerdictView {
   readonly rule: string;
-  readonly verdict: VerdictWord;
+  readonly verdict: VerdictName;
   readonly detail: string;
   /** The events that prove the verdict, earliest first. */
   readonly evidence?: readonly EvidenceView[] | undefined;
@@ -157,7 +157,7 @@ export interface FaultView {
  * The executor of a command: the launcher, the agent (`hands`), the node or console itself (`inside`), or the user, who must run the shell command in
  * the response (`line`).
  */
-export type Way = 'launcher' | 'hands' | 'inside' | 'line';
+export type CommandExecutor = 'launcher' | 'hands' | 'inside' | 'line';
 
 /** The error of a host's true time, in microseconds; `null` if it is unknown. */
 export interface HostClockView {
@@ -181,7 +181,7 @@ export interface BuildView {
 
 /** The body of `GET /api/state`. */
 export interface StateView {
-  readonly world: WorldName;
+  readonly world: RuntimeName;
   /** The leader of the highest term among the running nodes; `null` if that leader is down. */
   readonly leader: string | null;
   readonly term: string | null;
@@ -209,13 +209,13 @@ export interface StateView {
 }
 
 /** The part of a state that changes with every tick: the leader, the state of each node, and the ledger. */
-export type MomentView = Pick<StateView, 'leader' | 'term' | 'nodes' | 'spreadUs' | 'mutex' | 'ledger'>;
+export type TickView = Pick<StateView, 'leader' | 'term' | 'nodes' | 'spreadUs' | 'mutex' | 'ledger'>;
 /** The part of a state that changes slowly: the setup, the counters and the verdicts. */
-export type TotalsView = Omit<StateView, keyof MomentView>;
+export type TotalsView = Omit<StateView, keyof TickView>;
 
 /** `T` with plain numbers in place of branded ones. */
 type Unbranded<T> = T extends number ? number : { readonly [K in keyof T]: Unbranded<T[K]> };
-type PlainHeader = Unbranded<Header>;
+type PlainHeader = Unbranded<EventHeader>;
 
 /**
  * An entry of the console's history, as `GET /api/history` returns it: a `HistoryEvent` of a node, or a note that the console added
@@ -242,14 +242,14 @@ export interface HelloFrame {
   readonly seq: number;
   readonly type: 'hello';
   readonly cluster: readonly { readonly id: number; readonly name: string; readonly role: Role }[];
-  readonly world: WorldName;
+  readonly world: RuntimeName;
   /** The wall clock minus true time, so that clocks can be shown as time of day. */
   readonly wallUs: number;
   readonly grafana: string | null;
   /** The true time at which this console started. A new epoch means that event numbers start again. */
   readonly epoch: number;
   /** The executor of each command; `null` for a read-only viewer. */
-  readonly can: Readonly<Record<string, Way>> | null;
+  readonly can: Readonly<Record<string, CommandExecutor>> | null;
   /** The algorithms that the cluster can switch to, for each part of the setup. */
   readonly choices: Readonly<Record<keyof Choice, readonly string[]>>;
   readonly catalogue: Catalogue;
@@ -292,7 +292,7 @@ export interface TickFrame {
   readonly seq: number;
   readonly type: 'tick';
   readonly atUs: number;
-  readonly state: MomentView;
+  readonly state: TickView;
 }
 
 /** Sent at most once a second, and only if the totals have changed. */
@@ -327,7 +327,7 @@ export interface MessagesFrame {
 
 export type ServerFrame = HelloFrame | PastFrame | StateFrame | TickFrame | TotalsFrame | EventsFrame | MessagesFrame;
 
-export type PageFrame =
+export type ViewerFrame =
   | { readonly type: 'auth'; readonly token?: string }
   /**
    * Requests the events after `seq`, the newest one that the viewer has received. The request is ignored if `epoch` is not this console's, because

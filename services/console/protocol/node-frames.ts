@@ -7,16 +7,16 @@
 
 import { z } from 'zod';
 import { parseJson } from '../../../shared/formats/json.ts';
-import { anyone, count, nullable } from '../../../shared/model/schema.ts';
+import { anyNodeId, count, nullable } from '../../../shared/model/schema.ts';
 import type { TrueTime } from '../../../shared/time.ts';
-import { type EventRead, readEvent, type Telling } from '../../../shared/wire/events.ts';
+import { type EventOrigin, type EventRead, readEvent } from '../../../shared/wire/events.ts';
 import { setup } from '../../../shared/wire/node-events.ts';
-import { beyond } from '../../../shared/wire/plausible.ts';
-import { furthest, messageKinds } from '../../../shared/wire.ts';
+import { findImplausibleNumber } from '../../../shared/wire/plausible.ts';
+import { maxPlausibleNumber, messageKinds } from '../../../shared/wire.ts';
 import type { NodeFrame } from '../monitor/told.ts';
 
 /** The node that sent a frame, and the time of arrival. */
-export interface Speaker extends Telling {
+export interface FrameSender extends EventOrigin {
   /** The console's monotonic clock. `aheadUs` is how far the clock of the node's host is ahead of it: zero on the same host. */
   readonly nowUs: number;
   readonly aheadUs: number;
@@ -25,7 +25,7 @@ export interface Speaker extends Telling {
 }
 
 /** How far in the future a timestamp may be. Two readings of the same clock can be slightly out of order. */
-const toleranceUs = ({ isElsewhere = false }: Speaker): number => (isElsewhere ? 1_000_000 : 100_000);
+const toleranceUs = ({ isElsewhere = false }: FrameSender): number => (isElsewhere ? 1_000_000 : 100_000);
 
 const text = z.string().max(64);
 /** Only known message kinds are counted, because the totals stay in memory while the console runs. */
@@ -64,13 +64,13 @@ const frame = z.discriminatedUnion('type', [
       .record(text, z.object({ attempted: count, delivered: count, dropped: count, unanswered: count }))
       .refine((kinds) => Object.keys(kinds).length <= maxKinds),
     host: host.optional(),
-    awaits: z.array(anyone).max(64).default([]),
+    awaits: z.array(anyNodeId).max(64).default([]),
   }),
   z.object({ type: z.literal('result'), id: text, ok: z.boolean(), error: z.string().max(256).optional() }),
 ]);
 
 /** Returns `undefined` if the text is not a valid frame. */
-export function decodeNodeFrame(raw: string, sender: Speaker): NodeFrame | undefined {
+export function decodeNodeFrame(raw: string, sender: FrameSender): NodeFrame | undefined {
   const parsed = frame.safeParse(parseJson(raw)).data;
   if (parsed?.type === 'events') {
     const read = parsed.events.map((event) => toConsoleTime(readEvent(event, sender), sender));
@@ -80,7 +80,7 @@ export function decodeNodeFrame(raw: string, sender: Speaker): NodeFrame | undef
       unreadable: read.filter((r) => !r.ok),
     };
   }
-  if (parsed === undefined || beyond(parsed, furthest(sender.wallUs)) !== undefined) return undefined;
+  if (parsed === undefined || findImplausibleNumber(parsed, maxPlausibleNumber(sender.wallUs)) !== undefined) return undefined;
   if (parsed.type !== 'upto') return parsed as NodeFrame;
   const trueUs = parsed.trueUs - sender.aheadUs;
   if (trueUs > sender.nowUs + toleranceUs(sender)) return undefined;
@@ -88,7 +88,7 @@ export function decodeNodeFrame(raw: string, sender: Speaker): NodeFrame | undef
 }
 
 /** Converts an event's true time to the console's clock, and rejects an event from the future. */
-function toConsoleTime(read: EventRead, sender: Speaker): EventRead {
+function toConsoleTime(read: EventRead, sender: FrameSender): EventRead {
   if (!read.ok) return read;
   const { nowUs, aheadUs } = sender;
   const trueUs = (read.event.trueUs - aheadUs) as TrueTime;

@@ -1,6 +1,6 @@
 /** Validates the frames that the web UI sends to the console. */
 import { z } from 'zod';
-import type { PageFrame } from './live-frames.ts';
+import type { ViewerFrame } from './live-frames.ts';
 
 const viewerFrame = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('auth'), token: z.string().max(128).optional() }),
@@ -10,10 +10,10 @@ const viewerFrame = z.discriminatedUnion('type', [
 ]);
 
 /** Returns `undefined` if the text is not a valid frame. */
-export function decodePageFrame(text: string): PageFrame | undefined {
+export function decodeViewerFrame(text: string): ViewerFrame | undefined {
   try {
     const parsed = viewerFrame.safeParse(JSON.parse(text));
-    return parsed.success ? (parsed.data as PageFrame) : undefined;
+    return parsed.success ? (parsed.data as ViewerFrame) : undefined;
   } catch {
     return undefined;
   }

@@ -5,7 +5,7 @@
  * (against DNS rebinding) and the Origin header (against cross-site requests and WebSockets). Commands also need the token from the start report.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
-import { askedName } from '../../common/net/names.ts';
+import { parseHostHeader } from '../../common/net/names.ts';
 
 export interface Access {
   /** The allowed values of the Host header, without ports. */
@@ -26,19 +26,19 @@ export const loopbackHosts: readonly string[] = ['localhost', '127.0.0.1', '[::1
 
 type Headers = Readonly<Record<string, string | string[] | undefined>>;
 
-export function knownHost({ hosts }: Access, headers: Headers): boolean {
-  const name = askedName(singleHeader(headers.host));
+export function isAllowedHost({ hosts }: Access, headers: Headers): boolean {
+  const name = parseHostHeader(singleHeader(headers.host));
   return name !== undefined && hosts.has(name);
 }
 
 /** Whether the request comes from the console's own web UI, or from a client that is not a browser. */
-export function ownOrigin(access: Access, headers: Headers): boolean {
+export function isSameOriginOrNoBrowser(access: Access, headers: Headers): boolean {
   const site = headers['sec-fetch-site'];
-  return (site === undefined || site === 'same-origin') && (headers.origin === undefined || ownPage(access, headers));
+  return (site === undefined || site === 'same-origin') && (headers.origin === undefined || hasAllowedOrigin(access, headers));
 }
 
 /** Whether the Origin header names the console's own web UI. WebSockets need this check, because browsers let any site open one to any server. */
-export function ownPage({ origins }: Access, headers: Headers): boolean {
+export function hasAllowedOrigin({ origins }: Access, headers: Headers): boolean {
   const origin = originOf(singleHeader(headers.origin));
   const host = singleHeader(headers.host);
   return origin !== undefined && (origins.has(origin) || origin === originOf(`http://${host}`) || origin === originOf(`https://${host}`));
@@ -54,11 +54,11 @@ export const pathOf = ({ basePath }: Access, url: string): string =>
 export const mayCommand = ({ operatorToken }: Access, token: string | undefined): boolean =>
   token !== undefined && equalsInConstantTime(token, operatorToken);
 
-export const mayWatch = (access: Access, token: string | undefined): boolean =>
+export const mayView = (access: Access, token: string | undefined): boolean =>
   access.viewerToken === undefined || (token !== undefined && equalsInConstantTime(token, access.viewerToken)) || mayCommand(access, token);
 
 /** Returns the token of an `Authorization: Bearer` header. */
-export const bearer = (headers: Headers): string | undefined => /^Bearer ([\w-]{1,128})$/i.exec(singleHeader(headers.authorization))?.[1];
+export const bearerTokenOf = (headers: Headers): string | undefined => /^Bearer ([\w-]{1,128})$/i.exec(singleHeader(headers.authorization))?.[1];
 
 /** Compares two strings in constant time. */
 function equalsInConstantTime(a: string, b: string): boolean {

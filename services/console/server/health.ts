@@ -5,19 +5,19 @@
  * The console is live while it responds, and ready once at least one node is up. Before that it has nothing to show.
  */
 import type { Cluster } from '../../common/cluster.ts';
-import { routes, type Scrape, type Target } from '../../common/net/http.ts';
-import { namesOf } from '../../common/net/names.ts';
+import { createRoutes, type Scrape, type Target } from '../../common/net/http.ts';
+import { createHostCheck } from '../../common/net/names.ts';
 import { openPort, type Port } from '../../common/net/port.ts';
-import type { ControlRoom } from '../monitor/control-room.ts';
+import type { Monitor } from '../monitor/control-room.ts';
 
 /** The limit is low because only health checks and Prometheus use this port. */
 const maxAnonymousConnections = 64;
 
-export function createHealthPort(cluster: Cluster, monitor: ControlRoom, metrics: Scrape): Port {
+export function createHealthPort(cluster: Cluster, monitor: Monitor, metrics: Scrape): Port {
   const missing = (): readonly string[] => (monitor.snapshot.up.size > 0 ? [] : [`a node: none of the ${monitor.nodes.length} nodes is reporting`]);
   const readiness = (): object => ({ ok: missing().length === 0, up: monitor.snapshot.up.size, nodes: monitor.nodes.length });
   const answers = { missing, readiness, errorFields: { ok: false }, metrics, targets: targetsOf(cluster) };
-  return openPort(routes(namesOf(cluster), answers), maxAnonymousConnections);
+  return openPort(createRoutes(createHostCheck(cluster), answers), maxAnonymousConnections);
 }
 
 /** A node's name is a label of its target and never of its metrics, so no node can report under another node's name. */

@@ -7,11 +7,11 @@ import { join } from 'node:path';
 import express, { type ErrorRequestHandler, type Express, type RequestHandler } from 'express';
 import { rateLimit } from 'express-rate-limit';
 import helmet from 'helmet';
-import { openPort, type Port, prove } from '../../common/net/port.ts';
+import { markAuthenticated, openPort, type Port } from '../../common/net/port.ts';
 import { packageFolder } from '../../common/package.ts';
-import { type Operator, parseCommand } from '../control/commands.ts';
-import type { ControlRoom } from '../monitor/control-room.ts';
-import { type Access, bearer, knownHost, mayCommand, mayWatch, ownOrigin, pathOf } from './access.ts';
+import { type CommandRouter, parseCommand } from '../control/commands.ts';
+import type { Monitor } from '../monitor/control-room.ts';
+import { type Access, bearerTokenOf, isAllowedHost, isSameOriginOrNoBrowser, mayCommand, mayView, pathOf } from './access.ts';
 
 const webUiFolder = join(packageFolder, 'dist/page');
 
@@ -45,12 +45,12 @@ const seconds = 1_000;
 const validate = { xForwardedForHeader: false, forwardedHeader: false };
 const pageLimit = { min: 1, default: 500, max: 1_000 };
 
-export function createApp(access: Access, monitor: ControlRoom, commands: Operator, staticFolder: string = webUiFolder): Express {
+export function createApp(access: Access, monitor: Monitor, commands: CommandRouter, staticFolder: string = webUiFolder): Express {
   const app = express();
   app.disable('x-powered-by');
   app.use(headers);
   app.use((request, response, next) =>
-    knownHost(access, request.headers) ? next() : fail(response, 403, 'the console does not accept this host name'),
+    isAllowedHost(access, request.headers) ? next() : fail(response, 403, 'the console does not accept this host name'),
   );
 
   // The web UI loads its files by relative URL, so its own URL must end in a slash.
@@ -66,7 +66,7 @@ export function createApp(access: Access, monitor: ControlRoom, commands: Operat
   });
 
   const requireViewer: RequestHandler = (request, response, next) =>
-    mayWatch(access, bearer(request.headers)) ? next() : fail(response, 401, 'viewing needs the viewer token');
+    mayView(access, bearerTokenOf(request.headers)) ? next() : fail(response, 401, 'viewing needs the viewer token');
   app.get('/api/state', requireViewer, (_, response) => {
     response.json(monitor.snapshot.state);
   });
@@ -88,20 +88,20 @@ export function createApp(access: Access, monitor: ControlRoom, commands: Operat
   app.post(
     '/api/commands',
     (request, response, next) =>
-      ownOrigin(access, request.headers) ? next() : fail(response, 403, 'the console does not accept commands from other websites'),
+      isSameOriginOrNoBrowser(access, request.headers) ? next() : fail(response, 403, 'the console does not accept commands from other websites'),
     // This limit applies only to clients without a valid token.
     rateLimit({
       windowMs: 60 * seconds,
       limit: 20,
-      skip: (request) => mayCommand(access, bearer(request.headers)),
+      skip: (request) => mayCommand(access, bearerTokenOf(request.headers)),
       legacyHeaders: false,
       handler: rejectRateLimited,
       validate,
     }),
     (request, response, next) => {
-      if (!mayCommand(access, bearer(request.headers)))
+      if (!mayCommand(access, bearerTokenOf(request.headers)))
         return fail(response, 401, 'commands need the operator token, as Authorization: Bearer TOKEN');
-      prove(request.socket);
+      markAuthenticated(request.socket);
       next();
     },
     rateLimit({ windowMs: 10 * seconds, limit: 100, standardHeaders: true, legacyHeaders: false, handler: rejectRateLimited, validate }),

@@ -11,18 +11,18 @@
 import type { IncomingMessage } from 'node:http';
 import { deflateRawSync } from 'node:zlib';
 import type { RawData, WebSocket } from 'ws';
-import { keepAlive, patiently } from '../../common/net/liveness.ts';
-import { Crowd, prove } from '../../common/net/port.ts';
-import type { ControlRoom } from '../monitor/control-room.ts';
-import { parted, shownOf } from '../monitor/shown.ts';
-import type { HelloFrame, PageFrame, ServerFrame } from '../protocol/live-frames.ts';
-import { decodePageFrame } from '../protocol/page-frames.ts';
-import { type Access, mayCommand, mayWatch, ownPage } from './access.ts';
-import type { Door } from './sockets.ts';
+import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
+import { BoundedSockets, markAuthenticated } from '../../common/net/port.ts';
+import type { Monitor } from '../monitor/control-room.ts';
+import { eventsForViewers, splitState } from '../monitor/shown.ts';
+import type { HelloFrame, ServerFrame, ViewerFrame } from '../protocol/live-frames.ts';
+import { decodeViewerFrame } from '../protocol/page-frames.ts';
+import { type Access, hasAllowedOrigin, mayCommand, mayView } from './access.ts';
+import type { SocketEndpoint } from './sockets.ts';
 
 export interface LiveOptions {
   readonly access: Access;
-  readonly monitor: ControlRoom;
+  readonly monitor: Monitor;
   /** The interval between pings on each socket. */
   readonly pingMs: number;
   readonly hello: Pick<HelloFrame, 'cluster' | 'world' | 'grafana' | 'epoch' | 'choices' | 'catalogue' | 'scenarios' | 'structure'>;
@@ -34,7 +34,7 @@ export interface LiveOptions {
   readonly guests?: number;
 }
 
-export interface Live extends Door {
+export interface Live extends SocketEndpoint {
   /** Sends the newest snapshot and the new events. Call this ten times a second. */
   tick(): void;
   viewers(): number;
@@ -88,7 +88,7 @@ const clockSetUs = 2_000;
 const closeCodes = { policy: 1008, away: 1001, slow: 1013, notAdmitted: 4401, late: 4408 } as const;
 
 export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests: maxGuests = 1_000 }: LiveOptions): Live {
-  const guests = new Crowd(maxGuests);
+  const guests = new BoundedSockets(maxGuests);
   const viewers = new Set<Viewer>();
   /** The messages compressed in this turn, keyed by their frame numbers. */
   const compressed = new Map<string, Buffer>();
@@ -103,7 +103,7 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
     const viewer: Viewer = {
       socket,
       admit(isGuest) {
-        prove(request.socket);
+        markAuthenticated(request.socket);
         if (isGuest) guests.add(request.socket);
       },
       acceptsCompressed: request.url?.split('?')[1]?.startsWith('packed') === true,
@@ -119,7 +119,7 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
     };
     viewers.add(viewer);
     // A browser on a sleeping machine does not close its socket.
-    keepAlive(socket, patiently(pingMs));
+    keepAlive(socket, slowKeepAlive(pingMs));
     const authTimeout = setTimeout(() => viewer.admitted || socket.close(closeCodes.late, 'no auth frame'), authTimeoutMs);
     socket.on('error', () => socket.terminate());
     socket.on('message', (data, binary) => handleFrame(viewer, data, binary));
@@ -133,7 +133,7 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
 
   function handleFrame(viewer: Viewer, data: RawData, binary: boolean): void {
     if (viewer.socket.readyState !== viewer.socket.OPEN || !consumeAllowance(viewer)) return;
-    const frame = binary ? undefined : decodePageFrame(data.toString());
+    const frame = binary ? undefined : decodeViewerFrame(data.toString());
     if (!viewer.admitted) admit(viewer, frame);
     else if (frame?.type === 'resume') resume(viewer, frame);
     else if (frame?.type === 'want') viewer.messagesUs = frame.messagesSinceUs;
@@ -148,7 +148,7 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
     return viewer.allowance >= 0;
   }
 
-  function resume(viewer: Viewer, { seq: seen, epoch = hello.epoch }: Extract<PageFrame, { type: 'resume' }>): void {
+  function resume(viewer: Viewer, { seq: seen, epoch = hello.epoch }: Extract<ViewerFrame, { type: 'resume' }>): void {
     if (epoch === hello.epoch) viewer.cursor = Math.min(seen, monitor.history.newest);
   }
 
@@ -157,8 +157,8 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
     if (viewer.malformed === maxMalformedFrames) viewer.socket.close(closeCodes.policy, 'malformed frames');
   }
 
-  function admit(viewer: Viewer, frame: PageFrame | undefined): void {
-    if (frame?.type !== 'auth' || !mayWatch(access, frame.token)) {
+  function admit(viewer: Viewer, frame: ViewerFrame | undefined): void {
+    if (frame?.type !== 'auth' || !mayView(access, frame.token)) {
       viewer.socket.close(closeCodes.notAdmitted, 'not authenticated');
       return;
     }
@@ -231,12 +231,12 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
     const recipients = due.filter(({ socket }) => type === 'state' || socket.bufferedAmount <= slowBytes);
     dropped += due.length - recipients.length;
     if (recipients.length === 0) return;
-    const frame = encode(type === 'state' ? { type, atUs, state } : { type, atUs, state: parted(state).moment });
+    const frame = encode(type === 'state' ? { type, atUs, state } : { type, atUs, state: splitState(state).moment });
     for (const { unsent } of recipients) unsent.push(frame);
   }
 
   function sendTotals(): void {
-    const state = parted(monitor.snapshot.state).totals;
+    const state = splitState(monitor.snapshot.state).totals;
     const of = JSON.stringify(state);
     if (of !== totals.of) totals = { of, frame: encode({ type: 'totals', state }) };
     for (const viewer of viewers) {
@@ -275,12 +275,12 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
 
   function encodeEventPage(cursor: number): { readonly frames: readonly EncodedFrame[]; readonly next: number } {
     const { events, next } = monitor.history.after(cursor, eventsPerFrame);
-    const shown = shownOf(events);
+    const shown = eventsForViewers(events);
     return { frames: shown.length === 0 ? [] : [encode({ type: 'events', events: shown })], next };
   }
 
   return {
-    admits: (headers) => ownPage(access, headers),
+    admits: (headers) => hasAllowedOrigin(access, headers),
     handleOpen,
     tick() {
       turn += 1;

@@ -7,27 +7,27 @@ import { invariants } from '../../../shared/checkers/invariants.ts';
 import { costOf, quorumSize } from '../../../shared/checkers/mutex/cost.ts';
 import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
 import { labelsOf } from '../../../shared/metrics/kinds.ts';
-import type { Edge, MetricName } from '../../../shared/metrics.ts';
+import type { CostEdge, MetricName } from '../../../shared/metrics.ts';
 import { wireVersions } from '../../../shared/wire.ts';
-import { meters } from '../../common/metrics.ts';
+import { createMeters } from '../../common/metrics.ts';
 import type { Scrape } from '../../common/net/http.ts';
-import type { ControlRoom } from '../monitor/control-room.ts';
-import { apartUs } from '../protocol/caveats.ts';
-import type { ElectionView, VerdictWord } from '../protocol/live-frames.ts';
+import type { Monitor } from '../monitor/control-room.ts';
+import { maxHostSkewUs } from '../protocol/caveats.ts';
+import type { ElectionView, VerdictName } from '../protocol/live-frames.ts';
 import type { Live } from './live.ts';
 
-const verdictNames: readonly VerdictWord[] = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
-const violations: readonly VerdictWord[] = ['expected-violation', 'bug'];
+const verdictNames: readonly VerdictName[] = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
+const violations: readonly VerdictName[] = ['expected-violation', 'bug'];
 /** The verdicts of elections to which the message count formulas apply, because no fault disturbed them. */
-const covered: readonly VerdictWord[] = ['holds', 'bug'];
+const covered: readonly VerdictName[] = ['holds', 'bug'];
 
 export function consoleMetrics(
-  monitor: ControlRoom,
+  monitor: Monitor,
   live: Pick<Live, 'viewers' | 'dropped'>,
   own: { readonly version: string; readonly url: string },
 ): Scrape {
   const currentLabels = () => ({ ...labelsOf('console', monitor.running), rules: invariants });
-  const registry = meters('console', { ...currentLabels(), peers: [], members: [] });
+  const registry = createMeters('console', { ...currentLabels(), peers: [], members: [] });
   const lastTotals = new Map<string, number>();
   let theory: Readonly<Record<string, number>> = {};
   registry.set('lockstep_build_info', { version: own.version, wire: `${wireVersions.most}`, node_version: process.versions.node }, 1);
@@ -45,7 +45,7 @@ export function consoleMetrics(
     const labels = currentLabels();
     registry.setLabels(labels);
     registry.set('lockstep_clock_spread_seconds', {}, spreadUs === null ? Number.NaN : spreadUs / 1e6);
-    registry.set('lockstep_true_time_error_seconds', {}, apartUs(hosts) / 1e6);
+    registry.set('lockstep_true_time_error_seconds', {}, maxHostSkewUs(hosts) / 1e6);
     registry.set('lockstep_console_viewers', {}, live.viewers());
     raise('lockstep_mutex_overlaps_total', {}, ledger?.overlaps ?? 0);
     raise('lockstep_console_frames_dropped_total', {}, live.dropped());
@@ -84,7 +84,7 @@ const expectedOf = ({ messages }: ElectionView): Readonly<Record<string, number>
   Object.fromEntries(Object.entries(messages).map(([kind, { expected }]) => [kind, expected.delivered.most ?? Number.NaN]));
 
 /** Returns the expected messages per critical section entry, for all configured members. */
-function perEntry(algorithm: MutexAlgorithm, { nodes, lock }: Pick<ControlRoom, 'nodes' | 'lock'>): Readonly<Record<Edge, number>> {
+function perEntry(algorithm: MutexAlgorithm, { nodes, lock }: Pick<Monitor, 'nodes' | 'lock'>): Readonly<Record<CostEdge, number>> {
   const n = nodes.filter(({ role }) => role === 'member').length;
   const { least, most, light, saturated } = costOf({ algorithm, n, tree: lock.tree, quorum: quorumSize(lock.quorums, n) });
   return { least, most: Number.isFinite(most) ? most : Number.NaN, light: light ?? Number.NaN, saturated: saturated ?? Number.NaN };

@@ -5,24 +5,24 @@
 import type { IncomingHttpHeaders, IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
-import { payload, socketLimits } from '../../common/net/socket-limits.ts';
-import { type Access, knownHost, pathOf } from './access.ts';
+import { payloadLimits, socketLimits } from '../../common/net/socket-limits.ts';
+import { type Access, isAllowedHost, pathOf } from './access.ts';
 
-export interface Door {
+export interface SocketEndpoint {
   admits(headers: IncomingHttpHeaders): boolean;
   handleOpen(socket: WebSocket, request: IncomingMessage): void;
 }
 
-const limits = { noServer: true, ...socketLimits, ...payload(16 * 1024) };
+const limits = { noServer: true, ...socketLimits, ...payloadLimits(16 * 1024) };
 
-export function openDoors(server: Server, access: Access, endpoints: Readonly<Record<string, Door>>): void {
+export function routeWebSockets(server: Server, access: Access, endpoints: Readonly<Record<string, SocketEndpoint>>): void {
   const sockets = new WebSocketServer(limits);
   server.on('upgrade', (request, socket, head) => {
     socket.on('error', () => socket.destroy());
     const path = pathOf(access, request.url ?? '').split('?')[0] ?? '';
     const endpoint = Object.hasOwn(endpoints, path) ? endpoints[path] : undefined;
     if (endpoint === undefined) return refuse(socket, '404 Not Found');
-    if (!knownHost(access, request.headers) || !endpoint.admits(request.headers)) return refuse(socket, '403 Forbidden');
+    if (!isAllowedHost(access, request.headers) || !endpoint.admits(request.headers)) return refuse(socket, '403 Forbidden');
     sockets.handleUpgrade(request, socket, head, (opened) => endpoint.handleOpen(opened, request));
   });
 }

@@ -4,15 +4,15 @@ import { compareTerms, type NodeId, type Term } from '../../../shared/protocol.t
 import type { TrueTime } from '../../../shared/time.ts';
 
 /** From `at` on, all members followed the leader of `term`. `term` is `undefined` if they did not agree. */
-export interface Accord {
+export interface AgreementChange {
   readonly at: TrueTime;
   readonly term: Term | undefined;
 }
 
 /** Returns each change in the agreement among `members`, ordered by true time. Events of other nodes are ignored. */
-export function accords(events: readonly HistoryEvent[], members: ReadonlySet<NodeId>): readonly Accord[] {
+export function agreementChanges(events: readonly HistoryEvent[], members: ReadonlySet<NodeId>): readonly AgreementChange[] {
   const termByNode = new Map<NodeId, Term>();
-  const changes: Accord[] = [];
+  const changes: AgreementChange[] = [];
   for (const event of events.toSorted((a, b) => a.trueUs - b.trueUs)) {
     if (!members.has(event.node)) continue;
     if (event.kind === 'election.elected') termByNode.set(event.node, event.term);
@@ -30,8 +30,8 @@ export interface Succession {
 }
 
 /** Returns the first agreement on a leader that is one of `members` and has a term later than `oldTerm`. */
-export function successor(events: readonly HistoryEvent[], members: ReadonlySet<NodeId>, oldTerm: Term): Succession | undefined {
-  const agreed = accords(events, members).flatMap(({ at, term }) => (term === undefined ? [] : [{ at, term }]));
+export function findSuccessor(events: readonly HistoryEvent[], members: ReadonlySet<NodeId>, oldTerm: Term): Succession | undefined {
+  const agreed = agreementChanges(events, members).flatMap(({ at, term }) => (term === undefined ? [] : [{ at, term }]));
   return agreed.find(({ term }) => compareTerms(term, oldTerm) > 0 && members.has(term.node));
 }
 

@@ -8,9 +8,9 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { privateFolder } from '../client/run-file.ts';
-import { anyFree, loopback } from '../launcher/ports.ts';
+import { findFreePort, loopback } from '../launcher/ports.ts';
 import { NtpClient } from './ntp-client.ts';
-import { type Relay, relay, type Way } from './relay.ts';
+import { type LinkDelays, type Relay, startRelay } from './relay.ts';
 
 /** chronyd is often installed outside an ordinary user's PATH. */
 const env = { ...process.env, PATH: `${process.env.PATH}:/usr/sbin:/usr/local/sbin:/opt/homebrew/sbin` };
@@ -22,21 +22,21 @@ export function chronyVersion(): string | undefined {
 }
 
 /** A client's error relative to the server, and the error bound that it reports, in microseconds. */
-export interface Found {
+export interface ClientError {
   readonly errorUs: number;
   readonly boundUs: number;
 }
 
 export interface Chrony {
   /** Returns the current error of each client, except those that give no synchronised answer. */
-  errors(): Promise<readonly Found[]>;
+  errors(): Promise<readonly ClientError[]>;
   stop(): void;
 }
 
 const clientCount = 3;
 
 /** If `delays` is `undefined`, the clients connect directly to the server. */
-export async function chrony(delays: Way | undefined, seed: number): Promise<Chrony> {
+export async function startChrony(delays: LinkDelays | undefined, seed: number): Promise<Chrony> {
   const folder = mkdtempSync(join(privateFolder(), `cluster-${process.pid}-chrony-`));
   const daemons: ChildProcess[] = [];
   const cleanUp = (): void => {
@@ -62,12 +62,12 @@ export async function chrony(delays: Way | undefined, seed: number): Promise<Chr
     daemons.push(daemon);
   }
 
-  const server = await anyFree();
+  const server = await findFreePort();
   startDaemon('server', server, ['local stratum 1']);
-  const delayRelay: Relay | undefined = delays === undefined ? undefined : await relay(server, delays, seed);
+  const delayRelay: Relay | undefined = delays === undefined ? undefined : await startRelay(server, delays, seed);
   const ports: number[] = [];
   for (let i = 0; i < clientCount; i++) {
-    const port = await anyFree();
+    const port = await findFreePort();
     ports.push(port);
     startDaemon(`client${i}`, port, [`server ${loopback} port ${delayRelay?.port ?? server} minpoll 0 maxpoll 0 iburst`, 'makestep 1 3']);
   }
@@ -76,7 +76,7 @@ export async function chrony(delays: Way | undefined, seed: number): Promise<Chr
   return {
     async errors() {
       const reference = await reader.read(server);
-      const errors: Found[] = [];
+      const errors: ClientError[] = [];
       for (const port of ports) {
         const reading = reference && (await reader.read(port));
         if (reference !== undefined && reading !== undefined)

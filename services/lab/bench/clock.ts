@@ -7,47 +7,47 @@
  */
 import { loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Delay, formatDelay, uniform } from '../../../shared/faults/delay.ts';
+import { type Delay, formatDelay, uniformDelay } from '../../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
-import { type ClockLine, clockAt, holds } from '../../../shared/oracle.ts';
+import { type ClockSegment, clockAt, isWithinBound } from '../../../shared/oracle.ts';
 import { formatTable } from '../../../shared/table.ts';
 import { later, milliseconds, type TrueTime } from '../../../shared/time.ts';
-import { fetchHistory, Silence } from '../client/console-client.ts';
+import { ConsoleTimeout, fetchHistory } from '../client/console-client.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { type Launcher, launch } from '../launcher/launcher.ts';
-import { type Chrony, chrony } from './chronyd.ts';
-import { figures } from './figures.ts';
-import type { Way } from './relay.ts';
+import { type Chrony, startChrony } from './chronyd.ts';
+import { summariseTimes } from './figures.ts';
+import type { LinkDelays } from './relay.ts';
 import { trueNow } from './subject.ts';
-import { type Package, timesync } from './timesync.ts';
+import { startTimesync, type TimesyncPackage } from './timesync.ts';
 
 export interface ClockPlan {
   readonly clock: 'cristian' | 'berkeley';
   readonly discipline: string;
   /** Exchanges per second of each Lockstep client. A chrony client makes one. */
   readonly perSecond: number;
-  readonly links: readonly Link[];
+  readonly links: readonly BenchLink[];
   readonly runs: number;
   readonly settleSeconds: number;
   readonly seconds: number;
   readonly seed: number;
   readonly withChrony: boolean;
-  readonly timesync: Package | undefined;
+  readonly timesync: TimesyncPackage | undefined;
 }
 
 /** `delays` is `undefined` for a link with no added delay. */
-export interface Link {
+export interface BenchLink {
   readonly name: string;
-  readonly delays: Way | undefined;
+  readonly delays: LinkDelays | undefined;
 }
 
 /** A link with the same delay in both directions. */
-export const symmetric = (delay: Delay): Link => ({ name: formatDelay(delay), delays: { out: delay, back: delay } });
-export const direct: Link = { name: 'none', delays: undefined };
+export const symmetricLink = (delay: Delay): BenchLink => ({ name: formatDelay(delay), delays: { out: delay, back: delay } });
+export const directLink: BenchLink = { name: 'none', delays: undefined };
 /** The return path is 10 ms slower. No algorithm can detect this, so every clock is off by half of the difference. */
-export const asymmetric: Link = {
+export const asymmetricLink: BenchLink = {
   name: 'asymmetric',
-  delays: { out: uniform(milliseconds(0), milliseconds(10)), back: uniform(milliseconds(10), milliseconds(20)) },
+  delays: { out: uniformDelay(milliseconds(0), milliseconds(10)), back: uniformDelay(milliseconds(10), milliseconds(20)) },
 };
 
 export interface Accuracy {
@@ -74,7 +74,7 @@ const sampleIntervalMs = 250;
 const fetchIntervalMs = 2_000;
 const periodSeconds = 2;
 
-export async function clockBench(plan: ClockPlan, log: (line: string) => void): Promise<readonly Accuracy[]> {
+export async function runClockBench(plan: ClockPlan, log: (line: string) => void): Promise<readonly Accuracy[]> {
   const measured: Accuracy[] = [];
   for (const link of plan.links) {
     const runs: Omit<Accuracy, 'link' | 'ofChrony'>[] = [];
@@ -85,7 +85,8 @@ export async function clockBench(plan: ClockPlan, log: (line: string) => void): 
         `${link.name}, ${run + 1} of ${plan.runs}: ${result.meanUs.toFixed(0)} us, chrony ${result.chronyUs?.toFixed(0) ?? '-'} us, load ${result.load.toFixed(1)}`,
       );
     }
-    const median = (of: (result: (typeof runs)[number]) => number | null): number => figures(runs.map((result) => of(result) ?? Number.NaN)).medianMs;
+    const median = (of: (result: (typeof runs)[number]) => number | null): number =>
+      summariseTimes(runs.map((result) => of(result) ?? Number.NaN)).medianMs;
     const chronyUs = plan.withChrony ? median((result) => result.chronyUs) : null;
     const ofChrony = plan.withChrony ? median((result) => result.meanUs / (result.chronyUs ?? Number.NaN)) : null;
     measured.push({
@@ -107,10 +108,10 @@ export async function clockBench(plan: ClockPlan, log: (line: string) => void): 
 }
 
 /** Runs all systems at the same time. The settling period is not measured. */
-async function measureRun(plan: ClockPlan, { delays }: Link, seed: number): Promise<Omit<Accuracy, 'link' | 'ofChrony'>> {
+async function measureRun(plan: ClockPlan, { delays }: BenchLink, seed: number): Promise<Omit<Accuracy, 'link' | 'ofChrony'>> {
   const launcher = await launch(launchOptions(plan, delays, seed));
-  const chronyDaemons: Chrony | undefined = plan.withChrony ? await chrony(delays, seed) : undefined;
-  const timesyncClients = plan.timesync && (await timesync(plan.timesync, delays, seed));
+  const chronyDaemons: Chrony | undefined = plan.withChrony ? await startChrony(delays, seed) : undefined;
+  const timesyncClients = plan.timesync && (await startTimesync(plan.timesync, delays, seed));
   try {
     const history: HistoryEvent[] = [];
     const startUs = trueNow() + plan.settleSeconds * 1e6;
@@ -121,7 +122,7 @@ async function measureRun(plan: ClockPlan, { delays }: Link, seed: number): Prom
       collectHistory(launcher, history, endUs),
     ]);
     return {
-      ...judged(history, startUs as TrueTime, endUs as TrueTime),
+      ...measureAccuracy(history, startUs as TrueTime, endUs as TrueTime),
       chronyUs: chronyErrors === undefined ? null : mean(chronyErrors.map(({ errorUs }) => Math.abs(errorUs))),
       chronyBoundUs: chronyErrors === undefined ? null : mean(chronyErrors.map(({ boundUs }) => boundUs)),
       timesyncUs: timesyncErrors === undefined ? null : mean(timesyncErrors.map(Math.abs)),
@@ -134,7 +135,7 @@ async function measureRun(plan: ClockPlan, { delays }: Link, seed: number): Prom
   }
 }
 
-function launchOptions({ clock, discipline, perSecond }: ClockPlan, delays: Way | undefined, seed: number) {
+function launchOptions({ clock, discipline, perSecond }: ClockPlan, delays: LinkDelays | undefined, seed: number) {
   const samples = String(Math.round(perSecond * periodSeconds));
   // An empty value overrides the shell's, and counts as unset.
   const env = {
@@ -160,7 +161,7 @@ async function sampleErrors<T>(errors: () => readonly T[] | Promise<readonly T[]
 async function collectHistory({ consoleUrl, workspace }: Launcher, history: HistoryEvent[], until: number): Promise<void> {
   for (let newest = 0, last = false; ; last = trueNow() > until) {
     const events = await fetchHistory({ consoleUrl, token: workspace.token }, newest).catch((error: unknown) => {
-      if (!(error instanceof Silence)) throw error;
+      if (!(error instanceof ConsoleTimeout)) throw error;
     });
     newest = events?.at(-1)?.seq ?? newest;
     for (const event of events ?? []) if (event.kind === 'clock.line' || event.kind === 'message.sent') history.push(event);
@@ -169,12 +170,12 @@ async function collectHistory({ consoleUrl, workspace }: Launcher, history: Hist
   }
 }
 
-type SegmentEvent = HistoryEvent & ClockLine;
+type SegmentEvent = HistoryEvent & ClockSegment;
 
 type LockstepAccuracy = Omit<Accuracy, 'link' | 'chronyUs' | 'chronyBoundUs' | 'timesyncUs' | 'ofChrony' | 'load'>;
 
 /** Samples the followers' errors and error bounds at regular intervals. */
-export function judged(events: readonly HistoryEvent[], from: TrueTime, to: TrueTime): LockstepAccuracy {
+export function measureAccuracy(events: readonly HistoryEvent[], from: TrueTime, to: TrueTime): LockstepAccuracy {
   const segments = Map.groupBy(
     events.filter((event): event is SegmentEvent => event.kind === 'clock.line').toSorted((a, b) => a.trueUs - b.trueUs),
     ({ node }) => node,
@@ -188,7 +189,7 @@ export function judged(events: readonly HistoryEvent[], from: TrueTime, to: True
       if (clock.trueOffsetUs !== null) errors.push(Math.abs(clock.trueOffsetUs));
       if (clock.boundUs !== null) bounds.push(clock.boundUs);
       if (clock.steadyUs !== undefined) steady.push(clock.steadyUs);
-      contained.push(holds(clock) ?? true);
+      contained.push(isWithinBound(clock) ?? true);
     }
   }
   const requests = events.filter((e) => e.trueUs >= from && e.trueUs < to && e.kind === 'message.sent' && /request$|poll$/.test(e.message.kind));
@@ -205,7 +206,7 @@ export function judged(events: readonly HistoryEvent[], from: TrueTime, to: True
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 
-export function clockTable(measured: readonly Accuracy[]): readonly string[] {
+export function formatClockTable(measured: readonly Accuracy[]): readonly string[] {
   const us = (value: number | null): string => (value === null ? '-' : `${value.toFixed(0)} us`);
   const rows = [
     ['link', 'mean error', 'p95', 'bound', 'contained', 'if steady', 'exchanges/s', 'chrony', 'bound', 'vs chrony', 'timesync', 'load'],

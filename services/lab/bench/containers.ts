@@ -5,22 +5,22 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { bootId } from '../../common/clock.ts';
 import { fetchState } from '../client/console-client.ts';
-import { actOn, containers } from '../client/containers.ts';
-import { composeProject, docker } from '../client/docker.ts';
-import { clusterText } from '../compose/compose-file.ts';
+import { controlContainer, listContainers } from '../client/containers.ts';
+import { composeProject, runDocker } from '../client/docker.ts';
+import { formatClusterVariable } from '../compose/compose-file.ts';
 import { cannotStart } from '../failure.ts';
 import type { LabNode } from '../launcher/cluster.ts';
-import { anyFree, loopback } from '../launcher/ports.ts';
-import type { Stage } from '../runner/places.ts';
-import { found } from './subject.ts';
+import { findFreePort, loopback } from '../launcher/ports.ts';
+import type { RealCluster } from '../runner/places.ts';
+import { pollUntil } from './subject.ts';
 
 /** Starts `nodes` and a console, each with `env`, and resolves when the console answers. `label` distinguishes the clusters of this process. */
-export async function startContainers(label: string, nodes: readonly LabNode[], env: Readonly<Record<string, string>>): Promise<Stage> {
+export async function startContainers(label: string, nodes: readonly LabNode[], env: Readonly<Record<string, string>>): Promise<RealCluster> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
   const override = join(folder, 'override.json');
   const token = randomBytes(16).toString('hex');
-  const port = await anyFree();
-  const environment = { ...env, CLUSTER: clusterText(nodes), WAIT_FOR_PROMETHEUS: 'off' };
+  const port = await findFreePort();
+  const environment = { ...env, CLUSTER: formatClusterVariable(nodes), WAIT_FOR_PROMETHEUS: 'off' };
   const services = {
     ...Object.fromEntries(nodes.map(({ name }) => [name, { environment }])),
     console: { environment: { ...environment, OPERATOR_TOKEN: token } },
@@ -37,22 +37,22 @@ export async function startContainers(label: string, nodes: readonly LabNode[], 
 
   const { ok, error } = compose('up', '--detach', '--build', ...Object.keys(services));
   if (!ok) throw cannotStart(`docker compose up failed: ${error || 'no reason given'}`);
-  const projectContainers = containers().filter((container) => container.project === project);
+  const projectContainers = listContainers().filter((container) => container.project === project);
   const containerOf = (name: string) => projectContainers.find(({ service }) => service === name);
 
   // A trial starts on this process's monotonic clock and ends on a node's, so both must run on one kernel.
-  const kernel = docker(['exec', containerOf('console')?.id ?? '', 'cat', '/proc/sys/kernel/random/boot_id']);
+  const kernel = runDocker(['exec', containerOf('console')?.id ?? '', 'cat', '/proc/sys/kernel/random/boot_id']);
   if (!kernel.ok) throw cannotStart(`the console's container is not running: ${kernel.output.trim()}`);
   if (kernel.output.trim() !== bootId())
     throw cannotStart("--on docker needs a Docker engine on this machine's own kernel; this one runs in a virtual machine or on another host");
 
   const endpoint = { consoleUrl: `http://${loopback}:${port}`, token };
-  await found('waiting for the console', () => fetchState(endpoint).catch(() => undefined), 200);
+  await pollUntil('waiting for the console', () => fetchState(endpoint).catch(() => undefined), 200);
   return {
     console: endpoint,
     async control(command, name) {
       const container = containerOf(name);
-      return container === undefined ? { ok: false, error: `there is no container for ${name}` } : actOn(container, command);
+      return container === undefined ? { ok: false, error: `there is no container for ${name}` } : controlContainer(container, command);
     },
     stop: async () => remove(),
   };

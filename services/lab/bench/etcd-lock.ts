@@ -3,9 +3,9 @@
  * request. etcd replicates a grant and writes it to disk before it replies; Lockstep does neither.
  */
 import { parseJson } from '../../../shared/formats/json.ts';
-import { ask as request } from '../client/request.ts';
-import { etcd } from './etcd.ts';
-import { type Stay, trueNow } from './subject.ts';
+import { sendRequest as request } from '../client/request.ts';
+import { startEtcd } from './etcd.ts';
+import { type TimedSection, trueNow } from './subject.ts';
 
 /** Longer than the benchmark, because the lease is never renewed. */
 const leaseSeconds = 600;
@@ -13,11 +13,11 @@ const leaseSeconds = 600;
 const lockTimeoutMs = 600_000;
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-export async function etcdLock(version: string, entries: number): Promise<readonly Stay[]> {
-  const cluster = await etcd(version);
+export async function measureEtcdLock(version: string, entries: number): Promise<readonly TimedSection[]> {
+  const cluster = await startEtcd(version);
   try {
     await cluster.ready();
-    const sections: Stay[] = [];
+    const sections: TimedSection[] = [];
     await Promise.all(cluster.clients.map((port) => contend(port, sections, entries)));
     return sections.slice(0, entries);
   } finally {
@@ -25,7 +25,7 @@ export async function etcdLock(version: string, entries: number): Promise<readon
   }
 }
 
-async function contend(port: number, sections: Stay[], entries: number): Promise<void> {
+async function contend(port: number, sections: TimedSection[], entries: number): Promise<void> {
   const post = async (path: string, body: object): Promise<Readonly<Record<string, string>>> => {
     const answer = await request(`http://127.0.0.1:${port}/v3/${path}`, { method: 'POST', body: JSON.stringify(body), timeoutMs: lockTimeoutMs });
     return parseJson(answer.body) as Readonly<Record<string, string>>;

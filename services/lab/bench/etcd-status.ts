@@ -2,7 +2,7 @@
 import { Agent, request } from 'node:http';
 import { loopback } from '../launcher/ports.ts';
 
-export interface Status {
+export interface EtcdStatus {
   readonly self: string;
   /** The member's leader, or `undefined` while it knows of none. */
   readonly leader: string | undefined;
@@ -23,7 +23,7 @@ const agent = new Agent({ keepAlive: true });
 const timeoutMs = 1_000;
 
 /** Returns `undefined` if the member does not answer. */
-export function statusOf(port: number): Promise<Status | undefined> {
+export function fetchEtcdStatus(port: number): Promise<EtcdStatus | undefined> {
   return new Promise((resolve) => {
     const giveUp = (): void => resolve(undefined);
     const poll = request({ host: loopback, port, path: '/v3/maintenance/status', method: 'POST', agent, timeout: timeoutMs }, (response) => {
@@ -41,7 +41,7 @@ export function statusOf(port: number): Promise<Status | undefined> {
 }
 
 /** etcd encodes 64-bit numbers as strings, and omits those that are zero. */
-export function parseStatus(text: string): Status | undefined {
+export function parseStatus(text: string): EtcdStatus | undefined {
   try {
     const { header, leader, raftIndex, raftTerm } = JSON.parse(text) as {
       readonly header?: { readonly member_id?: string };
@@ -56,7 +56,7 @@ export function parseStatus(text: string): Status | undefined {
   }
 }
 
-export function sighted(before: LeaderReport | undefined, { leader, polledAt, receivedAt }: Omit<LeaderReport, 'after'>): LeaderReport {
+export function updateLeaderReport(before: LeaderReport | undefined, { leader, polledAt, receivedAt }: Omit<LeaderReport, 'after'>): LeaderReport {
   if (before === undefined) return { leader, after: polledAt, receivedAt, polledAt };
   return leader === before.leader ? { ...before, polledAt } : { leader, after: before.polledAt, receivedAt, polledAt };
 }

@@ -12,9 +12,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { privateFolder } from '../client/run-file.ts';
 import { Failure } from '../failure.ts';
-import { anyFree, loopback } from '../launcher/ports.ts';
-import { type LeaderReport, type Status, sighted, statusOf } from './etcd-status.ts';
-import { type Fault, found, type Subject, type Trial, trueNow } from './subject.ts';
+import { findFreePort, loopback } from '../launcher/ports.ts';
+import { type EtcdStatus, fetchEtcdStatus, type LeaderReport, updateLeaderReport } from './etcd-status.ts';
+import { type BenchSubject, type FailoverTrial, type LeaderFault, pollUntil, trueNow } from './subject.ts';
 
 interface Member {
   readonly name: string;
@@ -23,7 +23,7 @@ interface Member {
   child: ChildProcess | undefined;
 }
 
-export interface Etcd extends Subject {
+export interface Etcd extends BenchSubject {
   readonly version: string;
   /** The longest interval between two polls that enclosed a change of leader. */
   resolutionMs(): number;
@@ -43,10 +43,10 @@ export function etcdVersion(): string | undefined {
   return status === 0 ? (/etcd Version: (\S+)/.exec(stdout)?.[1] ?? 'of unknown version') : undefined;
 }
 
-export async function etcd(version: string): Promise<Etcd> {
+export async function startEtcd(version: string): Promise<Etcd> {
   const folder = mkdtempSync(join(privateFolder(), `cluster-${process.pid}-etcd-`));
   const members: Member[] = [];
-  for (const name of names) members.push({ name, client: await anyFree(), peer: await anyFree(), child: undefined });
+  for (const name of names) members.push({ name, client: await findFreePort(), peer: await findFreePort(), child: undefined });
   const token = `lockstep-${process.pid}`;
   const cleanUp = (): void => {
     for (const { child } of members) child?.kill('SIGKILL');
@@ -84,12 +84,12 @@ export async function etcd(version: string): Promise<Etcd> {
   }
 
   /** Resolves when all five members follow one leader and have the same log. */
-  const waitUntilStable = (): Promise<Status> =>
-    found('waiting for etcd to become stable', async () => commonStatus(await Promise.all(members.map((m) => statusOf(m.client)))), 50);
+  const waitUntilStable = (): Promise<EtcdStatus> =>
+    pollUntil('waiting for etcd to become stable', async () => commonStatus(await Promise.all(members.map((m) => fetchEtcdStatus(m.client)))), 50);
 
-  async function trial(fault: Fault): Promise<Trial> {
+  async function trial(fault: LeaderFault): Promise<FailoverTrial> {
     const { leader: old } = await waitUntilStable();
-    const statuses = await Promise.all(members.map(async (member) => ({ member, status: await statusOf(member.client) })));
+    const statuses = await Promise.all(members.map(async (member) => ({ member, status: await fetchEtcdStatus(member.client) })));
     const leader = statuses.find(({ status }) => status?.self === old)?.member;
     if (leader === undefined) throw new Failure('etcd changed its leader before the fault was injected');
     const others = members.filter((member) => member !== leader);
@@ -139,8 +139,8 @@ async function waitForNewLeader(members: readonly Member[], old: string | undefi
     members.map(async (member) => {
       while (!hasAgreement()) {
         const polledAt = trueNow();
-        const leader = (await statusOf(member.client))?.leader;
-        latest.set(member, sighted(latest.get(member), { leader, polledAt, receivedAt: trueNow() }));
+        const leader = (await fetchEtcdStatus(member.client))?.leader;
+        latest.set(member, updateLeaderReport(latest.get(member), { leader, polledAt, receivedAt: trueNow() }));
         if (performance.now() > deadline) throw new Failure(`etcd found no new leader within ${timeoutMs / 1_000} s`);
         await sleep(pollIntervalMs);
       }
@@ -149,9 +149,9 @@ async function waitForNewLeader(members: readonly Member[], old: string | undefi
   return [...latest.values()];
 }
 
-function commonStatus(statuses: readonly (Status | undefined)[]): Status | undefined {
+function commonStatus(statuses: readonly (EtcdStatus | undefined)[]): EtcdStatus | undefined {
   const [first] = statuses;
-  const same = (status: Status | undefined): boolean =>
+  const same = (status: EtcdStatus | undefined): boolean =>
     status !== undefined && status.leader === first?.leader && status.raftIndex === first?.raftIndex && status.raftTerm === first?.raftTerm;
   return first?.leader !== undefined && statuses.every(same) ? first : undefined;
 }

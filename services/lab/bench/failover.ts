@@ -5,15 +5,15 @@
  * while the others are measured. All clusters stay up for the whole run, so each sees the same machine load.
  */
 
-import type { StageName } from '../runner/places.ts';
-import { type Etcd, etcd } from './etcd.ts';
-import { type Case, type Compared, compared } from './figures.ts';
-import { lockstep, type settings } from './lockstep.ts';
-import { faults, type Subject, type Trial } from './subject.ts';
+import type { RealRuntime } from '../runner/places.ts';
+import { type Etcd, startEtcd } from './etcd.ts';
+import { type ComparedCase, compareWithEtcd, type FailoverCase } from './figures.ts';
+import { startLockstep, type timingSettings } from './lockstep.ts';
+import { type BenchSubject, type FailoverTrial, leaderFaults } from './subject.ts';
 
-export interface Plan {
+export interface FailoverPlan {
   /** The runtime of the Lockstep clusters. etcd always runs as processes. */
-  readonly on: StageName;
+  readonly on: RealRuntime;
   readonly trials: number;
   readonly seed: number;
   readonly restMs: number;
@@ -21,34 +21,37 @@ export interface Plan {
   readonly etcd: string | undefined;
 }
 
-export interface Measured {
-  readonly cases: readonly Compared[];
+export interface FailoverResult {
+  readonly cases: readonly ComparedCase[];
   readonly resolutionMs: number | null;
 }
 
 const modes = ['classic', 'safe'] as const;
 /** Containers run only the default settings: each further cluster is six more containers on the machine that is being timed. */
-const settingsByRuntime: Readonly<Record<StageName, readonly (keyof typeof settings)[]>> = { processes: ['default', 'fast'], docker: ['default'] };
+const settingsByRuntime: Readonly<Record<RealRuntime, readonly (keyof typeof timingSettings)[]>> = {
+  processes: ['default', 'fast'],
+  docker: ['default'],
+};
 
-export async function failover(plan: Plan, log: (line: string) => void): Promise<Measured> {
-  const subjects: Subject[] = [];
+export async function runFailoverBench(plan: FailoverPlan, log: (line: string) => void): Promise<FailoverResult> {
+  const subjects: BenchSubject[] = [];
   try {
     for (const settings of settingsByRuntime[plan.on]) {
-      for (const mode of modes) subjects.push(await lockstep({ on: plan.on, mode, settings, seed: plan.seed, restMs: plan.restMs }));
+      for (const mode of modes) subjects.push(await startLockstep({ on: plan.on, mode, settings, seed: plan.seed, restMs: plan.restMs }));
     }
-    const etcdCluster: Etcd | undefined = plan.etcd === undefined ? undefined : await etcd(plan.etcd);
+    const etcdCluster: Etcd | undefined = plan.etcd === undefined ? undefined : await startEtcd(plan.etcd);
     if (etcdCluster !== undefined) subjects.push(etcdCluster);
     const cases = await runRounds(subjects, plan.trials, log);
-    return { cases: compared(cases), resolutionMs: etcdCluster?.resolutionMs() ?? null };
+    return { cases: compareWithEtcd(cases), resolutionMs: etcdCluster?.resolutionMs() ?? null };
   } finally {
     await Promise.all(subjects.map((subject) => subject.stop()));
   }
 }
 
-async function runRounds(subjects: readonly Subject[], trials: number, log: (line: string) => void): Promise<readonly Case[]> {
-  const cases = subjects.flatMap((subject) => faults.map((fault) => ({ subject, fault, trials: [] as Trial[] })));
+async function runRounds(subjects: readonly BenchSubject[], trials: number, log: (line: string) => void): Promise<readonly FailoverCase[]> {
+  const cases = subjects.flatMap((subject) => leaderFaults.map((fault) => ({ subject, fault, trials: [] as FailoverTrial[] })));
   for (let round = 1; round <= trials; round += 1) {
-    for (const fault of faults) {
+    for (const fault of leaderFaults) {
       for (const benchCase of cases.filter((c) => c.fault === fault)) {
         const { system, mode, settings } = benchCase.subject;
         const trial = await benchCase.subject.trial(fault);

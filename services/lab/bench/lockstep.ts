@@ -4,25 +4,25 @@
  */
 import { type HistoryEvent, isElectionEvent } from '../../../shared/history.ts';
 import type { NodeId, Term } from '../../../shared/protocol.ts';
-import { fetchHistory, type Place } from '../client/console-client.ts';
+import { type ConsoleEndpoint, fetchHistory } from '../client/console-client.ts';
 import { Failure } from '../failure.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { launch } from '../launcher/launcher.ts';
-import type { Stage, StageName } from '../runner/places.ts';
-import { accords, successor } from './agreement.ts';
+import type { RealCluster, RealRuntime } from '../runner/places.ts';
+import { agreementChanges, findSuccessor } from './agreement.ts';
 import { startContainers } from './containers.ts';
-import { type Fault, found, type Subject, type Trial, trueNow } from './subject.ts';
+import { type BenchSubject, type FailoverTrial, type LeaderFault, pollUntil, trueNow } from './subject.ts';
 
 /** The timing variables of each setting. An empty value overrides the shell's, and counts as unset. */
-export const settings = {
+export const timingSettings = {
   default: { HEARTBEAT_MS: '', ELECTION_OK_MS: '' },
   fast: { HEARTBEAT_MS: '100', ELECTION_OK_MS: '50' },
 } as const;
 
-export interface Setup {
-  readonly on: StageName;
+export interface BenchSetup {
+  readonly on: RealRuntime;
   readonly mode: 'classic' | 'safe';
-  readonly settings: keyof typeof settings;
+  readonly settings: keyof typeof timingSettings;
   readonly seed: number;
   /** How long the cluster must be free of elections before a trial. */
   readonly restMs: number;
@@ -34,8 +34,8 @@ const memberIds = new Set(nodes.map(({ id }) => id as NodeId));
 const nameOf = (id: NodeId): string => nodes.find((node) => node.id === id)?.name ?? `${id}`;
 const undo = { kill: 'restart', pause: 'resume' } as const;
 
-async function startCluster({ on, mode, settings: timing, seed }: Setup): Promise<Stage> {
-  const election = { ELECTION: 'bully', MODE: mode, ...settings[timing] };
+async function startCluster({ on, mode, settings: timing, seed }: BenchSetup): Promise<RealCluster> {
+  const election = { ELECTION: 'bully', MODE: mode, ...timingSettings[timing] };
   const env = { ...election, MUTEX: 'off', LINK_DELAY: 'none', LINK_LOSS: '0', SEED: `${seed}`, SETTLE_MS: '', CLOCK_PERIOD_MS: '' };
   if (on === 'docker') return startContainers(`${mode}-${timing}`, nodes, env);
   const launcher = await launch({ nodes, seed, env, ports: { base: 0, console: 0 } });
@@ -46,7 +46,7 @@ async function startCluster({ on, mode, settings: timing, seed }: Setup): Promis
   };
 }
 
-export async function lockstep(setup: Setup): Promise<Subject> {
+export async function startLockstep(setup: BenchSetup): Promise<BenchSubject> {
   const { mode, settings: timing, restMs } = setup;
   const cluster = await startCluster(setup);
   const fetchElections = createElectionFetcher(cluster.console);
@@ -55,11 +55,11 @@ export async function lockstep(setup: Setup): Promise<Subject> {
 
   /** Returns the current term, once all members follow the highest and no election has started for `restMs`. */
   const waitUntilStable = (): Promise<Term> =>
-    found(
+    pollUntil(
       `waiting for the ${mode} cluster to become stable`,
       async () => {
         const events = await fetchElections();
-        const term = accords(events, memberIds).at(-1)?.term;
+        const term = agreementChanges(events, memberIds).at(-1)?.term;
         const lastStartUs = Math.max(0, ...events.filter(({ kind }) => kind === 'election.started').map(({ trueUs }) => trueUs));
         return term?.node === highest && trueNow() - lastStartUs >= restMs * 1_000 ? term : undefined;
       },
@@ -72,21 +72,21 @@ export async function lockstep(setup: Setup): Promise<Subject> {
     if (!ok) throw new Failure(`${command} ${name}: ${error ?? 'failed'}`);
   }
 
-  async function trial(fault: Fault): Promise<Trial> {
+  async function trial(fault: LeaderFault): Promise<FailoverTrial> {
     const before = await waitUntilStable();
     const name = nameOf(before.node);
     const live = new Set([...memberIds].filter((id) => id !== before.node));
     const began = trueNow();
     await control(fault, name);
-    const next = await found(
+    const next = await pollUntil(
       `waiting for a new leader after ${fault} ${name}`,
-      async () => successor(await fetchElections(), live, before),
+      async () => findSuccessor(await fetchElections(), live, before),
       pollIntervalMs,
     );
     await control(undo[fault], name);
-    await found(`waiting for ${name} to lead again`, async () => successor(await fetchElections(), memberIds, next.term), pollIntervalMs);
+    await pollUntil(`waiting for ${name} to lead again`, async () => findSuccessor(await fetchElections(), memberIds, next.term), pollIntervalMs);
     // Recompute from the full history, because the events of different nodes can reach the console out of order.
-    const { at, term } = successor(await fetchElections(), live, before) ?? next;
+    const { at, term } = findSuccessor(await fetchElections(), live, before) ?? next;
     return { ms: (at - began) / 1_000, before: name, after: nameOf(term.node) };
   }
 
@@ -94,7 +94,7 @@ export async function lockstep(setup: Setup): Promise<Subject> {
 }
 
 /** Returns a function that fetches all election events so far. */
-function createElectionFetcher(endpoint: Place): () => Promise<readonly HistoryEvent[]> {
+function createElectionFetcher(endpoint: ConsoleEndpoint): () => Promise<readonly HistoryEvent[]> {
   let newest = 0;
   let electionEvents: readonly HistoryEvent[] = [];
   return async () => {

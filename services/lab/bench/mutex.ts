@@ -9,13 +9,13 @@ import { formatTable } from '../../../shared/table.ts';
 import { fetchHistory } from '../client/console-client.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { launch } from '../launcher/launcher.ts';
-import { etcdLock } from './etcd-lock.ts';
-import { figures } from './figures.ts';
-import { found, type Stay } from './subject.ts';
+import { measureEtcdLock } from './etcd-lock.ts';
+import { summariseTimes } from './figures.ts';
+import { pollUntil, type TimedSection } from './subject.ts';
 
 const benchmarkedLocks = ['central', 'central-lease', 'token-ring'] as const;
 
-export interface Locked {
+export interface LockResult {
   readonly system: string;
   readonly entries: number;
   readonly perSecond: number;
@@ -34,13 +34,13 @@ export interface LockPlan {
 const pollIntervalMs = 100;
 const members = clusterOf().filter(({ role }) => role === 'member');
 
-export async function mutexBench({ entries, seed, etcd }: LockPlan, log: (line: string) => void): Promise<readonly Locked[]> {
-  const measured: Omit<Locked, 'ofEtcd'>[] = [];
+export async function runMutexBench({ entries, seed, etcd }: LockPlan, log: (line: string) => void): Promise<readonly LockResult[]> {
+  const measured: Omit<LockResult, 'ofEtcd'>[] = [];
   for (const algorithm of benchmarkedLocks) {
-    measured.push(measure(algorithm, await measureLockstepLock(algorithm, entries, seed)));
+    measured.push(summariseSections(algorithm, await measureLockstepLock(algorithm, entries, seed)));
     log(`${algorithm}: done`);
   }
-  if (etcd !== undefined) measured.push(measure('etcd', await etcdLock(etcd, entries)));
+  if (etcd !== undefined) measured.push(summariseSections('etcd', await measureEtcdLock(etcd, entries)));
   const etcdResult = measured.find(({ system }) => system === 'etcd');
   return measured.map((result) => ({
     ...result,
@@ -49,7 +49,7 @@ export async function mutexBench({ entries, seed, etcd }: LockPlan, log: (line: 
 }
 
 /** The first tenth of the entries is warm-up and is not measured. */
-export function measure(system: string, sections: readonly Stay[]): Omit<Locked, 'ofEtcd'> {
+export function summariseSections(system: string, sections: readonly TimedSection[]): Omit<LockResult, 'ofEtcd'> {
   const counted = sections.toSorted((a, b) => a.from - b.from).slice(Math.floor(sections.length / 10));
   const gaps = counted.flatMap((section, i) => {
     const before = counted[i - 1];
@@ -61,18 +61,18 @@ export function measure(system: string, sections: readonly Stay[]): Omit<Locked,
     system,
     entries: counted.length,
     perSecond: (counted.length - 1) / span,
-    handover: { medianMs: figures(gaps).medianMs, p99Ms: sorted[Math.floor(sorted.length * 0.99)] ?? Number.NaN },
+    handover: { medianMs: summariseTimes(gaps).medianMs, p99Ms: sorted[Math.floor(sorted.length * 0.99)] ?? Number.NaN },
   };
 }
 
-async function measureLockstepLock(mutex: (typeof benchmarkedLocks)[number], entries: number, seed: number): Promise<readonly Stay[]> {
+async function measureLockstepLock(mutex: (typeof benchmarkedLocks)[number], entries: number, seed: number): Promise<readonly TimedSection[]> {
   // Slow heartbeats prevent false suspicions on a busy machine. An empty variable counts as unset.
   const env = { ELECTION: 'bully', SETTLE_MS: '', CLOCK_PERIOD_MS: '', HEARTBEAT_MS: '1000', MUTEX_THINK_MS: 'saturated', MUTEX_HOLD_MS: '0:0' };
   const launcher = await launch({ nodes: members, mutex, linkDelay: 'none', linkLoss: 0, seed, env, ports: { base: 0, console: 0 } });
   const endpoint = { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token };
   try {
     const history: HistoryEvent[] = [];
-    return await found(
+    return await pollUntil(
       `waiting for ${entries} entries with ${mutex}`,
       async () => {
         const newEvents = await fetchHistory(endpoint, history.at(-1)?.seq ?? 0);
@@ -87,7 +87,7 @@ async function measureLockstepLock(mutex: (typeof benchmarkedLocks)[number], ent
   }
 }
 
-function sectionsOf(events: readonly HistoryEvent[]): readonly Stay[] {
+function sectionsOf(events: readonly HistoryEvent[]): readonly TimedSection[] {
   const since = new Map<number, number>();
   return events.flatMap((event) => {
     if (event.kind === 'mutex.entered') since.set(event.node, event.trueUs);
@@ -96,7 +96,7 @@ function sectionsOf(events: readonly HistoryEvent[]): readonly Stay[] {
   });
 }
 
-export function lockTable(results: readonly Locked[]): readonly string[] {
+export function formatLockTable(results: readonly LockResult[]): readonly string[] {
   const rows = [
     ['lock', 'entries', 'per second', 'handover median', 'p99', 'vs etcd'],
     ...results.map(({ system, entries, perSecond, handover: { medianMs, p99Ms }, ofEtcd }) => [

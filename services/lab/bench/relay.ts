@@ -6,7 +6,7 @@
  */
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
-import { type Delay, draw } from '../../../shared/faults/delay.ts';
+import { type Delay, sampleDelay } from '../../../shared/faults/delay.ts';
 import { type Random, stream } from '../../../shared/random.ts';
 import { type Duration, later, minus, type TrueTime } from '../../../shared/time.ts';
 import { Alarms } from '../../common/alarm.ts';
@@ -14,7 +14,7 @@ import { trueNow } from '../../common/clock.ts';
 import { loopback } from '../launcher/ports.ts';
 
 /** The delays of a link in its two directions. */
-export interface Way {
+export interface LinkDelays {
   readonly out: Delay;
   readonly back: Delay;
 }
@@ -27,21 +27,21 @@ export interface Relay {
 const wakeEarlyBy = 2_000 as Duration;
 
 /** Returns a function that runs `action` after a random delay, exact to the microsecond, or at once if `delay` is `undefined`. */
-export const punctual =
+export const createPreciseDelay =
   (alarms: Alarms) =>
   (delay: Delay | undefined, random: Random, action: () => void): void => {
     if (delay === undefined) {
       action();
       return;
     }
-    const due = later(trueNow(), draw(delay, random));
+    const due = later(trueNow(), sampleDelay(delay, random));
     const wait = (): void => void (trueNow() >= due ? action() : setImmediate(wait));
     alarms.at(later(due, minus(0 as Duration, wakeEarlyBy)) as TrueTime, wait);
   };
 
-export async function relay(server: number, { out, back }: Way, seed: number): Promise<Relay> {
+export async function startRelay(server: number, { out, back }: LinkDelays, seed: number): Promise<Relay> {
   const alarms = new Alarms();
-  const runAfter = punctual(alarms);
+  const runAfter = createPreciseDelay(alarms);
   const listener = createSocket('udp4');
   /** One upstream socket per client, so that each reply can be routed back. */
   const clients = new Map<number, Socket>();

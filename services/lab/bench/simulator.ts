@@ -1,7 +1,7 @@
 /** Measures how fast clusters are simulated and checked. It uses the random clusters of the swarm tests, with the same faults each time. */
-import { Judges } from '../../../shared/scenario/scenario.ts';
-import { anyCluster } from '../../../shared/sim/any-cluster.ts';
-import { staged } from '../../../shared/sim/play.ts';
+import { Checkers } from '../../../shared/scenario/scenario.ts';
+import { randomCluster } from '../../../shared/sim/any-cluster.ts';
+import { createScenarioSimulator } from '../../../shared/sim/play.ts';
 
 export interface SimulatorFigures {
   readonly clusterHours: number;
@@ -15,25 +15,25 @@ export interface SimulatorFigures {
  * The number of clusters that run before the measurement. They cover nearly every kind of cluster, because the JavaScript engine recompiles for each
  * new kind. In a swarm test that runs for minutes, this cost is negligible.
  */
-export const warmUp = 60;
+export const warmUpClusters = 60;
 
 /** `slower` stretches the clusters' intervals and duration by that factor; see `randomCluster`. */
-export function simulatorBench(clusters: number, slower = 1): SimulatorFigures {
+export function runSimulatorBench(clusters: number, slower = 1): SimulatorFigures {
   let events = 0;
   let clusterHours = 0;
   const simulateCluster = (seed: number): void => {
-    const scenario = anyCluster(seed, slower === 1 ? {} : { slowdown: slower });
-    const checkers = new Judges(scenario);
-    const observe: Parameters<typeof staged>[1]['observe'] = (event) => {
+    const scenario = randomCluster(seed, slower === 1 ? {} : { slowdown: slower });
+    const checkers = new Checkers(scenario);
+    const observe: Parameters<typeof createScenarioSimulator>[1]['observe'] = (event) => {
       events += 1;
       checkers.observe(event);
     };
-    const sim = staged(scenario, { seed, vectors: false, observe });
+    const sim = createScenarioSimulator(scenario, { seed, vectors: false, observe });
     sim.run(scenario.span);
     checkers.verdicts(sim.now());
     clusterHours += scenario.span / 3_600e6;
   };
-  for (let seed = 1; seed <= Math.min(warmUp, clusters); seed++) simulateCluster(seed);
+  for (let seed = 1; seed <= Math.min(warmUpClusters, clusters); seed++) simulateCluster(seed);
   [events, clusterHours] = [0, 0];
   const before = process.cpuUsage();
   for (let seed = 1; seed <= clusters; seed++) simulateCluster(seed);

@@ -2,27 +2,27 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Failure } from '../failure.ts';
 
-export const faults = ['kill', 'pause'] as const;
-export type Fault = (typeof faults)[number];
+export const leaderFaults = ['kill', 'pause'] as const;
+export type LeaderFault = (typeof leaderFaults)[number];
 
-export interface Trial {
+export interface FailoverTrial {
   /** The time from just before the signal until the last live member follows the new leader. */
   readonly ms: number;
   readonly before: string;
   readonly after: string;
 }
 
-export interface Subject {
+export interface BenchSubject {
   readonly system: string;
   readonly mode: 'classic' | 'safe' | null;
   readonly settings: string;
   /** Kills or pauses the leader and measures the failover. Resolves when the cluster has fully recovered. */
-  trial(fault: Fault): Promise<Trial>;
+  trial(fault: LeaderFault): Promise<FailoverTrial>;
   stop(): Promise<void>;
 }
 
 /** One critical section, in microseconds of the host's monotonic clock. */
-export interface Stay {
+export interface TimedSection {
   readonly by: string;
   readonly from: number;
   readonly until: number;
@@ -34,7 +34,7 @@ const defaultTimeoutMs = 60_000;
 export const trueNow = (): number => Number(process.hrtime.bigint() / 1_000n);
 
 /** Calls `poll` until it returns a value. `description` begins the error message after a timeout. */
-export async function found<T>(
+export async function pollUntil<T>(
   description: string,
   poll: () => Promise<T | undefined>,
   intervalMs: number,

@@ -10,7 +10,7 @@ import { WebSocket, WebSocketServer } from 'ws';
 import { stream } from '../../../shared/random.ts';
 import { Alarms } from '../../common/alarm.ts';
 import { loopback } from '../launcher/ports.ts';
-import { punctual, type Way } from './relay.ts';
+import { createPreciseDelay, type LinkDelays } from './relay.ts';
 
 interface Options {
   readonly server: string;
@@ -24,14 +24,14 @@ interface Client {
   receive(from: string, data: unknown): void;
   sync(): Promise<void>;
 }
-export interface Package {
+export interface TimesyncPackage {
   create(options: Options): Client;
 }
 
-export const howToInstall = 'npm install --no-save timesync@1.0.11 promise@8.3.0';
+export const timesyncInstallCommand = 'npm install --no-save timesync@1.0.11 promise@8.3.0';
 const name = 'timesync';
 /** Resolves to `undefined` if the package is not installed. */
-export const timesyncPackage = (): Promise<Package | undefined> => import(name).catch(() => undefined);
+export const loadTimesync = (): Promise<TimesyncPackage | undefined> => import(name).catch(() => undefined);
 
 export interface Timesync {
   /** Returns each client's current error in microseconds. */
@@ -42,10 +42,10 @@ export interface Timesync {
 const clientCount = 3;
 
 /** If `delays` is `undefined`, no delay is added. Each client sends one request per second and averages five replies. */
-export async function timesync({ create }: Package, delays: Way | undefined, seed: number): Promise<Timesync> {
+export async function startTimesync({ create }: TimesyncPackage, delays: LinkDelays | undefined, seed: number): Promise<Timesync> {
   const alarms = new Alarms();
   const [outRandom, backRandom] = [stream(seed, 'timesync', 'out'), stream(seed, 'timesync', 'back')];
-  const runAfter = punctual(alarms);
+  const runAfter = createPreciseDelay(alarms);
   const now = (): number => performance.now();
   const server = new WebSocketServer({ host: loopback, port: 0 });
   await once(server, 'listening');

@@ -4,17 +4,17 @@
  */
 import { randomUUID } from 'node:crypto';
 import { consoleId, parseCluster } from '../../common/cluster.ts';
-import type { Act } from '../../console/control/outside.ts';
+import type { RunProcessCommand } from '../../console/control/outside.ts';
 import { readTokenFile } from '../../console/server/token-file.ts';
-import { Failure, misused } from '../failure.ts';
-import { type Place, sendCommand } from './console-client.ts';
+import { Failure, usageFailure } from '../failure.ts';
+import { type ConsoleEndpoint, sendCommand } from './console-client.ts';
 
 interface ServiceCluster {
   readonly runtime: 'docker';
   readonly name: string;
-  readonly console: Place;
+  readonly console: ConsoleEndpoint;
   nameOf(nameOrId: string): string;
-  readonly control: Act;
+  readonly control: RunProcessCommand;
 }
 
 /** Returns `undefined` unless LOCKSTEP_CONSOLE is set, which only that service does. */
@@ -22,7 +22,7 @@ export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undef
   const { LOCKSTEP_CONSOLE: consoleUrl, CLUSTER = '' } = env;
   if (!consoleUrl) return undefined;
   const parsed = parseCluster(CLUSTER);
-  if (!parsed.ok) throw misused(`CLUSTER ${parsed.errors.join('; ')}`);
+  if (!parsed.ok) throw usageFailure(`CLUSTER ${parsed.errors.join('; ')}`);
   const token = readTokenFile(env);
   if (token === undefined) throw new Failure('no cluster is running: start one with docker compose up');
   const nodes = [...parsed.cluster, { id: consoleId, name: 'console' }];
@@ -34,7 +34,7 @@ export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undef
     console: endpoint,
     nameOf(nameOrId) {
       const found = nodes.find(({ id, name }) => name === nameOrId.toLowerCase() || `${id}` === nameOrId);
-      if (found === undefined) throw misused(`there is no node ${nameOrId}: use one of ${nodes.map(({ name }) => name).join(', ')}`);
+      if (found === undefined) throw usageFailure(`there is no node ${nameOrId}: use one of ${nodes.map(({ name }) => name).join(', ')}`);
       return found.name;
     },
     control: (command, node, duration) =>

@@ -5,7 +5,7 @@ import type { Command } from '../../console/control/commands.ts';
 import type { Result } from '../../console/control/outside.ts';
 import type { HistoryResponse, StateView } from '../../console/protocol/live-frames.ts';
 import { Failure } from '../failure.ts';
-import { type Answer, type Asked, ask } from './request.ts';
+import { type HttpRequestOptions, type HttpResponse, sendRequest } from './request.ts';
 
 /** Ten ping intervals. Other connections are monitored by pings; a request gets a timeout on the same scale. */
 const requestTimeoutMs = (): number => 10 * (Number(process.env.PING_MS) || 500);
@@ -13,7 +13,7 @@ const pageSize = 1_000;
 /** The console answers a restart only when the node listens again. */
 const commandTimeoutMs = 20_000;
 
-export interface Place {
+export interface ConsoleEndpoint {
   readonly consoleUrl: string;
   readonly token?: string | undefined;
   /** The Host header, if it differs from the host of `consoleUrl`. */
@@ -23,10 +23,10 @@ export interface Place {
 }
 
 /** The console did not answer, but did not refuse the connection either: the connection may be dead, or the console paused. */
-export class Silence extends Failure {}
+export class ConsoleTimeout extends Failure {}
 
 /** Sends the token only if the console requires it. */
-export async function fetchState(endpoint: Place): Promise<StateView> {
+export async function fetchState(endpoint: ConsoleEndpoint): Promise<StateView> {
   const { consoleUrl } = endpoint;
   const anonymous = await requestConsole(endpoint, '/api/state');
   const answer =
@@ -40,7 +40,7 @@ export async function fetchState(endpoint: Place): Promise<StateView> {
 }
 
 /** Fetches, page by page, the events that the console retains after sequence number `after`. */
-export async function fetchHistory(endpoint: Place, after = 0): Promise<readonly HistoryEvent[]> {
+export async function fetchHistory(endpoint: ConsoleEndpoint, after = 0): Promise<readonly HistoryEvent[]> {
   const events: HistoryEvent[] = [];
   for (let since = after; ; ) {
     const page = await fetchHistoryPage(endpoint, since, pageSize);
@@ -51,23 +51,24 @@ export async function fetchHistory(endpoint: Place, after = 0): Promise<readonly
 }
 
 /** Returns the sequence number of the newest event. */
-export const newestEvent = async (endpoint: Place): Promise<number> => (await fetchHistoryPage(endpoint, 999_999_999_999_999, 1)).next;
+export const fetchNewestSeq = async (endpoint: ConsoleEndpoint): Promise<number> => (await fetchHistoryPage(endpoint, 999_999_999_999_999, 1)).next;
 
 /** Returns the run's metadata for a history file, and the instant up to which the console has every node's events. */
-export const fetchRunInfo = (endpoint: Place): Promise<Pick<HistoryResponse, 'run' | 'completeUntilUs'>> => fetchHistoryPage(endpoint, 0, 1);
+export const fetchRunInfo = (endpoint: ConsoleEndpoint): Promise<Pick<HistoryResponse, 'run' | 'completeUntilUs'>> =>
+  fetchHistoryPage(endpoint, 0, 1);
 
-async function fetchHistoryPage(endpoint: Place, since: number, limit: number): Promise<HistoryResponse<HistoryEvent>> {
+async function fetchHistoryPage(endpoint: ConsoleEndpoint, since: number, limit: number): Promise<HistoryResponse<HistoryEvent>> {
   const { status, body } = await requestConsole(endpoint, `/api/history?since=${since}&limit=${limit}`, { headers: bearer(endpoint) });
   if (status !== 200) throw new Failure(`the console at ${endpoint.consoleUrl} answered with status ${status}`);
   return parseJson(body) as HistoryResponse<HistoryEvent>;
 }
 
-export interface Answered extends Result {
+export interface CommandReply extends Result {
   /** The command is invalid, so it would be rejected in any state of the cluster. */
   readonly isUsageError?: true;
 }
 
-export async function sendCommand(endpoint: Place, command: Command): Promise<Answered> {
+export async function sendCommand(endpoint: ConsoleEndpoint, command: Command): Promise<CommandReply> {
   const headers = { ...bearer(endpoint), 'content-type': 'application/json' };
   const { status, body } = await requestConsole(endpoint, '/api/commands', {
     method: 'POST',
@@ -79,17 +80,25 @@ export async function sendCommand(endpoint: Place, command: Command): Promise<An
   return status === 400 ? { ...result, isUsageError: true } : result;
 }
 
-async function requestConsole({ consoleUrl, ended, host }: Place, path: string, options: Partial<Asked> = {}): Promise<Answer> {
+async function requestConsole(
+  { consoleUrl, ended, host }: ConsoleEndpoint,
+  path: string,
+  options: Partial<HttpRequestOptions> = {},
+): Promise<HttpResponse> {
   if (ended === true) throw new Failure('the console of this cluster has exited: run npx lockstep restart console');
   try {
-    return await ask(`${consoleUrl}${path}`, { timeoutMs: requestTimeoutMs(), ...options, headers: { ...options.headers, ...(host && { host }) } });
+    return await sendRequest(`${consoleUrl}${path}`, {
+      timeoutMs: requestTimeoutMs(),
+      ...options,
+      headers: { ...options.headers, ...(host && { host }) },
+    });
   } catch (error) {
     const isRefused = (error as NodeJS.ErrnoException).code === 'ECONNREFUSED';
-    throw new (isRefused ? Failure : Silence)(`the console at ${consoleUrl} does not answer`);
+    throw new (isRefused ? Failure : ConsoleTimeout)(`the console at ${consoleUrl} does not answer`);
   }
 }
 
-const bearer = ({ token }: Place): Record<string, string> => (token === undefined ? {} : { authorization: `Bearer ${token}` });
+const bearer = ({ token }: ConsoleEndpoint): Record<string, string> => (token === undefined ? {} : { authorization: `Bearer ${token}` });
 
 const isState = (body: unknown): body is StateView =>
   typeof body === 'object' && body !== null && 'world' in body && 'nodes' in body && Array.isArray(body.nodes);

@@ -2,8 +2,8 @@
  * Lists and controls the containers of the Compose projects on this machine. Docker reports each container's folder, project, service and published
  * port.
  */
-import type { OutsideVerb, Result } from '../../console/control/outside.ts';
-import { docker, dockerMeanwhile } from './docker.ts';
+import type { ProcessCommandName, Result } from '../../console/control/outside.ts';
+import { runDocker, runDockerAsync } from './docker.ts';
 
 export interface Container {
   readonly id: string;
@@ -31,16 +31,16 @@ interface Inspected {
 
 const label = 'com.docker.compose';
 
-export function containers(): readonly Container[] {
-  const listed = docker(['ps', '--all', '--quiet', '--filter', `label=${label}.project`]);
+export function listContainers(): readonly Container[] {
+  const listed = runDocker(['ps', '--all', '--quiet', '--filter', `label=${label}.project`]);
   const ids = listed.ok ? listed.output.split('\n').filter((id) => id !== '') : [];
   if (ids.length === 0) return [];
-  const { ok, output } = docker(['inspect', '--type', 'container', ...ids]);
-  return ok ? containersIn(output) : [];
+  const { ok, output } = runDocker(['inspect', '--type', 'container', ...ids]);
+  return ok ? parseContainers(output) : [];
 }
 
 /** Parses the output of `docker inspect`. */
-export const containersIn = (inspected: string): readonly Container[] =>
+export const parseContainers = (inspected: string): readonly Container[] =>
   (JSON.parse(inspected) as readonly Inspected[]).map(({ Id, Config, HostConfig, NetworkSettings }) => ({
     id: Id,
     project: Config.Labels[`${label}.project`] ?? '',
@@ -58,7 +58,7 @@ const firstHostPort = (ports: Readonly<Record<string, readonly Binding[] | null>
     .map(({ HostPort }) => Number(HostPort))
     .find((port) => port > 0);
 
-const dockerCommands: Readonly<Record<OutsideVerb, string>> = {
+const dockerCommands: Readonly<Record<ProcessCommandName, string>> = {
   kill: 'kill',
   wipe: 'kill',
   stop: 'stop',
@@ -67,15 +67,15 @@ const dockerCommands: Readonly<Record<OutsideVerb, string>> = {
   resume: 'unpause',
 };
 
-export async function actOn({ id, service, image }: Container, command: OutsideVerb): Promise<Result> {
-  const firstResult = await dockerMeanwhile([dockerCommands[command], id]);
+export async function controlContainer({ id, service, image }: Container, command: ProcessCommandName): Promise<Result> {
+  const firstResult = await runDockerAsync([dockerCommands[command], id]);
   // A node's state is in a volume, which outlives its container. A temporary container without a network empties it.
   const wipeArgs = ['run', '--rm', '--network', 'none', '--volumes-from', id, image, 'find', '/var/lib/lockstep', '-mindepth', '1', '-delete'];
   // A node that the console paused blocks itself until this helper process ends.
   const resumeArgs = ['exec', id, 'sh', '-c', 'kill $(cat /tmp/paused)'];
   const isDown = firstResult.ok || /is not running/i.test(firstResult.output);
   const followUpArgs = command === 'wipe' ? isDown && wipeArgs : command === 'resume' && !firstResult.ok && resumeArgs;
-  const lastResult = followUpArgs === false ? firstResult : await dockerMeanwhile(followUpArgs);
+  const lastResult = followUpArgs === false ? firstResult : await runDockerAsync(followUpArgs);
   // If both ways to resume fail, report the engine's error. The shell only reports a missing file.
   const { ok, output } = command === 'resume' && !lastResult.ok ? firstResult : lastResult;
   return ok
@@ -84,8 +84,8 @@ export async function actOn({ id, service, image }: Container, command: OutsideV
 }
 
 /** Returns the operator token from the console's environment, or else from its log at its last start. */
-export function tokenOf({ id, env }: Container): string | undefined {
+export function readOperatorToken({ id, env }: Container): string | undefined {
   if (env.OPERATOR_TOKEN) return env.OPERATOR_TOKEN;
-  const { output } = docker(['logs', id]);
+  const { output } = runDocker(['logs', id]);
   return [...output.matchAll(/#token=([\w-]{16,128})/g)].at(-1)?.[1];
 }

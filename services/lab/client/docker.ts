@@ -15,7 +15,7 @@ const everyProfile = ['--profile', 'ten'] as const;
 /** Returns a function that runs `docker compose` for a separate project, with the project's Compose file and `override`. */
 export function composeProject(project: string, override: string, env: Readonly<Record<string, string>>): (...args: readonly string[]) => Result {
   return (...args) => {
-    const { ok, output } = docker(
+    const { ok, output } = runDocker(
       ['compose', '-p', project, ...everyProfile, '-f', 'docker-compose.yml', '-f', override, ...args],
       env,
       composeTimeoutMs,
@@ -25,7 +25,7 @@ export function composeProject(project: string, override: string, env: Readonly<
 }
 
 /** Runs `docker` in the project's folder. If Docker is not installed, the result is a failure. */
-export function docker(
+export function runDocker(
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
   timeoutMs: number = defaultTimeoutMs,
@@ -41,7 +41,7 @@ export function docker(
 }
 
 /** Runs `docker` without blocking, for slow commands such as the restart of a container. */
-export const dockerMeanwhile = (args: readonly string[]): Promise<{ readonly ok: boolean; readonly output: string }> =>
+export const runDockerAsync = (args: readonly string[]): Promise<{ readonly ok: boolean; readonly output: string }> =>
   new Promise((resolve) => {
     execFile('docker', args, { cwd: dockerFolder, timeout: defaultTimeoutMs }, (error, stdout, stderr) =>
       resolve({ ok: error === null, output: error === null ? stdout : stderr }),

@@ -8,35 +8,35 @@ import { realpathSync } from 'node:fs';
 import { findNode } from '../../../shared/scenario/command-parser.ts';
 import { consoleId } from '../../common/cluster.ts';
 import { isInstalled, packageFolder } from '../../common/package.ts';
-import type { Act } from '../../console/control/outside.ts';
-import { Failure, misused } from '../failure.ts';
-import { loopback, portIn } from '../launcher/ports.ts';
+import type { RunProcessCommand } from '../../console/control/outside.ts';
+import { Failure, usageFailure } from '../failure.ts';
+import { loopback, readPortVariable } from '../launcher/ports.ts';
 import { clusterOfService } from './compose-service.ts';
-import type { Place } from './console-client.ts';
-import { actOn, type Container, containers, tokenOf } from './containers.ts';
-import { launcherClient } from './launcher-client.ts';
-import { type Expired, passing } from './passing.ts';
+import type { ConsoleEndpoint } from './console-client.ts';
+import { type Container, controlContainer, listContainers, readOperatorToken } from './containers.ts';
+import { createLauncherClient } from './launcher-client.ts';
+import { createTimedFaults, type ExpiryResult } from './passing.ts';
 import { findRuns, isAlive, type RunFile } from './run-file.ts';
-import { undoFiles } from './undo-files.ts';
+import { createFileUndoStore } from './undo-files.ts';
 
 /** A handle to a running cluster. */
-export interface Cluster {
+export interface RunningCluster {
   readonly runtime: 'processes' | 'docker';
   /** The name shown to the user: the console's URL, or the Compose project. */
   readonly name: string;
-  readonly console: Place;
+  readonly console: ConsoleEndpoint;
   /** Resolves an id or a name, in any letter case (the lab sheet writes KMC), to a node's name. */
   nameOf(nameOrId: string): string;
   /** Kills, pauses or restarts a node or the console from outside its process. */
-  readonly control: Act;
+  readonly control: RunProcessCommand;
   /**
    * Ends the timed faults that `control` began, unless other faults outlast them. The caller must call it before it exits. Absent if the cluster ends
    * timed faults without the caller.
    */
-  readonly undoTimedFaults?: () => Promise<readonly Expired[]>;
+  readonly undoTimedFaults?: () => Promise<readonly ExpiryResult[]>;
 }
 
-export interface Wanted {
+export interface ClusterSelector {
   /** A Compose project, which may have been started from any folder. */
   readonly project?: string | undefined;
   /** CONSOLE_PORT, which selects one of several clusters. */
@@ -50,13 +50,21 @@ export interface Candidates {
   readonly containers: () => readonly Container[];
 }
 
-export function findCluster(project: string | undefined, env: NodeJS.ProcessEnv = process.env): Cluster {
-  const selector = { project, port: portIn(env, 'CONSOLE_PORT') || undefined };
+export function findCluster(project: string | undefined, env: NodeJS.ProcessEnv = process.env): RunningCluster {
+  const selector = { project, port: readPortVariable(env, 'CONSOLE_PORT') || undefined };
   // The user of an installed package keeps the Compose file in the working directory.
-  return clusterOfService(env) ?? chosen(selector, { runs: findRuns(), containers }, packageFolder, isInstalled ? process.cwd() : packageFolder);
+  return (
+    clusterOfService(env) ??
+    selectCluster(selector, { runs: findRuns(), containers: listContainers }, packageFolder, isInstalled ? process.cwd() : packageFolder)
+  );
 }
 
-export function chosen({ project, port }: Wanted, found: Candidates, checkout: string, composeFolder: string = checkout): Cluster {
+export function selectCluster(
+  { project, port }: ClusterSelector,
+  found: Candidates,
+  checkout: string,
+  composeFolder: string = checkout,
+): RunningCluster {
   const isThisCheckout = (folder: string): boolean => realPath(folder) === realPath(checkout);
   if (project !== undefined) {
     const [named] = projectsIn(found.containers()).filter(({ name }) => name === project);
@@ -94,10 +102,10 @@ function realPath(folder: string): string {
   }
 }
 
-const processCluster = (run: RunFile): Cluster => {
+const processCluster = (run: RunFile): RunningCluster => {
   const { consoleUrl, token, consolePid, nodes } = run;
   const ended = consolePid === undefined || !isAlive(consolePid);
-  const { control, undoAll: undoTimedFaults } = launcherClient(run);
+  const { control, undoAll: undoTimedFaults } = createLauncherClient(run);
   return {
     runtime: 'processes',
     name: consoleUrl,
@@ -110,7 +118,7 @@ const processCluster = (run: RunFile): Cluster => {
 
 function resolveName(nameOrId: string, all: readonly { readonly id: number; readonly name: string }[]): string {
   const found = findNode(all, nameOrId);
-  if (found === undefined) throw misused(`there is no node ${nameOrId}: use one of ${all.map(({ name }) => name).join(', ')}`);
+  if (found === undefined) throw usageFailure(`there is no node ${nameOrId}: use one of ${all.map(({ name }) => name).join(', ')}`);
   return found.name;
 }
 
@@ -128,17 +136,17 @@ function projectsIn(all: readonly Container[]): readonly Project[] {
     .map(({ project: name, folder, port }) => ({ name, folder, port, containers: all.filter((each) => each.project === name) }));
 }
 
-function containerCluster({ name, port, containers: all }: Project): Cluster {
+function containerCluster({ name, port, containers: all }: Project): RunningCluster {
   const console = all.find(({ service }) => service === 'console');
   const nodes = all.filter(({ service, env }) => env.NODE_NAME !== undefined || service === 'console');
   const containerOf = (node: string): Container | undefined => all.find(({ service }) => service === node);
-  const controlNode: Act = async (command, node) => {
+  const controlNode: RunProcessCommand = async (command, node) => {
     const container = containerOf(node);
-    return container === undefined ? { ok: false, error: `there is no container for ${node}` } : actOn(container, command);
+    return container === undefined ? { ok: false, error: `there is no container for ${node}` } : controlContainer(container, command);
   };
-  const { control, undoAll: undoTimedFaults } = passing(
+  const { control, undoAll: undoTimedFaults } = createTimedFaults(
     controlNode,
-    undoFiles((node) => containerOf(node)?.id ?? 'none'),
+    createFileUndoStore((node) => containerOf(node)?.id ?? 'none'),
   );
   return {
     runtime: 'docker',
@@ -146,7 +154,7 @@ function containerCluster({ name, port, containers: all }: Project): Cluster {
     console: {
       consoleUrl: `http://${loopback}:${port}`,
       get token() {
-        return console && tokenOf(console);
+        return console && readOperatorToken(console);
       },
     },
     nameOf: (nameOrId) =>

@@ -1,22 +1,22 @@
 /** The client for the launcher's control server, which kills, pauses and restarts the processes of a cluster. */
 import { parseJson } from '../../../shared/formats/json.ts';
-import { type OutsideVerb, undone } from '../../console/control/outside.ts';
+import { type ProcessCommandName, undoCommands } from '../../console/control/outside.ts';
 import { Failure } from '../failure.ts';
 import type { LauncherRequest } from '../launcher/line.ts';
-import type { Expired, Passing } from './passing.ts';
-import { ask } from './request.ts';
+import type { ExpiryResult, TimedFaults } from './passing.ts';
+import { sendRequest } from './request.ts';
 import type { RunFile } from './run-file.ts';
 
 /** The launcher answers a restart only when the node listens again. */
 const timeoutMs = 30_000;
 
 /** The launcher times the faults, because only it also knows the faults from the web UI. */
-export function launcherClient(run: Pick<RunFile, 'line' | 'token'>): Omit<Passing, 'expire'> {
-  const timed = new Map<string, { readonly verb: OutsideVerb; readonly deadline: number }>();
+export function createLauncherClient(run: Pick<RunFile, 'line' | 'token'>): Omit<TimedFaults, 'expire'> {
+  const timed = new Map<string, { readonly verb: ProcessCommandName; readonly deadline: number }>();
   return {
     async control(command, node, duration) {
       const result = await send(run, { verb: command, node, lasts: duration });
-      const undo = undone[command];
+      const undo = undoCommands[command];
       if (result.ok && undo !== undefined && duration !== undefined)
         timed.set(node, { verb: undo, deadline: Math.max(Date.now() + duration / 1_000, timed.get(node)?.deadline ?? 0) });
       return result;
@@ -25,10 +25,10 @@ export function launcherClient(run: Pick<RunFile, 'line' | 'token'>): Omit<Passi
   };
 }
 
-async function send({ line: controlUrl, token }: Pick<RunFile, 'line' | 'token'>, request: LauncherRequest): Promise<Expired> {
+async function send({ line: controlUrl, token }: Pick<RunFile, 'line' | 'token'>, request: LauncherRequest): Promise<ExpiryResult> {
   const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
-  const answer = await ask(controlUrl, { method: 'POST', headers, body: JSON.stringify(request), timeoutMs }).catch(() => {
+  const answer = await sendRequest(controlUrl, { method: 'POST', headers, body: JSON.stringify(request), timeoutMs }).catch(() => {
     throw new Failure(`the launcher of the cluster does not answer at ${controlUrl}`);
   });
-  return (parseJson(answer.body) ?? { ok: false, error: `the launcher answered with status ${answer.status}` }) as Expired;
+  return (parseJson(answer.body) ?? { ok: false, error: `the launcher answered with status ${answer.status}` }) as ExpiryResult;
 }

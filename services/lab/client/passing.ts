@@ -1,9 +1,9 @@
 /** Undoes `kill`, `wipe` and `pause` when their duration has passed. If several overlap on a node, the last to end undoes them. */
-import { type Act, type OutsideVerb, type Result, undone } from '../../console/control/outside.ts';
+import { type ProcessCommandName, type Result, type RunProcessCommand, undoCommands } from '../../console/control/outside.ts';
 
 /** The command that brings back a node that is down or paused, and when it is due. */
 export interface PendingUndo {
-  readonly undo: OutsideVerb;
+  readonly undo: ProcessCommandName;
   /** Wall-clock milliseconds, which several programs can compare. `null` if the fault lasts until it is undone. */
   readonly until: number | null;
 }
@@ -14,22 +14,22 @@ export type UndoStore = Pick<Map<string, PendingUndo>, 'get'> & {
   delete(node: string): unknown;
 };
 
-export interface Expired extends Result {
+export interface ExpiryResult extends Result {
   /** Another fault lasts longer, so the node stays as it is. */
   readonly remains?: true;
   /** This call undid the fault; it had not ended before. */
   readonly undid?: true;
 }
 
-export interface Passing {
-  readonly control: Act;
+export interface TimedFaults {
+  readonly control: RunProcessCommand;
   /** Undoes the faults of a node now, unless one of them lasts beyond `deadline`, in wall-clock milliseconds. */
-  expire(node: string, deadline: number): Promise<Expired>;
+  expire(node: string, deadline: number): Promise<ExpiryResult>;
   /** Ends the timed faults that `control` began, without waiting for their deadlines. */
-  undoAll(): Promise<readonly Expired[]>;
+  undoAll(): Promise<readonly ExpiryResult[]>;
 }
 
-export function passing(control: Act, store: UndoStore = new Map()): Passing {
+export function createTimedFaults(control: RunProcessCommand, store: UndoStore = new Map()): TimedFaults {
   const deadlines = new Map<string, number>();
   const queues = new Map<string, Promise<unknown>>();
 
@@ -39,7 +39,7 @@ export function passing(control: Act, store: UndoStore = new Map()): Passing {
     return done;
   }
 
-  const expire = (node: string, deadline: number): Promise<Expired> =>
+  const expire = (node: string, deadline: number): Promise<ExpiryResult> =>
     enqueue(node, async () => {
       const pending = store.get(node);
       if (pending === undefined) return { ok: true };
@@ -50,8 +50,8 @@ export function passing(control: Act, store: UndoStore = new Map()): Passing {
       return { ...result, undid: true };
     });
 
-  async function inject(command: OutsideVerb, node: string, duration: number | undefined): Promise<Result> {
-    const undo = undone[command];
+  async function inject(command: ProcessCommandName, node: string, duration: number | undefined): Promise<Result> {
+    const undo = undoCommands[command];
     const pending = store.get(node);
     const same = pending?.undo === undo ? pending : undefined;
     // The store may be out of date if the user started the node manually. Only a refusal shows that the earlier fault is still active.
@@ -65,7 +65,7 @@ export function passing(control: Act, store: UndoStore = new Map()): Passing {
     return result.ok ? result : { ok: true };
   }
 
-  function scheduleUndo(node: string, undo: OutsideVerb, duration: number | undefined, earlier: PendingUndo | undefined): void {
+  function scheduleUndo(node: string, undo: ProcessCommandName, duration: number | undefined, earlier: PendingUndo | undefined): void {
     const deadline = Date.now() + (duration ?? 0) / 1_000;
     store.set(node, { undo, until: duration === undefined || earlier?.until === null ? null : Math.max(deadline, earlier?.until ?? 0) });
     if (duration === undefined) return;

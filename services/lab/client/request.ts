@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 /** If NODE_USE_ENV_PROXY is set, the global agent sends even loopback requests to HTTP_PROXY. A separate agent does not. */
 const directAgent = new Agent({ keepAlive: true });
 
-export interface Asked {
+export interface HttpRequestOptions {
   readonly method?: 'GET' | 'POST';
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
@@ -13,13 +13,13 @@ export interface Asked {
   readonly timeoutMs: number;
 }
 
-export interface Answer {
+export interface HttpResponse {
   readonly status: number;
   readonly body: string;
 }
 
 /** Rejects if the connection fails or the response does not arrive in time. */
-export function ask(url: string, { method = 'GET', headers = {}, body, timeoutMs }: Asked): Promise<Answer> {
+export function sendRequest(url: string, { method = 'GET', headers = {}, body, timeoutMs }: HttpRequestOptions): Promise<HttpResponse> {
   return new Promise((resolve, reject) => {
     const signal = AbortSignal.timeout(timeoutMs);
     const outgoing = request(url, { agent: directAgent, method, headers: { ...headers }, signal }, (response) => {

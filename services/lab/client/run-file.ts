@@ -83,7 +83,7 @@ export function isAlive(pid: number): boolean {
 }
 
 /** Removes the folders of clusters whose launcher was killed before it could clean up. */
-export function sweep(folder: string): void {
+export function removeStaleClusters(folder: string): void {
   for (const { name, pid } of listClusterFolders(folder)) if (!isAlive(pid)) rmSync(join(folder, name), { recursive: true, force: true });
 }
 

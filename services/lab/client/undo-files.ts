@@ -5,7 +5,7 @@ import type { PendingUndo, UndoStore } from './passing.ts';
 import { privateFolder } from './run-file.ts';
 
 /** `idOf` gives a key that is unique to the node and its cluster, so that a new cluster starts without faults. */
-export function undoFiles(idOf: (node: string) => string): UndoStore {
+export function createFileUndoStore(idOf: (node: string) => string): UndoStore {
   const pathOf = (node: string): string => join(privateFolder(), `undo-${idOf(node)}.json`);
   return {
     get(node) {

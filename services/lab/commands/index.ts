@@ -18,18 +18,18 @@ const sources: Readonly<Record<string, readonly (readonly [names: string, regist
     ['elect', async () => (await import('./cluster/elect.ts')).registerElect],
     ['enter', async () => (await import('./cluster/enter.ts')).registerEnter],
     ['switch', async () => (await import('./cluster/switch.ts')).registerSwitch],
-    ['agent', async () => (await import('./cluster/hands.ts')).registerHands],
+    ['agent', async () => (await import('./cluster/hands.ts')).registerAgent],
   ],
-  'Fault injection: processes': [['kill wipe stop restart pause resume', async () => (await import('./faults/act.ts')).registerActs]],
+  'Fault injection: processes': [['kill wipe stop restart pause resume', async () => (await import('./faults/act.ts')).registerProcessCommands]],
   'Fault injection: inside a node (clocks, stalls, crashes)': [
     [
       'step strobe drift wander sine leap flip steady freeze thaw lie stall slow crash',
-      async () => (await import('./faults/disturb.ts')).registerDisturbances,
+      async () => (await import('./faults/disturb.ts')).registerNodeFaults,
     ],
     ['scramble', async () => (await import('./faults/scramble.ts')).registerScramble],
   ],
   'Fault injection: network links': [
-    ['partition delay lose burst duplicate reorder corrupt hold break heal drop', async () => (await import('./faults/links.ts')).registerLinks],
+    ['partition delay lose burst duplicate reorder corrupt hold break heal drop', async () => (await import('./faults/links.ts')).registerLinkFaults],
   ],
   'Fault injection: random faults': [['nemesis profile', async () => (await import('./faults/nemesis.ts')).registerNemesis]],
   'Deterministic simulation': [
@@ -52,14 +52,14 @@ const sources: Readonly<Record<string, readonly (readonly [names: string, regist
 };
 
 /** Each module, with its heading and the commands that it registers. */
-export const verbSources = Object.entries(sources).flatMap(([heading, modules]) =>
+export const commandSources = Object.entries(sources).flatMap(([heading, modules]) =>
   modules.map(([names, register]) => ({ heading, commands: names.split(' '), register })),
 );
 
 /** Registers the command `name`. If there is no such command, registers all commands in the order of the help. */
-export async function registerVerbs(program: Command, name: string | undefined): Promise<void> {
-  const requested = verbSources.find(({ commands: verbs }) => verbs.includes(name?.toLowerCase() ?? ''));
-  for (const { heading, register } of requested === undefined ? verbSources : [requested]) {
+export async function registerCommands(program: Command, name: string | undefined): Promise<void> {
+  const requested = commandSources.find(({ commands: verbs }) => verbs.includes(name?.toLowerCase() ?? ''));
+  for (const { heading, register } of requested === undefined ? commandSources : [requested]) {
     program.commandsGroup(`${heading}:`);
     (await register())(program);
   }

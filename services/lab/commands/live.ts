@@ -4,9 +4,9 @@ import type { Command } from 'commander';
 import { findNode } from '../../../shared/scenario/command-parser.ts';
 import type { Result } from '../../console/control/outside.ts';
 import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
-import { type Place, sendCommand } from '../client/console-client.ts';
-import { type Cluster, findCluster } from '../client/find.ts';
-import { Failure, misused } from '../failure.ts';
+import { type ConsoleEndpoint, sendCommand } from '../client/console-client.ts';
+import { findCluster, type RunningCluster } from '../client/find.ts';
+import { Failure, usageFailure } from '../failure.ts';
 
 export interface LiveFlags {
   readonly project?: string | undefined;
@@ -14,20 +14,20 @@ export interface LiveFlags {
 }
 
 /** The result of a command: `fields` for `--json`, and `text` for the terminal. */
-export interface Done {
+export interface CommandOutput {
   readonly fields: object;
   readonly text: string;
 }
 
-export const live = (command: Command): Command =>
+export const addLiveOptions = (command: Command): Command =>
   command
     .option('--project <name>', 'use this Compose project (default: the cluster started from this folder)')
     .option('--json', 'print one JSON object');
 
 /** Finds the cluster, runs `action` on it and prints the result. `logProgress` prints a line while the action is still running. */
-export async function onCluster(
+export async function runOnCluster(
   { project, json }: LiveFlags,
-  action: (cluster: Cluster, logProgress: (line: string) => void) => Promise<Done>,
+  action: (cluster: RunningCluster, logProgress: (line: string) => void) => Promise<CommandOutput>,
 ): Promise<void> {
   const cluster = findCluster(project);
   const clusterLabel = `(${cluster.runtime}, ${cluster.name})`;
@@ -40,17 +40,18 @@ export async function onCluster(
 }
 
 /** Sends a command to the console. Throws a `Failure` if the console rejects it. */
-export async function order(endpoint: Place, commandName: string, args: readonly string[]): Promise<Result> {
+export async function executeCommand(endpoint: ConsoleEndpoint, commandName: string, args: readonly string[]): Promise<Result> {
   const result = await sendCommand(endpoint, { id: randomUUID(), verb: commandName, args });
   const { ok, error = `${commandName} ${args.join(' ')} failed`, isUsageError } = result;
-  if (!ok) throw isUsageError === true ? misused(error) : new Failure(error);
+  if (!ok) throw isUsageError === true ? usageFailure(error) : new Failure(error);
   return result;
 }
 
 /** Returns the node with this name or id, among those of `role` if one is given. Throws a usage error if there is none. */
-export function nodeNamed({ nodes }: Pick<StateView, 'nodes'>, nameOrId: string, role?: NodeView['role']): NodeView {
+export function requireNodeView({ nodes }: Pick<StateView, 'nodes'>, nameOrId: string, role?: NodeView['role']): NodeView {
   const candidates = nodes.filter((node) => role === undefined || node.role === role);
   const found = findNode(candidates, nameOrId);
-  if (found === undefined) throw misused(`there is no ${role ?? 'node'} ${nameOrId}: use one of ${candidates.map(({ name }) => name).join(', ')}`);
+  if (found === undefined)
+    throw usageFailure(`there is no ${role ?? 'node'} ${nameOrId}: use one of ${candidates.map(({ name }) => name).join(', ')}`);
   return found;
 }

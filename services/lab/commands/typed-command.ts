@@ -1,18 +1,18 @@
 /** Parses a cluster command from the command line, with the parser that timelines and the HTTP API use. Commander only provides its help. */
 import type { Command } from 'commander';
 import { type ClusterCommand, optionsOf, parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
-import { misused } from '../failure.ts';
+import { usageFailure } from '../failure.ts';
 
 /**
  * Needs no cluster, so that a mistake is reported even if none runs. Any argument is therefore accepted as the name of a node, and the caller must look
  * it up. `V` must include the name of `command`.
  */
-export function typedCommand<V extends ClusterCommand['verb']>(command: Command): ClusterCommand & { readonly verb: V } {
+export function parseCommandLine<V extends ClusterCommand['verb']>(command: Command): ClusterCommand & { readonly verb: V } {
   const options = optionsOf(command.name())
     .filter((name) => command.getOptionValueSource(name) === 'cli')
     .map((name) => `--${name}=${command.getOptionValue(name)}`);
   const nodes = [...command.args, command.getOptionValue('from') ?? []].flat().map((name) => ({ id: Number.NaN, name }));
   const parsed = parseClusterCommand([command.name(), ...command.args, ...options], { nodes, seed: 0 });
-  if (!parsed.ok) throw misused(parsed.error);
+  if (!parsed.ok) throw usageFailure(parsed.error);
   return parsed.command as ClusterCommand & { readonly verb: V };
 }

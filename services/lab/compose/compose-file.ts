@@ -17,13 +17,13 @@ interface Size {
 const port = 4100;
 
 /** Formats the value of `CLUSTER`. */
-export const clusterText = (nodes: readonly LabNode[]): string =>
+export const formatClusterVariable = (nodes: readonly LabNode[]): string =>
   nodes.map(({ id, name, role }) => `${id}=${name}${role === 'member' ? '' : `:${role}`}@${name}:${port}`).join(',');
 
-export function composeFile(checkedIn: string, { members, spare = 0 }: Size): string {
+export function generateComposeFile(checkedIn: string, { members, spare = 0 }: Size): string {
   const document = parseTemplate(checkedIn);
   const nodes = membersOf(members + spare);
-  setScalar(document, ['x-env', 'CLUSTER'], `\${CLUSTER:-${clusterText(clusterOf(members))}}`);
+  setScalar(document, ['x-env', 'CLUSTER'], `\${CLUSTER:-${formatClusterVariable(clusterOf(members))}}`);
   setIntervals(document, nodes.length);
   removeProfileComments(document, nodes.slice(0, members));
   replaceMembers(document, nodes, (service, node, index) => {

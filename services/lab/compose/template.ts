@@ -1,7 +1,7 @@
 /** Reads, edits and prints the checked-in Compose and stack files as YAML documents, which keeps their anchors and comments. */
 import { type Document, isMap, isScalar, type Node, Pair, parseDocument, Scalar, visit, type YAMLMap } from 'yaml';
-import { clusterOf, type LabNode, mostMembers } from '../launcher/cluster.ts';
-import { stretched } from '../launcher/stretch.ts';
+import { clusterOf, type LabNode, maxLabMembers } from '../launcher/cluster.ts';
+import { scaleIntervals } from '../launcher/stretch.ts';
 
 export type Mapping = YAMLMap<Scalar<string>, Node>;
 
@@ -51,7 +51,7 @@ export function setScalar(parent: Document | Mapping, path: readonly (string | n
 
 /** Sets longer default intervals for a large cluster. The user's environment still overrides them. */
 export function setIntervals(document: Document, members: number): void {
-  for (const [name, ms] of Object.entries(stretched(members)?.env ?? {})) {
+  for (const [name, ms] of Object.entries(scaleIntervals(members)?.env ?? {})) {
     const value = new Scalar(`\${${name}:-${ms}}`);
     value.type = Scalar.QUOTE_DOUBLE;
     mappingAt(document, 'x-env').add(new Pair(new Scalar(name), value), true);
@@ -71,7 +71,7 @@ export function replaceMembers(
   nodes: readonly LabNode[],
   customise: (service: Mapping, node: LabNode, index: number) => void,
 ): void {
-  const possible = membersOf(mostMembers);
+  const possible = membersOf(maxLabMembers);
   const services = mappingAt(document, 'services');
   const first = mappingAt(document, 'services', possible[0]?.name ?? '');
   const entries = nodes.map((node, index) => {

@@ -6,7 +6,7 @@
  */
 import { type ChildProcess, fork } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
-import { guard } from './guard.ts';
+import { guardPausedProcess } from './guard.ts';
 
 interface Program {
   /** Passed as an argument, so that it appears in process listings. */
@@ -17,7 +17,7 @@ interface Program {
   readonly logFile: string;
 }
 
-export interface Ended {
+export interface ExitStatus {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
 }
@@ -26,12 +26,12 @@ export interface Child {
   readonly pid: number | undefined;
   /** Resolves to `true` when the child listens, or to `false` if it exits first. */
   readonly ready: Promise<boolean>;
-  readonly exited: Promise<Ended>;
+  readonly exited: Promise<ExitStatus>;
   isAlive(): boolean;
   isPaused(): boolean;
   signal(signal: NodeJS.Signals): void;
   /** Sends SIGTERM, and SIGKILL after `graceMs`. */
-  stop(graceMs: number): Promise<Ended>;
+  stop(graceMs: number): Promise<ExitStatus>;
   send(message: object): void;
 }
 
@@ -41,15 +41,15 @@ export interface Child {
  */
 const nodeOptions: readonly string[] = ['--max-old-space-size=128', '--max-semi-space-size=1', '--disable-proto=delete'];
 
-export function start({ name, script, env, logFile }: Program, onMessage: (message: unknown) => void): Child {
+export function startChild({ name, script, env, logFile }: Program, onMessage: (message: unknown) => void): Child {
   const log = openSync(logFile, 'a', 0o600);
   const child: ChildProcess = fork(script, [name], { env, execArgv: [...nodeOptions], detached: true, stdio: ['ignore', log, log, 'ipc'] });
   closeSync(log);
-  let exitStatus: Ended | undefined;
+  let exitStatus: ExitStatus | undefined;
   let isPaused = false;
   let cancelGuard = (): void => undefined;
 
-  const exited = new Promise<Ended>((resolve) => {
+  const exited = new Promise<ExitStatus>((resolve) => {
     const finish = (code: number | null, signal: NodeJS.Signals | null): void => {
       exitStatus = { code, signal };
       cancelGuard();
@@ -69,7 +69,7 @@ export function start({ name, script, env, logFile }: Program, onMessage: (messa
 
   function signal(name: NodeJS.Signals): void {
     if (exitStatus !== undefined || child.pid === undefined) return;
-    if (name === 'SIGSTOP' && !isPaused) cancelGuard = guard(child.pid);
+    if (name === 'SIGSTOP' && !isPaused) cancelGuard = guardPausedProcess(child.pid);
     child.kill(name);
     if (name === 'SIGSTOP') isPaused = true;
     if (name !== 'SIGCONT') return;

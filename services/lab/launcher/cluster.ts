@@ -30,9 +30,9 @@ const devices: readonly LabNode[] = [
 
 const ledger: LabNode = { id: 103, name: 'ledger', role: 'ledger', offsetMs: 170, driftPpm: -20 };
 
-export const fewestMembers = 1;
+export const minLabMembers = 1;
 /** Every node is a separate process or container. Use the simulator for larger clusters. */
-export const mostMembers = 50;
+export const maxLabMembers = 50;
 
 /** Returns members 1 to `count` (the highest leads), the two devices, and the ledger. */
 export const clusterOf = (count: number = members.length): readonly LabNode[] => [

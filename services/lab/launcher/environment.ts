@@ -8,7 +8,7 @@ import type { LabNode } from './cluster.ts';
 import { loopback, type Ports } from './ports.ts';
 
 /** An omitted setting comes from the launcher's own environment, or else from the program's default. */
-export interface Settings {
+export interface LaunchSettings {
   readonly clock?: 'cristian' | 'berkeley' | undefined;
   readonly election?: Algorithm | undefined;
   readonly mode?: Mode | undefined;
@@ -23,7 +23,7 @@ export interface Settings {
   readonly env?: Readonly<Record<string, string>> | undefined;
 }
 
-export interface Place {
+export interface Workspace {
   readonly folder: string;
   readonly ports: Ports;
   readonly token: string;
@@ -35,7 +35,7 @@ export const keyFileIn = (folder: string): string => join(folder, 'cluster.key')
 export const stateDirIn = (folder: string, name: string): string => join(folder, `${name}-state`);
 export const portOf = (ports: Ports, id: number): number => ports.base + id;
 
-export function nodeEnvironment(node: LabNode, nodes: readonly LabNode[], settings: Settings, workspace: Place): Environment {
+export function nodeEnvironment(node: LabNode, nodes: readonly LabNode[], settings: LaunchSettings, workspace: Workspace): Environment {
   return {
     ...commonEnvironment(nodes, settings, workspace),
     NODE_ID: `${node.id}`,
@@ -45,13 +45,13 @@ export function nodeEnvironment(node: LabNode, nodes: readonly LabNode[], settin
     DRIFT_PPM: `${node.driftPpm}`,
     // NTP uses UDP, so it can share the number of the node's TCP port.
     NTP_PORT: `${portOf(workspace.ports, node.id)}`,
-    ...given({ SEED: settings.seed }),
+    ...definedVariables({ SEED: settings.seed }),
     ...settings.env,
     ...node.env,
   };
 }
 
-export const consoleEnvironment = (nodes: readonly LabNode[], settings: Settings, workspace: Place): Environment => ({
+export const consoleEnvironment = (nodes: readonly LabNode[], settings: LaunchSettings, workspace: Workspace): Environment => ({
   ...commonEnvironment(nodes, settings, workspace),
   RUNTIME: 'processes',
   CONSOLE_PORT: `${workspace.ports.console}`,
@@ -63,15 +63,15 @@ export const consoleEnvironment = (nodes: readonly LabNode[], settings: Settings
 
 const commonEnvironment = (
   nodes: readonly LabNode[],
-  { clock, election, mode, mutex, rhoPpm, linkDelay, linkLoss }: Settings,
-  { folder, ports }: Place,
+  { clock, election, mode, mutex, rhoPpm, linkDelay, linkLoss }: LaunchSettings,
+  { folder, ports }: Workspace,
 ): Environment => ({
   NODE_ENV: 'production',
   CLUSTER: nodes.map(({ id, name, role }) => `${id}=${name}:${role}@${loopback}:${portOf(ports, id)}`).join(','),
   KEY_FILE: keyFileIn(folder),
   LISTEN_HOST: loopback,
-  ...given({ CLOCK: clock, ELECTION: election, MODE: mode, MUTEX: mutex, RHO_PPM: rhoPpm, LINK_DELAY: linkDelay, LINK_LOSS: linkLoss }),
+  ...definedVariables({ CLOCK: clock, ELECTION: election, MODE: mode, MUTEX: mutex, RHO_PPM: rhoPpm, LINK_DELAY: linkDelay, LINK_LOSS: linkLoss }),
 });
 
-export const given = (values: Readonly<Record<string, string | number | undefined>>): Environment =>
+export const definedVariables = (values: Readonly<Record<string, string | number | undefined>>): Environment =>
   Object.fromEntries(Object.entries(values).flatMap(([name, value]) => (value === undefined ? [] : [[name, `${value}`]])));

@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 
 /** Call this before pausing the process. The returned function cancels the guard. */
-export function guard(pid: number): () => void {
+export function guardPausedProcess(pid: number): () => void {
   const shell = spawn('/bin/sh', ['-c', 'read -r _; kill -CONT "$0"', `${pid}`], { detached: true, stdio: ['pipe', 'ignore', 'ignore'] });
   // If there is no shell, the process is paused without a guard.
   shell.once('error', () => undefined);

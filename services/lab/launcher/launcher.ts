@@ -9,7 +9,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { longestSpell } from '../../../shared/faults/deeds.ts';
+import { maxFaultDuration } from '../../../shared/faults/deeds.ts';
 import type { Duration } from '../../../shared/time.ts';
 import { bootId } from '../../common/clock.ts';
 import { readConfig as readNodeConfig } from '../../common/config/node-config.ts';
@@ -17,27 +17,27 @@ import { packageFolder } from '../../common/package.ts';
 import { readConfig as readConsoleConfig } from '../../console/config.ts';
 import type { ActedMessage, ActMessage } from '../../console/control/act-line.ts';
 import type { DoneMessage } from '../../console/control/launcher-line.ts';
-import type { OutsideVerb, Result } from '../../console/control/outside.ts';
-import { type Expired, passing } from '../client/passing.ts';
-import { findRuns, privateFolder, runFileIn, sweep, writeRunFile } from '../client/run-file.ts';
-import { cannotStart, exitCodes, Failure, isOfTheSystem, reasonOf } from '../failure.ts';
+import type { ProcessCommandName, Result } from '../../console/control/outside.ts';
+import { createTimedFaults, type ExpiryResult } from '../client/passing.ts';
+import { findRuns, privateFolder, removeStaleClusters, runFileIn, writeRunFile } from '../client/run-file.ts';
+import { cannotStart, exitCodes, Failure, isSystemError, reasonOf } from '../failure.ts';
 import { publicUrl } from './address.ts';
-import { type Child, type Ended, start } from './child.ts';
+import { type Child, type ExitStatus, startChild } from './child.ts';
 import type { LabNode } from './cluster.ts';
-import { consoleEnvironment, keyFileIn, nodeEnvironment, type Place, type Settings, stateDirIn } from './environment.ts';
-import { type LauncherRequest, type Line, openLine } from './line.ts';
-import { lastLines, rotate } from './log-file.ts';
+import { consoleEnvironment, keyFileIn, type LaunchSettings, nodeEnvironment, stateDirIn, type Workspace } from './environment.ts';
+import { type ControlServer, type LauncherRequest, openControlServer } from './line.ts';
+import { readLastLines, rotateLog } from './log-file.ts';
 import { choosePorts, loopback, type Ports } from './ports.ts';
 
-export interface LaunchOptions extends Settings {
+export interface LaunchOptions extends LaunchSettings {
   readonly nodes: readonly LabNode[];
   /** 0 picks free ports. */
   readonly ports: Ports;
   /** Called when a process exits unexpectedly. The others keep running. */
-  readonly onUnexpectedExit?: ((exit: Death) => void) | undefined;
+  readonly onUnexpectedExit?: ((exit: UnexpectedExit) => void) | undefined;
 }
 
-export interface Death extends Ended {
+export interface UnexpectedExit extends ExitStatus {
   readonly name: string;
   readonly lastLines: readonly string[];
 }
@@ -52,7 +52,7 @@ const runFileCheckMs = 1_000;
 /** Resolves when every process listens. If one cannot start, stops the others and throws a `Failure`. */
 export async function launch(options: LaunchOptions): Promise<Launcher> {
   const home = privateFolder();
-  sweep(home);
+  removeStaleClusters(home);
   const ports = await choosePorts(options.nodes, options.ports, alreadyRunningHints(options.ports, home));
   const launcher = new Launcher(options, home, ports);
   try {
@@ -72,7 +72,7 @@ const alreadyRunningHints = ({ console }: Ports, home: string): readonly string[
 
 export class Launcher {
   readonly nodes: readonly LabNode[];
-  readonly workspace: Place;
+  readonly workspace: Workspace;
   readonly consoleUrl: string;
   /** The console's URL for browsers, which may be on another machine. */
   readonly publicUrl: string;
@@ -81,13 +81,13 @@ export class Launcher {
   readonly #programs: ReadonlyMap<string, ManagedProcess>;
   readonly #readyMs = new Map<string, number>();
   readonly #rotation = setInterval(() => {
-    for (const { logFile } of this.#programs.values()) rotate(logFile);
+    for (const { logFile } of this.#programs.values()) rotateLog(logFile);
   }, rotateEveryMs).unref();
   readonly #key = randomBytes(32);
-  readonly #timedFaults = passing((command, name) => this.#enqueue(command, name));
+  readonly #timedFaults = createTimedFaults((command, name) => this.#enqueue(command, name));
   /** Kills, pauses or restarts a process from outside. Commands for the same process run in order. */
   readonly control = this.#timedFaults.control;
-  #controlServer: Line | undefined;
+  #controlServer: ControlServer | undefined;
   #runFileTimer: NodeJS.Timeout | undefined;
   #stopping = false;
 
@@ -144,13 +144,13 @@ export class Launcher {
         this.#readyMs.set(program.name, performance.now() - began);
       }),
     );
-    this.#controlServer = await openLine(this.workspace.token, (request) => this.#handleRequest(request));
+    this.#controlServer = await openControlServer(this.workspace.token, (request) => this.#handleRequest(request));
     this.#publishRunFile();
     // Operating systems delete old temporary files, and a cluster may run for weeks.
     this.#runFileTimer = setInterval(() => existsSync(runFileIn(this.workspace.folder)) || this.#publishRunFile(), runFileCheckMs);
   }
 
-  #enqueue(command: OutsideVerb, name: string): Promise<Result> {
+  #enqueue(command: ProcessCommandName, name: string): Promise<Result> {
     const program = this.#programs.get(name);
     if (program === undefined) return Promise.resolve(refusal(`there is no node ${name}`));
     const pending = program.queue.then(() => this.#execute(program, command)).catch((error) => refusal(`${command} ${name}: ${reasonOf(error)}`));
@@ -170,15 +170,15 @@ export class Launcher {
   }
 
   /** Handles a request to the control server, and reports it to the console for the history. */
-  async #handleRequest({ verb: command, node, lasts: duration, deadline }: LauncherRequest): Promise<Expired> {
-    const outcome: Expired = await (deadline === undefined ? this.control(command, node, duration) : this.#timedFaults.expire(node, deadline));
+  async #handleRequest({ verb: command, node, lasts: duration, deadline }: LauncherRequest): Promise<ExpiryResult> {
+    const outcome: ExpiryResult = await (deadline === undefined ? this.control(command, node, duration) : this.#timedFaults.expire(node, deadline));
     const { undid, remains, ...result } = outcome;
     if (deadline === undefined || undid || !result.ok)
       this.#programs.get(consoleName)?.child.send({ type: 'done', verb: command, node, lasts: duration, ...result } satisfies DoneMessage);
     return outcome;
   }
 
-  async #execute(program: ManagedProcess, command: OutsideVerb): Promise<Result> {
+  async #execute(program: ManagedProcess, command: ProcessCommandName): Promise<Result> {
     const { name, child } = program;
     if (this.#stopping) return refusal('the cluster is being stopped');
     if (command === 'restart') return this.#restart(program);
@@ -193,7 +193,7 @@ export class Launcher {
     child.signal(command === 'kill' ? 'SIGKILL' : command === 'pause' ? 'SIGSTOP' : 'SIGCONT');
     clearTimeout(program.resumeTimer);
     // Resume after the maximum fault duration, so that a forgotten pause expires.
-    if (command === 'pause') program.resumeTimer = setTimeout(() => child.signal('SIGCONT'), longestSpell / 1_000).unref();
+    if (command === 'pause') program.resumeTimer = setTimeout(() => child.signal('SIGCONT'), maxFaultDuration / 1_000).unref();
     if (command === 'kill') await child.exited;
     return { ok: true };
   }
@@ -229,12 +229,12 @@ export class Launcher {
     const logFile = join(this.workspace.folder, `${name}.log`);
     const spawnChild = (): Child => {
       const env = { NODE_COMPILE_CACHE: join(this.#home, 'compiled'), ...process.env, ...environment };
-      const child = start({ name, script, env, logFile }, (message) => this.#handleMessage(child, message));
+      const child = startChild({ name, script, env, logFile }, (message) => this.#handleMessage(child, message));
       void child.exited.then(async (ended) => {
         // A process that never listened is reported as a failed start instead.
         if (!(await child.ready) || this.#stopping) return;
         if (name === consoleName) this.#publishRunFile();
-        if (!program.isExitExpected) this.#onUnexpectedExit?.({ name, ...ended, lastLines: lastLines(logFile, 5) });
+        if (!program.isExitExpected) this.#onUnexpectedExit?.({ name, ...ended, lastLines: readLastLines(logFile, 5) });
       });
       return child;
     };
@@ -266,11 +266,11 @@ export class Launcher {
       this.#ensureFiles();
       this.#writeRunFile(this.#controlServer);
     } catch (error) {
-      if (!isOfTheSystem(error)) throw error;
+      if (!isSystemError(error)) throw error;
     }
   }
 
-  #writeRunFile({ url }: Line): void {
+  #writeRunFile({ url }: ControlServer): void {
     const { token, folder } = this.workspace;
     const console = this.#programs.get(consoleName)?.child;
     writeRunFile(folder, {
@@ -314,7 +314,7 @@ async function waitUntilListening({ name, child, logFile }: ManagedProcess): Pro
   });
   if (await Promise.race([child.ready, timedOut])) return;
   const { code } = await child.exited;
-  const why = lastLines(logFile, 3).join(' | ');
+  const why = readLastLines(logFile, 3).join(' | ');
   const message = `${name} could not start: ${why === '' ? `it exited with code ${code}` : why}`;
   throw new Failure(message, code === exitCodes.cannotStart ? exitCodes.cannotStart : exitCodes.failed);
 }

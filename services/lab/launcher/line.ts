@@ -5,15 +5,15 @@
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
-import { isSpell } from '../../../shared/faults/deed-text.ts';
+import { isFaultDuration } from '../../../shared/faults/deed-text.ts';
 import type { Duration } from '../../../shared/time.ts';
-import { openPort, prove } from '../../common/net/port.ts';
-import { type OutsideVerb, outsideVerbs, type Result } from '../../console/control/outside.ts';
-import { type Access, bearer, knownHost, loopbackHosts, mayCommand } from '../../console/server/access.ts';
+import { markAuthenticated, openPort } from '../../common/net/port.ts';
+import { type ProcessCommandName, processCommands, type Result } from '../../console/control/outside.ts';
+import { type Access, bearerTokenOf, isAllowedHost, loopbackHosts, mayCommand } from '../../console/server/access.ts';
 import { loopback } from './ports.ts';
 
 export interface LauncherRequest {
-  readonly verb: OutsideVerb;
+  readonly verb: ProcessCommandName;
   readonly node: string;
   /** The launcher undoes the fault after this time. */
   readonly lasts?: Duration | undefined;
@@ -21,7 +21,7 @@ export interface LauncherRequest {
   readonly deadline?: number;
 }
 
-export interface Line {
+export interface ControlServer {
   readonly url: string;
   close(): void;
 }
@@ -30,14 +30,14 @@ export interface Line {
 const maxUnauthenticated = 64;
 
 /** Listens on a free port of loopback. */
-export async function openLine(operatorToken: string, handleRequest: (request: LauncherRequest) => Promise<Result>): Promise<Line> {
+export async function openControlServer(operatorToken: string, handleRequest: (request: LauncherRequest) => Promise<Result>): Promise<ControlServer> {
   const access: Access = { hosts: new Set(loopbackHosts), origins: new Set(), basePath: '', operatorToken, viewerToken: undefined };
   const { server, closeConnections: cutOff } = openPort((request, response) => {
     const respond = (status: number, result: Result): void =>
       void response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(result));
-    if (!knownHost(access, request.headers) || !mayCommand(access, bearer(request.headers)))
+    if (!isAllowedHost(access, request.headers) || !mayCommand(access, bearerTokenOf(request.headers)))
       return respond(401, { ok: false, error: 'this request needs the operator token' });
-    prove(request.socket);
+    markAuthenticated(request.socket);
     // On a busy machine a node may take a minute to start.
     response.setTimeout(0);
     json(request)
@@ -67,6 +67,6 @@ const isLauncherRequest = (body: unknown): body is LauncherRequest =>
   'verb' in body &&
   'node' in body &&
   typeof body.node === 'string' &&
-  (!('lasts' in body) || (typeof body.lasts === 'number' && isSpell(body.lasts as Duration))) &&
+  (!('lasts' in body) || (typeof body.lasts === 'number' && isFaultDuration(body.lasts as Duration))) &&
   (!('deadline' in body) || typeof body.deadline === 'number') &&
-  outsideVerbs.includes(body.verb as OutsideVerb);
+  processCommands.includes(body.verb as ProcessCommandName);

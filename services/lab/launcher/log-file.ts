@@ -9,7 +9,7 @@ import { copyFileSync, readFileSync, rmSync, statSync, truncateSync } from 'node
 const maxLogBytes = 5 * 1024 * 1024;
 
 /** Empties the file if it exceeds `maxBytes`. Its content is kept as `FILE.1` until the next rotation. */
-export function rotate(file: string, maxBytes = maxLogBytes): void {
+export function rotateLog(file: string, maxBytes = maxLogBytes): void {
   if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) <= maxBytes) return;
   const attempt = (change: () => void): boolean => {
     try {
@@ -24,7 +24,7 @@ export function rotate(file: string, maxBytes = maxLogBytes): void {
   attempt(() => truncateSync(file));
 }
 
-export function lastLines(file: string, count: number): readonly string[] {
+export function readLastLines(file: string, count: number): readonly string[] {
   try {
     return readFileSync(file, 'utf8').trimEnd().slice(-8_192).split('\n').slice(-count);
   } catch {

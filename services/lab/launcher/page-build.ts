@@ -13,9 +13,9 @@ import { packageFolder as root } from '../../common/package.ts';
 const builtIndex = 'dist/page/index.html';
 const sources = ['services/web/**/*', 'services/console/protocol/live-frames.ts', 'shared/**/*.ts', 'package-lock.json'];
 
-export type PageState = 'current' | 'missing' | 'stale';
+export type WebBuildState = 'current' | 'missing' | 'stale';
 
-export function pageState(): PageState {
+export function webBuildState(): WebBuildState {
   const builtMs = statSync(join(root, builtIndex), { throwIfNoEntry: false })?.mtimeMs;
   if (builtMs === undefined) return 'missing';
   const newest = Math.max(...globSync(sources, { cwd: root }).map((path) => statSync(join(root, path), { throwIfNoEntry: false })?.mtimeMs ?? 0));
@@ -23,8 +23,8 @@ export function pageState(): PageState {
 }
 
 /** Builds the web UI if it is not current. Resolves to the error message if the build fails. */
-export async function buildPage(): Promise<string | undefined> {
-  if (pageState() === 'current') return undefined;
+export async function buildWebUi(): Promise<string | undefined> {
+  if (webBuildState() === 'current') return undefined;
   const vite = findVite();
   if (vite === undefined) return 'the build tools are not installed: run npm ci';
   return new Promise((resolve) => {
@@ -37,12 +37,12 @@ export async function buildPage(): Promise<string | undefined> {
       output += text;
     });
     builder.once('error', (error) => resolve(error.message));
-    builder.once('close', (code) => resolve(code === 0 ? undefined : (failureIn(output) ?? `the build exited with code ${code}`)));
+    builder.once('close', (code) => resolve(code === 0 ? undefined : (summariseBuildError(output) ?? `the build exited with code ${code}`)));
   });
 }
 
 /** Reduces Vite's error output to one sentence. */
-export function failureIn(output: string): string | undefined {
+export function summariseBuildError(output: string): string | undefined {
   if (output.includes('Cannot find native binding')) return 'parts of the build tools are missing: run npm ci without --omit=optional';
   const [, path] = /\b(?:EACCES|EROFS|EPERM)\b.*'(.+)'/.exec(output) ?? [];
   if (path !== undefined) return `${path} cannot be written`;

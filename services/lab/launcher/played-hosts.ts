@@ -8,7 +8,7 @@ const errorBoundMs = 5;
 const offsetsMs = [0, 3, -4, 2];
 
 /** Returns the value of TRUE_TIME for a host, numbered from zero. The console runs on the first host. */
-export const playedHost = (host: number): string => `host-${host + 1}:${offsetsMs[host % offsetsMs.length]}:${errorBoundMs}`;
+export const emulatedTrueTime = (host: number): string => `host-${host + 1}:${offsetsMs[host % offsetsMs.length]}:${errorBoundMs}`;
 
-export const onHosts = (nodes: readonly LabNode[], hosts: number): readonly LabNode[] =>
-  nodes.map((node, i) => ({ ...node, env: { ...node.env, TRUE_TIME: playedHost(i % hosts) } }));
+export const assignToHosts = (nodes: readonly LabNode[], hosts: number): readonly LabNode[] =>
+  nodes.map((node, i) => ({ ...node, env: { ...node.env, TRUE_TIME: emulatedTrueTime(i % hosts) } }));

@@ -7,7 +7,7 @@
 import { createSocket } from 'node:dgram';
 import { createServer } from 'node:net';
 import { consoleId } from '../../common/cluster.ts';
-import { cannotStart, misused, reasonOf } from '../failure.ts';
+import { cannotStart, reasonOf, usageFailure } from '../failure.ts';
 
 export const loopback = '127.0.0.1';
 export const defaultPortBase = 4_100;
@@ -23,11 +23,11 @@ export interface Ports {
 type Variable = 'CONSOLE_PORT' | 'LOCKSTEP_PORT_BASE';
 
 /** Returns the port in the variable (0 means any free port), or `undefined` if it is unset or empty. */
-export function portIn(env: NodeJS.ProcessEnv, variable: Variable): number | undefined {
+export function readPortVariable(env: NodeJS.ProcessEnv, variable: Variable): number | undefined {
   const text = env[variable]?.trim();
   if (!text) return undefined;
   if (!/^\d{1,5}$/.test(text) || Number(text) > maxPort)
-    throw misused(`${variable}=${text.slice(0, 80)} is invalid: use a port from 0 to ${maxPort}`);
+    throw usageFailure(`${variable}=${text.slice(0, 80)} is invalid: use a port from 0 to ${maxPort}`);
   return Number(text);
 }
 
@@ -38,14 +38,14 @@ interface PortOwner {
 
 /** Chooses the ports for these nodes; 0 picks free ports. If a port is unavailable, the error message begins with `hints`. */
 export async function choosePorts(nodes: readonly PortOwner[], wanted: Ports, hints: readonly string[] = []): Promise<Ports> {
-  const problems = await troubleWith(nodes, wanted);
+  const problems = await findPortProblems(nodes, wanted);
   if (problems.length > 0) throw cannotStart([...hints, ...problems].join('\n'));
   const base = wanted.base === 0 ? await findFreeBase(nodes) : wanted.base;
-  return { base, console: wanted.console === 0 ? await anyFree() : wanted.console };
+  return { base, console: wanted.console === 0 ? await findFreePort() : wanted.console };
 }
 
 /** Returns the reasons why these ports are unavailable, each with a setting that works. */
-export async function troubleWith(nodes: readonly PortOwner[], { base, console }: Ports): Promise<readonly string[]> {
+export async function findPortProblems(nodes: readonly PortOwner[], { base, console }: Ports): Promise<readonly string[]> {
   const owners = portOwners(nodes);
   const last = owners.reduce((a, b) => (a.id > b.id ? a : b));
   if (base + last.id > maxPort)
@@ -71,7 +71,7 @@ const portOwners = (nodes: readonly PortOwner[]): readonly PortOwner[] => [...no
 /** A node needs its port number on TCP, and on UDP for NTP clients. */
 const probeNodePort = async (port: number): Promise<string | undefined> => (await probeTcpPort(port)) ?? (await probeUdpPort(port));
 
-export const anyFree = (): Promise<number> =>
+export const findFreePort = (): Promise<number> =>
   new Promise((resolve, reject) => {
     const server = createServer();
     server.once('error', reject);

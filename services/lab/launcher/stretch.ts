@@ -14,7 +14,7 @@ interface ScaledIntervals {
 }
 
 /** Returns `undefined` if the cluster needs no scaling. Variables that are set in `given` are not changed. */
-export function stretched(members: number, given: NodeJS.ProcessEnv = {}): ScaledIntervals | undefined {
+export function scaleIntervals(members: number, given: NodeJS.ProcessEnv = {}): ScaledIntervals | undefined {
   if (members <= maxUnscaledMembers) return undefined;
   const ratio = members / maxUnscaledMembers;
   const roundToTens = (ms: number): string => `${Math.round(ms / 10) * 10}`;

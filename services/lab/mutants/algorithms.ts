@@ -6,14 +6,14 @@ import type { ElectionConfig } from '../../../shared/elections/config.ts';
 import { electionNames } from '../../../shared/elections/index.ts';
 import { electionMutants } from '../../../shared/elections/mutants.ts';
 import { mutants as safeBullyMutants } from '../../../shared/elections/safe-bully/mutants.ts';
-import { constant, uniform } from '../../../shared/faults/delay.ts';
+import { constantDelay, uniformDelay } from '../../../shared/faults/delay.ts';
 import { lockNames } from '../../../shared/locks/index.ts';
-import { lockMutants, planting } from '../../../shared/locks/mutants.ts';
+import { lockMutants, mutateLock } from '../../../shared/locks/mutants.ts';
 import { nodeId } from '../../../shared/protocol.ts';
-import type { Deed, Scenario } from '../../../shared/scenario/scenario.ts';
+import type { Scenario, TimelineEntry } from '../../../shared/scenario/scenario.ts';
 import { milliseconds, none, ppm, seconds } from '../../../shared/time.ts';
 import type { Tuning } from '../../../shared/tuning.ts';
-import { clocks, crowd, device, electing, member, noticed, nowAndThen, onDemand } from './clusters.ts';
+import { autoElectionScenario, clockScenario, contentionScenario, device, lightLoad, member, onDemand, singleElectionScenario } from './clusters.ts';
 import type { Mutant } from './mutant.ts';
 
 const withTuning = (scenario: Scenario, tuning: Tuning): Scenario => ({
@@ -26,14 +26,14 @@ const withTuning = (scenario: Scenario, tuning: Tuning): Scenario => ({
   },
 });
 
-const berkeleyCluster = clocks('berkeley', 60, -80, 30, -40, 70);
-const cristianCluster = clocks('cristian', 60, -80, 300);
+const berkeleyCluster = clockScenario('berkeley', 60, -80, 30, -40, 70);
+const cristianCluster = clockScenario('cristian', 60, -80, 300);
 const cristianWithDevice: Scenario = { ...cristianCluster, nodes: [...cristianCluster.nodes, device(101, -90)] };
 /** Paths that are slower in one direction. */
 const asymmetric: Scenario = {
   ...cristianWithDevice,
   nodes: [...cristianCluster.nodes, device(101, -90), device(102, 70), device(103, 20), device(104, -10)],
-  links: [{ verb: 'delay', links: { from: ['p3'] }, delay: uniform(milliseconds(25), milliseconds(45)) }],
+  links: [{ verb: 'delay', links: { from: ['p3'] }, delay: uniformDelay(milliseconds(25), milliseconds(45)) }],
 };
 /** Scenarios for the clock mutants that the default scenario does not expose. */
 const exposingScenarios: Readonly<Record<string, Scenario>> = {
@@ -41,7 +41,7 @@ const exposingScenarios: Readonly<Record<string, Scenario>> = {
   'berkeley/forgets-unfinished-slew': {
     ...berkeleyCluster,
     nodes: [-190, -190, -190, 190].map((drift, i) => member(i + 1, 0, drift)),
-    delay: uniform(milliseconds(0.1), milliseconds(0.1)),
+    delay: uniformDelay(milliseconds(0.1), milliseconds(0.1)),
   },
   // Adjustments take longer than a round to arrive.
   'berkeley/obeys-stale-adjustments': {
@@ -57,7 +57,7 @@ const exposingScenarios: Readonly<Record<string, Scenario>> = {
   'cristian/grows-by-drift-alone': {
     ...cristianCluster,
     nodes: [-190, -190, -190, 190].map((drift, i) => member(i + 1, 0, drift)),
-    delay: constant(milliseconds(0.1)),
+    delay: constantDelay(milliseconds(0.1)),
     timeline: [
       { at: seconds(12), verb: 'partition', sides: [['p1'], ['p2'], ['p3'], ['p4']] },
       ...[190, 190, 190, -190].map(
@@ -72,7 +72,7 @@ const exposingScenarios: Readonly<Record<string, Scenario>> = {
 const marzulloCluster: Scenario = {
   ...berkeleyCluster,
   nodes: [...berkeleyCluster.nodes, device(101, -90)],
-  links: [4, 5].map((id) => ({ verb: 'delay', links: { from: [`p${id}`], to: ['p101'] }, delay: constant(milliseconds(10 * id)) })),
+  links: [4, 5].map((id) => ({ verb: 'delay', links: { from: [`p${id}`], to: ['p101'] }, delay: constantDelay(milliseconds(10 * id)) })),
   timeline: [{ at: none, verb: 'lie', node: 'p4', by: seconds(1), to: ['p101'] }],
   tuning: { servers: 'all' },
 };
@@ -94,23 +94,24 @@ const clockCases: readonly Mutant[] = [
 const electionCases: readonly Mutant[] = electionNames.flatMap((algorithm) =>
   electionMutants[algorithm].map(({ plant, where = {}, ...bug }): Mutant => {
     const { nodes, down = nodes === undefined ? [10] : [], initiators, options } = where;
-    const scenarioWith = (overrides: Partial<ElectionConfig>): Scenario => noticed({ algorithm, ...options, ...overrides }, nodes, down, initiators);
+    const scenarioWith = (overrides: Partial<ElectionConfig>): Scenario =>
+      singleElectionScenario({ algorithm, ...options, ...overrides }, nodes, down, initiators);
     return { ...bug, baseline: scenarioWith({}), mutated: scenarioWith({ plant: plant as never }) };
   }),
 );
 
 /** Nodes 2 and 3 cannot reach each other. Node 1 reaches both, votes for one of them, and restarts repeatedly. */
 const splitVote: Scenario = {
-  ...electing(3),
+  ...autoElectionScenario(3),
   links: [{ verb: 'lose', links: { from: ['p2'], to: ['p3'], both: true }, probability: 1 }],
-  timeline: Array.from({ length: 225 }, (_, i) => seconds(3 + i / 25)).flatMap((at): readonly Deed[] => [
+  timeline: Array.from({ length: 225 }, (_, i) => seconds(3 + i / 25)).flatMap((at): readonly TimelineEntry[] => [
     { at, verb: 'kill', node: 'p1' },
     { at, verb: 'restart', node: 'p1' },
   ]),
 };
 /** The leader is cut off from all other nodes. */
 const isolatedLeader: Scenario = {
-  ...electing(5),
+  ...autoElectionScenario(5),
   timeline: [{ at: seconds(5), verb: 'partition', sides: [['p5'], ['p1', 'p2', 'p3', 'p4']] }],
 };
 const safeBullyCases: readonly Mutant[] = safeBullyMutants.map(({ plant, ...bug }): Mutant => {
@@ -126,9 +127,9 @@ const lockCases: readonly Mutant[] = lockNames.flatMap((algorithm) =>
   lockMutants[algorithm].map((bug): Mutant => {
     const name = `${algorithm}/${bug.name}`;
     const { wants, quorums } = bug.where ?? {};
-    const baseline = crowd({
+    const baseline = contentionScenario({
       algorithm,
-      ...(wants && { workload: wants === 'once' ? onDemand : nowAndThen }),
+      ...(wants && { workload: wants === 'once' ? onDemand : lightLoad }),
       ...(quorums && { quorums: quorums.map((ids) => ids.map(nodeId)) }),
     });
     return {
@@ -136,7 +137,7 @@ const lockCases: readonly Mutant[] = lockNames.flatMap((algorithm) =>
       says: bug.description,
       rule: bug.rule,
       baseline,
-      mutated: { ...baseline, mutex: { ...baseline.mutex, plant: planting(algorithm, bug) } },
+      mutated: { ...baseline, mutex: { ...baseline.mutex, plant: mutateLock(algorithm, bug) } },
     };
   }),
 );

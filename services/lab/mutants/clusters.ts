@@ -1,9 +1,9 @@
 /** Builds the scenarios that mutants run in. */
-import { appointed, type ElectionConfig } from '../../../shared/elections/config.ts';
-import { constant, uniform } from '../../../shared/faults/delay.ts';
+import { type ElectionConfig, fixedLeaderConfig } from '../../../shared/elections/config.ts';
+import { constantDelay, uniformDelay } from '../../../shared/faults/delay.ts';
 import type { MutexConfig, Workload } from '../../../shared/locks/config.ts';
 import { nodeId } from '../../../shared/protocol.ts';
-import type { Deed, Scenario, ScenarioNode } from '../../../shared/scenario/scenario.ts';
+import type { Scenario, ScenarioNode, TimelineEntry } from '../../../shared/scenario/scenario.ts';
 import { milliseconds, ppm, seconds } from '../../../shared/time.ts';
 
 export const member = (id: number, offsetMs = 0, drift = 0): ScenarioNode => ({
@@ -17,14 +17,14 @@ const members = (size: number): readonly ScenarioNode[] => Array.from({ length: 
 export const device = (id: number, offsetMs: number): ScenarioNode => ({ ...member(id, offsetMs, offsetMs / 10), role: 'device' });
 const ledger: ScenarioNode = { ...member(103), name: 'ledger', role: 'ledger' };
 
-const base = { seed: 1, clock: 'berkeley', delay: uniform(milliseconds(5), milliseconds(25)), loss: 0, timeline: [], expectations: [] } as const;
+const base = { seed: 1, clock: 'berkeley', delay: uniformDelay(milliseconds(5), milliseconds(25)), loss: 0, timeline: [], expectations: [] } as const;
 const nameAndTitle = (name: string): Pick<Scenario, 'name' | 'title'> => ({ name, title: name });
 
 /** Disables clock synchronisation: the first reading would come after the end of the run. */
 const withoutClocks = { clock: 'cristian', tuning: { cristian: { settle: seconds(1_000_000) } } } as const;
 
 /** Members with these clock offsets in milliseconds. Each drifts by a tenth of its offset, in ppm. */
-export const clocks = (algorithm: Scenario['clock'], ...offsets: readonly number[]): Scenario => ({
+export const clockScenario = (algorithm: Scenario['clock'], ...offsets: readonly number[]): Scenario => ({
   ...base,
   ...nameAndTitle(`clocks by ${algorithm}`),
   clock: algorithm,
@@ -33,8 +33,13 @@ export const clocks = (algorithm: Scenario['clock'], ...offsets: readonly number
 });
 
 /** One election: the members in `down` crash, and the `initiators` start an election at the same moment. */
-export function noticed(config: Partial<ElectionConfig>, size = 10, down: readonly number[] = [], initiators: readonly number[] = [5]): Scenario {
-  const timeline: readonly Deed[] = [
+export function singleElectionScenario(
+  config: Partial<ElectionConfig>,
+  size = 10,
+  down: readonly number[] = [],
+  initiators: readonly number[] = [5],
+): Scenario {
+  const timeline: readonly TimelineEntry[] = [
     ...down.map((id) => ({ at: milliseconds(100), verb: 'kill', node: `p${id}` }) as const),
     ...initiators.map((id) => ({ at: milliseconds(150), verb: 'elect', node: `p${id}` }) as const),
   ];
@@ -43,15 +48,21 @@ export function noticed(config: Partial<ElectionConfig>, size = 10, down: readon
     ...nameAndTitle('an election'),
     nodes: members(size),
     // Failure detection is off, because a second election would hide a mistake in the first.
-    election: { begins: 'when-told', detector: appointed.detector, answerWithin: milliseconds(30), coordinatorWithin: milliseconds(60), ...config },
-    delay: constant(milliseconds(10)),
+    election: {
+      begins: 'when-told',
+      detector: fixedLeaderConfig.detector,
+      answerWithin: milliseconds(30),
+      coordinatorWithin: milliseconds(60),
+      ...config,
+    },
+    delay: constantDelay(milliseconds(10)),
     span: seconds(4),
     timeline,
   };
 }
 
 /** Members that start elections automatically. */
-export const electing = (size: number): Scenario => ({
+export const autoElectionScenario = (size: number): Scenario => ({
   ...base,
   ...nameAndTitle('members that elect'),
   nodes: members(size),
@@ -60,12 +71,12 @@ export const electing = (size: number): Scenario => ({
 });
 
 const saturatedLoad: Workload = { think: 'saturated', shortest: milliseconds(40), longest: milliseconds(40) };
-export const nowAndThen: Workload = { think: milliseconds(400), shortest: milliseconds(5), longest: milliseconds(40) };
+export const lightLoad: Workload = { think: milliseconds(400), shortest: milliseconds(5), longest: milliseconds(40) };
 
-export const onDemand: Workload = { ...nowAndThen, think: 'off' };
+export const onDemand: Workload = { ...lightLoad, think: 'off' };
 
 /** Members that contend for a lock: continuously by default, or as `lock.workload` specifies. With `onDemand`, each enters once, in turn. */
-export const crowd = (lock: Partial<MutexConfig>, size = 6): Scenario => ({
+export const contentionScenario = (lock: Partial<MutexConfig>, size = 6): Scenario => ({
   ...base,
   ...nameAndTitle('a crowd'),
   nodes: members(size),
@@ -77,12 +88,12 @@ export const crowd = (lock: Partial<MutexConfig>, size = 6): Scenario => ({
 });
 
 /** A typical cluster: its members synchronise their clocks, elect a leader and write to the ledger. */
-export const everyday = (changes: Partial<Scenario>): Scenario => ({
+export const typicalScenario = (changes: Partial<Scenario>): Scenario => ({
   ...base,
   ...nameAndTitle('every day'),
   nodes: [...members(5), ledger],
   election: {},
-  mutex: { algorithm: 'ricart-agrawala', workload: nowAndThen },
+  mutex: { algorithm: 'ricart-agrawala', workload: lightLoad },
   span: seconds(14),
   ...changes,
 });

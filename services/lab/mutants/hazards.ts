@@ -5,13 +5,13 @@
 import { type Incarnation, incarnation, type NodeId } from '../../../shared/protocol.ts';
 import type { Scenario } from '../../../shared/scenario/scenario.ts';
 import { seconds } from '../../../shared/time.ts';
-import { electing } from './clusters.ts';
+import { autoElectionScenario } from './clusters.ts';
 import type { Mutant } from './mutant.ts';
-import { doing, isBeat, type Mutation, taking } from './mutations.ts';
+import { isHeartbeatInput, type Mutation, mutateEffects, mutateInputs } from './mutations.ts';
 
 /** The leader is back before any node suspects it. */
 const leaderRestarts: Scenario = {
-  ...electing(5),
+  ...autoElectionScenario(5),
   timeline: [
     { at: seconds(5), verb: 'kill', node: 'p5' },
     { at: seconds(5.2), verb: 'restart', node: 'p5' },
@@ -21,9 +21,11 @@ const leaderRestarts: Scenario = {
 /** A restarted node does not listen for a leader, and the other nodes do not see its new incarnation. */
 const hideRestarts: Mutation = (protocol) => {
   const known = new Map<NodeId, Incarnation>();
-  const withoutListenTimer = doing((effect) => (effect.kind === 'set-timer' && effect.timer === 'election.listen' ? undefined : effect))(protocol);
-  const withFirstIncarnation = taking((input) => {
-    if (!isBeat(input)) return input;
+  const withoutListenTimer = mutateEffects((effect) => (effect.kind === 'set-timer' && effect.timer === 'election.listen' ? undefined : effect))(
+    protocol,
+  );
+  const withFirstIncarnation = mutateInputs((input) => {
+    if (!isHeartbeatInput(input)) return input;
     const before = known.get(input.from) ?? input.message.incarnation;
     known.set(input.from, before);
     return { ...input, message: { ...input.message, incarnation: before } };
@@ -47,7 +49,7 @@ export const hazardMutants: readonly Mutant[] = [
     says: 'reuses its incarnation after each restart, so a node that lost its disk leads in a term that was already used',
     rule: 'election.one-per-term',
     baseline: {
-      ...electing(3),
+      ...autoElectionScenario(3),
       timeline: [
         { at: seconds(4), verb: 'kill', node: 'p1' },
         { at: seconds(4), verb: 'kill', node: 'p2' },

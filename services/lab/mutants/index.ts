@@ -2,6 +2,6 @@
 import { algorithmMutants } from './algorithms.ts';
 import { hazardMutants } from './hazards.ts';
 import type { Mutant } from './mutant.ts';
-import { surroundingMutants } from './surroundings.ts';
+import { infrastructureMutants } from './surroundings.ts';
 
-export const mutants: readonly Mutant[] = [...algorithmMutants, ...hazardMutants, ...surroundingMutants];
+export const mutants: readonly Mutant[] = [...algorithmMutants, ...hazardMutants, ...infrastructureMutants];

@@ -6,8 +6,8 @@ import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Node } from '../../../shared/node.ts';
 import type { Protocol } from '../../../shared/protocol.ts';
-import { judge, type Scenario } from '../../../shared/scenario/scenario.ts';
-import { play } from '../../../shared/sim/play.ts';
+import { checkRun, type Scenario } from '../../../shared/scenario/scenario.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 
 export interface Mutant {
   /** The mutated part and the bug, such as `lamport/does-not-queue`. */
@@ -26,7 +26,7 @@ export interface Mutant {
   readonly mutateEvent?: (event: HistoryEvent) => HistoryEvent;
 }
 
-export interface Trial {
+export interface MutantResult {
   readonly name: string;
   readonly says: string;
   readonly rule: string;
@@ -40,10 +40,10 @@ export interface Trial {
 /** Many mutants share a baseline scenario, so its verdicts are cached. */
 const baselineAlarms = new WeakMap<Scenario, readonly Verdict[]>();
 
-export function trial({ name, says, rule, baseline, mutated = baseline, mutate, mutateEvent = (event) => event }: Mutant): Trial {
-  const run = play(mutated, mutated.seed, mutate);
-  const caughtBy = bugVerdicts(judge({ ...run, history: run.history.map(mutateEvent) }).verdicts);
-  const alarms = baselineAlarms.get(baseline) ?? bugVerdicts(judge(play(baseline)).verdicts);
+export function runMutant({ name, says, rule, baseline, mutated = baseline, mutate, mutateEvent = (event) => event }: Mutant): MutantResult {
+  const run = runScenario(mutated, mutated.seed, mutate);
+  const caughtBy = bugVerdicts(checkRun({ ...run, history: run.history.map(mutateEvent) }).verdicts);
+  const alarms = baselineAlarms.get(baseline) ?? bugVerdicts(checkRun(runScenario(baseline)).verdicts);
   baselineAlarms.set(baseline, alarms);
   return { name, says, rule, caughtBy, alarms, isCaught: alarms.length === 0 && caughtBy.some((verdict) => verdict.rule === rule) };
 }

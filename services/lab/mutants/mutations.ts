@@ -8,7 +8,7 @@ type MemberState = Extract<State, { role: 'member' }>;
 type MessageInput = Extract<Input<Node>, { kind: 'message' }>;
 
 /** Replaces each input, or drops it if `change` returns `undefined`. */
-export const taking =
+export const mutateInputs =
   (change: (input: Input<Node>, state: State) => Input<Node> | undefined): Mutation =>
   (protocol) => ({
     ...protocol,
@@ -19,19 +19,21 @@ export const taking =
   });
 
 /** Overwrites fields of each received message. */
-export const reading = (change: (message: Node['message']) => object): Mutation =>
-  taking((input) => (input.kind === 'message' ? { ...input, message: { ...input.message, ...change(input.message) } as Node['message'] } : input));
+export const mutateMessages = (change: (message: Node['message']) => object): Mutation =>
+  mutateInputs((input) =>
+    input.kind === 'message' ? { ...input, message: { ...input.message, ...change(input.message) } as Node['message'] } : input,
+  );
 
 /** Changes the state before each input is handled. */
-export const remembering =
+export const mutateState =
   (change: (state: State, input: Input<Node>, now: Reading) => State): Mutation =>
   (protocol) => ({ ...protocol, step: (state, input, now) => protocol.step(change(state, input, now), input, now) });
 
-export const asMember = (state: State, change: (state: MemberState) => Partial<MemberState>): State =>
+export const updateMemberState = (state: State, change: (state: MemberState) => Partial<MemberState>): State =>
   state.role === 'member' ? { ...state, ...change(state) } : state;
 
 /** Replaces each effect, or drops it if `change` returns `undefined`. */
-export const doing = (change: (effect: Effect<Node>) => Effect<Node> | undefined): Mutation => {
+export const mutateEffects = (change: (effect: Effect<Node>) => Effect<Node> | undefined): Mutation => {
   const mapEffects = (effects: readonly Effect<Node>[]): readonly Effect<Node>[] => effects.map(change).filter((effect) => effect !== undefined);
   return ({ start, step }) => ({
     start(...args) {
@@ -45,6 +47,6 @@ export const doing = (change: (effect: Effect<Node>) => Effect<Node> | undefined
   });
 };
 
-export const isBeat = (input: Input<Node>): input is MessageInput & { readonly message: { readonly kind: 'heartbeat.beat' } } =>
+export const isHeartbeatInput = (input: Input<Node>): input is MessageInput & { readonly message: { readonly kind: 'heartbeat.beat' } } =>
   input.kind === 'message' && input.message.kind === 'heartbeat.beat';
 export const isTimer = (input: Input<Node>, timer: Node['timer']): boolean => input.kind === 'timer' && input.timer === timer;

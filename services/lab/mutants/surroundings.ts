@@ -2,19 +2,19 @@
  * Mutants outside the algorithms: in the failure detector, the sessions, the node that combines the protocols, the ledger, the decoding of frames,
  * and the oracle. These parts have no hook for a mutant, so a node's inputs, state and effects are changed from outside.
  */
-import { watchedBy } from '../../../shared/detector/heartbeat.ts';
-import { constant } from '../../../shared/faults/delay.ts';
+import { peerRecordOf } from '../../../shared/detector/heartbeat.ts';
+import { constantDelay } from '../../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Node } from '../../../shared/node.ts';
 import { type Input, nodeId, type Reading } from '../../../shared/protocol.ts';
 import { holderPaused } from '../../../shared/scenario/catalog/mutex/lease.ts';
 import type { Scenario } from '../../../shared/scenario/scenario.ts';
 import { type MonoTime, milliseconds, seconds } from '../../../shared/time.ts';
-import { clocks, electing, everyday, noticed } from './clusters.ts';
+import { autoElectionScenario, clockScenario, singleElectionScenario, typicalScenario } from './clusters.ts';
 import type { Mutant } from './mutant.ts';
-import { asMember, doing, isBeat, isTimer, reading, remembering, type State, taking } from './mutations.ts';
+import { isHeartbeatInput, isTimer, mutateEffects, mutateInputs, mutateMessages, mutateState, type State, updateMemberState } from './mutations.ts';
 
-const leaderKilled: Scenario = { ...electing(5), timeline: [{ at: seconds(4), verb: 'kill', node: 'p5' }] };
+const leaderKilled: Scenario = { ...autoElectionScenario(5), timeline: [{ at: seconds(4), verb: 'kill', node: 'p5' }] };
 
 const detectorMutants: readonly Mutant[] = [
   {
@@ -22,22 +22,22 @@ const detectorMutants: readonly Mutant[] = [
     says: 'never checks for missed heartbeats',
     rule: 'election.agreement',
     baseline: leaderKilled,
-    mutate: taking((input) => (isTimer(input, 'heartbeat.check') ? undefined : input)),
+    mutate: mutateInputs((input) => (isTimer(input, 'heartbeat.check') ? undefined : input)),
   },
   {
     name: 'detector/never-forgives',
     says: 'ignores all heartbeats from a node that it has suspected once',
     rule: 'detector.suspicions',
     baseline: {
-      ...electing(5),
+      ...autoElectionScenario(5),
       timeline: [
         { at: seconds(4), verb: 'pause', node: 'p2' },
         { at: seconds(7), verb: 'resume', node: 'p2' },
       ],
       span: seconds(25),
     },
-    mutate: taking((input, state) =>
-      isBeat(input) && state.role === 'member' && watchedBy(state.detector, input.from)?.suspected === true ? undefined : input,
+    mutate: mutateInputs((input, state) =>
+      isHeartbeatInput(input) && state.role === 'member' && peerRecordOf(state.detector, input.from)?.suspected === true ? undefined : input,
     ),
   },
   {
@@ -45,11 +45,11 @@ const detectorMutants: readonly Mutant[] = [
     says: 'attributes every heartbeat to the highest member',
     rule: 'detector.suspicions',
     baseline: leaderKilled,
-    mutate: taking((input) => (isBeat(input) ? { ...input, from: nodeId(5) } : input)),
+    mutate: mutateInputs((input) => (isHeartbeatInput(input) ? { ...input, from: nodeId(5) } : input)),
   },
 ];
 
-const lossy = everyday({ loss: 0.05, span: seconds(25) });
+const lossy = typicalScenario({ loss: 0.05, span: seconds(25) });
 const linkOf = (message: Node['message']) => ('link' in message && message.link !== undefined ? message.link : undefined);
 
 const linkMutants: readonly Mutant[] = [
@@ -58,14 +58,14 @@ const linkMutants: readonly Mutant[] = [
     says: 'never resend an unacknowledged message',
     rule: 'mutex.progress',
     baseline: lossy,
-    mutate: taking((input) => (isTimer(input, 'session.resend') ? undefined : input)),
+    mutate: mutateInputs((input) => (isTimer(input, 'session.resend') ? undefined : input)),
   },
   {
     name: 'links/acknowledge-too-much',
     says: 'acknowledge one more message than has arrived',
     rule: 'mutex.progress',
     baseline: lossy,
-    mutate: reading((message) => {
+    mutate: mutateMessages((message) => {
       const link = linkOf(message);
       return link === undefined ? {} : { link: { ...link, heard: link.heard + 1 } };
     }),
@@ -75,7 +75,7 @@ const linkMutants: readonly Mutant[] = [
     says: 'give every message the sequence number 1, so all but the first are treated as duplicates',
     rule: 'mutex.progress',
     baseline: lossy,
-    mutate: reading((message) => {
+    mutate: mutateMessages((message) => {
       const link = linkOf(message);
       return link === undefined ? {} : { link: { ...link, seq: Math.min(link.seq, 1) } };
     }),
@@ -84,8 +84,8 @@ const linkMutants: readonly Mutant[] = [
 
 /** The announcement from node 3 to node 1 takes three seconds. Meanwhile node 3 crashes and node 2 wins an election. */
 const lateAnnouncement: Scenario = {
-  ...noticed({}, 3, [], [3]),
-  links: [{ verb: 'delay', links: { from: ['p3'], to: ['p1'] }, delay: constant(seconds(3)) }],
+  ...singleElectionScenario({}, 3, [], [3]),
+  links: [{ verb: 'delay', links: { from: ['p3'], to: ['p1'] }, delay: constantDelay(seconds(3)) }],
   timeline: [
     { at: milliseconds(100), verb: 'elect', node: 'p3' },
     { at: milliseconds(200), verb: 'kill', node: 'p3' },
@@ -100,9 +100,9 @@ const nodeMutants: readonly Mutant[] = [
     says: 'follows a leader whose term is older than one that it has already seen',
     rule: 'election.term-order',
     baseline: lateAnnouncement,
-    mutate: remembering((state, input) =>
+    mutate: mutateState((state, input) =>
       input.kind === 'message' && input.message.kind === 'bully.coordinator'
-        ? asMember(state, ({ election }) => ({ election: { ...election, leadership: { ...election.leadership, seen: undefined } } }))
+        ? updateMemberState(state, ({ election }) => ({ election: { ...election, leadership: { ...election.leadership, seen: undefined } } }))
         : state,
     ),
   },
@@ -111,7 +111,7 @@ const nodeMutants: readonly Mutant[] = [
     says: 'reads the time only after it has acted, so it misses the time that passed while it was paused',
     rule: 'election.one-lease',
     baseline: {
-      ...electing(5),
+      ...autoElectionScenario(5),
       election: { mode: 'safe' },
       timeline: [
         { at: seconds(7.9), verb: 'pause', node: 'p5' },
@@ -140,15 +140,17 @@ const clockMessageMutants: readonly Mutant[] = [
     name: 'node/withholds-adjustments',
     says: 'never sends a Berkeley adjustment to one of its followers',
     rule: 'clock.progress',
-    baseline: { ...clocks('berkeley', 60, -80, 30), span: seconds(14) },
-    mutate: doing((effect) => (effect.kind === 'send' && effect.message.kind === 'berkeley.adjust' && effect.to === nodeId(1) ? undefined : effect)),
+    baseline: { ...clockScenario('berkeley', 60, -80, 30), span: seconds(14) },
+    mutate: mutateEffects((effect) =>
+      effect.kind === 'send' && effect.message.kind === 'berkeley.adjust' && effect.to === nodeId(1) ? undefined : effect,
+    ),
   },
   {
     name: 'node/withholds-replies',
     says: 'never answers a request for its time',
     rule: 'clock.progress',
-    baseline: { ...clocks('cristian', 60, -80, 30), span: seconds(14) },
-    mutate: doing((effect) => (effect.kind === 'send' && effect.message.kind === 'cristian.reply' ? undefined : effect)),
+    baseline: { ...clockScenario('cristian', 60, -80, 30), span: seconds(14) },
+    mutate: mutateEffects((effect) => (effect.kind === 'send' && effect.message.kind === 'cristian.reply' ? undefined : effect)),
   },
 ];
 
@@ -158,7 +160,7 @@ const ledgerMutants: readonly Mutant[] = [
     says: 'forgets the highest fencing token that it has seen',
     rule: 'mutex.fencing',
     baseline: holderPaused,
-    mutate: remembering((state, input) =>
+    mutate: mutateState((state, input) =>
       state.role === 'ledger' && isWrite(input) ? { ...state, ledger: { ...state.ledger, highest: null } } : state,
     ),
   },
@@ -166,20 +168,20 @@ const ledgerMutants: readonly Mutant[] = [
     name: 'ledger/answers-before-it-keeps',
     says: 'answers at once, and persists only every tenth value',
     rule: 'ledger.value',
-    baseline: everyday({
+    baseline: typicalScenario({
       timeline: [
         { at: seconds(6), verb: 'kill', node: 'ledger' },
         { at: seconds(6.5), verb: 'restart', node: 'ledger' },
       ],
     }),
-    mutate: doing((effect) => (effect.kind === 'persist' && (effect.keep.register?.value ?? 0) % 10 !== 0 ? undefined : effect)),
+    mutate: mutateEffects((effect) => (effect.kind === 'persist' && (effect.keep.register?.value ?? 0) % 10 !== 0 ? undefined : effect)),
   },
   {
     name: 'ledger/adds-one-too-many',
     says: 'stores a different value from the one that it received',
     rule: 'ledger.value',
-    baseline: everyday({}),
-    mutate: reading((message) => (message.kind === 'ledger.write' ? { value: message.value + 1 } : {})),
+    baseline: typicalScenario({}),
+    mutate: mutateMessages((message) => (message.kind === 'ledger.write' ? { value: message.value + 1 } : {})),
   },
 ];
 
@@ -188,22 +190,22 @@ const wireMutants: readonly Mutant[] = [
     name: 'wire/loses-the-sign',
     says: 'decodes a negative clock correction as a positive one',
     rule: 'clock.bound',
-    baseline: clocks('berkeley', 60, -80, 30, -40, 70),
-    mutate: reading((message) => (message.kind === 'berkeley.adjust' ? { by: Math.abs(message.by) } : {})),
+    baseline: clockScenario('berkeley', 60, -80, 30, -40, 70),
+    mutate: mutateMessages((message) => (message.kind === 'berkeley.adjust' ? { by: Math.abs(message.by) } : {})),
   },
   {
     name: 'wire/cuts-lists-short',
     says: 'decodes a list without its last element',
     rule: 'ring.winner',
-    baseline: noticed({ algorithm: 'ring' }, 8, [], [5]),
-    mutate: reading((message) => (message.kind === 'ring.election' && message.list.length > 1 ? { list: message.list.slice(0, -1) } : {})),
+    baseline: singleElectionScenario({ algorithm: 'ring' }, 8, [], [5]),
+    mutate: mutateMessages((message) => (message.kind === 'ring.election' && message.list.length > 1 ? { list: message.list.slice(0, -1) } : {})),
   },
   {
     name: 'wire/rounds-logical-times',
     says: "rounds a request's logical time down to a multiple of ten",
     rule: 'mutex.exclusion',
-    baseline: everyday({}),
-    mutate: reading((message) => (message.kind === 'ricart-agrawala.request' ? { time: message.time - (message.time % 10) } : {})),
+    baseline: typicalScenario({}),
+    mutate: mutateMessages((message) => (message.kind === 'ricart-agrawala.request' ? { time: message.time - (message.time % 10) } : {})),
   },
 ];
 
@@ -217,19 +219,19 @@ const oracleMutants: readonly Mutant[] = [
     name: 'oracle/overlooks-slews',
     says: 'ignores slewing, and uses only the drift as the rate of a clock',
     rule: 'clock.bound',
-    baseline: clocks('berkeley', 60, -80, 30, -40, 70),
+    baseline: clockScenario('berkeley', 60, -80, 30, -40, 70),
     mutateEvent: mutateSegments(({ driftPpm }) => ({ ratePpm: driftPpm })),
   },
   {
     name: 'oracle/takes-ahead-for-behind',
     says: "reverses the sign of a clock's error",
     rule: 'clock.bound',
-    baseline: clocks('berkeley', 60, -80, 30, -40, 70),
+    baseline: clockScenario('berkeley', 60, -80, 30, -40, 70),
     mutateEvent: mutateSegments(({ errorUs }) => ({ errorUs: -errorUs })),
   },
 ];
 
-export const surroundingMutants: readonly Mutant[] = [
+export const infrastructureMutants: readonly Mutant[] = [
   ...detectorMutants,
   ...linkMutants,
   ...nodeMutants,

@@ -2,11 +2,11 @@
 import type { Switch } from '../../../shared/formats/run-record.ts';
 import { type HistoryEvent, isNote } from '../../../shared/history.ts';
 import { addStarts, addStops, firstEvents } from '../../../shared/replay/inferred-events.ts';
-import { leftBy } from '../../console/monitor/background.ts';
+import { summariseHistory } from '../../console/monitor/background.ts';
 import type { NodeView } from '../../console/protocol/live-frames.ts';
 
 /** Returns the events ordered by true time, without the console's notes. `killed` are the nodes that are down at the end. */
-export function courseOf(collected: readonly HistoryEvent[], killed: ReadonlySet<number>): readonly HistoryEvent[] {
+export function prepareHistory(collected: readonly HistoryEvent[], killed: ReadonlySet<number>): readonly HistoryEvent[] {
   const ordered = collected.filter(({ kind }) => !isNote(kind)).toSorted((a, b) => a.trueUs - b.trueUs);
   return addStops(ordered, killed);
 }
@@ -23,5 +23,5 @@ export function commonSpan(
   const first = [...firstEvents(history).values()];
   const since = Math.max(0, ...first.map(({ kind, trueUs }) => (kind === 'node.started' ? 0 : trueUs)));
   const before = history.filter(({ trueUs }) => trueUs < since);
-  return addStarts([...leftBy(before, since), ...history.slice(before.length)], nodes, switches);
+  return addStarts([...summariseHistory(before, since), ...history.slice(before.length)], nodes, switches);
 }

@@ -1,10 +1,10 @@
 /** Converts a scenario to environment variables, for both processes and containers. */
-import { deedArguments } from '../../../shared/faults/deed-text.ts';
+import { formatLinkFaultArguments } from '../../../shared/faults/deed-text.ts';
 import { formatDelay } from '../../../shared/faults/delay.ts';
 import type { MutexConfig } from '../../../shared/locks/config.ts';
 import type { Scenario } from '../../../shared/scenario/scenario.ts';
 import { type Duration, milliseconds } from '../../../shared/time.ts';
-import { electionOf, mutexOf } from '../../../shared/tuning.ts';
+import { electionConfigOf, mutexConfigOf } from '../../../shared/tuning.ts';
 
 type Environment = Readonly<Record<string, string>>;
 
@@ -12,8 +12,8 @@ const inMs = (us: number): string => `${us / milliseconds(1)}`;
 const onOrOff = (enabled: boolean): string => (enabled ? 'on' : 'off');
 
 /** The variables that both the nodes and the console need. In a scenario without elections, the highest member always leads. */
-export function everyonesEnvironment(scenario: Scenario): Environment {
-  const { algorithm, mode, begins, ring } = electionOf(scenario);
+export function sharedEnvironment(scenario: Scenario): Environment {
+  const { algorithm, mode, begins, ring } = electionConfigOf(scenario);
   return {
     TRUE_TIME: 'counter',
     ELECTION: algorithm,
@@ -29,11 +29,11 @@ export function nodesEnvironment(scenario: Scenario, seed: number, settle: Durat
   const { clock, delay, loss, links = [], tuning = {} } = scenario;
   const { servers, ...algorithmTuning } = tuning;
   return {
-    ...everyonesEnvironment(scenario),
+    ...sharedEnvironment(scenario),
     CLOCK: clock,
     LINK_DELAY: formatDelay(delay),
     LINK_LOSS: `${loss}`,
-    LINKS: links.map((fault) => [fault.verb, ...deedArguments(fault)].join(' ')).join('; '),
+    LINKS: links.map((fault) => [fault.verb, ...formatLinkFaultArguments(fault)].join(' ')).join('; '),
     SETTLE_MS: inMs(settle),
     TUNING: JSON.stringify(algorithmTuning),
     ...(servers === undefined ? {} : { SERVERS: servers }),
@@ -44,7 +44,7 @@ export function nodesEnvironment(scenario: Scenario, seed: number, settle: Durat
 /** A scenario without a lock disables mutual exclusion. */
 function lockEnvironment({ mutex, fencing = true }: Pick<Scenario, 'mutex' | 'fencing'>): Environment {
   if (mutex === undefined) return { MUTEX: 'off' };
-  const { algorithm, workload, onCrash, lease, quorums, yields, tree } = mutexOf(mutex);
+  const { algorithm, workload, onCrash, lease, quorums, yields, tree } = mutexConfigOf(mutex);
   return {
     MUTEX: algorithm,
     MUTEX_THINK_MS: typeof workload.think === 'number' ? inMs(workload.think) : workload.think,
@@ -70,7 +70,7 @@ const supportedLockKeys: readonly string[] = [
 ] satisfies readonly (keyof MutexConfig)[];
 
 /** Returns the scenario's settings that have no environment variable. A scenario with any of them runs only in the simulator. */
-export const untold = ({ election = {}, mutex = {} }: Scenario): readonly string[] => [
+export const simulatorOnlySettings = ({ election = {}, mutex = {} }: Scenario): readonly string[] => [
   ...Object.keys(election).filter((key) => !supportedElectionKeys.includes(key)),
   ...Object.keys(mutex).filter((key) => !supportedLockKeys.includes(key)),
 ];

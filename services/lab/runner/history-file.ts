@@ -4,16 +4,16 @@ import type { HistoryFile } from '../../../shared/formats/history.ts';
 import { readHistory } from '../../../shared/formats/history-reader.ts';
 import { fileTooLarge, maxHistoryBytes } from '../../../shared/formats/limits.ts';
 import { decodeText } from '../../../shared/formats/text.ts';
-import { misused, reasonOf } from '../failure.ts';
+import { reasonOf, usageFailure } from '../failure.ts';
 
 /** `path` is a file, or `-` for standard input. */
 export function loadHistory(path: string): { readonly file: HistoryFile; readonly text: string } {
   const source = path === '-' ? 'standard input' : path;
   const bytes = readFile(path);
-  if (bytes === undefined) throw misused(fileTooLarge(source));
+  if (bytes === undefined) throw usageFailure(fileTooLarge(source));
   const text = decodeText(bytes);
   const read = readHistory(text, source);
-  if (!read.ok) throw misused(read.error);
+  if (!read.ok) throw usageFailure(read.error);
   return { file: read.file, text };
 }
 
@@ -27,7 +27,7 @@ function readFile(path: string): Buffer | undefined {
       closeSync(file);
     }
   } catch (error) {
-    throw misused(`cannot read ${path}: ${reasonOf(error)}`);
+    throw usageFailure(`cannot read ${path}: ${reasonOf(error)}`);
   }
 }
 

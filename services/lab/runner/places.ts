@@ -5,32 +5,32 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Scenario } from '../../../shared/scenario/scenario.ts';
 import type { Duration } from '../../../shared/time.ts';
-import type { OutsideVerb, Result } from '../../console/control/outside.ts';
-import type { Place } from '../client/console-client.ts';
-import { actOn, containers } from '../client/containers.ts';
+import type { ProcessCommandName, Result } from '../../console/control/outside.ts';
+import type { ConsoleEndpoint } from '../client/console-client.ts';
+import { controlContainer, listContainers } from '../client/containers.ts';
 import { composeProject } from '../client/docker.ts';
 import { cannotStart } from '../failure.ts';
 import type { LabNode } from '../launcher/cluster.ts';
 import { launch } from '../launcher/launcher.ts';
-import { anyFree, loopback } from '../launcher/ports.ts';
-import { everyonesEnvironment, nodesEnvironment } from './environment.ts';
+import { findFreePort, loopback } from '../launcher/ports.ts';
+import { nodesEnvironment, sharedEnvironment } from './environment.ts';
 
-export type StageName = 'processes' | 'docker';
+export type RealRuntime = 'processes' | 'docker';
 
-export interface Stage {
-  readonly console: Place;
-  control(command: OutsideVerb, node: string): Promise<Result>;
+export interface RealCluster {
+  readonly console: ConsoleEndpoint;
+  control(command: ProcessCommandName, node: string): Promise<Result>;
   stop(): Promise<void>;
 }
 
 /** Starts the scenario's cluster. Each clock is first corrected `settle` after its node starts. */
-export const begin = (scenario: Scenario, on: StageName, seed: number, settle: Duration): Promise<Stage> =>
+export const startRealCluster = (scenario: Scenario, on: RealRuntime, seed: number, settle: Duration): Promise<RealCluster> =>
   on === 'processes' ? startAsProcesses(scenario, seed, settle) : startAsContainers(scenario, seed, settle);
 
 const labNodes = ({ nodes }: Scenario): readonly LabNode[] =>
   nodes.map(({ id, name, role, offset, drift }) => ({ id, name, role, offsetMs: offset / 1_000, driftPpm: drift }));
 
-async function startAsProcesses(scenario: Scenario, seed: number, settle: Duration): Promise<Stage> {
+async function startAsProcesses(scenario: Scenario, seed: number, settle: Duration): Promise<RealCluster> {
   const launcher = await launch({ nodes: labNodes(scenario), env: nodesEnvironment(scenario, seed, settle), ports: { base: 0, console: 0 } });
   return {
     console: { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token },
@@ -43,17 +43,17 @@ async function startAsProcesses(scenario: Scenario, seed: number, settle: Durati
 const serviceOf = (node: string): string => node.toLowerCase();
 
 /** Uses the project's Compose file, with a separate project name and the scenario's settings. */
-async function startAsContainers(scenario: Scenario, seed: number, settle: Duration): Promise<Stage> {
+async function startAsContainers(scenario: Scenario, seed: number, settle: Duration): Promise<RealCluster> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-scenario-'));
   const override = join(folder, 'override.json');
   const token = randomBytes(16).toString('hex');
-  const port = await anyFree();
+  const port = await findFreePort();
   const cluster = scenario.nodes.map(({ id, name, role }) => `${id}=${name}:${role}@${serviceOf(name)}:4100`).join(',');
   const nodeServices = labNodes(scenario).map(({ name, offsetMs, driftPpm }) => {
     const environment = { CLUSTER: cluster, ...nodesEnvironment(scenario, seed, settle), OFFSET_MS: `${offsetMs}`, DRIFT_PPM: `${driftPpm}` };
     return [serviceOf(name), { environment }] as const;
   });
-  const console = { environment: { CLUSTER: cluster, ...everyonesEnvironment(scenario), OPERATOR_TOKEN: token } };
+  const console = { environment: { CLUSTER: cluster, ...sharedEnvironment(scenario), OPERATOR_TOKEN: token } };
   writeFileSync(override, JSON.stringify({ services: { ...Object.fromEntries(nodeServices), console } }));
   const project = `lockstep-${scenario.name.toLowerCase()}`;
   const compose = composeProject(project, override, { CONSOLE_PORT: `${port}`, WAIT_FOR_PROMETHEUS: 'off' });
@@ -71,10 +71,10 @@ async function startAsContainers(scenario: Scenario, seed: number, settle: Durat
     await stop();
     throw cannotStart(`docker compose up failed: ${error ?? 'no reason given'}`);
   }
-  const nodes = containers().filter((container) => container.project === project);
-  const control = async (command: OutsideVerb, name: string): Promise<Result> => {
+  const nodes = listContainers().filter((container) => container.project === project);
+  const control = async (command: ProcessCommandName, name: string): Promise<Result> => {
     const node = nodes.find(({ service }) => service === serviceOf(name));
-    return node === undefined ? { ok: false, error: `there is no container for ${name}` } : actOn(node, command);
+    return node === undefined ? { ok: false, error: `there is no container for ${name}` } : controlContainer(node, command);
   };
   return { console: { consoleUrl: `http://${loopback}:${port}`, token }, control, stop };
 }

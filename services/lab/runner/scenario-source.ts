@@ -16,10 +16,10 @@ import {
   type YAMLMap,
 } from 'yaml';
 import { decodeText } from '../../../shared/formats/text.ts';
-import { scenarioOf } from '../../../shared/scenario/file/reader.ts';
+import { readScenario } from '../../../shared/scenario/file/reader.ts';
 import { foldKey, type Path, quote } from '../../../shared/scenario/file/values.ts';
 import type { Scenario } from '../../../shared/scenario/scenario.ts';
-import { type Failure, misused, reasonOf } from '../failure.ts';
+import { type Failure, reasonOf, usageFailure } from '../failure.ts';
 
 const maxMebibytes = 4;
 const maxPrintedMistakes = 50;
@@ -47,7 +47,7 @@ export function readScenarioFile(path: string): Scenario {
       .slice(0, maxPrintedMistakes)
       .map(({ offset, message }) => `${path}, line ${lineCounter.linePos(offset).line || 1}: ${message}`);
     const more = sorted.length - lines.length;
-    return misused([...lines, ...(more > 0 ? [`${path}: ${more} more mistakes`] : [])].join('\n'));
+    return usageFailure([...lines, ...(more > 0 ? [`${path}: ${more} more mistakes`] : [])].join('\n'));
   };
   // Later syntax errors mostly follow from the first.
   if (document.errors[0] !== undefined) throw failure([syntaxMistake(document.errors[0], text)]);
@@ -59,7 +59,7 @@ export function readScenarioFile(path: string): Scenario {
   } catch (error) {
     throw failure([{ offset: 0, message: `this is not valid YAML: ${reasonOf(error)}` }]);
   }
-  const read = scenarioOf(value);
+  const read = readScenario(value);
   if (read.ok) return read.scenario;
   const offsetOf = createLocator(document);
   throw failure(
@@ -80,9 +80,9 @@ function readBytes(path: string): Uint8Array {
       closeSync(descriptor);
     }
   } catch (error) {
-    throw misused(`${path} cannot be read: ${reasonOf(error)}`);
+    throw usageFailure(`${path} cannot be read: ${reasonOf(error)}`);
   }
-  if (length === buffer.length) throw misused(`${path} is too large: a scenario file may have up to ${maxMebibytes} MiB`);
+  if (length === buffer.length) throw usageFailure(`${path} is too large: a scenario file may have up to ${maxMebibytes} MiB`);
   return buffer.subarray(0, length);
 }
 

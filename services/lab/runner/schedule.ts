@@ -4,18 +4,18 @@
  * Links and nodes end their own timed faults. A process fault, which is injected from outside, gets a separate step that ends it. A paused or stalled
  * node cannot receive a command, so it gets the command when it runs again, for the remaining duration.
  */
-import { NodeFaults } from '../../../shared/faults/node-faults.ts';
-import { type Deed, isUse, spelledOut } from '../../../shared/scenario/scenario.ts';
+import { ActiveNodeFaults } from '../../../shared/faults/node-faults.ts';
+import { isClusterRequest, type TimelineEntry, withExpiries } from '../../../shared/scenario/scenario.ts';
 import { type Duration, minus, sum } from '../../../shared/time.ts';
-import { outsideVerbs } from '../../console/control/outside.ts';
+import { processCommands } from '../../console/control/outside.ts';
 
-export const nodeOf = (entry: Deed): string | undefined => ('node' in entry ? entry.node : undefined);
+export const nodeOf = (entry: TimelineEntry): string | undefined => ('node' in entry ? entry.node : undefined);
 
 /** Returns the steps in time order. Entries without effect, such as pausing a node that is down, are omitted. */
-export function scheduleSteps(timeline: readonly Deed[]): readonly Deed[] {
+export function scheduleSteps(timeline: readonly TimelineEntry[]): readonly TimelineEntry[] {
   const nodes = new Map<string, NodeSchedule>();
   const scheduleOf = (name: string): NodeSchedule => nodes.get(name) ?? (nodes.set(name, new NodeSchedule()).get(name) as NodeSchedule);
-  return spelledOut(timeline)
+  return withExpiries(timeline)
     .toSorted((a, b) => a.at - b.at)
     .flatMap((step) => {
       if (step.verb === 'expire') return scheduleOf(step.node).expire(step.at);
@@ -25,27 +25,27 @@ export function scheduleSteps(timeline: readonly Deed[]): readonly Deed[] {
 }
 
 class NodeSchedule {
-  #faults = new NodeFaults<string>();
+  #faults = new ActiveNodeFaults<string>();
   #state: 'running' | 'paused' | 'down' = 'running';
   #stalledUntil = 0;
-  #waiting: readonly Deed[] = [];
+  #waiting: readonly TimelineEntry[] = [];
 
-  apply(entry: Deed): readonly Deed[] {
-    const isProcessFault = entry.verb === 'crash' || (outsideVerbs as readonly string[]).includes(entry.verb);
-    if (isUse(entry) || !isProcessFault || !('node' in entry)) {
+  apply(entry: TimelineEntry): readonly TimelineEntry[] {
+    const isProcessFault = entry.verb === 'crash' || (processCommands as readonly string[]).includes(entry.verb);
+    if (isClusterRequest(entry) || !isProcessFault || !('node' in entry)) {
       if (this.#state !== 'down') this.#waiting = [...this.#waiting, entry];
       return this.#release(entry.at);
     }
     if (entry.verb === 'pause' && this.#state === 'down') return [];
     this.#faults.record(entry, entry.at);
-    return this.#applyProcessFault({ at: entry.at, verb: entry.verb, node: entry.node } as Deed);
+    return this.#applyProcessFault({ at: entry.at, verb: entry.verb, node: entry.node } as TimelineEntry);
   }
 
-  expire(at: Duration): readonly Deed[] {
+  expire(at: Duration): readonly TimelineEntry[] {
     return [...this.#faults.expire(at).flatMap((end) => this.#applyProcessFault({ ...end, at })), ...this.#release(at)];
   }
 
-  #applyProcessFault(step: Deed): readonly Deed[] {
+  #applyProcessFault(step: TimelineEntry): readonly TimelineEntry[] {
     const before = this.#state;
     if (step.verb === 'pause' || step.verb === 'resume') {
       if (before !== (step.verb === 'pause' ? 'running' : 'paused')) return [];
@@ -55,16 +55,16 @@ class NodeSchedule {
     this.#waiting = [];
     this.#stalledUntil = 0;
     this.#state = step.verb === 'restart' ? 'running' : 'down';
-    if (step.verb === 'restart') this.#faults = new NodeFaults();
+    if (step.verb === 'restart') this.#faults = new ActiveNodeFaults();
     if (before === 'down' && step.verb !== 'restart' && step.verb !== 'wipe') return [];
     // A kill also reaches a paused process, and Docker does not start the container again.
     return [step.verb === 'crash' ? { ...step, verb: 'kill' } : step];
   }
 
-  #release(at: Duration): readonly Deed[] {
-    const steps: Deed[] = [];
+  #release(at: Duration): readonly TimelineEntry[] {
+    const steps: TimelineEntry[] = [];
     while (this.#state === 'running' && this.#stalledUntil <= at && this.#waiting.length > 0) {
-      const [entry, ...rest] = this.#waiting as readonly [Deed, ...Deed[]];
+      const [entry, ...rest] = this.#waiting as readonly [TimelineEntry, ...TimelineEntry[]];
       this.#waiting = rest;
       const remaining = 'lasts' in entry && entry.lasts !== undefined ? minus(sum(entry.at, entry.lasts), at) : undefined;
       if (remaining !== undefined && remaining <= 0) continue;

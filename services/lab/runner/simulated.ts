@@ -3,9 +3,9 @@ import { getHeapStatistics } from 'node:v8';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { estimateRunSize } from '../../../shared/scenario/file/size.ts';
 import type { Run, Scenario } from '../../../shared/scenario/scenario.ts';
-import { labSheetEpoch, staged } from '../../../shared/sim/play.ts';
+import { createScenarioSimulator, labSheetEpoch } from '../../../shared/sim/play.ts';
 import { none, type TrueTime } from '../../../shared/time.ts';
-import { type Failure, misused } from '../failure.ts';
+import { type Failure, usageFailure } from '../failure.ts';
 
 export interface Limits {
   readonly heapBytes: number;
@@ -22,9 +22,10 @@ const stepsBetweenHeapChecks = 1_024;
 const formatGigabytes = (bytes: number): string => `${(bytes / 1e9).toFixed(1)} GB`;
 const shrinkHint = 'use a shorter span, fewer nodes or longer periods';
 
-export function playWithinLimits(scenario: Scenario, seed: number, limits: Limits = defaultLimits): Run {
+export function simulateWithinLimits(scenario: Scenario, seed: number, limits: Limits = defaultLimits): Run {
   const { name, nodes, span, timeline } = scenario;
-  const tooLarge = (reason: string): Failure => misused(`${name} is too large to simulate (${nodes.length} nodes, span ${span / 1e6} s): ${reason}`);
+  const tooLarge = (reason: string): Failure =>
+    usageFailure(`${name} is too large to simulate (${nodes.length} nodes, span ${span / 1e6} s): ${reason}`);
   const { events, bytes, heartbeats } = estimateRunSize(scenario);
   if (bytes > limits.heapBytes)
     throw tooLarge(
@@ -34,7 +35,7 @@ export function playWithinLimits(scenario: Scenario, seed: number, limits: Limit
     throw tooLarge(`it takes about ${Math.round(events + heartbeats)} steps, and the limit is ${limits.steps}; ${shrinkHint}`);
 
   const history: HistoryEvent[] = [];
-  const sim = staged(scenario, { seed, vectors: true, observe: (event) => history.push(event) });
+  const sim = createScenarioSimulator(scenario, { seed, vectors: true, observe: (event) => history.push(event) });
   // With no delay, a whole election or clock round happens in one instant. The limit allows for that.
   const { berkeley, cristian } = scenario.tuning ?? {};
   const exchanges = Math.max(berkeley?.probes ?? 0, cristian?.attempts ?? 0, 8);
@@ -46,7 +47,7 @@ export function playWithinLimits(scenario: Scenario, seed: number, limits: Limit
     stepsAtOnce = sim.now() === instant ? stepsAtOnce + 1 : 0;
     instant = sim.now();
     if (stepsAtOnce > maxStepsAtOnce)
-      throw misused(
+      throw usageFailure(
         `${name} never ends: ${moment()}, more than ${maxStepsAtOnce} steps took no time; use a delay, a hold time and timeouts above zero`,
       );
     if (steps > limits.steps) throw tooLarge(`${moment()} it reached the limit of ${limits.steps} steps; ${shrinkHint}`);

@@ -6,20 +6,20 @@
  * and timeline entries are scheduled from then on the host's monotonic clock.
  */
 
-import { longestOf } from '../../../shared/faults/delay.ts';
+import { maxDelayOf } from '../../../shared/faults/delay.ts';
 import { type HistoryEvent, isMessageEvent } from '../../../shared/history.ts';
 import { partOf } from '../../../shared/node/routing.ts';
-import type { Deed, Run, Scenario } from '../../../shared/scenario/scenario.ts';
+import type { Run, Scenario, TimelineEntry } from '../../../shared/scenario/scenario.ts';
 import { commandOf } from '../../../shared/scenario/text.ts';
 import { type Duration, later, longest, milliseconds, seconds, sum, type TrueTime } from '../../../shared/time.ts';
 import { trueNow, wallNow } from '../../common/clock.ts';
-import { fetchHistory, fetchState, type Place } from '../client/console-client.ts';
-import { eventually } from '../client/wait.ts';
+import { type ConsoleEndpoint, fetchHistory, fetchState } from '../client/console-client.ts';
+import { waitForResult } from '../client/wait.ts';
 import { cannotStart, Failure } from '../failure.ts';
-import { courseOf } from './course.ts';
-import { untold } from './environment.ts';
-import { begin, type StageName } from './places.ts';
-import { carryOut } from './timeline.ts';
+import { prepareHistory } from './course.ts';
+import { simulatorOnlySettings } from './environment.ts';
+import { type RealRuntime, startRealCluster } from './places.ts';
+import { executeTimeline } from './timeline.ts';
 
 const startTimeoutMs = 60_000;
 /**
@@ -30,7 +30,7 @@ const slowUs = 50_000;
 const stableUs = 1_000_000;
 const stableWithinMs = 20_000;
 /** How long the first clock correction waits for all nodes to start. If a wait was too short, the run is repeated with the next one. */
-const startUpWaits: Readonly<Record<StageName, readonly Duration[]>> = {
+const startUpWaits: Readonly<Record<RealRuntime, readonly Duration[]>> = {
   processes: [seconds(4), seconds(12), seconds(30)],
   docker: [seconds(12), seconds(30), seconds(50)],
 };
@@ -40,8 +40,8 @@ const defaultSettle = milliseconds(500);
 const minJitter = milliseconds(2);
 
 /** Runs the scenario in real time, and returns when its span has passed and the cluster has stopped. */
-export async function perform(scenario: Scenario, on: StageName, seed: number): Promise<Run> {
-  const unsupported = untold(scenario);
+export async function runInRealTime(scenario: Scenario, on: RealRuntime, seed: number): Promise<Run> {
+  const unsupported = simulatorOnlySettings(scenario);
   if (unsupported.length > 0)
     throw cannotStart(`${scenario.name} uses settings that only the simulator supports (${unsupported.join(', ')}): run it --on simulator`);
   for (const startUpWait of startUpWaits[on]) {
@@ -52,8 +52,8 @@ export async function perform(scenario: Scenario, on: StageName, seed: number): 
 }
 
 /** Returns `undefined` if clock corrections began before all nodes were up. */
-async function attemptRun(scenario: Scenario, on: StageName, seed: number, startUpWait: Duration): Promise<Run | undefined> {
-  const cluster = await begin(scenario, on, seed, sum(defaultSettle, startUpWait));
+async function attemptRun(scenario: Scenario, on: RealRuntime, seed: number, startUpWait: Duration): Promise<Run | undefined> {
+  const cluster = await startRealCluster(scenario, on, seed, sum(defaultSettle, startUpWait));
   try {
     await waitUntilAllUp(cluster.console);
     const hasElections = scenario.election !== undefined;
@@ -61,15 +61,15 @@ async function attemptRun(scenario: Scenario, on: StageName, seed: number, start
       ? await waitUntilAllTrusted(scenario, cluster.console)
       : later(await fetchLeaderStart(scenario, cluster.console), startUpWait);
     if (!hasElections && trueNow() > from) return undefined;
-    const onStep = (entry: Deed, error: string | undefined): void => {
+    const onStep = (entry: TimelineEntry, error: string | undefined): void => {
       // A switch or a scramble that the cluster declines is a result of the run, as in the simulator.
       if (error === undefined || entry.verb === 'switch' || entry.verb === 'scramble') return;
       const { verb, args } = commandOf(entry);
       throw new Failure(`${[verb, ...args].join(' ')}: ${error}`);
     };
-    const down = await carryOut({ ...scenario, from, onStep }, cluster);
+    const down = await executeTimeline({ ...scenario, from, onStep }, cluster);
     const killed = new Set(scenario.nodes.flatMap(({ id, name }) => (down.has(name) ? [id] : [])));
-    const collected = courseOf(await fetchHistory(cluster.console), killed);
+    const collected = prepareHistory(await fetchHistory(cluster.console), killed);
     const history = hasElections ? collected.filter((event) => event.trueUs > from || !isStartUpNoise(event)) : collected;
     return { scenario, history, from, epoch: wallNow() - trueNow(), jitter: jitterOf(scenario, history, from) };
   } finally {
@@ -78,7 +78,7 @@ async function attemptRun(scenario: Scenario, on: StageName, seed: number, start
 }
 
 const slowestLink = ({ delay, links = [] }: Scenario): Duration =>
-  longest(longestOf(delay), ...links.flatMap((entry) => (entry.verb === 'delay' ? [longestOf(entry.delay)] : [])));
+  longest(maxDelayOf(delay), ...links.flatMap((entry) => (entry.verb === 'delay' ? [maxDelayOf(entry.delay)] : [])));
 
 /** Returns the most by which a message exceeded the configured maximum delay. A busy machine adds to all delays, and only the oracle sees that. */
 function jitterOf(scenario: Scenario, history: readonly HistoryEvent[], from: TrueTime): Duration {
@@ -88,15 +88,15 @@ function jitterOf(scenario: Scenario, history: readonly HistoryEvent[], from: Tr
 }
 
 /** Waits until the console reports every node as up. */
-const waitUntilAllUp = (endpoint: Place): Promise<true> =>
-  eventually(
+const waitUntilAllUp = (endpoint: ConsoleEndpoint): Promise<true> =>
+  waitForResult(
     startTimeoutMs,
     'not every node came up',
     async () => (await fetchState(endpoint).catch(() => undefined))?.nodes.every((n) => n.up) === true,
   );
 
 /** Returns the start time of the highest member, which leads from then on. */
-async function fetchLeaderStart({ nodes }: Scenario, endpoint: Place): Promise<TrueTime> {
+async function fetchLeaderStart({ nodes }: Scenario, endpoint: ConsoleEndpoint): Promise<TrueTime> {
   const leader = Math.max(...nodes.flatMap(({ id, role }) => (role === 'member' ? [id] : [])));
   const event = (await fetchHistory(endpoint)).find(({ kind, node }) => kind === 'node.started' && node === leader);
   if (event === undefined) throw new Failure(`node ${leader} did not report its start`);
@@ -107,12 +107,12 @@ async function fetchLeaderStart({ nodes }: Scenario, endpoint: Place): Promise<T
  * Waits until every member trusts every other, because a message to a node that is not yet reachable would count as unanswered. Also waits, for at
  * most `stableWithinMs`, until the start-up load has passed. Returns the time at which the cluster was ready.
  */
-async function waitUntilAllTrusted(scenario: Scenario, endpoint: Place): Promise<TrueTime> {
+async function waitUntilAllTrusted(scenario: Scenario, endpoint: ConsoleEndpoint): Promise<TrueTime> {
   const slowFrom = Math.max(slowUs, 2 * slowestLink(scenario));
   const members = scenario.nodes.filter(({ role }) => role === 'member').length;
   const deadline = performance.now() + stableWithinMs;
   let readyAt = 0 as TrueTime;
-  await eventually(startTimeoutMs, 'not every member received a heartbeat from every other', async () => {
+  await waitForResult(startTimeoutMs, 'not every member received a heartbeat from every other', async () => {
     const latestByPair = new Map<string, HistoryEvent>();
     const history = await fetchHistory(endpoint);
     for (const e of history) if (e.kind === 'heartbeat.trusted' || e.kind === 'heartbeat.suspected') latestByPair.set(`${e.node} ${e.peer}`, e);

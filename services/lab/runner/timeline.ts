@@ -6,27 +6,27 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { findNode } from '../../../shared/scenario/command-parser.ts';
-import type { Deed } from '../../../shared/scenario/scenario.ts';
+import type { TimelineEntry } from '../../../shared/scenario/scenario.ts';
 import { commandOf } from '../../../shared/scenario/text.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../shared/time.ts';
 import { trueNow } from '../../common/clock.ts';
-import { type OutsideVerb, outsideVerbs, type Result, undone } from '../../console/control/outside.ts';
-import { fetchState, type Place, sendCommand } from '../client/console-client.ts';
-import { eventually } from '../client/wait.ts';
+import { type ProcessCommandName, processCommands, type Result, undoCommands } from '../../console/control/outside.ts';
+import { type ConsoleEndpoint, fetchState, sendCommand } from '../client/console-client.ts';
+import { waitForResult } from '../client/wait.ts';
 import { nodeOf, scheduleSteps } from './schedule.ts';
 
 /** The two ways to send a command to a cluster: through the console, or to a process from outside. */
-export interface Reach {
-  readonly console: Place;
-  control(command: OutsideVerb, node: string): Promise<Result>;
+export interface ClusterAccess {
+  readonly console: ConsoleEndpoint;
+  control(command: ProcessCommandName, node: string): Promise<Result>;
 }
 
-export interface Course {
+export interface TimelineRun {
   readonly from: TrueTime;
-  readonly timeline: readonly Deed[];
+  readonly timeline: readonly TimelineEntry[];
   readonly span: Duration;
   /** Called after each step, with its error if it failed. */
-  readonly onStep: (step: Deed, error: string | undefined) => void;
+  readonly onStep: (step: TimelineEntry, error: string | undefined) => void;
   readonly signal?: AbortSignal;
 }
 
@@ -34,16 +34,16 @@ export interface Course {
  * Returns when the span has passed, with the names of the nodes that are down. The steps of one node run in order, and so do the link faults of one
  * instant. A slow step, such as a restart, delays no others.
  */
-export async function carryOut({ from, timeline, span, onStep, signal }: Course, cluster: Reach): Promise<ReadonlySet<string>> {
+export async function executeTimeline({ from, timeline, span, onStep, signal }: TimelineRun, cluster: ClusterAccess): Promise<ReadonlySet<string>> {
   const failed = new AbortController();
   const ended = AbortSignal.any([failed.signal, ...(signal === undefined ? [] : [signal])]);
   const queues = new Map<string, Promise<void>>();
   /** For each node, the command that undoes its latest process fault. */
-  const undos = new Map<string, OutsideVerb | undefined>();
-  const run = async (step: Deed): Promise<void> => {
+  const undos = new Map<string, ProcessCommandName | undefined>();
+  const run = async (step: TimelineEntry): Promise<void> => {
     const node = nodeOf(step);
     if (ended.aborted) return;
-    if (node !== undefined && isProcessCommand(step.verb)) undos.set(node, step.verb === 'stop' ? 'restart' : undone[step.verb]);
+    if (node !== undefined && isProcessCommand(step.verb)) undos.set(node, step.verb === 'stop' ? 'restart' : undoCommands[step.verb]);
     else if (node !== undefined) await waitUntilUp(node, cluster.console);
     onStep(step, await executeStep(step, cluster));
   };
@@ -74,12 +74,12 @@ const sleepUntil = (at: TrueTime, signal: AbortSignal): Promise<unknown> =>
   sleep(Math.max(0, elapsed(trueNow(), at) / 1_000), undefined, { signal }).catch(() => undefined);
 
 /** A process that has just started may not listen yet. If it never does, the command that follows fails and reports why. */
-const waitUntilUp = (name: string, console: Place): Promise<unknown> =>
-  eventually(upTimeoutMs, `${name} did not come up`, async () => findNode((await fetchState(console)).nodes, name)?.up === true).catch(
+const waitUntilUp = (name: string, console: ConsoleEndpoint): Promise<unknown> =>
+  waitForResult(upTimeoutMs, `${name} did not come up`, async () => findNode((await fetchState(console)).nodes, name)?.up === true).catch(
     () => undefined,
   );
 
-async function executeStep(step: Deed, cluster: Reach): Promise<string | undefined> {
+async function executeStep(step: TimelineEntry, cluster: ClusterAccess): Promise<string | undefined> {
   const { verb: command, args } = commandOf(step);
   const [node = ''] = args;
   const { ok, error } = await (isProcessCommand(command)
@@ -88,4 +88,4 @@ async function executeStep(step: Deed, cluster: Reach): Promise<string | undefin
   return ok ? undefined : (error ?? 'the command failed');
 }
 
-const isProcessCommand = (command: string): command is OutsideVerb => (outsideVerbs as readonly string[]).includes(command);
+const isProcessCommand = (command: string): command is ProcessCommandName => (processCommands as readonly string[]).includes(command);

@@ -1,9 +1,9 @@
 /** The keyboard shortcuts of `lockstep up` on a terminal. In raw mode, Ctrl-C arrives as a key too. */
 import { spawn } from 'node:child_process';
-import { controlRoomUrl } from '../../console/report.ts';
+import { webUiUrl } from '../../console/report.ts';
 import type { Launcher } from '../launcher/launcher.ts';
 
-export interface Keys {
+export interface KeyHandlers {
   quit(): void;
   show(lines: readonly string[]): void;
   clear(): void;
@@ -11,10 +11,10 @@ export interface Keys {
 
 const help = ['h  this help', 'u  URLs, with the token', 'o  open the web UI', 'c  clear the screen', 'r  restart every node', 'q  stop the cluster'];
 
-export function keyboard(launcher: Launcher, { quit, show, clear }: Keys): void {
+export function bindKeyboard(launcher: Launcher, { quit, show, clear }: KeyHandlers): void {
   const { stdin } = process;
   if (!stdin.isTTY) return;
-  const url = controlRoomUrl({ consoleUrl: launcher.publicUrl, token: launcher.workspace.token });
+  const url = webUiUrl({ consoleUrl: launcher.publicUrl, token: launcher.workspace.token });
   const actions: Readonly<Record<string, () => void>> = {
     h: () => show(help),
     u: () =>

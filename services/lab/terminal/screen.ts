@@ -12,7 +12,7 @@ const colour = new RegExp(`(${String.fromCharCode(27)}\\[[\\d;]*m)`);
 const defaultSize = { rows: 24, columns: 80 };
 
 /** Truncates a line to `columns`. All colour codes are kept, because a dropped reset would colour the following text. */
-export function fitted(line: string, columns: number): string {
+export function truncateLine(line: string, columns: number): string {
   let remaining = columns;
   const parts = line.split(colour).map((part, i) => {
     if (i % 2 === 1) return part;
@@ -30,7 +30,7 @@ export interface Screen {
   clear(): void;
 }
 
-export function screen(stream: Pick<WriteStream, 'write' | 'rows' | 'columns' | 'on'>): Screen {
+export function createScreen(stream: Pick<WriteStream, 'write' | 'rows' | 'columns' | 'on'>): Screen {
   let drawn = 0;
   const rows = (): number => (stream.rows || defaultSize.rows) - 1;
   const clear = (): void => {
@@ -45,7 +45,7 @@ export function screen(stream: Pick<WriteStream, 'write' | 'rows' | 'columns' | 
       return rows();
     },
     draw(lines) {
-      const shown = lines.slice(0, rows()).map((line) => fitted(line, stream.columns || defaultSize.columns));
+      const shown = lines.slice(0, rows()).map((line) => truncateLine(line, stream.columns || defaultSize.columns));
       stream.write(`${wrap.off}${cursorUp(drawn)}\r${clearToEnd}${shown.map((line) => `${line}\n`).join('')}${wrap.on}`);
       drawn = shown.length;
     },

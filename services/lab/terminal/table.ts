@@ -2,9 +2,9 @@
 import { styleText } from 'node:util';
 import { formatTable } from '../../../shared/table.ts';
 import type { Duration } from '../../../shared/time.ts';
-import { format, formatBound } from '../../../shared/time.ts';
+import { formatBound, formatOffset } from '../../../shared/time.ts';
 import { caveatsOf } from '../../console/protocol/caveats.ts';
-import type { NodeView, StateView, VerdictView, VerdictWord } from '../../console/protocol/live-frames.ts';
+import type { NodeView, StateView, VerdictName, VerdictView } from '../../console/protocol/live-frames.ts';
 
 type Style = Parameters<typeof styleText>[0];
 /** Applies a style to text, or returns it unchanged if colours are off. */
@@ -24,8 +24,8 @@ const columns: readonly Column[] = [
   { title: 'node', cell: ({ name }) => name },
   // The ledger's clock is never synchronised.
   { title: 'status', cell: ({ up, role, clock }) => (!up ? 'down' : role === 'ledger' ? 'ledger' : clock.status) },
-  { title: 'error', cell: ({ clock }) => formatOptional(clock.errorUs, format) },
-  { title: 'offset', cell: ({ clock }) => formatOptional(clock.offsetUs, format) },
+  { title: 'error', cell: ({ clock }) => formatOptional(clock.errorUs, formatOffset) },
+  { title: 'offset', cell: ({ clock }) => formatOptional(clock.offsetUs, formatOffset) },
   { title: 'bound', cell: ({ clock }) => formatOptional(clock.boundUs, formatBound) },
   {
     title: 'drift',
@@ -37,13 +37,13 @@ const columns: readonly Column[] = [
  * The leader and any problems come first. If the table needs more than `rows` lines, the invariants that hold are summarised in one line, and long
  * lists are truncated.
  */
-export function tableOf(state: StateView, paint: Paint, rows: number = Number.POSITIVE_INFINITY): readonly string[] {
+export function formatStatusTable(state: StateView, paint: Paint, rows: number = Number.POSITIVE_INFINITY): readonly string[] {
   const { verdicts } = state;
   const caveats = caveatsOf(state).map((text) => `  ${paint('yellow', text)}`);
   const failing = verdicts.filter(({ verdict }) => verdict !== 'holds').map((verdict) => verdictLine(verdict, paint));
   const holding = verdicts.filter(({ verdict }) => verdict === 'holds').map((verdict) => verdictLine(verdict, paint));
   const footer = [...electionLine(state, paint), ...criticalSectionLine(state)];
-  const spread = state.spreadUs === null ? '-' : format(state.spreadUs as Duration).slice(1);
+  const spread = state.spreadUs === null ? '-' : formatOffset(state.spreadUs as Duration).slice(1);
   const leader = `  leader ${state.leader ?? 'none'}${state.term === null ? '' : ` (term ${state.term.split('.')[0]})`}   spread ${spread}`;
   const fullTable = [leader, ...caveats, ...failing, '', ...nodeLines(state, state.nodes, paint), '', ...footer, ...holding];
   if (fullTable.length <= rows) return fullTable;
@@ -115,7 +115,7 @@ const styleOf = ({ up, clock }: NodeView): Style => {
   return clock.status === 'synchronized' ? 'green' : 'yellow';
 };
 
-const styleOfVerdict: Readonly<Record<VerdictWord, Style>> = {
+const styleOfVerdict: Readonly<Record<VerdictName, Style>> = {
   holds: 'green',
   'at-risk': 'yellow',
   'expected-violation': 'yellow',

@@ -13,7 +13,7 @@ export const isInteractive = (isTerminal = process.stdout.isTTY, { TERM } = proc
 function isInForeground(): boolean {
   if (process.platform === 'win32') return true;
   try {
-    return foregroundIn(readFileSync('/proc/self/stat', 'utf8'));
+    return isForegroundStat(readFileSync('/proc/self/stat', 'utf8'));
   } catch {
     // Without /proc, use `ps`, which marks a foreground process with a plus sign.
     const { stdout } = spawnSync('ps', ['-o', 'stat=', '-p', `${process.pid}`], { encoding: 'utf8' });
@@ -22,7 +22,7 @@ function isInForeground(): boolean {
 }
 
 /** The fields after the name in parentheses are: state, parent, process group, session, terminal, and the terminal's foreground group (proc(5)). */
-export function foregroundIn(stat: string): boolean {
+export function isForegroundStat(stat: string): boolean {
   const [, , group, , , foreground] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return group === foreground;
 }

@@ -4,13 +4,13 @@
  * Each event is serialised once, regardless of the number of consoles.
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
-import { KeptLines, type Page } from '../../../shared/kept-lines.ts';
+import { LineBuffer, type LinePage } from '../../../shared/kept-lines.ts';
 
 /** About ten minutes of a typical cluster's events, which is more than a console requests when it connects late. */
 const maxRetainedCharacters = 4 * 1024 * 1024;
 
 export class History {
-  readonly #lines = new KeptLines(maxRetainedCharacters);
+  readonly #lines = new LineBuffer(maxRetainedCharacters);
   #listener: () => void = () => undefined;
 
   /** The number of the newest event; 0 before the first. */
@@ -29,7 +29,7 @@ export class History {
   }
 
   /** Returns the events after `since` that fit into `maxCharacters` (at least one event), and the number of the last one. */
-  after(since: number, maxCharacters: number): Page {
+  after(since: number, maxCharacters: number): LinePage {
     return this.#lines.after(since, maxCharacters);
   }
 

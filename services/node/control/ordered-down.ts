@@ -8,15 +8,15 @@
 import { closeSync, fsyncSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { longestSpell } from '../../../shared/faults/deeds.ts';
+import { maxFaultDuration } from '../../../shared/faults/deeds.ts';
 import { type Duration, elapsed, later, shortest, type TrueTime } from '../../../shared/time.ts';
 import { bootId, trueNow } from '../../common/clock.ts';
 import { consoleId, fingerprint } from '../../common/cluster.ts';
 import type { Config } from '../../common/config/node-config.ts';
 import type { Logger } from '../../common/log.ts';
-import { acceptor, SeenNonces, shake } from '../../common/net/handshake.ts';
+import { createAcceptor, runHandshake, SeenNonces } from '../../common/net/handshake.ts';
 import { serve } from '../../common/net/http.ts';
-import { keepAlive, patiently } from '../../common/net/liveness.ts';
+import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
 import { decodeConsoleFrame } from './console-frames.ts';
 
 const markerSchema = z.strictObject({ bootId: z.string(), untilUs: z.int().min(0) });
@@ -24,10 +24,10 @@ const markerSchema = z.strictObject({ bootId: z.string(), untilUs: z.int().min(0
 const markerPath = (stateDir: string): string => join(stateDir, 'down.json');
 
 /** Writes the marker and flushes it to disk. Throws the system's error if the write fails. */
-export function orderDown(stateDir: string, duration: Duration): void {
+export function writeKillMarker(stateDir: string, duration: Duration): void {
   const file = openSync(markerPath(stateDir), 'w', 0o600);
   try {
-    writeSync(file, JSON.stringify({ bootId: bootId(), untilUs: later(trueNow(), shortest(duration, longestSpell)) }));
+    writeSync(file, JSON.stringify({ bootId: bootId(), untilUs: later(trueNow(), shortest(duration, maxFaultDuration)) }));
     fsyncSync(file);
   } finally {
     closeSync(file);
@@ -39,7 +39,7 @@ function readKillDeadline(stateDir: string, now: TrueTime = trueNow()): TrueTime
   try {
     const { bootId: boot, untilUs } = markerSchema.parse(JSON.parse(readFileSync(markerPath(stateDir), 'utf8')));
     const until = untilUs as TrueTime;
-    return boot === bootId() && until > now && elapsed(now, until) <= longestSpell ? until : undefined;
+    return boot === bootId() && until > now && elapsed(now, until) <= maxFaultDuration ? until : undefined;
   } catch {
     return undefined;
   }
@@ -48,7 +48,7 @@ function readKillDeadline(stateDir: string, now: TrueTime = trueNow()): TrueTime
 const removeMarker = (stateDir: string): void => rmSync(markerPath(stateDir), { force: true });
 
 /** Resolves when the node may start: at once, unless a valid marker exists. */
-export async function staysDown({ stateDir, cluster, self, key, listenHost, pingMs }: Config, log: Logger): Promise<void> {
+export async function waitWhileKilled({ stateDir, cluster, self, key, listenHost, pingMs }: Config, log: Logger): Promise<void> {
   const until = readKillDeadline(stateDir);
   if (until === undefined) return;
   const released = Promise.withResolvers<string>();
@@ -64,13 +64,13 @@ export async function staysDown({ stateDir, cluster, self, key, listenHost, ping
   const seen = new SeenNonces();
   const missing = () => [`a restart: the operator killed this node, and it starts again in ${Math.ceil(elapsed(trueNow(), until) / 1e6)} s`];
   const { server, closeConnections: cutOff } = serve(cluster, { missing }, ['/history'], (_, socket, admit) => {
-    shake(
+    runHandshake(
       socket,
-      acceptor(identity, (from, role) => role === 'console' && from === consoleId, seen),
+      createAcceptor(identity, (from, role) => role === 'console' && from === consoleId, seen),
       ({ ok }) => {
         if (!ok) return;
         admit();
-        keepAlive(socket, patiently(pingMs));
+        keepAlive(socket, slowKeepAlive(pingMs));
         socket.send(JSON.stringify({ type: 'down', forUs: Math.max(0, elapsed(trueNow(), until)) }));
         socket.on('message', (data, binary) => {
           const frame = binary ? undefined : decodeConsoleFrame(String(data));

@@ -8,18 +8,18 @@
 import { spawn } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { longestSpell } from '../../../shared/faults/deeds.ts';
+import { maxFaultDuration } from '../../../shared/faults/deeds.ts';
 import type { Duration } from '../../../shared/time.ts';
-import type { ProcessDeed } from '../../common/control/commands.ts';
-import { why } from '../../common/files.ts';
-import { orderDown } from './ordered-down.ts';
+import type { LocalProcessFault } from '../../common/control/commands.ts';
+import { describeFileError } from '../../common/files.ts';
+import { writeKillMarker } from './ordered-down.ts';
 
 /** The action to run after the response has been sent to the operator, or the reason why the fault cannot be injected. */
-export type Prepared = { readonly ok: true; readonly afterwards: () => void } | { readonly ok: false; readonly error: string };
+export type PreparedFault = { readonly ok: true; readonly afterwards: () => void } | { readonly ok: false; readonly error: string };
 
 const pauseScript = `kill -STOP "$1"; sleep "$2" & echo $! >"$3"; wait; kill -CONT "$1"; rm -f "$3"`;
 
-export function prepare({ action: fault, duration }: ProcessDeed, stateDir: string): Prepared {
+export function prepareProcessFault({ action: fault, duration }: LocalProcessFault, stateDir: string): PreparedFault {
   // The kernel ignores SIGSTOP and SIGKILL that are sent to a container's first process from inside the container.
   if (process.pid === 1) return { ok: false, error: 'this node is the first process of its container, which cannot stop itself: set init: true' };
   if (process.platform === 'win32') return { ok: false, error: 'Windows does not support signals' };
@@ -29,9 +29,9 @@ export function prepare({ action: fault, duration }: ProcessDeed, stateDir: stri
   }
   if (fault === 'kill') {
     try {
-      orderDown(stateDir, duration ?? longestSpell);
+      writeKillMarker(stateDir, duration ?? maxFaultDuration);
     } catch (error) {
-      return { ok: false, error: `STATE_DIR=${stateDir} ${why(error)}` };
+      return { ok: false, error: `STATE_DIR=${stateDir} ${describeFileError(error)}` };
     }
   }
   // SIGKILL runs no handler, so the node sends no goodbye, as in a real crash.

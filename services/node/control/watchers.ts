@@ -11,13 +11,13 @@ import type { NodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import { trueNow } from '../../common/clock.ts';
 import type { HostClock } from '../../common/hosts.ts';
-import { keepAlive, patiently } from '../../common/net/liveness.ts';
-import { Allowance } from '../mesh/flow.ts';
+import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
+import { TokenBucket } from '../mesh/flow.ts';
 import { closeCodes } from '../mesh/link.ts';
 import { decodeConsoleFrame } from './console-frames.ts';
 import type { History } from './history.ts';
 
-export interface Greeting {
+export interface NodeHello {
   /** The version of this build. `wire` is its highest wire version. */
   readonly version: string;
   readonly wire: number;
@@ -39,8 +39,8 @@ export interface CommandResult {
 }
 
 /** The interface that the watchers need from the node. */
-export interface Watchable {
-  hello(): Greeting;
+export interface WatchedNode {
+  hello(): NodeHello;
   readonly history: History;
   /** Returns the instant up to which all events have been recorded. */
   recordedUpTo(): TrueTime;
@@ -66,14 +66,14 @@ const maxQueueBytes = 1024 * 1024;
 const maxTicksBehind = 30;
 
 export class Watchers {
-  readonly #node: Watchable;
+  readonly #node: WatchedNode;
   readonly #watchers = new Set<Watcher>();
   readonly #ticks: NodeJS.Timeout;
   /** Shared by all consoles, so that reconnecting does not reset the rate limit. */
-  readonly #rateLimit = new Allowance(trueNow());
+  readonly #rateLimit = new TokenBucket(trueNow());
   #pendingFlush: NodeJS.Immediate | undefined;
 
-  constructor(node: Watchable) {
+  constructor(node: WatchedNode) {
     this.#node = node;
     node.history.onEvent(() => {
       if (this.#watchers.size > 0) this.#pendingFlush ??= setImmediate(() => this.#flush());
@@ -85,7 +85,7 @@ export class Watchers {
   add(socket: WebSocket): void {
     const watcher: Watcher = { socket, sent: undefined, ticksBehind: 0 };
     this.#watchers.add(watcher);
-    keepAlive(socket, patiently(this.#node.pingMs));
+    keepAlive(socket, slowKeepAlive(this.#node.pingMs));
     socket.on('close', () => this.#watchers.delete(watcher));
     socket.on('message', (data, binary) => {
       if (!this.#watchers.has(watcher)) return;

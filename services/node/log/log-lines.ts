@@ -6,8 +6,8 @@
 import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 import type { FencingToken } from '../../../shared/protocol.ts';
-import { inMilliseconds } from '../../common/log-text.ts';
-import { isLeaderChange, type NameOf, wordReason } from './log-reasons.ts';
+import { formatMilliseconds } from '../../common/log-text.ts';
+import { describeReason, isLeaderChange, type NameOf } from './log-reasons.ts';
 
 export interface LogLine {
   readonly level: 'debug' | 'info' | 'warn';
@@ -73,19 +73,19 @@ const dropCauses = { lost: 'was lost on the link', cut: 'was lost: the link is c
 function electionLine(event: HistoryEvent, { nameOf, suspects }: LineContext): LogLine | undefined {
   switch (event.kind) {
     case 'heartbeat.suspected': {
-      const evidence = event.why === 'unreachable' ? 'it refuses connections' : `no heartbeat for ${inMilliseconds(event.silent)}`;
+      const evidence = event.why === 'unreachable' ? 'it refuses connections' : `no heartbeat for ${formatMilliseconds(event.silent)}`;
       return warn(`suspects that ${nameOf(event.peer)} is down: ${evidence}`);
     }
     case 'heartbeat.trusted':
       return suspects.has(event.peer) ? info(`no longer suspects ${nameOf(event.peer)}`) : undefined;
     case 'election.started':
-      return info(`starts an election: ${wordReason(event.why, nameOf)}`);
+      return info(`starts an election: ${describeReason(event.why, nameOf)}`);
     case 'election.elected':
       return info(
         `${event.leader === event.node ? 'is now the leader' : `accepts ${nameOf(event.leader)} as the leader`} (term ${event.term.number})`,
       );
     case 'election.stepped-down':
-      return info(`is no longer the leader: ${wordReason(event.why, nameOf)}`);
+      return info(`is no longer the leader: ${describeReason(event.why, nameOf)}`);
     case 'election.skipped':
       return info(`skips ${nameOf(event.past)} in the ring, because it cannot be reached`);
     case 'message.dropped':
@@ -108,7 +108,7 @@ function clockLine(event: HistoryEvent, { nameOf, average, wasCorrected }: LineC
   switch (event.kind) {
     case 'clock.status': {
       if (event.status === 'synchronized') return info('clock is synchronized');
-      const text = `clock is ${event.status === 'unknown' ? 'not synchronized' : event.status}: ${wordReason(event.why, nameOf)}`;
+      const text = `clock is ${event.status === 'unknown' ? 'not synchronized' : event.status}: ${describeReason(event.why, nameOf)}`;
       return isLeaderChange(event.why) ? debug(text) : info(text);
     }
     case 'berkeley.round-finished':
@@ -125,7 +125,7 @@ function clockLine(event: HistoryEvent, { nameOf, average, wasCorrected }: LineC
     case 'cristian.failed':
       return warn(`could not read the clock of ${nameOf(event.of)}: ${readingFailures[event.reason]}`);
     case 'cristian.disproved':
-      return warn(`measured a round trip of ${inMilliseconds(event.roundTrip)}, which is shorter than the configured minimum delay allows`);
+      return warn(`measured a round trip of ${formatMilliseconds(event.roundTrip)}, which is shorter than the configured minimum delay allows`);
     default:
       return undefined;
   }
@@ -135,7 +135,7 @@ const algorithmOf = { 'berkeley.adjusted': 'Berkeley', 'cristian.read': 'Cristia
 
 function correctionLine({ kind, by, how }: Correction, wasCorrected: boolean): LogLine {
   const manner = how === 'step' ? 'in one step' : 'gradually';
-  const change = by === 0 ? 'no change is needed' : `moves its clock ${by < 0 ? 'back' : 'forward'} by ${inMilliseconds(by)}, ${manner}`;
+  const change = by === 0 ? 'no change is needed' : `moves its clock ${by < 0 ? 'back' : 'forward'} by ${formatMilliseconds(by)}, ${manner}`;
   const text = `${wasCorrected ? '' : 'first '}clock correction (${algorithmOf[kind]}): ${change}`;
   return wasCorrected && how === 'slew' ? debug(text) : info(text);
 }
@@ -146,9 +146,9 @@ const tokenOf = (token: FencingToken | null): string => (token === null ? 'no to
 function lockLine(event: HistoryEvent, nameOf: NameOf): LogLine | undefined {
   switch (event.kind) {
     case 'mutex.entered':
-      return debug(`entered the critical section with ${tokenOf(event.token)}, after waiting ${inMilliseconds(event.waited)}`);
+      return debug(`entered the critical section with ${tokenOf(event.token)}, after waiting ${formatMilliseconds(event.waited)}`);
     case 'mutex.exited':
-      return debug(`left the critical section after ${inMilliseconds(event.held)}`);
+      return debug(`left the critical section after ${formatMilliseconds(event.held)}`);
     case 'mutex.blocked':
       if (event.on.length === 0) return info('is no longer waiting for a suspected node');
       return warn(`cannot enter the critical section: no answer from ${event.on.map(nameOf).join(', ')}`);

@@ -45,7 +45,7 @@ const wordings: ReadonlyMap<string, string> = new Map([
   ['no sample was accepted for too long', 'it was not corrected for a long time'],
 ]);
 
-export function wordReason(reason: string, nameOf: NameOf): string {
+export function describeReason(reason: string, nameOf: NameOf): string {
   const ids = (reason.match(/\d+/g) ?? []).map(Number);
   return wordings.get(reason.replace(/\d+/g, '#'))?.replace(/#/g, () => nameOf(ids.shift() ?? 0)) ?? reason;
 }

@@ -5,21 +5,21 @@
  */
 import { elapsed, type TrueTime } from '../../../shared/time.ts';
 
-export interface Pace {
+export interface RateLimit {
   readonly perSecond: number;
   readonly burst: number;
 }
 
-const frameLimit: Pace = { perSecond: 500, burst: 1_000 };
+const frameLimit: RateLimit = { perSecond: 500, burst: 1_000 };
 const maxPerIteration = 200;
 
 /** A token bucket that limits the rate of one sender. */
-export class Allowance {
-  readonly #limit: Pace;
+export class TokenBucket {
+  readonly #limit: RateLimit;
   #tokens: number;
   #refilledAt: TrueTime;
 
-  constructor(now: TrueTime, limit: Pace = frameLimit) {
+  constructor(now: TrueTime, limit: RateLimit = frameLimit) {
     this.#limit = limit;
     this.#tokens = limit.burst;
     this.#refilledAt = now;

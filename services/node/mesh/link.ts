@@ -8,13 +8,13 @@ import type { TrueTime } from '../../../shared/time.ts';
 import { decode, type Frame } from '../../../shared/wire.ts';
 import { trueNow } from '../../common/clock.ts';
 import type { Session } from '../../common/net/handshake.ts';
-import { keepAlive, promptly } from '../../common/net/liveness.ts';
-import type { Allowance, Inbox } from './flow.ts';
+import { fastKeepAlive, keepAlive } from '../../common/net/liveness.ts';
+import type { Inbox, TokenBucket } from './flow.ts';
 
 export type RejectedFrame = 'malformed' | 'implausible' | 'unknown_kind' | 'rate' | 'overflow';
 
 /** The callbacks of a link. */
-export interface LinkEars {
+export interface LinkHandlers {
   onFrame(frame: Frame, arrived: TrueTime): void;
   /** Reports how many fields of a frame were ignored because only a newer wire version defines them. */
   onIgnoredFields(fields: number): void;
@@ -29,24 +29,24 @@ const maxMalformedFrames = 3;
 const maxQueueBytes = 1024 * 1024;
 
 /** The resources that a link shares with other links. */
-export interface Shared {
+export interface LinkResources {
   /** One queue for all links of the node. */
   readonly inbox: Inbox;
   /** The rate limit of this peer, across all its connections. */
-  readonly rateLimit: Allowance;
+  readonly rateLimit: TokenBucket;
   readonly pingMs: number;
 }
 
 export class Link {
   readonly session: Session;
   readonly #socket: WebSocket;
-  readonly #handlers: LinkEars;
+  readonly #handlers: LinkHandlers;
   readonly #inbox: Inbox;
-  readonly #rateLimit: Allowance;
+  readonly #rateLimit: TokenBucket;
   #malformed = 0;
   #closeReason: string | undefined;
 
-  constructor(socket: WebSocket, session: Session, { inbox, rateLimit: allowance, pingMs }: Shared, handlers: LinkEars) {
+  constructor(socket: WebSocket, session: Session, { inbox, rateLimit: allowance, pingMs }: LinkResources, handlers: LinkHandlers) {
     this.session = session;
     this.#socket = socket;
     this.#inbox = inbox;
@@ -56,7 +56,7 @@ export class Link {
     socket.on('ping', () => this.#checkRate(trueNow()));
     socket.on('error', (error) => this.#handleError(error));
     socket.on('close', (code) => handlers.onClosed(this.#closeReason ?? `the connection was closed with code ${code}`));
-    keepAlive(socket, promptly(pingMs), (reason) => {
+    keepAlive(socket, fastKeepAlive(pingMs), (reason) => {
       this.#closeReason ??= reason;
     });
   }

@@ -9,25 +9,34 @@ import { WebSocket } from 'ws';
 import type { NodeId } from '../../../shared/protocol.ts';
 import type { Random } from '../../../shared/random.ts';
 import type { TrueTime } from '../../../shared/time.ts';
-import { encode, type Frame, implausible, type Roles } from '../../../shared/wire.ts';
+import { encode, type Frame, findImplausibility, type Roles } from '../../../shared/wire.ts';
 import { trueNow, wallNow } from '../../common/clock.ts';
-import { type Cluster, linked, type Peer, rolesOf } from '../../common/cluster.ts';
-import { acceptor, dialler, type Identity, type Outcome, type Refusal, SeenNonces, type Session, shake } from '../../common/net/handshake.ts';
-import { answerMs, dialLimits } from '../../common/net/socket-limits.ts';
-import { Allowance, Inbox } from './flow.ts';
-import { closeCodes, Link, type LinkEars, type RejectedFrame } from './link.ts';
+import { type Cluster, needsConnection, type Peer, rolesOf } from '../../common/cluster.ts';
+import {
+  createAcceptor,
+  createDialler,
+  type HandshakeFailure,
+  type HandshakeOutcome,
+  type Identity,
+  runHandshake,
+  SeenNonces,
+  type Session,
+} from '../../common/net/handshake.ts';
+import { connectTimeoutMs, dialLimits } from '../../common/net/socket-limits.ts';
+import { Inbox, TokenBucket } from './flow.ts';
+import { closeCodes, Link, type LinkHandlers, type RejectedFrame } from './link.ts';
 import { connectWithin, Redial } from './redial.ts';
 
 /** The callbacks of the transport. */
-export interface TransportEars {
-  onFrame(from: NodeId, frame: Parameters<LinkEars['onFrame']>[0], arrived: TrueTime): void;
+export interface TransportHandlers {
+  onFrame(from: NodeId, frame: Parameters<LinkHandlers['onFrame']>[0], arrived: TrueTime): void;
   onConnected(peer: Peer, isReconnect: boolean): void;
   onDisconnected(peer: Peer, reason: string): void;
   /** The connection to the peer closed, and its host refused a new one: no process listens on its port. */
   onUnreachable(peer: Peer): void;
   onRejected(peer: Peer, reason: RejectedFrame, detail: string): void;
   onIgnoredFields(fields: number): void;
-  onHandshakeFailed(peer: Peer | undefined, reason: Refusal, detail: string): void;
+  onHandshakeFailed(peer: Peer | undefined, reason: HandshakeFailure, detail: string): void;
   /** A later incarnation of this node is alive and connected to the peer. */
   onSuperseded(peer: Peer): void;
 }
@@ -39,22 +48,22 @@ export class Transport {
   readonly #identity: Identity;
   readonly #random: Random;
   readonly #pingMs: number;
-  readonly #handlers: TransportEars;
+  readonly #handlers: TransportHandlers;
   readonly #links = new Map<NodeId, Link>();
   readonly #everConnected = new Set<NodeId>();
   readonly #cluster: Roles;
   readonly #seen = new SeenNonces();
   readonly #inbox = new Inbox();
   /** One rate limit per peer, not per connection, so that a peer cannot reset its limit by reconnecting. */
-  readonly #rateLimits = new Map<NodeId, Allowance>();
+  readonly #rateLimits = new Map<NodeId, TokenBucket>();
   /** The sockets that are open or connecting. */
   readonly #sockets = new Set<WebSocket>();
   readonly #redialTimers = new Set<NodeJS.Timeout>();
   #isClosed = false;
 
-  constructor(self: Peer, cluster: Cluster, identity: Identity, random: Random, pingMs: number, handlers: TransportEars) {
+  constructor(self: Peer, cluster: Cluster, identity: Identity, random: Random, pingMs: number, handlers: TransportHandlers) {
     this.#self = self;
-    this.peers = cluster.filter((peer) => linked(self, peer));
+    this.peers = cluster.filter((peer) => needsConnection(self, peer));
     this.#identity = identity;
     this.#cluster = rolesOf(cluster);
     this.#random = random;
@@ -89,8 +98,8 @@ export class Transport {
   accept(socket: WebSocket, admit: () => void): void {
     this.#trackSocket(socket);
     const mayDialUs = (from: number): boolean => from < this.#self.id && this.peers.some(({ id }) => id === from);
-    const side = acceptor(this.#identity, (from, role) => role === 'peer' && mayDialUs(from), this.#seen);
-    shake(socket, side, (outcome) => {
+    const side = createAcceptor(this.#identity, (from, role) => role === 'peer' && mayDialUs(from), this.#seen);
+    runHandshake(socket, side, (outcome) => {
       if (outcome.ok) admit();
       this.#handleHandshake(socket, undefined, outcome);
     });
@@ -125,11 +134,11 @@ export class Transport {
     socket.once('error', ({ code }: NodeJS.ErrnoException) => {
       errorCode = code;
     });
-    const onHandshake = (outcome: Outcome): void => {
+    const onHandshake = (outcome: HandshakeOutcome): void => {
       if (outcome.ok) openedMs = performance.now();
       this.#handleHandshake(socket, peer, outcome);
     };
-    shake(socket, dialler(this.#identity, peer.id, 'peer'), onHandshake, answerMs(this.#pingMs));
+    runHandshake(socket, createDialler(this.#identity, peer.id, 'peer'), onHandshake, connectTimeoutMs(this.#pingMs));
     socket.once('close', (code) => {
       const isSuperseded = code === closeCodes.superseded;
       if (isSuperseded) this.#handlers.onSuperseded(peer);
@@ -141,7 +150,7 @@ export class Transport {
     });
   }
 
-  #handleHandshake(socket: WebSocket, dialled: Peer | undefined, outcome: Outcome): void {
+  #handleHandshake(socket: WebSocket, dialled: Peer | undefined, outcome: HandshakeOutcome): void {
     if (outcome.ok) {
       const peer = this.peers.find(({ id }) => id === outcome.session.peer);
       if (peer !== undefined) this.#addLink(socket, peer, outcome.session);
@@ -164,7 +173,7 @@ export class Transport {
       });
       return;
     }
-    const allowance = this.#rateLimits.get(peer.id) ?? new Allowance(trueNow());
+    const allowance = this.#rateLimits.get(peer.id) ?? new TokenBucket(trueNow());
     this.#rateLimits.set(peer.id, allowance);
     const link: Link = new Link(
       socket,
@@ -172,7 +181,7 @@ export class Transport {
       { inbox: this.#inbox, rateLimit: allowance, pingMs: this.#pingMs },
       {
         onFrame: (frame, arrived) => {
-          const reason = implausible(frame, this.#cluster, { id: peer.id, incarnation: session.incarnation }, wallNow());
+          const reason = findImplausibility(frame, this.#cluster, { id: peer.id, incarnation: session.incarnation }, wallNow());
           if (reason === undefined) this.#handlers.onFrame(peer.id, frame, arrived);
           else this.#handlers.onRejected(peer, 'implausible', reason);
         },

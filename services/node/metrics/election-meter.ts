@@ -1,7 +1,7 @@
 /** Updates the election metrics: this node's role, the number and duration of its elections, and the changes of leader. */
 import type { Mode } from '../../../shared/elections/config.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
-import { type ElectionPart, electionParts } from '../../../shared/metrics.ts';
+import { type ElectionRole, electionRoles } from '../../../shared/metrics.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import type { Meters } from '../../common/metrics.ts';
@@ -62,7 +62,7 @@ export class ElectionMeter {
     if (changed) this.#meters.add({ metric: 'lockstep_election_leader_changes_seen_total', labels: {}, value: 1 });
   }
 
-  #setRole(role: ElectionPart): void {
-    for (const state of electionParts) this.#meters.set('lockstep_election_state', { state }, state === role ? 1 : 0);
+  #setRole(role: ElectionRole): void {
+    for (const state of electionRoles) this.#meters.set('lockstep_election_state', { state }, state === role ? 1 : 0);
   }
 }

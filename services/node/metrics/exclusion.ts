@@ -2,10 +2,10 @@
 import type { MutexAlgorithm, MutexConfig } from '../../../shared/locks/config.ts';
 import type { State } from '../../../shared/node.ts';
 import { formatToken, type NodeId } from '../../../shared/protocol.ts';
-import { mutexOf } from '../../../shared/tuning.ts';
+import { mutexConfigOf } from '../../../shared/tuning.ts';
 import { awaitedBy } from '../../../shared/view.ts';
 
-export interface MutexShown {
+export interface MutexStatus {
   readonly algorithm: MutexAlgorithm;
   readonly state: 'idle' | 'wanted' | 'held';
   /** Entries into the critical section in this incarnation. */
@@ -15,11 +15,11 @@ export interface MutexShown {
   readonly token: string | null;
 }
 
-export class Exclusion {
+export class MutexTracker {
   readonly #awaitedBy: ReturnType<typeof awaitedBy>;
   #entries = 0;
 
-  constructor(config: MutexConfig = mutexOf({})) {
+  constructor(config: MutexConfig = mutexConfigOf({})) {
     this.#awaitedBy = awaitedBy(config);
   }
 
@@ -33,7 +33,7 @@ export class Exclusion {
   }
 
   /** Returns `null` for a node that runs no mutual exclusion algorithm. */
-  status(state: State, nameOf: (id: number) => string): MutexShown | null {
+  status(state: State, nameOf: (id: number) => string): MutexStatus | null {
     if (state.role !== 'member' || state.mutex === undefined || state.setup.mutex === null) return null;
     const { contender, section } = state.mutex;
     return {

@@ -4,21 +4,21 @@
  */
 
 import type { Oscillator } from '../../../shared/clocks/oscillator.ts';
-import type { Rule } from '../../../shared/faults/rules.ts';
+import type { LinkRule } from '../../../shared/faults/rules.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
-import { clockStates, type Fault } from '../../../shared/metrics.ts';
+import { type ActiveFaultLabel, clockStates } from '../../../shared/metrics.ts';
 import { syncStateOf } from '../../../shared/node.ts';
 import { driftOf } from '../../../shared/view.ts';
 import type { Peer } from '../../common/cluster.ts';
 import type { OscillatorConfig } from '../../common/config/node-config.ts';
 import type { Meters } from '../../common/metrics.ts';
-import type { Glance } from '../runtime.ts';
+import type { LocalSnapshot } from '../runtime.ts';
 
 const inSeconds = (us: number | null | undefined, otherwise = Number.NaN): number => (us === null || us === undefined ? otherwise : us / 1e6);
 const ratio = (ppm: number): number => ppm / 1e6;
 const flag = (value: boolean): number => (value ? 1 : 0);
 
-export function setClock(meters: Meters, { line, clock, state }: Glance): void {
+export function setClockGauges(meters: Meters, { line, clock, state }: LocalSnapshot): void {
   const sync = syncStateOf(state);
   // The error bound is the error of the last sample (half a round trip, in both algorithms) plus the growth since then.
   const error = sync.leading ? clock.boundUs : sync.errorBound?.error;
@@ -44,29 +44,29 @@ export function setClock(meters: Meters, { line, clock, state }: Glance): void {
 }
 
 /** The state of the links to the peers. */
-export interface Links {
+export interface LinkStatus {
   isUp(id: Peer['id']): boolean;
   queued(id: Peer['id']): number;
 }
 
-export function setPeers(meters: Meters, peers: readonly Peer[], links: Links): void {
+export function setPeerGauges(meters: Meters, peers: readonly Peer[], links: LinkStatus): void {
   for (const { id, name } of peers) {
     meters.set('lockstep_peer_up', { peer: name }, flag(links.isUp(id)));
     meters.set('lockstep_peer_send_queue_bytes', { peer: name }, links.queued(id));
   }
 }
 
-export interface Disturbed {
+export interface FaultSources {
   readonly oscillator: Oscillator;
   /** The oscillator's configured drift and wander. */
   readonly configured: Pick<OscillatorConfig, 'drift' | 'wander'>;
-  readonly rules: readonly Rule[];
+  readonly rules: readonly LinkRule[];
   /** The number of active `lie` faults. */
   readonly lies: number;
 }
 
 /** Counts the active faults. Link delays and the configured drift and wander are not faults. */
-export function setFaults(meters: Meters, { oscillator, configured, rules, lies }: Disturbed): void {
+export function setFaultGauges(meters: Meters, { oscillator, configured, rules, lies }: FaultSources): void {
   const { variation: wobble } = oscillator;
   const faults = {
     drift: flag(oscillator.baseRate !== configured.drift),
@@ -76,19 +76,19 @@ export function setFaults(meters: Meters, { oscillator, configured, rules, lies 
     sine: flag(wobble?.kind === 'periodic'),
     lie: lies,
     loss: rules.filter((rule) => rule.does === 'burst' || (rule.does === 'lose' && rule.probability > 0)).length,
-  } satisfies Readonly<Record<Fault, number>>;
+  } satisfies Readonly<Record<ActiveFaultLabel, number>>;
   for (const [kind, count] of Object.entries(faults)) meters.set('lockstep_faults_active', { kind }, count);
 }
 
 /** Sets the readings of these peers to NaN: before the first reading, after a disconnect, and after an election. */
-export function forgetReadings(meters: Meters, peers: readonly Pick<Peer, 'name'>[]): void {
+export function clearReadings(meters: Meters, peers: readonly Pick<Peer, 'name'>[]): void {
   for (const { name } of peers)
     for (const metric of ['lockstep_peer_offset_seconds', 'lockstep_peer_round_trip_seconds', 'lockstep_peer_line_exchanges'] as const)
       meters.set(metric, { peer: name }, Number.NaN);
 }
 
 /** Updates the gauges that hold the most recent value from an event. */
-export function noteReading(meters: Meters, event: HistoryEvent, wallUs: number, nameOf: (id: number) => string): void {
+export function recordReading(meters: Meters, event: HistoryEvent, wallUs: number, nameOf: (id: number) => string): void {
   switch (event.kind) {
     case 'berkeley.sampled':
     case 'marzullo.sampled':

@@ -4,19 +4,19 @@
  */
 import type { Oscillator } from '../../../shared/clocks/oscillator.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
-import { labelsOf, type Running, type RunningLabels } from '../../../shared/metrics/kinds.ts';
-import { samples } from '../../../shared/metrics/samples.ts';
+import { labelsOf, type RunningAlgorithms, type RunningLabels } from '../../../shared/metrics/kinds.ts';
+import { metricSamplesOf } from '../../../shared/metrics/samples.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import { wireVersions } from '../../../shared/wire.ts';
 import type { Peer } from '../../common/cluster.ts';
 import type { Config } from '../../common/config/node-config.ts';
-import { type Meters, meters as registerMeters } from '../../common/metrics.ts';
-import type { Glance } from '../runtime.ts';
+import { type Meters, createMeters as registerMeters } from '../../common/metrics.ts';
+import type { LocalSnapshot } from '../runtime.ts';
 import { ElectionMeter } from './election-meter.ts';
-import { forgetReadings, type Links, noteReading, setClock, setFaults, setPeers } from './gauges.ts';
+import { clearReadings, type LinkStatus, recordReading, setClockGauges, setFaultGauges, setPeerGauges } from './gauges.ts';
 import { MutexMeter } from './mutex-meter.ts';
 
-export interface Metering {
+export interface NodeMetrics {
   readonly meters: Meters;
   /** The message kinds that are counted from the start. */
   readonly kinds: readonly string[];
@@ -24,7 +24,7 @@ export interface Metering {
   /** Clears the readings of a peer whose link has closed. */
   onDisconnected(peer: Peer): void;
   /** Renders all metrics for one instant. */
-  text(snapshot: Glance, links: Links): Promise<string>;
+  text(snapshot: LocalSnapshot, links: LinkStatus): Promise<string>;
 }
 
 interface MetricsSetup {
@@ -36,7 +36,7 @@ interface MetricsSetup {
   readonly nameOf: (id: number) => string;
 }
 
-export function metering({ config, peers, version, oscillator, nameOf }: MetricsSetup, wallUs: number): Metering {
+export function createNodeMetrics({ config, peers, version, oscillator, nameOf }: MetricsSetup, wallUs: number): NodeMetrics {
   const { self, node } = config;
   const clock = self.role === 'member' ? node.clock : node.servers === 'all' ? 'marzullo' : 'cristian';
   const labels = labelsOf(self.role, { clock, election: node.election, mutex: node.mutex?.algorithm });
@@ -49,10 +49,10 @@ export function metering({ config, peers, version, oscillator, nameOf }: Metrics
   let lies = 0;
   meters.set('lockstep_build_info', { version, wire: `${wireVersions.most}`, node_version: process.version }, 1);
   meters.set('lockstep_sync_last_success_timestamp_seconds', {}, wallUs / 1e6);
-  forgetReadings(meters, members);
+  clearReadings(meters, members);
 
   /** Applies a switch. The metrics of an algorithm that was not switched continue unchanged. */
-  function applySwitch(running: Running, generation: number): void {
+  function applySwitch(running: RunningAlgorithms, generation: number): void {
     const next: RunningLabels = labelsOf(self.role, running);
     meters.setLabels(next);
     elections.switchTo(next.election, running.election?.mode);
@@ -64,8 +64,8 @@ export function metering({ config, peers, version, oscillator, nameOf }: Metrics
     kinds: labels.kinds,
     observe(event, at) {
       if (event.kind === 'node.switched') applySwitch(runningAfter(event), event.generation);
-      for (const sample of samples(event, nameOf)) meters.add(sample);
-      noteReading(meters, event, at, nameOf);
+      for (const sample of metricSamplesOf(event, nameOf)) meters.add(sample);
+      recordReading(meters, event, at, nameOf);
       elections.observe(event);
       mutex.observe(event);
       switch (event.kind) {
@@ -79,24 +79,24 @@ export function metering({ config, peers, version, oscillator, nameOf }: Metrics
           lies = event.by === 0 ? 0 : lies + 1;
           break;
         case 'election.elected':
-          forgetReadings(meters, members);
+          clearReadings(meters, members);
           break;
       }
     },
     onDisconnected(peer) {
-      if (peer.role === 'member') forgetReadings(meters, [peer]);
+      if (peer.role === 'member') clearReadings(meters, [peer]);
     },
     text(snapshot, links) {
-      setClock(meters, snapshot);
-      setPeers(meters, peers, { queued: (id) => links.queued(id), isUp: (id) => links.isUp(id) && !suspected.has(id) });
-      setFaults(meters, { oscillator: oscillator(), configured: config.oscillator, rules: config.rules, lies });
+      setClockGauges(meters, snapshot);
+      setPeerGauges(meters, peers, { queued: (id) => links.queued(id), isUp: (id) => links.isUp(id) && !suspected.has(id) });
+      setFaultGauges(meters, { oscillator: oscillator(), configured: config.oscillator, rules: config.rules, lies });
       return meters.text();
     },
   };
 }
 
 /** The algorithms that run after the switch. */
-const runningAfter = ({ clock, election, mode, mutex }: Extract<HistoryEvent, { kind: 'node.switched' }>): Running => ({
+const runningAfter = ({ clock, election, mode, mutex }: Extract<HistoryEvent, { kind: 'node.switched' }>): RunningAlgorithms => ({
   clock,
   election: { algorithm: election, mode },
   mutex: mutex ?? undefined,

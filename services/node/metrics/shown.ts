@@ -4,19 +4,19 @@ import { type Choice, type State, syncStateOf } from '../../../shared/node.ts';
 import { formatTerm, formatToken } from '../../../shared/protocol.ts';
 import type { LedgerConfig } from '../../../shared/register/fenced-register.ts';
 import { leaderTimeOf } from '../../../shared/view.ts';
-import type { Glance } from '../runtime.ts';
+import type { LocalSnapshot } from '../runtime.ts';
 
 /** The algorithms that a member currently runs, and the number of the switch that selected them. */
-export function setupOf({ state }: Pick<Glance, 'state'>): { readonly setup?: Choice & { readonly number: number } } {
+export function setupOf({ state }: Pick<LocalSnapshot, 'state'>): { readonly setup?: Choice & { readonly number: number } } {
   if (state.role !== 'member') return {};
   const { number, election, mode, clock, discipline, mutex } = state.setup;
   return { setup: { number, election, mode, clock, discipline, mutex } };
 }
 
-export const generationOf = ({ state }: Pick<Glance, 'state'>): { readonly generation?: number } =>
+export const generationOf = ({ state }: Pick<LocalSnapshot, 'state'>): { readonly generation?: number } =>
   state.role === 'member' ? { generation: state.setup.since.mutex } : {};
 
-export function shown(snapshot: Glance, nameOf: (id: number) => string) {
+export function describeNodeState(snapshot: LocalSnapshot, nameOf: (id: number) => string) {
   const { line, clock, reading, state } = snapshot;
   const { leader, term } = syncStateOf(state);
   const now = leaderTimeOf(state, reading);

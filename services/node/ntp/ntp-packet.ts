@@ -60,18 +60,18 @@ export function encodeReply({ version, poll, transmitted }: Request, reply: Repl
   view.setUint8(1, reply.stratum);
   view.setUint8(2, poll);
   view.setInt8(3, reply.precision);
-  view.setUint32(4, shortFormat(reply.rootDelay));
-  view.setUint32(8, shortFormat(reply.rootDispersion));
+  view.setUint32(4, toShortFormat(reply.rootDelay));
+  view.setUint32(8, toShortFormat(reply.rootDispersion));
   bytes.set(reply.reference.subarray(0, 4), 12);
-  view.setBigUint64(16, reply.setAt === undefined ? unsetTimestamp : timestamp(reply.setAt));
+  view.setBigUint64(16, reply.setAt === undefined ? unsetTimestamp : toNtpTimestamp(reply.setAt));
   bytes.set(transmitted, 24);
-  view.setBigUint64(32, timestamp(reply.receivedAt));
-  view.setBigUint64(40, timestamp(reply.transmittedAt));
+  view.setBigUint64(32, toNtpTimestamp(reply.receivedAt));
+  view.setBigUint64(40, toNtpTimestamp(reply.transmittedAt));
   return bytes;
 }
 
 /** The kiss-o'-death reply (section 7.4), which asks a client to reduce its request rate. */
-export const askLess: ServerState = {
+export const rateKissOfDeath: ServerState = {
   leap: 3,
   stratum: 0,
   rootDelay: 0,
@@ -84,10 +84,10 @@ const unixEpochSeconds = 2_208_988_800n;
 const million = 1_000_000n;
 
 /** Converts whole microseconds since 1970 to an NTP timestamp, rounded to the nearest fraction. */
-export function timestamp(us: number): bigint {
+export function toNtpTimestamp(us: number): bigint {
   const since1900 = BigInt(us) + unixEpochSeconds * million;
   return BigInt.asUintN(64, ((since1900 << 32n) + million / 2n) / million);
 }
 
 /** Converts to 16 bits of seconds and 16 bits of fraction. Rounds up, because an error bound must not be understated. */
-export const shortFormat = (us: number): number => Math.min(Math.ceil((us * 2 ** 16) / 1e6), 2 ** 32 - 1);
+export const toShortFormat = (us: number): number => Math.min(Math.ceil((us * 2 ** 16) / 1e6), 2 ** 32 - 1);

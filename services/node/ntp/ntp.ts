@@ -13,9 +13,9 @@ import { syncStateOf } from '../../../shared/node.ts';
 import { elapsed, magnitude, minus, none, sum, type TrueTime } from '../../../shared/time.ts';
 import { trueNow } from '../../common/clock.ts';
 import { WallAnchor } from '../../common/wall-anchor.ts';
-import { Allowance } from '../mesh/flow.ts';
-import type { Glance } from '../runtime.ts';
-import { askLess, encodeReply, parseRequest, type ServerState } from './ntp-packet.ts';
+import { TokenBucket } from '../mesh/flow.ts';
+import type { LocalSnapshot } from '../runtime.ts';
+import { encodeReply, parseRequest, rateKissOfDeath, type ServerState } from './ntp-packet.ts';
 
 type Result = 'answered' | 'ignored' | 'limited';
 
@@ -23,7 +23,7 @@ export interface NtpSetup {
   readonly host: string;
   readonly port: number;
   /** Returns the node's state at an instant. */
-  readonly snapshot: (at: TrueTime) => Glance;
+  readonly snapshot: (at: TrueTime) => LocalSnapshot;
   readonly onResult: (result: Result) => void;
   readonly onError: (error: Error) => void;
 }
@@ -40,8 +40,8 @@ const precision = -19;
 
 /** The rate limits of one address. */
 interface Client {
-  readonly answers: Allowance;
-  readonly warnings: Allowance;
+  readonly answers: TokenBucket;
+  readonly warnings: TokenBucket;
 }
 
 export class NtpServer {
@@ -49,7 +49,7 @@ export class NtpServer {
   readonly #socket: Socket;
   readonly #wall = new WallAnchor();
   readonly #clients = new Map<string, Client>();
-  readonly #total = new Allowance(trueNow(), totalLimit);
+  readonly #total = new TokenBucket(trueNow(), totalLimit);
 
   constructor(setup: NtpSetup) {
     this.#setup = setup;
@@ -88,14 +88,14 @@ export class NtpServer {
     const age = correctionAge(atArrival);
     const transmittedAt = anchor + glance(trueNow()).reading.clock;
     const setAt = age === undefined ? undefined : receivedAt - age;
-    const reply = encodeReply(request, { ...(tooOften ? askLess : claimOf(atArrival)), precision, setAt, receivedAt, transmittedAt });
+    const reply = encodeReply(request, { ...(tooOften ? rateKissOfDeath : serverStateOf(atArrival)), precision, setAt, receivedAt, transmittedAt });
     // Send errors are ignored: the client retries.
     this.#socket.send(reply, from.port, from.address, () => undefined);
     return tooOften ? 'limited' : 'answered';
   }
 
   #trackClient(address: string, now: TrueTime): Client {
-    const client = this.#clients.get(address) ?? { answers: new Allowance(now, addressLimit), warnings: new Allowance(now, warningLimit) };
+    const client = this.#clients.get(address) ?? { answers: new TokenBucket(now, addressLimit), warnings: new TokenBucket(now, warningLimit) };
     // Reinsert the client, so that the map's first entry is the least recently used.
     this.#clients.delete(address);
     this.#clients.set(address, client);
@@ -111,7 +111,7 @@ export class NtpServer {
  * Describes this clock relative to the leader's. Half the root delay plus the root dispersion is the maximum difference between the two clocks: the
  * error bound plus the offset that has not been slewed away yet. A node without an error bound reports that it is not synchronised.
  */
-export function claimOf({ clock: { offsetUs, boundUs }, state }: Pick<Glance, 'clock' | 'state'>): ServerState {
+export function serverStateOf({ clock: { offsetUs, boundUs }, state }: Pick<LocalSnapshot, 'clock' | 'state'>): ServerState {
   const { status, leading, leader, errorBound } = syncStateOf(state);
   if (offsetUs === null || boundUs === null || leader === undefined)
     return { leap: 3, stratum: 0, rootDelay: 0, rootDispersion: 0, reference: ascii(status === 'disrupted' ? 'STEP' : 'INIT') };
@@ -127,7 +127,7 @@ export function claimOf({ clock: { offsetUs, boundUs }, state }: Pick<Glance, 'c
 }
 
 /** The time since the clock was last corrected. It is zero for a synchronised leader, whose clock is the reference. */
-function correctionAge({ state, reading }: Glance): number | undefined {
+function correctionAge({ state, reading }: LocalSnapshot): number | undefined {
   const { leading, status, errorBound } = syncStateOf(state);
   if (leading) return status === 'synchronized' ? 0 : undefined;
   return errorBound && elapsed(errorBound.asOf, reading.raw);

@@ -4,7 +4,7 @@
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { isNote } from '../../../shared/history.ts';
-import { coneByVectors, coneOf, sendings } from '../../../shared/sim/causality.ts';
+import { coneByVectors, coneOf, createSendFinder } from '../../../shared/sim/causality.ts';
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 import type { Message } from '../history/messages.ts';
 
@@ -27,7 +27,7 @@ export interface Cone {
 /** Returns `undefined` if `history` does not contain the message's own events. */
 export function coneAround(of: Message, history: readonly ConsoleEvent[], drawnOnly = false): Cone | undefined {
   const events = history.filter(({ kind }) => kind !== 'clock.line' && !isNote(kind)) as HistoryEvent[];
-  const sendingOf = sendings(events);
+  const sendingOf = createSendFinder(events);
   const last = events.find(({ seq }) => seq === of.id);
   const first = last === undefined ? undefined : (sendingOf(last) ?? last);
   if (first === undefined || last === undefined) return undefined;

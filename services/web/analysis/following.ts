@@ -23,7 +23,7 @@ interface FitEvent extends ConsoleEvent {
 /** A point of a chart: seconds ago, and microseconds above or below the fitted line. */
 export type Dot = readonly [agoS: number, us: number];
 
-export interface Strip {
+export interface FitResiduals {
   /** The upper bounds on the offset, from requests. `below` holds the lower bounds, from replies. */
   readonly above: readonly Dot[];
   readonly below: readonly Dot[];
@@ -43,7 +43,7 @@ const fitsBetween = (events: readonly ConsoleEvent[], node: number, leader: numb
   events.filter(isFitEvent).filter((e) => (e.node === node && e.of === leader) || (e.node === leader && e.of === node));
 
 /** Uses the newest fit between `node` and its leader, whichever of the two computed it. Returns `undefined` if there is none. */
-export function stripOf(events: readonly ConsoleEvent[], node: number, leader: number): Strip | undefined {
+export function fitResidualsOf(events: readonly ConsoleEvent[], node: number, leader: number): FitResiduals | undefined {
   const fits = fitsBetween(events, node, leader);
   const newest = fits.at(-1);
   if (newest === undefined) return undefined;
@@ -91,7 +91,7 @@ export interface Drifts {
 }
 
 /** Returns the error that a clock accumulates without correction, from its rates at regular intervals. */
-export function uncorrected(ratesPpm: readonly number[], everyS: number): readonly number[] {
+export function uncorrectedErrors(ratesPpm: readonly number[], everyS: number): readonly number[] {
   let errorUs = 0;
   return ratesPpm.map((ppm) => {
     errorUs += ppm * everyS;
@@ -129,7 +129,7 @@ export interface Deviation {
  * Computes the overlapping Allan deviation (D. Allan 1966, Proc. IEEE 54(2):221-230) of errors sampled every `everyS` seconds, for intervals that
  * double. An interval is used only if it fits into the data at least four times.
  */
-export function allanOf(errorsUs: readonly number[], everyS: number): readonly Deviation[] {
+export function allanDeviationOf(errorsUs: readonly number[], everyS: number): readonly Deviation[] {
   const found: Deviation[] = [];
   for (let m = 1; 4 * m <= errorsUs.length; m *= 2) {
     let sum = 0;

@@ -3,15 +3,15 @@
  * long wait for the lock, or that all is well.
  */
 import type { StateView } from '../../console/protocol/live-frames.ts';
-import type { Entry } from '../history/log.ts';
-import { isPaused, worded } from '../text/faults.ts';
-import { behind, span } from '../text/format.ts';
+import type { LogEntry } from '../history/log.ts';
+import { describeFault, isPaused } from '../text/faults.ts';
+import { formatRoughDuration, formatTimeSpan } from '../text/format.ts';
 import type { Tone } from '../text/words.ts';
-import { moodOf } from './spread.ts';
+import { convergenceOf } from './spread.ts';
 import { isLeading } from './standing.ts';
-import { stuckOf } from './waits.ts';
+import { deadlockedNodes } from './waits.ts';
 
-export interface Now {
+export interface StatusLine {
   readonly text: string;
   readonly tone: Tone;
 }
@@ -23,7 +23,7 @@ const formatNames = (names: readonly string[]): string =>
 const longWaitUs = 10_000_000;
 
 /** Describes the cluster at `atUs`. `sinceUs` returns the time at which a node began to wait for the lock. */
-export function sentenceOf(state: StateView, sinceUs: (id: number) => number | undefined, atUs: number): Now {
+export function statusLineOf(state: StateView, sinceUs: (id: number) => number | undefined, atUs: number): StatusLine {
   const { nodes, leader, verdicts, spreadUs, faults } = state;
   const bug = verdicts.find(({ verdict }) => verdict === 'bug');
   if (bug !== undefined) return { text: `The invariant ${bug.rule} is violated: ${bug.detail}.`, tone: 'bad' };
@@ -39,19 +39,24 @@ export function sentenceOf(state: StateView, sinceUs: (id: number) => number | u
   if (unavailable !== '') return { text: `${unavailable}. ${leader} is the leader.`, tone: 'warn' };
   const fault = faults.at(-1);
   if (fault !== undefined)
-    return { text: `${leader} is the leader. ${fault.verb === 'partition' ? 'Nodes' : 'Active fault:'} ${worded(fault, leader)}.`, tone: 'warn' };
+    return {
+      text: `${leader} is the leader. ${fault.verb === 'partition' ? 'Nodes' : 'Active fault:'} ${describeFault(fault, leader)}.`,
+      tone: 'warn',
+    };
   const blocked = nodes.find(({ mutex }) => mutex?.state === 'wanted' && mutex.waitingFor.some((name) => down.includes(name)));
   if (blocked !== undefined)
     return {
       text: `${blocked.name} cannot enter the critical section: it is waiting for ${formatNames(blocked.mutex?.waitingFor ?? [])}.`,
       tone: 'warn',
     };
-  const deadlocked = [...stuckOf(nodes, sinceUs, atUs)];
+  const deadlocked = [...deadlockedNodes(nodes, sinceUs, atUs)];
   if (deadlocked.length > 0) return { text: `Deadlock: ${formatNames(deadlocked)} are waiting for each other, so none can enter.`, tone: 'warn' };
   const starving = nodes.find(({ id }) => atUs - (sinceUs(id) ?? atUs) > longWaitUs);
-  if (starving !== undefined) return { text: `${starving.name} has waited for the lock for more than ${behind(longWaitUs)}.`, tone: 'warn' };
-  const convergence = moodOf(state);
-  if (convergence === 'calm') return { text: `All is well: ${leader} is the leader, and the clocks agree within ${span(spreadUs)}.`, tone: 'good' };
+  if (starving !== undefined)
+    return { text: `${starving.name} has waited for the lock for more than ${formatRoughDuration(longWaitUs)}.`, tone: 'warn' };
+  const convergence = convergenceOf(state);
+  if (convergence === 'calm')
+    return { text: `All is well: ${leader} is the leader, and the clocks agree within ${formatTimeSpan(spreadUs)}.`, tone: 'good' };
   return { text: `${leader} is the leader, and the clocks are converging.`, tone: 'plain' };
 }
 
@@ -62,4 +67,5 @@ export function sentenceOf(state: StateView, sinceUs: (id: number) => number | u
 const commonTopics =
   /^change\..* leads$|\.(?:clock\.status|cristian\.read|berkeley\.adjusted|marzullo\.selected|node\.started|command\.result|mutex\.blocked|heartbeat\.stalled)$/;
 /** Returns the log entries that are neither routine nor common. */
-export const changesIn = (log: readonly Entry[]): readonly Entry[] => log.filter(({ routine, topic }) => !routine && !commonTopics.test(topic));
+export const notableEntries = (log: readonly LogEntry[]): readonly LogEntry[] =>
+  log.filter(({ routine, topic }) => !routine && !commonTopics.test(topic));

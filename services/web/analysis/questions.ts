@@ -4,8 +4,8 @@
  */
 
 import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
-import { algorithm } from '../text/algorithms.ts';
-import { allowed, span } from '../text/format.ts';
+import { findAlgorithm } from '../text/algorithms.ts';
+import { formatLimits, formatTimeSpan } from '../text/format.ts';
 
 export interface Question {
   readonly title: string;
@@ -40,7 +40,7 @@ const messageLimits = [3, 6, 12, 24];
 const spreadLimits = [1, 5, 20, 100];
 
 /** Whether an elected node stays leader even if a node with a higher id is up. In all other algorithms the highest node takes over. */
-export const leadsOn = (setup: { readonly election: string } | null): boolean => algorithm(setup?.election)?.anyLeads === true;
+export const allowsAnyLeader = (setup: { readonly election: string } | null): boolean => findAlgorithm(setup?.election)?.anyLeads === true;
 
 export const questions: readonly Question[] = [
   {
@@ -59,7 +59,7 @@ export const questions: readonly Question[] = [
       const [winner, summary] = [nameOf(won.node), `${now.setup?.election ?? 'the election'} ran among ${membersUp(now).length} nodes`];
       return {
         is: winner,
-        because: `${winner} is the leader: ${summary}, and ${leadsOn(now.setup) ? 'the first candidate' : 'the running node with the highest id'} wins.`,
+        because: `${winner} is the leader: ${summary}, and ${allowsAnyLeader(now.setup) ? 'the first candidate' : 'the running node with the highest id'} wins.`,
       };
     },
   },
@@ -87,7 +87,7 @@ export const questions: readonly Question[] = [
       if (last === null || last.beganUs === since.elections.last?.beganUs) return undefined;
       return {
         is: rangeLabelOf(messageLimits, last.delivered, ''),
-        because: `Delivered: ${last.delivered}. Expected in theory: ${allowed(last.expected)}.`,
+        because: `Delivered: ${last.delivered}. Expected in theory: ${formatLimits(last.expected)}.`,
       };
     },
   },
@@ -97,7 +97,9 @@ export const questions: readonly Question[] = [
     todo: 'Wait.',
     answer: (_, __, events, nameOf) => {
       const entered = events.find(({ kind }) => kind === 'mutex.entered');
-      return entered && { is: nameOf(entered.node), because: `${nameOf(entered.node)} entered after waiting ${span(Number(entered.waited))}.` };
+      return (
+        entered && { is: nameOf(entered.node), because: `${nameOf(entered.node)} entered after waiting ${formatTimeSpan(Number(entered.waited))}.` }
+      );
     },
   },
   {
@@ -111,13 +113,13 @@ export const questions: readonly Question[] = [
       const jump = events.find(({ kind, fault }) => kind === 'clock.fault' && fault === 'step');
       const last = events.at(-1);
       if (jump === undefined || last === undefined || last.trueUs < jump.trueUs + 5e6 || now.spreadUs === null) return undefined;
-      return { is: rangeLabelOf(spreadLimits, now.spreadUs / 1_000, ' ms'), because: `They are ${span(now.spreadUs)} apart.` };
+      return { is: rangeLabelOf(spreadLimits, now.spreadUs / 1_000, ' ms'), because: `They are ${formatTimeSpan(now.spreadUs)} apart.` };
     },
   },
 ];
 
 /** Throws if no question has this title. */
-export function named(title: string): Question {
+export function questionByTitle(title: string): Question {
   const found = questions.find((question) => question.title === title);
   if (found === undefined) throw new Error(`there is no question ${title}`);
   return found;

@@ -6,9 +6,9 @@
  */
 import type { StateView } from '../../console/protocol/live-frames.ts';
 
-export type SpreadMood = 'unknown' | 'converging' | 'calm';
+export type Convergence = 'unknown' | 'converging' | 'calm';
 
-export function moodOf({ nodes, spreadUs }: Pick<StateView, 'nodes' | 'spreadUs'>): SpreadMood {
+export function convergenceOf({ nodes, spreadUs }: Pick<StateView, 'nodes' | 'spreadUs'>): Convergence {
   if (spreadUs === null) return 'unknown';
   const bounds = nodes.filter((n) => n.role === 'member' && n.up).map((n) => n.clock.boundUs);
   const knownBounds = bounds.filter((b) => b !== null).sort((a, b) => b - a);

@@ -2,7 +2,7 @@
 import type { NodeView } from '../../console/protocol/live-frames.ts';
 import type { BarKind, Lanes } from '../history/lanes.ts';
 
-export interface Standing {
+export interface NodeActivity {
   readonly is: 'down' | 'electing' | 'inside' | 'wanting' | 'leading' | 'idle';
   readonly leads: boolean;
 }
@@ -14,7 +14,7 @@ export const isLeading = (node: NodeView | undefined): boolean => node?.up === t
 const maxElectionUs = 3_000_000;
 
 /** `sectionsUs` is the instant used for the node's critical section state. */
-export function standingOf(lanes: Lanes, node: number, atUs: number, sectionsUs = atUs): Standing {
+export function activityOf(lanes: Lanes, node: number, atUs: number, sectionsUs = atUs): NodeActivity {
   const hasBar = (kind: BarKind, us = atUs): boolean => lanes.at(node, kind, us) !== undefined;
   if (!hasBar('up')) return { is: 'down', leads: false };
   const leads = hasBar('leads');

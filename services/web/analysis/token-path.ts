@@ -8,7 +8,7 @@ const maxLength = 8;
 const lookBackUs = 60_000_000;
 
 /** Returns node ids with the newest holder last, or an empty list if the token has not moved. If a transfer is missing, the path begins after it. */
-export function tokenWay(messages: Messages, atUs: number): readonly number[] {
+export function tokenPathOf(messages: Messages, atUs: number): readonly number[] {
   const moves = messages
     .between(atUs - lookBackUs, atUs)
     .filter(({ kind, outcome: fate, sentUs, delayUs }) => purposeOf(kind) === 'token' && fate === 'received' && sentUs + delayUs <= atUs);

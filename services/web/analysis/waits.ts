@@ -1,18 +1,18 @@
 /** The wait-for graph of the lock, and deadlock detection as a cycle in it (Coffman, Elphick and Shoshani 1971). */
 import type { NodeView } from '../../console/protocol/live-frames.ts';
 
-export type Wait = readonly [from: string, to: string];
+export type WaitEdge = readonly [from: string, to: string];
 
 /** Returns the members that wait to enter, even if it is unknown which nodes they wait for. */
-export const waitingOf = (nodes: readonly NodeView[]): readonly NodeView[] => nodes.filter(({ mutex }) => mutex?.state === 'wanted');
+export const waitingNodes = (nodes: readonly NodeView[]): readonly NodeView[] => nodes.filter(({ mutex }) => mutex?.state === 'wanted');
 
 /**
  * Returns the graph's edges. A node that is also an arbiter may wait for its own vote. That edge is omitted, because the vote's holder is unknown
  * here.
  */
-export const waitsOf = (nodes: readonly NodeView[]): readonly Wait[] =>
-  waitingOf(nodes).flatMap(({ name, mutex }) =>
-    (mutex?.waitingFor ?? []).flatMap((other): readonly Wait[] => (other === name ? [] : [[name, other]])),
+export const waitEdgesOf = (nodes: readonly NodeView[]): readonly WaitEdge[] =>
+  waitingNodes(nodes).flatMap(({ name, mutex }) =>
+    (mutex?.waitingFor ?? []).flatMap((other): readonly WaitEdge[] => (other === name ? [] : [[name, other]])),
   );
 
 /** A cycle may exist this long without being a deadlock, in microseconds, because requests cross in transit. */
@@ -22,13 +22,13 @@ const transientCycleUs = 1_000_000;
  * Returns the deadlocked nodes. Only nodes that have waited for a while count. There is no deadlock while a node is in the critical section, because
  * its exit may unblock the others. `sinceUs` returns the time at which a node began to wait.
  */
-export function stuckOf(nodes: readonly NodeView[], sinceUs: (id: number) => number | undefined, atUs: number): ReadonlySet<string> {
+export function deadlockedNodes(nodes: readonly NodeView[], sinceUs: (id: number) => number | undefined, atUs: number): ReadonlySet<string> {
   if (nodes.some(({ mutex }) => mutex?.state === 'held')) return new Set();
-  return nodesOnCycles(waitsOf(nodes.filter(({ id }) => (sinceUs(id) ?? atUs) < atUs - transientCycleUs)));
+  return nodesOnCycles(waitEdgesOf(nodes.filter(({ id }) => (sinceUs(id) ?? atUs) < atUs - transientCycleUs)));
 }
 
 /** Returns the names of the nodes that lie on a cycle. */
-function nodesOnCycles(waits: readonly Wait[]): ReadonlySet<string> {
+function nodesOnCycles(waits: readonly WaitEdge[]): ReadonlySet<string> {
   const reaches = (from: string, to: string, seen: Set<string>): boolean =>
     waits.some(([a, b]) => {
       if (a !== from || seen.has(b)) return a === from && b === to;

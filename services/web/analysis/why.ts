@@ -7,24 +7,24 @@
 
 import type { ConsoleEvent, SetupView } from '../../console/protocol/live-frames.ts';
 import type { Message } from '../history/messages.ts';
-import { algorithm } from '../text/algorithms.ts';
-import { signed, span } from '../text/format.ts';
+import { findAlgorithm } from '../text/algorithms.ts';
+import { formatSigned, formatTimeSpan } from '../text/format.ts';
 import { withNames } from '../text/words.ts';
 
-export interface Circumstances {
+export interface EventContext {
   readonly nameOf: (id: unknown) => string;
   /** The message that arrived at the instant of the event. */
   readonly cause: Message | undefined;
   readonly setup: SetupView | null;
 }
 
-type Reason = (event: ConsoleEvent, nameOf: Circumstances['nameOf']) => string;
+type Reason = (event: ConsoleEvent, nameOf: EventContext['nameOf']) => string;
 
 const withoutHyphens = (value: unknown): string => (typeof value === 'string' ? value.replaceAll(/(?<=[a-z])-(?=[a-z])/g, ' ') : '');
 /** Formats a reason that the node itself recorded as a sentence. */
 const toSentence = (value: unknown): string => `${withoutHyphens(value).charAt(0).toUpperCase()}${withoutHyphens(value).slice(1)}.`;
 const toNumber = (value: unknown): number | null => (typeof value === 'number' ? value : null);
-const formatNames = (ids: unknown, nameOf: Circumstances['nameOf']): string => (Array.isArray(ids) ? ids.map(nameOf).join(', ') : '');
+const formatNames = (ids: unknown, nameOf: EventContext['nameOf']): string => (Array.isArray(ids) ? ids.map(nameOf).join(', ') : '');
 const fixed =
   (text: string): Reason =>
   () =>
@@ -62,19 +62,20 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
     'The server read its clock between the request and the reply. Half the round-trip time is the best estimate of the delay.',
   ),
   'cristian.read': (e) =>
-    `The node combined ${e.samples} replies into one reading that fits them all. Its error is at most ${span(toNumber(e.error))}.`,
+    `The node combined ${e.samples} replies into one reading that fits them all. Its error is at most ${formatTimeSpan(toNumber(e.error))}.`,
   'cristian.compared': fixed('For comparison, the node estimates the offset from one reply, from the fastest reply, and from all replies.'),
   'cristian.failed': (e) => `The node could not read the remote clock: ${withoutHyphens(e.reason)}.`,
   'cristian.ignored': (e) => `The node ignored a reply (${withoutHyphens(e.reason)}). A late or unrequested reply would give a wrong time.`,
   'cristian.disproved': fixed('A reply arrived faster than the assumed minimum delay allows, so that assumption is false.'),
   'berkeley.round-started': fixed('In each round, the leader polls the clock of every member.'),
-  'berkeley.sampled': (e) => `The round trip took ${span(toNumber(e.roundTrip))}. A member’s fastest reply gives the most accurate reading.`,
+  'berkeley.sampled': (e) =>
+    `The round trip took ${formatTimeSpan(toNumber(e.roundTrip))}. A member’s fastest reply gives the most accurate reading.`,
   'berkeley.round-finished': (e) => `A majority of ${e.agreeing} clocks agree. The leader averages them and sends each member its adjustment.`,
   'berkeley.round-refused': (e) => `An average needs a majority of clocks that agree: ${withoutHyphens(e.reason)}.`,
   'berkeley.adjusted': (e) =>
     e.how === 'step'
-      ? `A correction of ${signed(toNumber(e.by))} is too large to slew, so the node stepped its clock.`
-      : `The clock slews: it runs slightly fast or slow until it has moved by ${signed(toNumber(e.by))}, so it never goes backwards.`,
+      ? `A correction of ${formatSigned(toNumber(e.by))} is too large to slew, so the node stepped its clock.`
+      : `The clock slews: it runs slightly fast or slow until it has moved by ${formatSigned(toNumber(e.by))}, so it never goes backwards.`,
   'berkeley.ignored': (e) => `The node ignored an adjustment (${withoutHyphens(e.reason)}).`,
   'berkeley.excluded': (e) =>
     e.why === 'frozen'
@@ -92,7 +93,7 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'heartbeat.suspected': (e, nameOf) =>
     e.why === 'unreachable'
       ? `The connection to ${nameOf(e.peer)} closed, and could not be opened again.`
-      : `${nameOf(e.peer)} was silent for ${span(toNumber(e.silent))}, longer than its heartbeats usually take.`,
+      : `${nameOf(e.peer)} was silent for ${formatTimeSpan(toNumber(e.silent))}, longer than its heartbeats usually take.`,
   'heartbeat.stalled': fixed('The node’s timers fired late: the process was paused, or its machine was busy.'),
   'election.started': fixed('A node starts an election when it knows no running leader, on a command, or on another node’s election message.'),
   'election.elected': (e, nameOf) =>
@@ -108,8 +109,8 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'election.refused': (e) => toSentence(e.why),
   'election.lease': fixed('A majority granted the node a lease: it may be the leader until the lease expires.'),
   'mutex.requested': fixed('The node wants to write to the ledger, so it requests the critical section.'),
-  'mutex.entered': (e) => `After ${span(toNumber(e.waited))} the node had every permission that it needed.`,
-  'mutex.exited': (e) => `The node was in the critical section for ${span(toNumber(e.held))}. Now the next node can enter.`,
+  'mutex.entered': (e) => `After ${formatTimeSpan(toNumber(e.waited))} the node had every permission that it needed.`,
+  'mutex.exited': (e) => `The node was in the critical section for ${formatTimeSpan(toNumber(e.held))}. Now the next node can enter.`,
   'mutex.blocked': (e, nameOf) =>
     formatNames(e.on, nameOf) === ''
       ? 'All nodes whose permission it needs are up again.'
@@ -140,12 +141,13 @@ const papers: Readonly<Record<string, string>> = {
 };
 
 /** Returns the explanation in a few sentences, or `undefined` if the event has none. */
-export function why(event: ConsoleEvent, { nameOf, cause, setup }: Circumstances): string | undefined {
+export function explainEvent(event: ConsoleEvent, { nameOf, cause, setup }: EventContext): string | undefined {
   const reason = Object.hasOwn(reasons, event.kind) ? reasons[event.kind]?.(event, nameOf) : undefined;
   if (reason === undefined) return undefined;
-  const trigger = cause === undefined ? '' : ` ${nameOf(cause.from)}’s ${cause.kind} had just arrived, with a delay of ${span(cause.delayUs)}.`;
+  const trigger =
+    cause === undefined ? '' : ` ${nameOf(cause.from)}’s ${cause.kind} had just arrived, with a delay of ${formatTimeSpan(cause.delayUs)}.`;
   const [part = ''] = event.kind.split('.');
   const name = part === 'election' || part === 'mutex' ? setup?.[part] : part;
-  const paper = algorithm(name)?.paper ?? papers[part];
+  const paper = findAlgorithm(name)?.paper ?? papers[part];
   return `${withNames(reason, nameOf)}${trigger}${paper === undefined ? '' : ` ${paper}.`}`;
 }

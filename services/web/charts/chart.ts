@@ -6,10 +6,10 @@
  */
 
 import { lastUpTo } from '../history/series.ts';
-import { prefersStillness } from '../state/model.ts';
+import { prefersReducedMotion } from '../state/model.ts';
 import type { Marker } from '../state/store.ts';
 import { colour } from '../styles/colours.ts';
-import { extent, follow, niceStep, type Range } from './scale.ts';
+import { adjustRange, extent, niceStep, type Range } from './scale.ts';
 
 export type Curve = readonly (number | null)[];
 
@@ -145,8 +145,8 @@ export function createChart(host: HTMLElement, { series, band, initial, minRange
       scene = next;
       const from = next.times.findIndex((t) => t >= next.now - next.fit);
       const values = from === -1 ? undefined : extent(next.curves, from);
-      target = values === undefined ? target : follow(target, values, minRange);
-      range = prefersStillness() ? target : easeTowards(range, target);
+      target = values === undefined ? target : adjustRange(target, values, minRange);
+      range = prefersReducedMotion() ? target : easeTowards(range, target);
       paint();
     },
     isSettled: () => range === target,

@@ -11,7 +11,7 @@ const fullScaleUs = 1_000_000;
 const kneeUs = 1_000;
 
 /** Returns the gauge angle of an error, in degrees clockwise from the top. Zero is true time, and a fast clock points right. */
-export const angle = (us: number): number =>
+export const gaugeAngle = (us: number): number =>
   Math.sign(us) * maxDegrees * Math.min(1, Math.log1p(Math.abs(us) / kneeUs) / Math.log1p(fullScaleUs / kneeUs));
 
 /** Returns the point on a circle around the origin, at `degrees` clockwise from the top. */
@@ -21,7 +21,7 @@ export const onCircle = (degrees: number, radius: number): readonly [x: number, 
 ];
 
 /** Returns the SVG path of a clockwise arc around the origin. */
-export function arc(from: number, to: number, radius: number): string {
+export function arcPath(from: number, to: number, radius: number): string {
   const [x1, y1] = onCircle(from, radius);
   const [x2, y2] = onCircle(to, radius);
   const large = to - from > 180 ? 1 : 0;
@@ -45,7 +45,7 @@ export function niceRange([low, high]: Range, minRange: number): Range {
 }
 
 /** Returns the current range while the values fit and fill enough of it, so that the axis rarely moves. */
-export function follow(current: Range, values: Range, minRange: number): Range {
+export function adjustRange(current: Range, values: Range, minRange: number): Range {
   const fits = values[0] >= current[0] && values[1] <= current[1];
   const fills = Math.max(values[1] - values[0], minRange) > (current[1] - current[0]) * 0.3;
   return fits && fills ? current : niceRange(values, minRange);

@@ -9,9 +9,9 @@ import { Operate } from './operate/operate.tsx';
 import { Caveats } from './panels/caveats.tsx';
 import { LabErrors } from './panels/lab-errors.tsx';
 import { Predict } from './panels/predict.tsx';
-import { Strip } from './panels/strip.tsx';
-import { Transport } from './panels/transport.tsx';
-import { contents, Story, waitingText } from './views.tsx';
+import { SpaceTimeDiagram } from './panels/strip.tsx';
+import { PlaybackControls } from './panels/transport.tsx';
+import { Story, viewDefinitions, waitingText } from './views.tsx';
 import { lazy } from './widgets/lazy.tsx';
 
 const StoryChoice = lazy(async () => (await import('./soon.tsx')).StoryChoice, true);
@@ -25,7 +25,7 @@ export function App() {
   };
   useEffect(() => listenToKeys(openHelp), []);
 
-  const { Content } = contents[view.value];
+  const { Content } = viewDefinitions[view.value];
   return (
     <div class={`room view-${view.value} ${store.connection.value.is === 'live' ? '' : 'stale'} ${isLecture.value ? 'lecture' : ''}`}>
       <Header openHelp={openHelp} />
@@ -36,9 +36,9 @@ export function App() {
       <main>{clocks.value.length === 0 ? <p class="waiting">{waitingText()}</p> : <Content />}</main>
       <footer>
         <Predict />
-        <Transport />
+        <PlaybackControls />
       </footer>
-      {(view.value === 'room' || view.value === 'lab') && clocks.value.length > 0 && <Strip />}
+      {(view.value === 'room' || view.value === 'lab') && clocks.value.length > 0 && <SpaceTimeDiagram />}
       <p class="unseen" role="status">
         {store.announcement}
       </p>

@@ -1,19 +1,19 @@
 /** The header: the view tabs, the leader, the clock spread and the connection status. It is readable from the back of a lecture hall. */
 
-import { moodOf } from '../analysis/spread.ts';
+import { convergenceOf } from '../analysis/spread.ts';
 import { recording } from '../playback/reach.ts';
 import { store, view } from '../state/model.ts';
 import { views } from '../state/place.ts';
 import { isSimulated } from '../state/simulated.ts';
 import * as format from '../text/format.ts';
 import { OperateSwitch } from './operate/switch.tsx';
-import { contents } from './views.tsx';
-import { Crown, shapes } from './widgets/icons.tsx';
+import { viewDefinitions } from './views.tsx';
+import { Crown, statusIcons } from './widgets/icons.tsx';
 
 const spreadStatuses = {
-  unknown: { shape: shapes.plain, text: 'no clock data yet' },
-  converging: { shape: shapes.warn, text: 'converging' },
-  calm: { shape: shapes.good, text: 'within the error bounds' },
+  unknown: { shape: statusIcons.plain, text: 'no clock data yet' },
+  converging: { shape: statusIcons.warn, text: 'converging' },
+  calm: { shape: statusIcons.good, text: 'within the error bounds' },
 } as const;
 
 export function Header({ openHelp }: { readonly openHelp: () => void }) {
@@ -39,7 +39,7 @@ export function Header({ openHelp }: { readonly openHelp: () => void }) {
 /** The only part of the header that renders again on every snapshot. */
 function ClusterSummary() {
   const state = store.shown.value;
-  const spreadStatus = state === undefined ? 'unknown' : moodOf(state);
+  const spreadStatus = state === undefined ? 'unknown' : convergenceOf(state);
   const StatusIcon = spreadStatuses[spreadStatus].shape;
   return (
     <>
@@ -48,7 +48,7 @@ function ClusterSummary() {
         {state?.leader ? (
           <strong>
             <Crown />
-            {state.leader} <span class="soft">term {format.term(state.term)}</span>
+            {state.leader} <span class="soft">term {format.formatTermNumber(state.term)}</span>
           </strong>
         ) : (
           <strong class="soft">none</strong>
@@ -60,7 +60,7 @@ function ClusterSummary() {
       </p>
       <p class={`spread ${spreadStatus}`} title="The largest difference between two members’ clocks">
         <span class="label">spread</span>
-        <strong>{format.span(state?.spreadUs)}</strong>
+        <strong>{format.formatTimeSpan(state?.spreadUs)}</strong>
         <span class="mood">
           <StatusIcon />
           <span class="word">{spreadStatuses[spreadStatus].text}</span>
@@ -74,17 +74,17 @@ const ViewTabs = () => (
   <nav class="views" aria-label="Views">
     {views.map((name) => (
       <button key={name} type="button" aria-current={view.value === name ? 'page' : undefined} onClick={() => (view.value = name)}>
-        {contents[name].title}
+        {viewDefinitions[name].title}
       </button>
     ))}
   </nav>
 );
 
 const connectionStatuses = {
-  connecting: { shape: shapes.plain, text: 'connecting' },
-  live: { shape: shapes.good, text: 'live' },
-  reconnecting: { shape: shapes.warn, text: 'retrying' },
-  refused: { shape: shapes.bad, text: 'access denied' },
+  connecting: { shape: statusIcons.plain, text: 'connecting' },
+  live: { shape: statusIcons.good, text: 'live' },
+  reconnecting: { shape: statusIcons.warn, text: 'retrying' },
+  refused: { shape: statusIcons.bad, text: 'access denied' },
 } as const;
 
 const playbackLabels = { still: 'paused', playing: 'replay' } as const;
@@ -97,7 +97,7 @@ function ConnectionStatus() {
   const Shape = connectionStatuses[is].shape;
   return (
     <p class={`line ${playbackLabel ?? is}`} role="status">
-      {playbackLabel === undefined ? <Shape /> : <shapes.plain />}
+      {playbackLabel === undefined ? <Shape /> : <statusIcons.plain />}
       {playbackLabel ?? (isSimulated ? (recording.value === undefined ? 'simulated' : 'recorded') : connectionStatuses[is].text)}
     </p>
   );

@@ -1,7 +1,7 @@
 /** The content of the help dialog: terms, symbols and keyboard shortcuts. */
 
-import { can } from '../control/operator.ts';
-import { Crown, shapes } from './widgets/icons.tsx';
+import { operatorCapabilities } from '../control/operator.ts';
+import { Crown, statusIcons } from './widgets/icons.tsx';
 
 const shortcuts = [
   ['Space', 'pause or resume'],
@@ -55,23 +55,23 @@ export const Legend = () => (
     <h3>Symbols</h3>
     <ul class="signs">
       <li class="good">
-        <shapes.good />
+        <statusIcons.good />
         synchronized, holds
       </li>
       <li class="warn">
-        <shapes.warn />
+        <statusIcons.warn />
         catching up, free-running, at risk
       </li>
       <li class="bad">
-        <shapes.bad />
+        <statusIcons.bad />
         disrupted, bug
       </li>
       <li class="plain">
-        <shapes.plain />
+        <statusIcons.plain />
         unknown, no error bound
       </li>
       <li class="gone">
-        <shapes.gone />
+        <statusIcons.gone />
         down
       </li>
       <li class="crowned">
@@ -89,7 +89,7 @@ export const Legend = () => (
           {description}
         </li>
       ))}
-      {can.value !== null && (
+      {operatorCapabilities.value !== null && (
         <li>
           with <em>Operate</em> on: <kbd>k</kbd> kill the leader, <kbd>e</kbd> elect, <kbd>n</kbd> request the lock for the selected node,{' '}
           <kbd>p</kbd> partition, <kbd>b</kbd> undo all faults; drag a line between the nodes to partition them

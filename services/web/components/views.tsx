@@ -3,27 +3,27 @@ import type { ComponentType } from 'preact';
 import { store } from '../state/model.ts';
 import type { View } from '../state/place.ts';
 import { isSimulated } from '../state/simulated.ts';
-import { telling } from '../stories/telling.ts';
+import { storyProgress } from '../stories/telling.ts';
 import { Inspector } from './panels/inspector.tsx';
-import { Now } from './panels/now.tsx';
-import { Stage } from './topology/stage.tsx';
+import { StatusPanel } from './panels/now.tsx';
+import { Topology } from './topology/stage.tsx';
 import { lazy } from './widgets/lazy.tsx';
 
 export const Story = lazy(async () => (await import('./soon.tsx')).Story, true);
 
 const Overview = () => (
   <div class="with-stage">
-    <Stage />
+    <Topology />
     <aside>
       <Story />
-      {telling.value === undefined && <Now />}
+      {storyProgress.value === undefined && <StatusPanel />}
       <Inspector />
     </aside>
   </div>
 );
 
 /** The title and component of each view. */
-export const contents: Readonly<Record<View, { readonly title: string; readonly Content: ComponentType }>> = {
+export const viewDefinitions: Readonly<Record<View, { readonly title: string; readonly Content: ComponentType }>> = {
   room: { title: 'Overview', Content: Overview },
   clocks: { title: 'Clocks', Content: lazy(async () => (await import('./further.tsx')).Clocks) },
   elections: { title: 'Elections', Content: lazy(async () => (await import('./further.tsx')).Elections) },
@@ -34,7 +34,7 @@ export const contents: Readonly<Record<View, { readonly title: string; readonly 
     title: 'Lab',
     // Testing the build mode lets the bundler drop the live variant from the static site.
     Content: lazy(async () =>
-      import.meta.env.MODE === 'site' || isSimulated ? (await import('./lab/lab.tsx')).Lab : (await import('./lab/otherwise.tsx')).Otherwise,
+      import.meta.env.MODE === 'site' || isSimulated ? (await import('./lab/lab.tsx')).Lab : (await import('./lab/otherwise.tsx')).LiveLab,
     ),
   },
 };

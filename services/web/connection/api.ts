@@ -6,7 +6,7 @@ import { takeToken } from './token.ts';
 
 const pageSize = 1_000;
 
-export interface Span {
+export interface FetchedHistory {
   readonly events: readonly ConsoleEvent[];
   /** The header for a history file of these events. */
   readonly header: HistoryHeader<RunInfo>;
@@ -14,7 +14,7 @@ export interface Span {
   readonly completeUntilUs?: number | undefined;
 }
 
-export interface Answer {
+export interface CommandResponse {
   readonly ok: boolean;
   readonly error?: string;
   /** The fault's number, which `heal` takes to revert it. */
@@ -22,24 +22,24 @@ export interface Answer {
 }
 
 /** Handlers that replace the console if the cluster is simulated in the browser. The static site's build omits the code that calls a console. */
-export const inPage: {
-  history?: (fromUs: number, toUs: number) => Promise<Span>;
-  command?: (command: { readonly verb: string; readonly args: readonly (string | number)[]; readonly atUs?: number }) => Answer;
+export const simulatorApi: {
+  history?: (fromUs: number, toUs: number) => Promise<FetchedHistory>;
+  command?: (command: { readonly verb: string; readonly args: readonly (string | number)[]; readonly atUs?: number }) => CommandResponse;
 } = {};
 
 /** Fetches all retained events in a span of true time, in time order. They include individual messages and clock segments. */
-export async function historyOf(fromUs: number, toUs: number): Promise<Span> {
-  const { events, ...rest } = await (import.meta.env.MODE === 'site' || inPage.history !== undefined ? fetchFromWorker : fetchFromConsole)(
+export async function fetchHistorySpan(fromUs: number, toUs: number): Promise<FetchedHistory> {
+  const { events, ...rest } = await (import.meta.env.MODE === 'site' || simulatorApi.history !== undefined ? fetchFromWorker : fetchFromConsole)(
     fromUs,
     toUs,
   );
   return { events: events.toSorted((a, b) => a.trueUs - b.trueUs), ...rest };
 }
 
-const fetchFromWorker = async (fromUs: number, toUs: number): Promise<Span> =>
-  inPage.history?.(fromUs, toUs) ?? { events: [], header: headerOf(undefined) };
+const fetchFromWorker = async (fromUs: number, toUs: number): Promise<FetchedHistory> =>
+  simulatorApi.history?.(fromUs, toUs) ?? { events: [], header: headerOf(undefined) };
 
-async function fetchFromConsole(fromUs: number, toUs: number): Promise<Span> {
+async function fetchFromConsole(fromUs: number, toUs: number): Promise<FetchedHistory> {
   const token = takeToken();
   const headers: Record<string, string> = token === undefined ? {} : { authorization: `Bearer ${token}` };
   const events: ConsoleEvent[] = [];

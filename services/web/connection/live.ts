@@ -6,7 +6,7 @@
  */
 import { effect } from '@preact/signals';
 import { backoffMs, browserBackoff } from '../../../shared/backoff.ts';
-import type { EventsFrame, PageFrame, ServerFrame } from '../../console/protocol/live-frames.ts';
+import type { EventsFrame, ServerFrame, ViewerFrame } from '../../console/protocol/live-frames.ts';
 import type { Store } from '../state/store.ts';
 
 /** The part of a WebSocket that this file uses. */
@@ -18,7 +18,7 @@ export interface Socket {
   close(): void;
 }
 
-export interface Surroundings {
+export interface LiveEnvironment {
   dial(): Socket;
   nowMs(): number;
   random(): number;
@@ -39,13 +39,13 @@ const hz = { visible: 10, hidden: 1 } as const;
 /** A time after every message. Requesting messages from then on stops them. */
 const never = Number.MAX_SAFE_INTEGER;
 
-export function keepLive(store: Store, token: string | undefined, { dial, nowMs, random, after }: Surroundings): void {
+export function connectLive(store: Store, token: string | undefined, { dial, nowMs, random, after }: LiveEnvironment): void {
   let attempt = 0;
   let lastReceivedMs = 0;
 
   function connect(): void {
     const socket = dial();
-    const send = (frame: PageFrame): void => socket.send(JSON.stringify(frame));
+    const send = (frame: ViewerFrame): void => socket.send(JSON.stringify(frame));
     const resume = (seq: number): void => {
       const epoch = store.hello.peek()?.epoch;
       send({ type: 'resume', seq, ...(epoch === undefined ? {} : { epoch }) });

@@ -5,7 +5,7 @@
  */
 import type { Socket } from './live.ts';
 
-export function packedLine(url: URL): Socket {
+export function openCompressedSocket(url: URL): Socket {
   url.searchParams.set('packed', '');
   const socket = new WebSocket(url);
   socket.binaryType = 'arraybuffer';

@@ -13,7 +13,7 @@ export function takeToken(): string | undefined {
     const rest = params.size === 0 ? '' : `#${params}`;
     history.replaceState(null, '', location.pathname + location.search + rest);
   }
-  return keptToken();
+  return storedToken();
 }
 
-export const keptToken = (): string | undefined => sessionStorage.getItem(key) ?? undefined;
+export const storedToken = (): string | undefined => sessionStorage.getItem(key) ?? undefined;

@@ -5,7 +5,7 @@
  */
 import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
 
-export interface Deed {
+export interface OperatorCommand {
   readonly verb: string;
   readonly args: readonly (string | number)[];
   /** The text shown after the command succeeds, such as `master was killed`. */
@@ -18,11 +18,11 @@ export interface Deed {
 /** The inverse of a command, and the label of its button. */
 interface UndoAction {
   readonly label: string;
-  readonly command: Deed;
+  readonly command: OperatorCommand;
 }
 
 /** The fault durations on offer, in the console's syntax. Ten minutes is the console's maximum. */
-export const spells = [
+export const faultDurations = [
   { value: '5s', text: '5 s' },
   { value: '10s', text: '10 s' },
   { value: '30s', text: '30 s' },
@@ -30,55 +30,60 @@ export const spells = [
   { value: '10min', text: '10 min' },
 ] as const;
 
-export const restart = (node: string): Deed => ({ verb: 'restart', args: [node], summary: `${node} was restarted` });
-export const resume = (node: string): Deed => ({ verb: 'resume', args: [node], summary: `${node} was resumed` });
+export const restartCommand = (node: string): OperatorCommand => ({ verb: 'restart', args: [node], summary: `${node} was restarted` });
+export const resumeCommand = (node: string): OperatorCommand => ({ verb: 'resume', args: [node], summary: `${node} was resumed` });
 
-export const kill = (node: string): Deed => ({
+export const killCommand = (node: string): OperatorCommand => ({
   verb: 'kill',
   args: [node],
   summary: `${node} was killed`,
   guarded: 'leader',
-  undo: { label: 'Restart', command: restart(node) },
+  undo: { label: 'Restart', command: restartCommand(node) },
 });
 
 /** `resumable` is true if the console can end the pause early. */
-export const pause = (node: string, duration: string, resumable: boolean): Deed => ({
+export const pauseCommand = (node: string, duration: string, resumable: boolean): OperatorCommand => ({
   verb: 'pause',
   args: [node, duration],
   summary: `${node} is paused for ${formatDuration(duration)}`,
   guarded: 'leader',
-  undo: resumable ? { label: 'Resume', command: resume(node) } : undefined,
+  undo: resumable ? { label: 'Resume', command: resumeCommand(node) } : undefined,
 });
 
-export const elect = (node: string): Deed => ({ verb: 'elect', args: [node], summary: `${node} starts an election`, guarded: 'always' });
-export const enter = (node: string): Deed => ({ verb: 'enter', args: [node], summary: `${node} requests the lock` });
+export const electCommand = (node: string): OperatorCommand => ({
+  verb: 'elect',
+  args: [node],
+  summary: `${node} starts an election`,
+  guarded: 'always',
+});
+export const enterCommand = (node: string): OperatorCommand => ({ verb: 'enter', args: [node], summary: `${node} requests the lock` });
 
-export const partition = (sides: readonly [readonly string[], readonly string[]], duration: string, oneWay: boolean): Deed => ({
+export const partitionCommand = (sides: readonly [readonly string[], readonly string[]], duration: string, oneWay: boolean): OperatorCommand => ({
   verb: 'partition',
   args: [sides.map((side) => side.join()).join(oneWay ? ':' : '/'), duration],
   summary: `${sides[0].join(', ')} cut off from ${sides[1].join(', ')}`,
 });
 
 /** `value` is in milliseconds for `delay`, and in percent for `lose` and `duplicate`. */
-export function shape(verb: 'delay' | 'lose' | 'duplicate', link: string, value: number, duration: string): Deed {
+export function linkFaultCommand(verb: 'delay' | 'lose' | 'duplicate', link: string, value: number, duration: string): OperatorCommand {
   const effect = { delay: `take ${value} ms`, lose: `have ${value} % loss`, duplicate: `have ${value} % duplication` }[verb];
   return { verb, args: [link, verb === 'delay' ? `constant:${value}ms` : `${value / 100}`, duration], summary: `Messages over ${link} ${effect}` };
 }
 
-export const step = (node: string, ms: number): Deed => ({
+export const stepCommand = (node: string, ms: number): OperatorCommand => ({
   verb: 'step',
   args: [node, `${ms}ms`],
   summary: `The raw clock of ${node} jumped by ${ms} ms`,
   undo: { label: 'Undo', command: { verb: 'step', args: [node, `${-ms}ms`], summary: `The raw clock of ${node} jumped back` } },
 });
 
-export const scramble: Deed = {
+export const scrambleCommand: OperatorCommand = {
   verb: 'scramble',
   args: [],
   summary: 'The clocks now disagree. This is a clock fault, so clock.bound shows expected-violation.',
 };
 
-export const drift = ({ name, clock }: NodeView, ppm: number): Deed => ({
+export const driftCommand = ({ name, clock }: NodeView, ppm: number): OperatorCommand => ({
   verb: 'drift',
   args: [name, `${ppm}ppm`],
   summary: `The raw clock of ${name} now drifts by ${ppm} ppm`,
@@ -88,7 +93,7 @@ export const drift = ({ name, clock }: NodeView, ppm: number): Deed => ({
       : { label: 'Undo', command: { verb: 'drift', args: [name, `${Math.round(clock.driftPpm)}ppm`], summary: `${name} drifts as before` } },
 });
 
-export const freeze = (node: string): Deed => ({
+export const freezeCommand = (node: string): OperatorCommand => ({
   verb: 'freeze',
   args: [node],
   summary: `The raw clock of ${node} is frozen`,
@@ -96,29 +101,34 @@ export const freeze = (node: string): Deed => ({
 });
 
 /** `choice` maps each setting to its new value, such as `{ election: 'ring', mutex: 'off' }`. */
-export function change(choice: Readonly<Record<string, string>>, { setup }: Pick<StateView, 'setup'>): Deed {
+export function switchCommand(choice: Readonly<Record<string, string>>, { setup }: Pick<StateView, 'setup'>): OperatorCommand {
   const args = Object.entries(choice).map(([setting, name]) => `${setting}=${name}`);
   const current: Readonly<Record<string, string | number | null>> = { ...setup };
   const before = Object.keys(choice).map((setting) => `${setting}=${current[setting] ?? 'off'}`);
-  const undo: Deed['undo'] =
+  const undo: OperatorCommand['undo'] =
     setup === null ? undefined : { label: 'Undo', command: { verb: 'switch', args: before, summary: `Switched back to ${before.join(', ')}` } };
   return { verb: 'switch', args, summary: `Switched to ${args.join(', ')}`, guarded: 'always', undo };
 }
 
-const undoAllFaults: Deed['undo'] = { label: 'Undo all', command: { verb: 'calm', args: [], summary: 'All faults were undone' } };
+const undoAllFaults: OperatorCommand['undo'] = { label: 'Undo all', command: { verb: 'calm', args: [], summary: 'All faults were undone' } };
 
 /** Injects random faults. The same seed gives the same faults. */
-export const nemesis = (seed: number, duration: string): Deed => ({
+export const nemesisCommand = (seed: number, duration: string): OperatorCommand => ({
   verb: 'nemesis',
   args: [seed, duration],
   summary: `Injecting random faults with seed ${seed}, for ${formatDuration(duration)}`,
   undo: undoAllFaults,
 });
 
-export const scenario = (name: string): Deed => ({ verb: 'scenario', args: [name], summary: `Injecting the faults of ${name}`, undo: undoAllFaults });
+export const scenarioCommand = (name: string): OperatorCommand => ({
+  verb: 'scenario',
+  args: [name],
+  summary: `Injecting the faults of ${name}`,
+  undo: undoAllFaults,
+});
 
 /** Returns a warning if the command is disruptive enough to need confirmation. */
-export function warning({ verb, args: [node] }: Deed, { nodes, setup }: Pick<StateView, 'nodes' | 'setup'>): string | undefined {
+export function warningFor({ verb, args: [node] }: OperatorCommand, { nodes, setup }: Pick<StateView, 'nodes' | 'setup'>): string | undefined {
   if (verb === 'switch') return 'This changes the algorithms of every node, for all viewers.';
   const members = nodes.filter(({ role }) => role === 'member');
   const remaining = members.filter(({ up, name }) => up && name !== node).length;
@@ -128,4 +138,4 @@ export function warning({ verb, args: [node] }: Deed, { nodes, setup }: Pick<Sta
   return undefined;
 }
 
-const formatDuration = (duration: string): string => spells.find(({ value }) => value === duration)?.text ?? duration;
+const formatDuration = (duration: string): string => faultDurations.find(({ value }) => value === duration)?.text ?? duration;

@@ -4,23 +4,23 @@
  * The console sends its capabilities only to an operator, so other users see none of these controls.
  */
 import { computed, effect, signal } from '@preact/signals';
-import { type Answer, inPage } from '../connection/api.ts';
-import { keptToken } from '../connection/token.ts';
+import { type CommandResponse, simulatorApi } from '../connection/api.ts';
+import { storedToken } from '../connection/token.ts';
 import { store } from '../state/model.ts';
-import { type Deed, warning } from './deeds.ts';
+import { type OperatorCommand, warningFor } from './deeds.ts';
 
 /** How the console executes each command. `null` if the user may only watch. */
-export const can = computed(() => store.hello.value?.can ?? null);
+export const operatorCapabilities = computed(() => store.hello.value?.can ?? null);
 
 const storageKey = 'lockstep.operate';
 const isOn = signal(sessionStorage.getItem(storageKey) === 'on');
 /** True while Operate is on, so that a single key press acts on the cluster. */
-export const armed = computed(() => can.value !== null && isOn.value);
-export const arm = (on: boolean): void => {
+export const isOperating = computed(() => operatorCapabilities.value !== null && isOn.value);
+export const setOperating = (on: boolean): void => {
   isOn.value = on;
   sessionStorage.setItem(storageKey, on ? 'on' : 'off');
 };
-effect(() => void document.documentElement.classList.toggle('armed', armed.value));
+effect(() => void document.documentElement.classList.toggle('armed', isOperating.value));
 
 export interface Toast {
   readonly id: number;
@@ -28,15 +28,15 @@ export interface Toast {
   readonly ok: boolean;
   /** The shell command to run by hand if the console cannot execute the command. */
   readonly shellCommand?: string | undefined;
-  readonly undo?: Deed['undo'];
+  readonly undo?: OperatorCommand['undo'];
 }
 
 export const toasts = signal<readonly Toast[]>([]);
 /** The command that is waiting for the operator's confirmation. */
-export const doubted = signal<{ readonly command: Deed; readonly reason: string } | undefined>(undefined);
+export const pendingConfirmation = signal<{ readonly command: OperatorCommand; readonly reason: string } | undefined>(undefined);
 
-export const asked = signal<Question | undefined>(undefined);
-export type Question =
+export const openDialog = signal<OperatorDialog | undefined>(undefined);
+export type OperatorDialog =
   | { readonly kind: 'partition'; readonly initialSide?: readonly string[] }
   | { readonly kind: 'links' | 'clock' | 'algorithms' | 'nemesis' };
 
@@ -44,7 +44,7 @@ const maxToasts = 3;
 const toastDurationMs = 10_000;
 let lastToastId = 0;
 
-export const dismiss = (id: number): void => {
+export const dismissToast = (id: number): void => {
   toasts.value = toasts.peek().filter((toast) => toast.id !== id);
 };
 
@@ -53,32 +53,32 @@ function showToast(toast: Omit<Toast, 'id'>): void {
   const id = lastToastId;
   toasts.value = [...toasts.peek(), { ...toast, id }].slice(-maxToasts);
   // An error stays until the user closes it.
-  if (toast.ok) setTimeout(() => dismiss(id), toastDurationMs);
+  if (toast.ok) setTimeout(() => dismissToast(id), toastDurationMs);
 }
 
 /** Sends the command, or asks for confirmation first if it is disruptive. */
-export function perform(command: Deed): void {
+export function requestCommand(command: OperatorCommand): void {
   const state = store.shown.peek();
-  const reason = state === undefined ? undefined : warning(command, state);
-  if (reason === undefined) void send(command);
-  else doubted.value = { command, reason };
+  const reason = state === undefined ? undefined : warningFor(command, state);
+  if (reason === undefined) void sendCommand(command);
+  else pendingConfirmation.value = { command, reason };
 }
 
-export async function send({ verb, args, summary, guarded, undo }: Deed): Promise<void> {
+export async function sendCommand({ verb, args, summary, guarded, undo }: OperatorCommand): Promise<void> {
   const { leader = null, term = null } = store.shown.peek() ?? {};
   const when = guarded === 'always' || (guarded === 'leader' && args[0] === leader) ? { when: { term } } : {};
   const { ok, error, fault } = await post({ id: newId(), verb, args, ...when });
   if (!ok) return showToast({ ok, text: `${verb} ${args.join(' ')}: ${error}`, shellCommand: /run: (.*)$/.exec(error ?? '')?.[1] });
-  const undoFault: Deed['undo'] = { label: 'Undo', command: { verb: 'heal', args: [fault ?? 0], summary: 'Undone' } };
+  const undoFault: OperatorCommand['undo'] = { label: 'Undo', command: { verb: 'heal', args: [fault ?? 0], summary: 'Undone' } };
   showToast({ ok, text: summary, undo: fault === undefined ? undo : undoFault });
 }
 
-async function post(command: Pick<Deed, 'verb' | 'args'> & { readonly id: string }): Promise<Answer> {
-  if (import.meta.env.MODE === 'site' || inPage.command !== undefined) return inPage.command?.(command) ?? { ok: false };
-  const headers = { authorization: `Bearer ${keptToken()}`, 'content-type': 'application/json' };
+async function post(command: Pick<OperatorCommand, 'verb' | 'args'> & { readonly id: string }): Promise<CommandResponse> {
+  if (import.meta.env.MODE === 'site' || simulatorApi.command !== undefined) return simulatorApi.command?.(command) ?? { ok: false };
+  const headers = { authorization: `Bearer ${storedToken()}`, 'content-type': 'application/json' };
   try {
     const answer = await fetch(new URL('api/commands', location.href), { method: 'POST', headers, body: JSON.stringify(command) });
-    return (await answer.json()) as Answer;
+    return (await answer.json()) as CommandResponse;
   } catch {
     return { ok: false, error: 'the console does not respond' };
   }

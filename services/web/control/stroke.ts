@@ -11,7 +11,7 @@ export interface Stroke {
 }
 
 /** The effect of a stroke. `ends` are the node ids of the cut link, and `beyond` are the ids on one side of the line. */
-export type Meaning =
+export type StrokeCut =
   | { readonly cuts: 'link'; readonly ends: readonly [number, number] }
   | { readonly cuts: 'nodes'; readonly beyond: readonly number[] };
 
@@ -24,7 +24,7 @@ const intersects = (one: Stroke, other: Stroke): boolean =>
   sideOf(one, other.from) * sideOf(one, other.to) < 0 && sideOf(other, one.from) * sideOf(other, one.to) < 0;
 
 /** `links` are pairs of node ids. Returns `undefined` for a click, or if all nodes are on one side. */
-export function meaningOf(stroke: Stroke, positions: Positions, links: readonly (readonly [number, number])[]): Meaning | undefined {
+export function interpretStroke(stroke: Stroke, positions: Positions, links: readonly (readonly [number, number])[]): StrokeCut | undefined {
   if (Math.hypot(stroke.to.x - stroke.from.x, stroke.to.y - stroke.from.y) < minStrokeLength) return undefined;
   const crossed = links.filter(([a, b]) => {
     const [from, to] = [positions.get(a), positions.get(b)];

@@ -7,9 +7,9 @@
 
 import { isNote } from '../../../shared/history.ts';
 import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
-import { worded } from '../text/faults.ts';
-import { term, token } from '../text/format.ts';
-import { lastUpTo, rememberedUs } from './series.ts';
+import { describeFault } from '../text/faults.ts';
+import { formatShortToken, formatTermNumber } from '../text/format.ts';
+import { lastUpTo, retentionUs } from './series.ts';
 
 export const barKinds = ['up', 'leads', 'election', 'round', 'wanted', 'held', 'lapsed', 'stalled'] as const;
 export type BarKind = (typeof barKinds)[number];
@@ -27,7 +27,7 @@ export interface Bar {
 const kindsInSnapshots: ReadonlySet<BarKind> = new Set(['up', 'leads']);
 
 /** The time span of a fault that an operator injected. */
-export interface Fault {
+export interface FaultSpan {
   readonly verb: string;
   readonly label: string;
   readonly fromUs: number;
@@ -42,7 +42,7 @@ export class Lanes {
   readonly #incarnations = new Map<number, number | null>();
   version = 0;
   /** The faults that snapshots have shown, by fault number. */
-  readonly faults = new Map<number, Fault>();
+  readonly faults = new Map<number, FaultSpan>();
   /** The time of the newest event added. A new viewer first adds the backlog of the last minutes. */
   uptoUs = 0;
   /** The number of the newest event added. `#firstLiveSeq` is the number of the first event after the backlog. */
@@ -97,19 +97,24 @@ export class Lanes {
   ): void {
     for (const [id, fault] of this.faults) {
       if (fault.toUs === Number.POSITIVE_INFINITY && !faults.some((one) => one.id === id)) fault.toUs = atUs;
-      if (fault.toUs < atUs - rememberedUs) this.faults.delete(id);
+      if (fault.toUs < atUs - retentionUs) this.faults.delete(id);
     }
     // Active faults arrive only once a second, so the bar starts at the fault's own time.
     for (const { id, verb, args, sinceUs } of faults)
       if (!this.faults.has(id))
-        this.faults.set(id, { verb, label: worded({ verb, args }, clusterLeader), fromUs: Math.min(atUs, sinceUs), toUs: Number.POSITIVE_INFINITY });
+        this.faults.set(id, {
+          verb,
+          label: describeFault({ verb, args }, clusterLeader),
+          fromUs: Math.min(atUs, sinceUs),
+          toUs: Number.POSITIVE_INFINITY,
+        });
     for (const { id, name, up, leader, term: nodeTerm, incarnation } of nodes) {
       if (!up) this.#endAll(id, atUs);
       else {
         const startUs = (incarnation ?? 0) - wallUs;
         this.#markUp(id, incarnation, this.bars(id, 'up').length === 0 && startUs > 0 ? Math.min(atUs, startUs) : atUs);
         const ledSinceUs = last !== null && last.term === nodeTerm ? last.beganUs + last.durationUs : atUs;
-        if (leader === name) this.#open(id, 'leads', Math.min(atUs, ledSinceUs), `term ${term(nodeTerm)}`);
+        if (leader === name) this.#open(id, 'leads', Math.min(atUs, ledSinceUs), `term ${formatTermNumber(nodeTerm)}`);
         else if (leader !== null) this.#endLeadership(id, atUs);
       }
     }
@@ -232,7 +237,7 @@ export class Lanes {
     const bars = lane.get(bar.kind) ?? [];
     this.#bars.set(bar.node, lane.set(bar.kind, bars));
     bars.splice(lastUpTo(bars, bar.fromUs, startOf) + 1, 0, bar);
-    const old = bars.findIndex(({ toUs }) => toUs > bar.fromUs - rememberedUs);
+    const old = bars.findIndex(({ toUs }) => toUs > bar.fromUs - retentionUs);
     if (old > 50) bars.splice(0, old);
   }
 }
@@ -242,5 +247,5 @@ function tokenLabel(value: unknown): string {
     readonly term?: { readonly number: number; readonly node: number; readonly incarnation: number };
     readonly count?: number;
   };
-  return of === undefined ? '' : token(`${of.number}.${of.node}.${of.incarnation}/${count}`);
+  return of === undefined ? '' : formatShortToken(`${of.number}.${of.node}.${of.incarnation}/${count}`);
 }

@@ -6,9 +6,9 @@
  */
 
 import type { Sentence } from '../text/words.ts';
-import { rememberedUs, Series } from './series.ts';
+import { retentionUs, Series } from './series.ts';
 
-export interface Entry extends Sentence {
+export interface LogEntry extends Sentence {
   readonly id: number;
   /** The time of the event, in microseconds of true time. */
   readonly atUs: number;
@@ -17,44 +17,44 @@ export interface Entry extends Sentence {
   readonly times: number;
 }
 
-export const longest = 50;
+export const maxLogLength = 50;
 
-export function note(log: readonly Entry[], entry: Omit<Entry, 'times'>): readonly Entry[] {
+export function appendToLog(log: readonly LogEntry[], entry: Omit<LogEntry, 'times'>): readonly LogEntry[] {
   if (entry.routine) {
     const barrier = log.findIndex((e) => !e.routine);
     const same = log.findIndex((e) => e.topic === entry.topic);
     const earlier = log[same];
     if (earlier !== undefined && (barrier === -1 || same < barrier)) return log.with(same, { ...entry, id: earlier.id, times: earlier.times + 1 });
   }
-  return [{ ...entry, times: 1 }, ...log].slice(0, longest);
+  return [{ ...entry, times: 1 }, ...log].slice(0, maxLogLength);
 }
 
-type StoredEntry = Omit<Entry, 'times'>;
+type StoredEntry = Omit<LogEntry, 'times'>;
 
 /** Enough for ten minutes of a busy cluster. */
 const maxEntries = 12_000;
 const blockSize = 100;
 
 /** Stores all entries in time order, and rebuilds the log as it was at any instant. */
-export class Chronicle {
+export class LogHistory {
   readonly #entries = new Series<StoredEntry>(({ atUs }) => atUs, blockSize);
   #ids = 0;
-  #log: readonly Entry[] = [];
+  #log: readonly LogEntry[] = [];
   /** The number of stored entries that `#log` already includes. */
   #applied = 0;
 
   add(entry: Omit<StoredEntry, 'id'>): void {
     this.#ids += 1;
     if (this.#entries.insert({ ...entry, id: this.#ids }) < this.#applied) this.#reset();
-    const surplus = blockSize * this.#entries.prune(entry.atUs - rememberedUs, maxEntries).length;
+    const surplus = blockSize * this.#entries.prune(entry.atUs - retentionUs, maxEntries).length;
     if (surplus > this.#applied) this.#reset();
     else this.#applied -= surplus;
   }
 
-  at(atUs: number): readonly Entry[] {
+  at(atUs: number): readonly LogEntry[] {
     const due = this.#entries.countUpTo(atUs);
     if (due < this.#applied) this.#reset();
-    for (; this.#applied < due; this.#applied += 1) this.#log = note(this.#log, this.#entries.get(this.#applied) as StoredEntry);
+    for (; this.#applied < due; this.#applied += 1) this.#log = appendToLog(this.#log, this.#entries.get(this.#applied) as StoredEntry);
     return this.#log;
   }
 

@@ -1,8 +1,8 @@
 /** The individual messages of the last minutes with their outcomes, in order of sending. */
 
-import { columns, type Fate, fates } from '../../console/protocol/fates.ts';
+import { type MessageRowOutcome, messageColumns, messageRowOutcomes } from '../../console/protocol/fates.ts';
 import type { MessagesFrame } from '../../console/protocol/live-frames.ts';
-import { rememberedUs, Series } from './series.ts';
+import { retentionUs, Series } from './series.ts';
 
 export interface Message {
   /** The number of the message's event in the console's history. */
@@ -13,7 +13,7 @@ export interface Message {
   readonly sentUs: number;
   /** Zero if the message has not arrived. */
   readonly delayUs: number;
-  readonly outcome: Fate;
+  readonly outcome: MessageRowOutcome;
 }
 
 /** This limit shortens the usual retention time only if the cluster sends more than 100 messages a second. */
@@ -42,15 +42,15 @@ export class Messages {
   }
 
   addFrame({ uptoUs, kinds, rows, more }: Pick<MessagesFrame, 'uptoUs' | 'kinds' | 'rows' | 'more'>): void {
-    for (let i = 0; i < rows.length; i += columns.length) {
-      const [id = 0, kind = 0, from = 0, to = 0, sent = 0, delayUs = 0, outcomeIndex = 0] = rows.slice(i, i + columns.length);
-      this.#add({ id, kind: kinds[kind] ?? '', from, to, sentUs: sent, delayUs, outcome: fates[outcomeIndex] ?? 'flying' });
+    for (let i = 0; i < rows.length; i += messageColumns.length) {
+      const [id = 0, kind = 0, from = 0, to = 0, sent = 0, delayUs = 0, outcomeIndex = 0] = rows.slice(i, i + messageColumns.length);
+      this.#add({ id, kind: kinds[kind] ?? '', from, to, sentUs: sent, delayUs, outcome: messageRowOutcomes[outcomeIndex] ?? 'flying' });
     }
     this.#uptoUs = uptoUs;
     this.version += 1;
     const omitted = more.reduce((sum, n, i) => (i % 3 === 2 ? sum + n : sum), 0);
-    if (omitted > 0) this.#omitted = [...this.#omitted.filter(([atUs]) => atUs > uptoUs - rememberedUs), [uptoUs, omitted]];
-    this.all.prune(uptoUs - rememberedUs, maxMessages);
+    if (omitted > 0) this.#omitted = [...this.#omitted.filter(([atUs]) => atUs > uptoUs - retentionUs), [uptoUs, omitted]];
+    this.all.prune(uptoUs - retentionUs, maxMessages);
   }
 
   /** Returns the number of omitted messages in the second before `atUs`. */

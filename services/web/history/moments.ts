@@ -3,9 +3,9 @@
  * thinned to one a second.
  */
 import type { StateView } from '../../console/protocol/live-frames.ts';
-import { rememberedUs, Series } from './series.ts';
+import { retentionUs, Series } from './series.ts';
 
-export interface Moment {
+export interface TimedState {
   readonly atUs: number;
   readonly state: StateView;
 }
@@ -15,9 +15,9 @@ const secondUs = 1_000_000;
 /** The first snapshot of a run is no later than this. */
 const firstSnapshotUs = 250_000;
 
-const timeOf = ({ atUs }: Moment): number => atUs;
+const timeOf = ({ atUs }: TimedState): number => atUs;
 
-export class Moments {
+export class SnapshotHistory {
   readonly #older = new Series(timeOf, 20);
   readonly #recent = new Series(timeOf, 30);
 
@@ -27,16 +27,16 @@ export class Moments {
     return firstUs > firstSnapshotUs ? firstUs : 0;
   }
 
-  get last(): Moment | undefined {
+  get last(): TimedState | undefined {
     return this.#recent.get(this.#recent.length - 1);
   }
 
-  push(snapshot: Moment): void {
+  push(snapshot: TimedState): void {
     if (snapshot.atUs <= (this.last?.atUs ?? Number.NEGATIVE_INFINITY)) return;
     this.#recent.insert(snapshot);
     for (const old of this.#recent.prune(snapshot.atUs - denseUs).flatMap(({ items }) => items()))
       if (this.#older.countUpTo(old.atUs - secondUs) === this.#older.length) this.#older.insert(old);
-    this.#older.prune(snapshot.atUs - rememberedUs);
+    this.#older.prune(snapshot.atUs - retentionUs);
   }
 
   clear(): void {
@@ -45,12 +45,12 @@ export class Moments {
   }
 
   /** Returns the newest snapshot at or before `atUs`, or the oldest one if all are later. */
-  at(atUs: number): Moment | undefined {
+  at(atUs: number): TimedState | undefined {
     return this.between(atUs, atUs)[0];
   }
 
   /** Returns the snapshots in a span of true time, plus the last one before it and the first one after it. */
-  between(fromUs: number, toUs: number): readonly Moment[] {
+  between(fromUs: number, toUs: number): readonly TimedState[] {
     const [from, to] = [this.#countUpTo(fromUs) - 1, this.#countUpTo(toUs) + 1];
     const { length } = this.#older;
     return [...this.#older.slice(from, to), ...this.#recent.slice(from - length, to - length)];

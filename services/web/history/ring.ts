@@ -12,7 +12,7 @@ export interface Ring {
   taken: number;
 }
 
-export const ring = (size: number, columns: number): Ring => ({
+export const createRing = (size: number, columns: number): Ring => ({
   size,
   columns: Array.from({ length: columns }, () => new Float64Array(size)),
   times: new Float64Array(size),
@@ -20,8 +20,8 @@ export const ring = (size: number, columns: number): Ring => ({
 });
 
 /** Adds one sample. Returns `false` and adds nothing if the sample is not later than the newest one. */
-export function push(buffer: Ring, at: number, values: readonly (number | null)[]): boolean {
-  if (at <= newest(buffer)) return false;
+export function pushSample(buffer: Ring, at: number, values: readonly (number | null)[]): boolean {
+  if (at <= newestTime(buffer)) return false;
   const slot = buffer.taken % buffer.size;
   buffer.times[slot] = at;
   buffer.columns.forEach((column, i) => {
@@ -32,13 +32,13 @@ export function push(buffer: Ring, at: number, values: readonly (number | null)[
 }
 
 /** Returns a new ring with a backlog merged in: the ring's samples before the backlog, the backlog, and the ring's samples after it. */
-export function joined(buffer: Ring, times: readonly number[], columns: readonly (readonly (number | null)[])[]): Ring {
-  const own = window(buffer, Number.NEGATIVE_INFINITY, [...buffer.columns.keys()]);
-  const next = ring(buffer.size, buffer.columns.length);
+export function mergeBacklog(buffer: Ring, times: readonly number[], columns: readonly (readonly (number | null)[])[]): Ring {
+  const own = samplesSince(buffer, Number.NEGATIVE_INFINITY, [...buffer.columns.keys()]);
+  const next = createRing(buffer.size, buffer.columns.length);
   const add = (instants: readonly number[], curves: readonly (readonly (number | null)[])[]): void => {
     for (const [i, at] of instants.entries()) {
       const values = curves.map((curve) => curve[i] ?? null);
-      push(next, at, values);
+      pushSample(next, at, values);
     }
   };
   const earlier = own.times.filter((at) => at < (times[0] ?? Number.POSITIVE_INFINITY));
@@ -50,11 +50,11 @@ export function joined(buffer: Ring, times: readonly number[], columns: readonly
 }
 
 /** Returns the time of the newest sample, or negative infinity if there is none. */
-export const newest = (buffer: Ring): number =>
+export const newestTime = (buffer: Ring): number =>
   buffer.taken === 0 ? Number.NEGATIVE_INFINITY : (buffer.times[(buffer.taken - 1) % buffer.size] as number);
 
 /** Returns the time of the newest sample at or before `atUs`, or of the oldest sample if all are later. */
-export function newestUpTo(buffer: Ring, atUs: number): number {
+export function newestTimeUpTo(buffer: Ring, atUs: number): number {
   const oldest = Math.max(0, buffer.taken - buffer.size);
   let i = buffer.taken - 1;
   while (i > oldest && (buffer.times[i % buffer.size] as number) > atUs) i -= 1;
@@ -62,7 +62,7 @@ export function newestUpTo(buffer: Ring, atUs: number): number {
 }
 
 /** Returns the times and the requested columns of the samples from `since` on, oldest first. */
-export function window(buffer: Ring, since: number, columns: readonly number[]): { times: number[]; curves: (number | null)[][] } {
+export function samplesSince(buffer: Ring, since: number, columns: readonly number[]): { times: number[]; curves: (number | null)[][] } {
   const times: number[] = [];
   const curves = columns.map((): (number | null)[] => []);
   for (let i = Math.max(0, buffer.taken - buffer.size); i < buffer.taken; i += 1) {

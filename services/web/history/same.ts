@@ -2,14 +2,14 @@
  * Structural sharing: returns `now`, with every part that equals its counterpart in `before` replaced by that counterpart. Consecutive snapshots are
  * mostly equal, so this saves memory. It changes `now` in place.
  */
-export function sharing<T>(before: unknown, now: T): T {
+export function shareStructure<T>(before: unknown, now: T): T {
   if (Object.is(now, before)) return before as T;
   if (typeof now !== 'object' || now === null || typeof before !== 'object' || before === null) return now;
   const [old, fresh] = [before as Record<string, unknown>, now as Record<string, unknown>];
   const keys = Object.keys(fresh);
   let isSame = keys.length === Object.keys(old).length && Array.isArray(old) === Array.isArray(fresh);
   for (const key of keys) {
-    fresh[key] = sharing(Object.hasOwn(old, key) ? old[key] : undefined, fresh[key]);
+    fresh[key] = shareStructure(Object.hasOwn(old, key) ? old[key] : undefined, fresh[key]);
     isSame &&= Object.hasOwn(old, key) && Object.is(fresh[key], old[key]);
   }
   return isSame ? (before as T) : now;

@@ -2,7 +2,7 @@
 import { packed } from './packed.ts';
 
 /** How long the web UI retains what it has received. */
-export const rememberedUs = 600_000_000;
+export const retentionUs = 600_000_000;
 
 interface Block<T> {
   readonly fromUs: number;

@@ -1,34 +1,34 @@
 /** The playhead actions that keys and buttons share. */
 
 import { replayOf } from '../playback/replay.ts';
-import { xOf, zoomed } from '../playback/viewport.ts';
+import { xOf, zoomViewport } from '../playback/viewport.ts';
 import { store, strip } from '../state/model.ts';
-import { wake } from '../state/motion.ts';
+import { requestRepaint } from '../state/motion.ts';
 
 const { playback } = store;
 const now = (): number => performance.now();
 
 /** Moves the playhead to the previous or next event. */
-export function step(to: 'before' | 'after'): void {
+export function stepToEvent(to: 'before' | 'after'): void {
   const [before, after] = store.events.around(playback.at(now()), store.messages);
   const instant = to === 'before' ? before : after;
   if (instant !== undefined && instant <= playback.live(now())) playback.seek(instant);
 }
 
 /** Moves the playhead by a fraction of the space-time diagram's width. */
-export function move(fraction: number): void {
+export function movePlayhead(fraction: number): void {
   const { width, usPerPx } = strip.view;
   playback.seek(Math.min(playback.live(now()), playback.at(now()) + fraction * width * usPerPx));
 }
 
 /** Multiplies the time span of the space-time diagram by `factor`. */
-export function zoom(factor: number): void {
-  strip.view = zoomed(strip.view, factor, xOf(strip.view, playback.at(now())));
-  wake();
+export function zoomDiagram(factor: number): void {
+  strip.view = zoomViewport(strip.view, factor, xOf(strip.view, playback.at(now())));
+  requestRepaint();
 }
 
 /** Replays the events leading up to `atUs` in slow motion, then returns to live. */
-export function replay(atUs: number): void {
+export function replaySlowly(atUs: number): void {
   const { fromUs, untilUs, speed } = replayOf(atUs, store.events.between(atUs - 3e6, atUs));
   playback.play(fromUs, speed, now(), untilUs);
 }

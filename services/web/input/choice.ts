@@ -2,10 +2,10 @@
 import { computed, signal } from '@preact/signals';
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 import { coneAround } from '../analysis/cone.ts';
-import { historyOf } from '../connection/api.ts';
+import { fetchHistorySpan } from '../connection/api.ts';
 import type { Message } from '../history/messages.ts';
 import { store } from '../state/model.ts';
-import { wake } from '../state/motion.ts';
+import { requestRepaint } from '../state/motion.ts';
 
 /** Events further than this from the message are ignored. */
 const maxDistanceUs = 3_000_000;
@@ -13,32 +13,32 @@ const maxDistanceUs = 3_000_000;
 const maxMessages = 2_000;
 
 /** The selected message, with the events around it. */
-export const chosenMessage = signal<{ readonly message: Message; readonly events: readonly ConsoleEvent[] } | undefined>(undefined);
+export const selectedMessage = signal<{ readonly message: Message; readonly events: readonly ConsoleEvent[] } | undefined>(undefined);
 /** Whether the cone ignores heartbeats, which are not drawn. */
 export const isDrawnOnly = signal(false);
 /** `undefined` if the console has discarded the message's events or did not send them. */
-export const chosenCone = computed(
-  () => chosenMessage.value && coneAround(chosenMessage.value.message, chosenMessage.value.events, isDrawnOnly.value),
+export const selectedCone = computed(
+  () => selectedMessage.value && coneAround(selectedMessage.value.message, selectedMessage.value.events, isDrawnOnly.value),
 );
 let latestRequest = 0;
 
 /** Selects a message and fetches the events around it. `undefined` clears the selection. */
-export async function choose(message: Message | undefined): Promise<void> {
+export async function selectMessage(message: Message | undefined): Promise<void> {
   latestRequest += 1;
   const request = latestRequest;
-  chosenMessage.value = undefined;
-  wake();
+  selectedMessage.value = undefined;
+  requestRepaint();
   if (message === undefined) return;
   const { sentUs, delayUs } = message;
   const { messages } = store;
   const nearbyCount =
     messages.countBetween(sentUs - maxDistanceUs, sentUs + maxDistanceUs) + (messages.omittedBefore(sentUs) * 2 * maxDistanceUs) / 1e6;
   const aroundUs = maxDistanceUs * Math.min(1, maxMessages / nearbyCount);
-  const nearbyEvents = await historyOf(sentUs - aroundUs, sentUs + delayUs + aroundUs).then(
+  const nearbyEvents = await fetchHistorySpan(sentUs - aroundUs, sentUs + delayUs + aroundUs).then(
     ({ events }) => events,
     () => [],
   );
   if (request !== latestRequest) return;
-  chosenMessage.value = { message, events: nearbyEvents };
-  wake();
+  selectedMessage.value = { message, events: nearbyEvents };
+  requestRepaint();
 }

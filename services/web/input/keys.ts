@@ -1,11 +1,11 @@
 /** Keyboard shortcuts. Every shortcut also has a button. Shortcuts are off while the user types or a dialog is open. */
 
 import { speeds } from '../playback/playback.ts';
-import { clocks, givesReasons, isLecture, isPredicting, store, story, view } from '../state/model.ts';
+import { clocks, isLecture, isPredicting, showsExplanations, store, story, view } from '../state/model.ts';
 import { views } from '../state/place.ts';
-import { telling } from '../stories/telling.ts';
-import { move, step, zoom } from './actions.ts';
-import { choose } from './choice.ts';
+import { storyProgress } from '../stories/telling.ts';
+import { movePlayhead, stepToEvent, zoomDiagram } from './actions.ts';
+import { selectMessage } from './choice.ts';
 
 const inputSelector = 'input, textarea, select, [contenteditable], dialog[open] *';
 /** Elements that handle the space bar themselves. */
@@ -23,7 +23,7 @@ const now = (): number => performance.now();
 
 const loadStoryPlayer = () => import('../stories/teller.ts');
 /** Page Up and Page Down scroll as usual if no story is running and the view is taller than the window. */
-const shouldScroll = (): boolean => telling.peek() === undefined && document.documentElement.scrollHeight > innerHeight + 1;
+const shouldScroll = (): boolean => storyProgress.peek() === undefined && document.documentElement.scrollHeight > innerHeight + 1;
 const startWorstCase = (): void => {
   story.value = view.peek() === 'lock' ? 'crowd' : 'worst';
 };
@@ -32,21 +32,21 @@ const startWorstCase = (): void => {
 const handlers: Readonly<Record<string, () => unknown>> = {
   ' ': () => playback.toggle(now()),
   '.': () => playback.toggle(now()),
-  ',': () => step('before'),
-  '/': () => step('after'),
-  ArrowLeft: () => move(-0.01),
-  ArrowRight: () => move(0.01),
-  'Shift+ArrowLeft': () => move(-0.1),
-  'Shift+ArrowRight': () => move(0.1),
-  '+': () => zoom(0.5),
-  '-': () => zoom(2),
-  Escape: () => void choose(undefined),
+  ',': () => stepToEvent('before'),
+  '/': () => stepToEvent('after'),
+  ArrowLeft: () => movePlayhead(-0.01),
+  ArrowRight: () => movePlayhead(0.01),
+  'Shift+ArrowLeft': () => movePlayhead(-0.1),
+  'Shift+ArrowRight': () => movePlayhead(0.1),
+  '+': () => zoomDiagram(0.5),
+  '-': () => zoomDiagram(2),
+  Escape: () => void selectMessage(undefined),
   l: () => (isLecture.value = !isLecture.peek()),
   q: () => (isPredicting.value = !isPredicting.peek()),
   w: startWorstCase,
   PageDown: () => (shouldScroll() ? false : void loadStoryPlayer().then((player) => player.forward())),
   PageUp: () => (shouldScroll() ? false : void loadStoryPlayer().then((player) => player.back())),
-  y: () => (givesReasons.value = !givesReasons.peek()),
+  y: () => (showsExplanations.value = !showsExplanations.peek()),
   End: () => playback.toLive(),
   Home: () => playback.seek(store.snapshots.sinceUs),
   '<': () => playback.setSpeed(neighbourOf(speeds, playback.speed.peek(), -1), now()),

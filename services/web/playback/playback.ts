@@ -5,17 +5,17 @@
  * seek to any retained instant, and play from there at another speed. When it catches up, it is live again.
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
-import type { TrueTime } from './true-time.ts';
+import type { TrueTimeEstimator } from './true-time.ts';
 
-export type Motion = 'live' | 'playing' | 'still';
+export type PlaybackMode = 'live' | 'playing' | 'still';
 
 /** The lag of live mode behind the newest snapshot, in microseconds. It is longer than the interval between a viewer's updates. */
-export const delayUs = 350_000;
+export const liveDelayUs = 350_000;
 /** Seconds of true time per second of playback. */
 export const speeds = [0.001, 0.005, 0.02, 0.05, 0.1, 1, 10] as const;
 
 export interface Playback {
-  readonly motion: ReadonlySignal<Motion>;
+  readonly motion: ReadonlySignal<PlaybackMode>;
   readonly speed: ReadonlySignal<number>;
   /** Increases whenever the playhead jumps or changes its mode. */
   readonly moved: ReadonlySignal<number>;
@@ -36,8 +36,8 @@ export interface Playback {
   settle(nowMs: number): void;
 }
 
-export function createPlayback(time: TrueTime): Playback {
-  const motion = signal<Motion>('live');
+export function createPlayback(time: TrueTimeEstimator): Playback {
+  const motion = signal<PlaybackMode>('live');
   const speed = signal(1);
   const moved = signal(0);
   let fromUs = 0;
@@ -47,7 +47,7 @@ export function createPlayback(time: TrueTime): Playback {
   let endUs = Number.POSITIVE_INFINITY;
   let afterwards: 'live' | 'still' = 'live';
 
-  const live = (nowMs: number): number => time.at(nowMs) - delayUs;
+  const live = (nowMs: number): number => time.at(nowMs) - liveDelayUs;
 
   function at(nowMs: number): number {
     switch (motion.peek()) {
@@ -60,7 +60,7 @@ export function createPlayback(time: TrueTime): Playback {
     }
   }
 
-  function setMode(next: Motion, from: number, nowMs: number): void {
+  function setMode(next: PlaybackMode, from: number, nowMs: number): void {
     fromUs = from;
     sinceMs = nowMs;
     endUs = Number.POSITIVE_INFINITY;

@@ -3,18 +3,18 @@
  * instant that the viewer has seen takes the role of "live".
  */
 import { signal } from '@preact/signals';
-import type { Motion, Playback } from './playback.ts';
+import type { Playback, PlaybackMode } from './playback.ts';
 
 /** How far the run has been computed, and whether it is complete. */
-export interface Reach {
+export interface RunProgress {
   uptoUs: number;
   isOver: boolean;
   /** How far the viewer has watched. */
   seenUs: number;
 }
 
-export function playheadOf(progress: Reach): Playback {
-  const motion = signal<Motion>('live');
+export function createSimulationPlayback(progress: RunProgress): Playback {
+  const motion = signal<PlaybackMode>('live');
   const speed = signal(1);
   const moved = signal(0);
   let fromUs = 0;
@@ -27,7 +27,7 @@ export function playheadOf(progress: Reach): Playback {
     return atUs;
   }
 
-  function setMode(next: Motion, from: number, nowMs: number): void {
+  function setMode(next: PlaybackMode, from: number, nowMs: number): void {
     fromUs = Math.round(from);
     sinceMs = nowMs;
     endUs = Number.POSITIVE_INFINITY;

@@ -1,7 +1,7 @@
 /** The progress and the source of the run that is simulated in the browser. */
 import { signal } from '@preact/signals';
-import type { Reach } from './playhead.ts';
+import type { RunProgress } from './playhead.ts';
 
 /** The file name, if a recorded history is shown. */
 export const recording = signal<string | undefined>(undefined);
-export const reach: Reach = { uptoUs: 0, isOver: false, seenUs: 0 };
+export const runProgress: RunProgress = { uptoUs: 0, isOver: false, seenUs: 0 };

@@ -4,7 +4,7 @@
  * A tick always arrives late, never early, so the recent tick with the smallest delay gives the best estimate. The estimate may slip back slowly,
  * because the two clocks drift. It is reset if it is wrong by seconds, which means another server.
  */
-export interface TrueTime {
+export interface TrueTimeEstimator {
   addTick(atUs: number, nowMs: number): void;
   /**
    * Returns true time in microseconds at browser time `nowMs`, or 0 before the first tick. It stops one second after the newest tick, so that a
@@ -17,7 +17,7 @@ const slipUs = 200;
 const resetThresholdUs = 2_000_000;
 const maxExtrapolationUs = 1_000_000;
 
-export function trueTime(): TrueTime {
+export function createTrueTimeEstimator(): TrueTimeEstimator {
   let skew: number | undefined;
   let newestUs = 0;
   return {

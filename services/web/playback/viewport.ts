@@ -1,15 +1,15 @@
 /** The span of true time that the timeline strip shows, and how it follows the playhead. Times are in microseconds, and positions are in pixels. */
-export interface View {
+export interface Viewport {
   readonly fromUs: number;
   readonly usPerPx: number;
   readonly width: number;
 }
 
-export const xOf = ({ fromUs, usPerPx }: View, atUs: number): number => (atUs - fromUs) / usPerPx;
-export const instantAt = ({ fromUs, usPerPx }: View, x: number): number => fromUs + x * usPerPx;
+export const xOf = ({ fromUs, usPerPx }: Viewport, atUs: number): number => (atUs - fromUs) / usPerPx;
+export const instantAt = ({ fromUs, usPerPx }: Viewport, x: number): number => fromUs + x * usPerPx;
 
 /** Aligns the viewport to a whole device pixel. Images are copied much faster to whole pixels, and stay sharp. */
-export const onPixel = (view: View, ratio: number): View => ({
+export const snapToPixel = (view: Viewport, ratio: number): Viewport => ({
   ...view,
   fromUs: (Math.round((view.fromUs / view.usPerPx) * ratio) / ratio) * view.usPerPx,
 });
@@ -18,7 +18,7 @@ export const onPixel = (view: View, ratio: number): View => ({
 const defaultSpanUs = 10_000_000;
 /** A narrower strip shows a shorter span instead of compressing it. */
 const fullWidthPx = 1_000;
-export const usualPace = (width: number): number => defaultSpanUs / Math.max(fullWidthPx, width);
+export const defaultUsPerPx = (width: number): number => defaultSpanUs / Math.max(fullWidthPx, width);
 const minUsPerPx = 1;
 const maxSpanUs = 120_000_000;
 
@@ -26,7 +26,7 @@ const maxSpanUs = 120_000_000;
 const margin = { min: 0.04, max: 0.9, live: 0.98 } as const;
 
 /** In live mode the viewport moves with the playhead. Otherwise it moves only if the playhead would leave it. */
-export function followed(view: View, atUs: number, isLive: boolean): View {
+export function followPlayhead(view: Viewport, atUs: number, isLive: boolean): Viewport {
   const shown = view.width * view.usPerPx;
   const position = (atUs - view.fromUs) / shown;
   if (!isLive && position >= margin.min && position <= margin.max) return view;
@@ -34,7 +34,7 @@ export function followed(view: View, atUs: number, isLive: boolean): View {
 }
 
 /** Multiplies the visible span by `factor`. The instant at `x` stays in place. */
-export function zoomed(view: View, factor: number, x: number): View {
+export function zoomViewport(view: Viewport, factor: number, x: number): Viewport {
   const usPerPx = Math.min(maxSpanUs / view.width, Math.max(minUsPerPx, view.usPerPx * factor));
   return { ...view, usPerPx, fromUs: instantAt(view, x) - x * usPerPx };
 }

@@ -1,15 +1,18 @@
 /** The first script of the static site. It starts the worker, which computes the landing page's run while the browser loads the rest. */
-import { beginsUs, front, neededUs, slow } from './experiment/front.ts';
+import { landingExperiment, landingSpeed, landingStartUs, requiredUntilUs } from './experiment/front.ts';
 import type { ToWorker } from './experiment/messages.ts';
 import { firstWorker } from './workers.ts';
 
 /** True if the URL names no run and no view. */
-export const isFront = location.search !== '?beside' && location.hash === '';
+export const isLandingPage = location.search !== '?beside' && location.hash === '';
 
 const worker = firstWorker();
-const wake: ToWorker = { is: 'wake', ...(isFront && { first: { experiment: front, untilUs: neededUs(beginsUs, slow) } }) };
+const wake: ToWorker = {
+  is: 'wake',
+  ...(isLandingPage && { first: { experiment: landingExperiment, untilUs: requiredUntilUs(landingStartUs, landingSpeed) } }),
+};
 worker.postMessage(wake);
 /** Resolves when the worker has started. Wait for it before the first render, because a worker cannot start while the main thread is busy. */
-export const awake = new Promise((resolve) => {
+export const workerStarted = new Promise((resolve) => {
   for (const eventName of ['message', 'error']) worker.addEventListener(eventName, resolve, { once: true });
 });

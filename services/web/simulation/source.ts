@@ -7,31 +7,39 @@ import { batch, computed, effect, signal } from '@preact/signals';
 import type { HistoryFile } from '../../../shared/formats/history.ts';
 import { fileTooLarge, maxHistoryBytes } from '../../../shared/formats/limits.ts';
 import { decodeText } from '../../../shared/formats/text.ts';
-import { inPage } from '../connection/api.ts';
-import { reach, recording } from '../playback/reach.ts';
-import { east, runText, store } from '../state/model.ts';
-import { wake } from '../state/motion.ts';
-import { parsePlace } from '../state/place.ts';
+import { simulatorApi } from '../connection/api.ts';
+import { recording, runProgress } from '../playback/reach.ts';
+import { runText, store, utcOffsetMinutes } from '../state/model.ts';
+import { requestRepaint } from '../state/motion.ts';
+import { parseUrlState } from '../state/place.ts';
 import { labErrors } from './errors.ts';
-import { compareWithRecorded, type Provenance, packed, provenanceOf, readSavedRun, type Shared, unpacked } from './experiment/address.ts';
+import {
+  compareWithRecorded,
+  decodeSharedRun,
+  encodeSharedRun,
+  type Provenance,
+  provenanceOf,
+  readSavedRun,
+  type SharedRun,
+} from './experiment/address.ts';
 import type { Experiment } from './experiment/experiment.ts';
-import { neededUs } from './experiment/front.ts';
-import type { Beginning, FromWorker, ToWorker } from './experiment/messages.ts';
-import type { Outcome } from './experiment/outcome.ts';
+import { requiredUntilUs } from './experiment/front.ts';
+import type { FromWorker, RunRequest, ToWorker } from './experiment/messages.ts';
+import type { RunResult } from './experiment/outcome.ts';
 import { firstWorker } from './workers.ts';
 
 export const experiment = signal<Experiment>({ scenario: 'split-classic', edits: [] });
 /** The second experiment of a comparison. */
-export const beside = signal<Experiment | undefined>(undefined);
+export const comparedExperiment = signal<Experiment | undefined>(undefined);
 /** `undefined` while the run is being computed. */
-export const outcome = signal<Outcome | undefined>(undefined);
+export const runResult = signal<RunResult | undefined>(undefined);
 /** The built-in scenarios. */
-export const catalogue = signal<Extract<FromWorker, { is: 'ready' }>['scenarios']>([]);
+export const builtInScenarios = signal<Extract<FromWorker, { is: 'ready' }>['scenarios']>([]);
 /** The version and digest that were recorded when the run was shared. */
 const sharedProvenance = signal<Provenance | undefined>(undefined);
 /** How this run relates to the one that was shared. */
 export const comparison = computed(
-  () => sharedProvenance.value && outcome.value && compareWithRecorded(sharedProvenance.value, outcome.value.digest),
+  () => sharedProvenance.value && runResult.value && compareWithRecorded(sharedProvenance.value, runResult.value.digest),
 );
 
 const worker = firstWorker();
@@ -56,7 +64,7 @@ function handleWorkerMessage(message: Exclude<FromWorker, { is: 'awake' | 'histo
   const nowMs = performance.now();
   switch (message.is) {
     case 'ready':
-      catalogue.value = message.scenarios;
+      builtInScenarios.value = message.scenarios;
       break;
     case 'frames':
       repeatLastGood = repeatRequested;
@@ -67,13 +75,13 @@ function handleWorkerMessage(message: Exclude<FromWorker, { is: 'awake' | 'histo
         store.connection.value = { is: 'live' };
         if (drawnRun !== run) store.updateDisplay(nowMs);
       });
-      reach.uptoUs = message.uptoUs;
-      wake();
+      runProgress.uptoUs = message.uptoUs;
+      requestRepaint();
       if (drawnRun !== run) reportDrawn(run);
       break;
     case 'over':
-      reach.isOver = true;
-      outcome.value = message.outcome;
+      runProgress.isOver = true;
+      runResult.value = message.outcome;
       break;
     case 'wrong':
       // Show the errors and return to the last run that worked. A run that fails after its first frames is not repeated, because it would fail in a
@@ -88,7 +96,7 @@ function handleWorkerMessage(message: Exclude<FromWorker, { is: 'awake' | 'histo
 
 /** Call this after the first run is on the screen. Otherwise that run would wait until the scenarios are loaded. */
 const requestScenarios = (): void => {
-  if (catalogue.peek().length === 0) sendToWorker({ is: 'hello' });
+  if (builtInScenarios.peek().length === 0) sendToWorker({ is: 'hello' });
 };
 
 /** The last run that was reported to the worker as drawn. */
@@ -107,17 +115,17 @@ function startRun(repeat: () => void): void {
   run += 1;
   repeatRequested = repeat;
   isFile = false;
-  reach.isOver = false;
+  runProgress.isOver = false;
   batch(() => {
-    outcome.value = undefined;
+    runResult.value = undefined;
     labErrors.value = [];
     recording.value = undefined;
   });
 }
 
-function createRunRequest(): Beginning {
+function createRunRequest(): RunRequest {
   const showUs = store.playback.at(performance.now());
-  return { run, showUs, untilUs: neededUs(showUs, store.playback.speed.peek()), eastMinutes: east() };
+  return { run, showUs, untilUs: requiredUntilUs(showUs, store.playback.speed.peek()), eastMinutes: utcOffsetMinutes() };
 }
 
 /** Runs an experiment and leaves the playhead where it is. */
@@ -132,21 +140,21 @@ function runExperiment(next: Experiment): void {
 }
 
 function seekToStart(): void {
-  reach.seenUs = 0;
+  runProgress.seenUs = 0;
   store.playback.play(0, 1, performance.now());
 }
 
 /** Opens a run and moves the playhead to its start. */
-export function open(shared: Shared): void {
+export function openRun(shared: SharedRun): void {
   seekToStart();
   loadRun(shared);
 }
 
 /** Opens a run and leaves the playhead where it is. */
-function loadRun(shared: Shared): void {
+function loadRun(shared: SharedRun): void {
   const { recorded, ...next } = shared;
   sharedProvenance.value = recorded;
-  beside.value = undefined;
+  comparedExperiment.value = undefined;
   runExperiment(next);
 }
 
@@ -186,15 +194,15 @@ function playRecording(name: string, file: HistoryFile): void {
 /** Replaces the edits. If the compared run has the same edits, it changes too, so that the two runs still differ in only one setting. */
 function setEdits(edits: Experiment['edits']): void {
   sharedProvenance.value = undefined;
-  const [now, other] = [experiment.peek(), beside.peek()];
-  if (other?.edits.join() === now.edits.join()) beside.value = { ...other, edits };
+  const [now, other] = [experiment.peek(), comparedExperiment.peek()];
+  if (other?.edits.join() === now.edits.join()) comparedExperiment.value = { ...other, edits };
   runExperiment({ ...now, edits });
 }
-export const undo = (): void => setEdits(experiment.peek().edits.slice(0, -1));
-export const without = (line: number): void => setEdits(experiment.peek().edits.toSpliced(line, 1));
+export const undoLastEdit = (): void => setEdits(experiment.peek().edits.slice(0, -1));
+export const removeEdit = (line: number): void => setEdits(experiment.peek().edits.toSpliced(line, 1));
 
 /** Adds a command at `atUs`, by default at the playhead. Returns the number of the edit, counted from 1. */
-export function edit(line: string, atUs = store.playback.at(performance.now())): number {
+export function addEdit(line: string, atUs = store.playback.at(performance.now())): number {
   const { edits } = experiment.peek();
   setEdits([...edits, `${Math.round(atUs)}us ${line}`]);
   return edits.length + 1;
@@ -209,23 +217,23 @@ setInterval(() => {
   sendToWorker({ is: 'shown', showUs });
 }, 500);
 
-inPage.history = (fromUs, toUs) =>
+simulatorApi.history = (fromUs, toUs) =>
   new Promise((resolve) => {
     historyRequestCount += 1;
     historyRequests.set(historyRequestCount, resolve);
     sendToWorker({ is: 'history', ask: historyRequestCount, fromUs, toUs });
   });
 
-inPage.command = ({ verb, args, atUs }) => {
+simulatorApi.command = ({ verb, args, atUs }) => {
   const [number] = args;
-  if (verb === 'heal' && typeof number === 'number') without(number - 1);
-  else if (verb === 'calm') undo();
-  else return { ok: true, fault: edit([verb, ...args].join(' '), atUs) };
+  if (verb === 'heal' && typeof number === 'number') removeEdit(number - 1);
+  else if (verb === 'calm') undoLastEdit();
+  else return { ok: true, fault: addEdit([verb, ...args].join(' '), atUs) };
   return { ok: true };
 };
 
 /** Opens the run in the URL, now and whenever the URL changes, and writes later edits back to the URL. */
-export async function followRun(fallback: Shared): Promise<void> {
+export async function syncRunWithUrl(fallback: SharedRun): Promise<void> {
   /** The run that replaces an unreadable URL. That URL stays in the address bar, so that it can be opened elsewhere. */
   let unreadableRun: number | undefined;
   // If the worker refuses the first run, there is no earlier run to return to.
@@ -233,12 +241,12 @@ export async function followRun(fallback: Shared): Promise<void> {
     loadRun(fallback);
     unreadableRun = run;
   };
-  const openFragment = async (openAtStart: (shared: Shared) => void, fragment: string): Promise<void> => {
-    const { run: text, atUs } = parsePlace(fragment);
+  const openFragment = async (openAtStart: (shared: SharedRun) => void, fragment: string): Promise<void> => {
+    const { run: text, atUs } = parseUrlState(fragment);
     if (text !== undefined && text === runText.peek() && run > 0) return;
     // The URL is rewritten while the run is still being computed, and must not lose the run.
     runText.value = text;
-    const read = text === undefined ? undefined : await unpacked(text);
+    const read = text === undefined ? undefined : await decodeSharedRun(text);
     batch(() => {
       (atUs === undefined ? openAtStart : loadRun)(read?.ok ? read.shared : fallback);
       if (read?.ok !== false) return;
@@ -247,15 +255,15 @@ export async function followRun(fallback: Shared): Promise<void> {
     });
   };
   // Use the event's URL, because the web UI may have rewritten `location` since the event.
-  addEventListener('hashchange', ({ newURL }) => void openFragment(open, new URL(newURL).hash));
+  addEventListener('hashchange', ({ newURL }) => void openFragment(openRun, new URL(newURL).hash));
   await openFragment(loadRun, location.hash);
   effect(() => {
     let isStale = false;
     // The URL gets the edits at once, and the digest when the run has finished.
-    const shared = { ...experiment.value, recorded: outcome.value === undefined ? sharedProvenance.value : provenanceOf(outcome.value.digest) };
+    const shared = { ...experiment.value, recorded: runResult.value === undefined ? sharedProvenance.value : provenanceOf(runResult.value.digest) };
     if (recording.value !== undefined) runText.value = undefined;
     else if (run !== unreadableRun)
-      void packed(shared).then((text) => {
+      void encodeSharedRun(shared).then((text) => {
         if (!isStale) runText.value = text;
       });
     return () => {

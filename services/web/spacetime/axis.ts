@@ -1,10 +1,10 @@
 /** The time axis of the space-time diagram: ticks at round times, far enough apart for their labels. */
 
 import { niceStep } from '../charts/scale.ts';
-import { type View, xOf } from '../playback/viewport.ts';
-import { timeOfDay } from '../text/format.ts';
+import { type Viewport, xOf } from '../playback/viewport.ts';
+import { formatTimeOfDay } from '../text/format.ts';
 
-export interface Mark {
+export interface AxisTick {
   readonly x: number;
   readonly text: string;
 }
@@ -13,11 +13,11 @@ export interface Mark {
 const minLabelGapPx = 90;
 
 /** `wallUs` is the wall clock minus true time. `utcOffset` is the viewer's offset from UTC, in minutes. */
-export function marksOf(view: View, wallUs: number, utcOffset: number): readonly Mark[] {
+export function axisTicksOf(view: Viewport, wallUs: number, utcOffset: number): readonly AxisTick[] {
   const step = niceStep(minLabelGapPx * view.usPerPx);
   // There are no ticks before true time zero.
   const first = Math.ceil((Math.max(0, view.fromUs) + wallUs) / step) * step;
-  const ticks: Mark[] = [];
+  const ticks: AxisTick[] = [];
   for (let at = first; at < view.fromUs + wallUs + view.width * view.usPerPx; at += step) {
     ticks.push({ x: xOf(view, at - wallUs), text: formatTick(at, step, utcOffset) });
   }
@@ -26,7 +26,7 @@ export function marksOf(view: View, wallUs: number, utcOffset: number): readonly
 
 /** Formats a whole second as the time of day, and any other tick as its fraction of a second. */
 function formatTick(atUs: number, step: number, utcOffset: number): string {
-  const whole = timeOfDay(Math.round(atUs), utcOffset);
+  const whole = formatTimeOfDay(Math.round(atUs), utcOffset);
   if (step >= 1_000_000 || Math.round(atUs) % 1_000_000 === 0) return whole.slice(0, 8);
   const digits = Math.min(6, Math.ceil(-Math.log10(step / 1_000_000) - 1e-9));
   return `.${String(Math.round(atUs) % 1_000_000)

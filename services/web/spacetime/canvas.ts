@@ -7,9 +7,9 @@
 
 import type { Cone } from '../analysis/cone.ts';
 import type { Message } from '../history/messages.ts';
-import { instantAt, onPixel, type View, xOf } from '../playback/viewport.ts';
+import { instantAt, snapToPixel, type Viewport, xOf } from '../playback/viewport.ts';
 import { colour } from '../styles/colours.ts';
-import { arrowAt, near } from './hit.ts';
+import { arrowAt, hitRadiusPx } from './hit.ts';
 import { logicalScene } from './logical.ts';
 import { barsPx, paintArrow, paintLogical } from './paint.ts';
 import { arrowsOf, type Row, type Source } from './scene.ts';
@@ -73,17 +73,17 @@ export class StripCanvas {
   }
 
   /** The message at a position. In true time, only the messages in transit near that time are searched. */
-  messageAt(view: View, atUs: number, x: number, y: number): Message | undefined {
+  messageAt(view: Viewport, atUs: number, x: number, y: number): Message | undefined {
     const { messages } = this.#source();
     if (this.isLogical) return arrowAt(logicalScene(view, atUs, this.rows, messages).arrows, x, y)?.message;
-    const around: View = { ...view, fromUs: instantAt(view, x - near), width: 2 * near };
-    return arrowAt(arrowsOf(around, this.rows, messages), near, y)?.message;
+    const around: Viewport = { ...view, fromUs: instantAt(view, x - hitRadiusPx), width: 2 * hitRadiusPx };
+    return arrowAt(arrowsOf(around, this.rows, messages), hitRadiusPx, y)?.message;
   }
 
   /** Shows `wanted`, and repaints the parts that have changed. `utcOffset` is the viewer's offset from UTC, in minutes. */
-  draw(wanted: View, atUs: number, utcOffset: number, cone: Cone | undefined): void {
+  draw(wanted: Viewport, atUs: number, utcOffset: number, cone: Cone | undefined): void {
     const { sheet, playhead } = this.#layers;
-    const view = onPixel(wanted, this.#ratio);
+    const view = snapToPixel(wanted, this.#ratio);
     for (const layer of [sheet, playhead]) layer.toggleAttribute('hidden', this.isLogical);
     this.#drawOverlay(view, atUs, cone);
     if (this.isLogical) return;
@@ -91,7 +91,7 @@ export class StripCanvas {
     playhead.style.transform = `translateX(${Math.round(xOf(wanted, atUs) * this.#ratio) / this.#ratio}px)`;
   }
 
-  #drawOverlay(view: View, atUs: number, cone: Cone | undefined): void {
+  #drawOverlay(view: Viewport, atUs: number, cone: Cone | undefined): void {
     const { messages, moments } = this.#source();
     const sinceUs = Math.min(moments.sinceUs, messages.firstUs);
     const isEmpty = !this.isLogical && cone === undefined && sinceUs <= view.fromUs;
@@ -111,7 +111,7 @@ export class StripCanvas {
     else this.#hatch(view, 0, xOf(view, sinceUs), sinceUs > 0 ? 'not retained' : '');
   }
 
-  #paintCone(view: View, cone: Cone): void {
+  #paintCone(view: Viewport, cone: Cone): void {
     this.#ctx.globalAlpha = 1 - dimmedOpacity;
     this.#ctx.fillStyle = colour('ground');
     this.#ctx.fillRect(0, 0, view.width, this.#height - axisHeight);
@@ -131,7 +131,7 @@ export class StripCanvas {
   }
 
   /** Hatches a time span that has no data, and writes the reason if it fits. */
-  #hatch({ width }: View, fromX: number, toX: number, reason: string): void {
+  #hatch({ width }: Viewport, fromX: number, toX: number, reason: string): void {
     const [left, right, height] = [Math.max(0, fromX), Math.min(width, toX), this.#height - axisHeight];
     if (right <= left) return;
     const ctx = this.#ctx;

@@ -2,7 +2,7 @@
 import { type Family, families, familyOf } from '../styles/message-style.ts';
 import type { Arrow } from './scene.ts';
 
-export interface Heap {
+export interface DensityCell {
   /** The left edge of the column, and the y of the lane's line. */
   readonly x: number;
   readonly y: number;
@@ -16,8 +16,8 @@ export const columnWidth = 4;
 /** An upper limit on a lane's y, used to pack a cell's position into one key. */
 const maxLaneY = 4_096;
 
-export function densityOf(arrows: readonly Arrow[]): readonly Heap[] {
-  const cells = new Map<number, Omit<Heap, 'share'> & { n: number }>();
+export function densityOf(arrows: readonly Arrow[]): readonly DensityCell[] {
+  const cells = new Map<number, Omit<DensityCell, 'share'> & { n: number }>();
   let maxCount = 1;
   for (const { message, from } of arrows) {
     const column = Math.floor(from[0] / columnWidth);

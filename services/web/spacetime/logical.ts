@@ -3,17 +3,17 @@
  * value. So if one event happened before another, it is drawn to its left. Only the drawn messages are counted, starting from the first.
  */
 import type { Message, Messages } from '../history/messages.ts';
-import type { View } from '../playback/viewport.ts';
+import type { Viewport } from '../playback/viewport.ts';
 import type { Arrow, Row } from './scene.ts';
 
-export interface Count {
+export interface LamportLabel {
   readonly row: Row;
   readonly x: number;
   readonly time: number;
 }
 export interface LogicalScene {
   readonly arrows: readonly Arrow[];
-  readonly counts: readonly Count[];
+  readonly counts: readonly LamportLabel[];
 }
 
 /** With more messages than this, the timestamp labels do not fit. */
@@ -29,7 +29,7 @@ interface SendOrReceive {
 }
 
 /** Lays out the last messages in `view` up to `atUs`. A message that is received later is shown as in transit. */
-export function logicalScene(view: View, atUs: number, rows: readonly Row[], messages: Messages): LogicalScene {
+export function logicalScene(view: Viewport, atUs: number, rows: readonly Row[], messages: Messages): LogicalScene {
   const toUs = Math.min(atUs, view.fromUs + view.width * view.usPerPx);
   const shown = messages
     .between(view.fromUs, toUs)
@@ -55,7 +55,7 @@ export function logicalScene(view: View, atUs: number, rows: readonly Row[], mes
   const spacing = Math.min(maxSpacingPx, (view.width - 2 * margin) / Math.max(1, ...clocks.values()));
   const x = (time: number): number => margin + time * spacing;
   const rowOf = new Map(rows.map((row) => [row.id, row]));
-  const counts: Count[] = [];
+  const counts: LamportLabel[] = [];
   const arrows: Arrow[] = [];
   for (const [message, time] of sent) {
     const [from, to] = [rowOf.get(message.from), rowOf.get(message.to)];

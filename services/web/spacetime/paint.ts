@@ -1,10 +1,10 @@
 /** Paints a scene on a canvas. `services/web/spacetime/scene.ts` computes its content and layout. */
 import { colour } from '../styles/colours.ts';
 import { families, familyOf } from '../styles/message-style.ts';
-import type { Mark } from './axis.ts';
-import { columnWidth, densityOf, type Heap } from './density.ts';
+import type { AxisTick } from './axis.ts';
+import { columnWidth, type DensityCell, densityOf } from './density.ts';
 import type { LogicalScene } from './logical.ts';
-import { type Arrow, type Row, type Scene, type Second, type Span, type Spell, widestLabel } from './scene.ts';
+import { type Arrow, type FaultBand, maxLabelWidth, type Row, type Scene, type SecondMark, type Span } from './scene.ts';
 
 /** With more arrows than this, the arrowheads would overlap and are omitted. */
 const maxArrowheads = 320;
@@ -25,7 +25,7 @@ export const barsPx = barHeight + 6;
 const labelPx = 15;
 
 /** Paints the background of a tile that is `height` pixels high, and the tick labels along its lower edge. */
-export function paintAxis(ctx: CanvasRenderingContext2D, ticks: readonly Mark[], height: number): void {
+export function paintAxis(ctx: CanvasRenderingContext2D, ticks: readonly AxisTick[], height: number): void {
   paintBackground(ctx);
   ctx.font = `${height > tallPx ? 13 : 11}px system-ui, sans-serif`;
   ctx.textAlign = 'center';
@@ -40,7 +40,7 @@ function paintBackground(ctx: CanvasRenderingContext2D): void {
 }
 
 /** Items that end to the left of `sinceX` are already painted, and are skipped. */
-export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, ticks: readonly Mark[], sinceX: number): void {
+export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, ticks: readonly AxisTick[], sinceX: number): void {
   const { faults, spans, arrows, expectedArrows, seconds } = scene;
   paintBackground(ctx);
   ctx.fillStyle = colour('grid');
@@ -60,7 +60,7 @@ export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, ticks: r
 }
 
 /** Paints one band above each lane for each message family. */
-function paintDensity(ctx: CanvasRenderingContext2D, cells: readonly Heap[]): void {
+function paintDensity(ctx: CanvasRenderingContext2D, cells: readonly DensityCell[]): void {
   for (const { x, y, family, share } of cells) {
     ctx.globalAlpha = 0.25 + 0.75 * share;
     ctx.fillStyle = colour(family);
@@ -96,7 +96,7 @@ export function paintLogical(
 }
 
 /** Marks the start of a fault with a vertical line. A partition also tints its whole time span. */
-function paintFault(ctx: CanvasRenderingContext2D, { from, to, isPartition }: Spell): void {
+function paintFault(ctx: CanvasRenderingContext2D, { from, to, isPartition }: FaultBand): void {
   const { height } = ctx.canvas;
   ctx.fillStyle = colour(isPartition ? 'bad' : 'warn');
   ctx.globalAlpha = 0.12;
@@ -167,7 +167,7 @@ function paintStartAndStop(ctx: CanvasRenderingContext2D, from: number | undefin
   drawCross(ctx, to, y, 5);
 }
 
-function paintSeconds(ctx: CanvasRenderingContext2D, seconds: readonly Second[]): void {
+function paintSeconds(ctx: CanvasRenderingContext2D, seconds: readonly SecondMark[]): void {
   ctx.fillStyle = colour('text');
   for (const { x, row, isWhole } of seconds) {
     ctx.globalAlpha = isWhole ? 0.9 : 0.45;
@@ -255,7 +255,7 @@ function drawCross(ctx: CanvasRenderingContext2D, x: number, y: number, size: nu
 
 function drawLabel(ctx: CanvasRenderingContext2D, text: string, from: number, to: number, y: number, colourName: string): void {
   // A label may extend into the next tile.
-  if (to - from < 60 || from < -widestLabel) return;
+  if (to - from < 60 || from < -maxLabelWidth) return;
   const size = ctx.canvas.height / ctx.getTransform().d > tallPx ? 12.5 : 10;
   ctx.font = `${size}px system-ui, sans-serif`;
   ctx.textAlign = 'left';

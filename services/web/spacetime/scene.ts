@@ -4,8 +4,8 @@
  */
 import type { Bar, BarKind, Lanes } from '../history/lanes.ts';
 import type { Message, Messages } from '../history/messages.ts';
-import type { Moments } from '../history/moments.ts';
-import { instantAt, type View, xOf } from '../playback/viewport.ts';
+import type { SnapshotHistory } from '../history/moments.ts';
+import { instantAt, type Viewport, xOf } from '../playback/viewport.ts';
 
 export interface Row {
   readonly id: number;
@@ -18,7 +18,7 @@ export interface Row {
 export interface Source {
   readonly messages: Messages;
   readonly lanes: Lanes;
-  readonly moments: Moments;
+  readonly moments: SnapshotHistory;
   /** The wall clock minus true time. */
   readonly wallUs: number;
 }
@@ -36,13 +36,13 @@ export interface Span {
   /** True if another node was in the critical section at the same time. */
   readonly overlaps: boolean;
 }
-export interface Second {
+export interface SecondMark {
   readonly x: number;
   readonly row: Row;
   readonly isWhole: boolean;
 }
 /** The time span during which an injected fault was active. */
-export interface Spell {
+export interface FaultBand {
   readonly from: number;
   readonly to: number;
   readonly label: string;
@@ -51,7 +51,7 @@ export interface Spell {
   readonly level: number;
 }
 export interface Scene {
-  readonly faults: readonly Spell[];
+  readonly faults: readonly FaultBand[];
   readonly spans: readonly Span[];
   readonly arrows: readonly Arrow[];
   /**
@@ -59,7 +59,7 @@ export interface Scene {
    * detail.
    */
   readonly expectedArrows: number;
-  readonly seconds: readonly Second[];
+  readonly seconds: readonly SecondMark[];
 }
 
 /** The kinds of bar on a lane, in painting order. */
@@ -70,10 +70,10 @@ const second = 1_000_000;
 /** If a clock's progress between two snapshots differs from true time by more than this, it has jumped, and gets no second marks there. */
 const jumpUs = 20_000;
 /** The maximum width of a fault label, in pixels. */
-export const widestLabel = 300;
+export const maxLabelWidth = 300;
 
 /** Second marks to the left of `sinceX` may be omitted. */
-export function sceneOf(view: View, rows: readonly Row[], source: Source, sinceX = 0): Scene {
+export function sceneOf(view: Viewport, rows: readonly Row[], source: Source, sinceX = 0): Scene {
   const toUs = view.fromUs + view.width * view.usPerPx;
   const sinceUs = instantAt(view, Math.max(0, sinceX - minMarkGapPx));
   const spans = rows.flatMap((row) => barOrder.flatMap((kind) => spansOf(view, row, barsOf(source, row.id, kind, view.fromUs, toUs))));
@@ -92,20 +92,20 @@ export function sceneOf(view: View, rows: readonly Row[], source: Source, sinceX
 }
 
 /** Label levels are assigned over all known faults, so that a label has the same level in every tile that it spans. */
-function faultBandsOf(view: View, { faults }: Lanes): readonly Spell[] {
+function faultBandsOf(view: Viewport, { faults }: Lanes): readonly FaultBand[] {
   /** For each level, the x at which its last label ends. */
   const labelEnds: number[] = [];
-  const bands = [...faults.values()].map(({ verb: command, label, fromUs, toUs }): Spell => {
+  const bands = [...faults.values()].map(({ verb: command, label, fromUs, toUs }): FaultBand => {
     const from = xOf(view, fromUs);
     const free = labelEnds.findIndex((end) => end <= from);
     const level = free === -1 ? labelEnds.length : free;
-    labelEnds[level] = from + widestLabel;
+    labelEnds[level] = from + maxLabelWidth;
     return { from, to: Math.min(xOf(view, toUs), view.width + 100), label, isPartition: command === 'partition', level };
   });
-  return bands.filter(({ from, to }) => Math.max(to, from + widestLabel) > 0 && from < view.width);
+  return bands.filter(({ from, to }) => Math.max(to, from + maxLabelWidth) > 0 && from < view.width);
 }
 
-export function arrowsOf(view: View, rows: readonly Row[], messages: Messages): readonly Arrow[] {
+export function arrowsOf(view: Viewport, rows: readonly Row[], messages: Messages): readonly Arrow[] {
   const rowOf = new Map(rows.map((row) => [row.id, row]));
   const arrows: Arrow[] = [];
   for (const message of messages.between(view.fromUs, view.fromUs + view.width * view.usPerPx)) {
@@ -132,7 +132,7 @@ function barsOf({ lanes, messages }: Source, node: number, kind: BarKind, fromUs
   });
 }
 
-const spansOf = (view: View, row: Row, bars: readonly Bar[]): readonly Span[] =>
+const spansOf = (view: Viewport, row: Row, bars: readonly Bar[]): readonly Span[] =>
   bars.map((bar) => ({ bar, row, from: xOf(view, bar.fromUs), to: Math.min(xOf(view, bar.toUs), view.width + 100), overlaps: false }));
 
 function markOverlaps(spans: readonly Span[]): readonly Span[] {
@@ -148,10 +148,10 @@ function markOverlaps(spans: readonly Span[]): readonly Span[] {
 }
 
 /** The points where each node's clock reads a whole second, or a fraction if there is space. The marks of synchronised clocks line up vertically. */
-function secondsOf(view: View, sinceUs: number, toUs: number, rows: readonly Row[], { moments, wallUs }: Source): readonly Second[] {
+function secondsOf(view: Viewport, sinceUs: number, toUs: number, rows: readonly Row[], { moments, wallUs }: Source): readonly SecondMark[] {
   const stepUs = [second, second / 10, second / 100, second / 1_000].findLast((us) => us / view.usPerPx >= minMarkGapPx);
   if (stepUs === undefined) return [];
-  const seconds: Second[] = [];
+  const seconds: SecondMark[] = [];
   const shown = moments.between(sinceUs, toUs);
   for (const [i, before] of shown.entries()) {
     const after = shown[i + 1];

@@ -4,9 +4,9 @@
  * Each tile is an opaque canvas with its part of the lanes and the axis. It is repainted only while events for its time span still arrive.
  */
 
-import { instantAt, type View, xOf } from '../playback/viewport.ts';
+import { instantAt, type Viewport, xOf } from '../playback/viewport.ts';
 import { colour } from '../styles/colours.ts';
-import { marksOf } from './axis.ts';
+import { axisTicksOf } from './axis.ts';
 import { paintAxis, paintScene } from './paint.ts';
 import { type Row, type Source, sceneOf } from './scene.ts';
 import { isFinal, settledUs, type Tile, tilesOf, tileWidth } from './tiles.ts';
@@ -30,7 +30,7 @@ interface PaintedTile {
 }
 
 /** The inputs that all tiles of one animation frame share. */
-export interface Showing {
+export interface FrameContext {
   readonly source: Source;
   /** The time of the playhead, and whether it follows incoming events. */
   readonly atUs: number;
@@ -57,7 +57,7 @@ export class Sheet {
   }
 
   /** Positions the tiles of `view`, and paints those that need it. */
-  show(view: View, frame: Showing): void {
+  show(view: Viewport, frame: FrameContext): void {
     this.#hasRepainted = false;
     const tiles = tilesOf(view);
     const canvases = tiles.map((tile) => this.#updateTile(tile, frame));
@@ -68,7 +68,7 @@ export class Sheet {
     this.#element.style.transform = `translateX(${Math.round((tiles[0]?.x ?? 0) * this.#ratio) / this.#ratio}px)`;
   }
 
-  #updateTile(tile: Tile, frame: Showing): HTMLCanvasElement {
+  #updateTile(tile: Tile, frame: FrameContext): HTMLCanvasElement {
     const { messages, lanes, wallUs } = frame.source;
     const key = `${tile.index} ${tile.view.usPerPx} ${colour('text')} ${wallUs} ${frame.utcOffset}`;
     const uptoUs = Math.min(messages.uptoUs, lanes.uptoUs);
@@ -100,11 +100,11 @@ export class Sheet {
   }
 
   /** Paints from `sinceX` on. If that is not 0, the part to its left and the axis labels are already painted. */
-  #paint(canvas: HTMLCanvasElement, { view }: Tile, sinceX: number, { source, utcOffset }: Showing): void {
+  #paint(canvas: HTMLCanvasElement, { view }: Tile, sinceX: number, { source, utcOffset }: FrameContext): void {
     const ctx = canvas.getContext('2d') as CanvasRenderingContext2D;
     const lanesHeight = this.#height - axisHeight;
-    const around: View = { ...view, fromUs: instantAt(view, -labelOverhangPx), width: tileWidth + 2 * labelOverhangPx };
-    const ticks = marksOf(around, source.wallUs, utcOffset).map(({ x, text }) => ({ x: x - labelOverhangPx, text }));
+    const around: Viewport = { ...view, fromUs: instantAt(view, -labelOverhangPx), width: tileWidth + 2 * labelOverhangPx };
+    const ticks = axisTicksOf(around, source.wallUs, utcOffset).map(({ x, text }) => ({ x: x - labelOverhangPx, text }));
     if (sinceX === 0) paintAxis(ctx, ticks, this.#height);
     ctx.save();
     ctx.beginPath();

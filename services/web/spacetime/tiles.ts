@@ -2,7 +2,7 @@
  * Divides the space-time diagram into tiles of true time, which `services/web/spacetime/sheet.ts` places side by side. A tile is painted once, unless
  * more of its events may still arrive.
  */
-import type { View } from '../playback/viewport.ts';
+import type { Viewport } from '../playback/viewport.ts';
 
 export const tileWidth = 512;
 /** A running node reports its events within this time. */
@@ -13,10 +13,10 @@ export interface Tile {
   readonly index: number;
   /** The tile's left edge in the view, in pixels. */
   readonly x: number;
-  readonly view: View;
+  readonly view: Viewport;
 }
 
-export function tilesOf({ fromUs, usPerPx, width }: View): readonly Tile[] {
+export function tilesOf({ fromUs, usPerPx, width }: Viewport): readonly Tile[] {
   const tileUs = tileWidth * usPerPx;
   const first = Math.floor(fromUs / tileUs);
   const last = Math.floor((fromUs + width * usPerPx) / tileUs);

@@ -1,31 +1,31 @@
 /** The web UI's store, and the state that it takes from the browser and the URL. */
 import { computed, effect, signal } from '@preact/signals';
-import { playheadOf } from '../playback/playhead.ts';
-import { reach } from '../playback/reach.ts';
-import type { View as StripView } from '../playback/viewport.ts';
+import { createSimulationPlayback } from '../playback/playhead.ts';
+import { runProgress } from '../playback/reach.ts';
+import type { Viewport as StripView } from '../playback/viewport.ts';
 import { assignHues, ledgerHue } from '../styles/hues.ts';
-import { formatPlace, type Place, parsePlace, type View } from './place.ts';
+import { formatUrlState, parseUrlState, type UrlState, type View } from './place.ts';
 import { isSimulated } from './simulated.ts';
 import { createStore } from './store.ts';
 
-export const store = createStore(isSimulated ? () => playheadOf(reach) : undefined);
+export const store = createStore(isSimulated ? () => createSimulationPlayback(runProgress) : undefined);
 /** The run that is simulated in the browser, as encoded in the URL. */
-export const runText = signal(parsePlace(location.hash).run);
+export const runText = signal(parseUrlState(location.hash).run);
 
 /** The nodes that have a clock to show, members first, each with its colour number. */
 export const clocks = computed(() => assignHues(store.hello.value?.cluster ?? []));
 
 /** All nodes including the ledger, in the order of their lanes. */
-export const everybody = computed(() => [
+export const allNodes = computed(() => [
   ...clocks.value,
   ...(store.hello.value?.cluster ?? []).filter(({ role }) => role === 'ledger').map((node) => ({ ...node, hue: ledgerHue })),
 ]);
 
 /** Returns how many minutes the viewer's local time is ahead of UTC. */
-export const east = (): number => -new Date().getTimezoneOffset();
+export const utcOffsetMinutes = (): number => -new Date().getTimezoneOffset();
 
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
-export const prefersStillness = (): boolean => reducedMotion.matches;
+export const prefersReducedMotion = (): boolean => reducedMotion.matches;
 
 export const view = signal<View>('room');
 /** Lecture mode shows less content at a larger size, for a projector. */
@@ -37,7 +37,7 @@ export const story = signal<string | undefined>(undefined);
 export const strip: { view: StripView } = { view: { fromUs: 0, usPerPx: 0, width: 0 } };
 
 /** Returns the state to store in the URL. It includes the instant only while playback is paused. */
-export function placeNow(run = runText.value): Place {
+export function currentUrlState(run = runText.value): UrlState {
   const { motion, speed, moved } = store.playback;
   moved.value;
   const atUs = motion.value === 'still' ? store.playback.at(performance.now()) : undefined;
@@ -48,9 +48,9 @@ export function placeNow(run = runText.value): Place {
 const urlDebounceMs = 300;
 
 /** Applies the URL now and whenever the user edits it, and keeps the URL up to date. */
-export function followAddress(): void {
+export function syncWithUrl(): void {
   const applyFragment = (fragment: string): void => {
-    const urlState = parsePlace(fragment);
+    const urlState = parseUrlState(fragment);
     view.value = urlState.view;
     story.value = urlState.story;
     if (urlState.node !== undefined) store.chosen.value = urlState.node;
@@ -64,14 +64,17 @@ export function followAddress(): void {
 
   let writeTimer = 0;
   effect(() => {
-    const urlState = placeNow();
+    const urlState = currentUrlState();
     clearTimeout(writeTimer);
-    writeTimer = window.setTimeout(() => history.replaceState(null, '', location.pathname + location.search + formatPlace(urlState)), urlDebounceMs);
+    writeTimer = window.setTimeout(
+      () => history.replaceState(null, '', location.pathname + location.search + formatUrlState(urlState)),
+      urlDebounceMs,
+    );
   });
 }
 
 /** Whether events are shown with their explanations. */
-export const givesReasons = signal(true);
+export const showsExplanations = signal(true);
 
 export const nameOf = (id: unknown): string => store.hello.peek()?.cluster.find((node) => node.id === id)?.name ?? `node ${String(id)}`;
 

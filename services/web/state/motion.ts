@@ -57,7 +57,7 @@ function runFrame(nowMs: number): void {
 const liveDelayMs = (): number => Math.min(Math.max(liveMs, costMs / maxTimeShare), 1_000 / minFps) - displayMs;
 
 /** Whether frames are so expensive that the frame rate is below half of normal. */
-export const isSparing = (): boolean =>
+export const isThrottled = (): boolean =>
   store.playback.motion.peek() === 'live' && store.playback.speed.peek() === 1 && costMs / maxTimeShare > 2 * liveMs;
 
 function requestFrame(): void {
@@ -67,7 +67,7 @@ function requestFrame(): void {
 }
 
 /** Repaints at once and at full rate for a moment, even while playback is paused. */
-export function wake(): void {
+export function requestRepaint(): void {
   fullRateUntilMs = performance.now() + glideMs;
   if ((running && delayTimer === 0) || !mayRun()) return;
   running = true;
@@ -76,28 +76,28 @@ export function wake(): void {
 
 const updateVisibility = (): void => {
   store.isVisible.value = !document.hidden;
-  wake();
+  requestRepaint();
 };
 document.addEventListener('visibilitychange', updateVisibility);
 updateVisibility();
 // Canvases must be repainted in the colours of the new scheme.
-matchMedia('(prefers-color-scheme: dark)').addEventListener('change', wake);
+matchMedia('(prefers-color-scheme: dark)').addEventListener('change', requestRepaint);
 effect(() => {
   store.playback.moved.value;
-  wake();
+  requestRepaint();
 });
 
 /** Calls `paint` on every frame. Returns a function that stops it. */
 export function everyFrame(paint: Painter): () => void {
   painters.add(paint);
-  wake();
+  requestRepaint();
   return () => {
     painters.delete(paint);
   };
 }
 
 /** Calls `run` every `ms` milliseconds while the tab is visible. Returns a function that stops it. */
-export function every(ms: number, run: () => void): () => void {
+export function everyInterval(ms: number, run: () => void): () => void {
   const timer = setInterval(() => store.isVisible.peek() && run(), ms);
   return () => clearInterval(timer);
 }

@@ -5,7 +5,7 @@
 export const views = ['room', 'clocks', 'elections', 'lock', 'verdicts', 'history', 'lab'] as const;
 export type View = (typeof views)[number];
 
-export interface Place {
+export interface UrlState {
   readonly view: View;
   readonly node?: string | undefined;
   /** In microseconds of true time; absent in live mode. */
@@ -17,7 +17,7 @@ export interface Place {
   readonly story?: string | undefined;
 }
 
-export function parsePlace(fragment: string): Place {
+export function parseUrlState(fragment: string): UrlState {
   const params = new URLSearchParams(fragment.replace(/^#/, ''));
   const number = (name: string): number | undefined => {
     const value = Number(params.get(name) ?? Number.NaN);
@@ -34,7 +34,7 @@ export function parsePlace(fragment: string): Place {
   };
 }
 
-export function formatPlace({ view, node, atUs, speed, run, story }: Place): string {
+export function formatUrlState({ view, node, atUs, speed, run, story }: UrlState): string {
   const params = new URLSearchParams({ ...(run === undefined ? {} : { run }), view: view === 'room' ? 'overview' : view });
   if (node !== undefined) params.set('node', node);
   if (atUs !== undefined) params.set('at', `${Math.round(atUs)}`);

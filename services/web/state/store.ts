@@ -9,16 +9,16 @@ import { type CurvePoints, pointsOf } from '../../console/protocol/curves.ts';
 import type { ConsoleEvent, HelloFrame, NodeView, PastFrame, ServerFrame, StateView } from '../../console/protocol/live-frames.ts';
 import { Events } from '../history/events.ts';
 import { Lanes } from '../history/lanes.ts';
-import { Chronicle, type Entry } from '../history/log.ts';
+import { type LogEntry, LogHistory } from '../history/log.ts';
 import { Messages } from '../history/messages.ts';
-import { type Moment, Moments } from '../history/moments.ts';
-import { joined, push, type Ring, ring } from '../history/ring.ts';
-import { sharing } from '../history/same.ts';
+import { SnapshotHistory, type TimedState } from '../history/moments.ts';
+import { createRing, mergeBacklog, pushSample, type Ring } from '../history/ring.ts';
+import { shareStructure } from '../history/same.ts';
 import { createPlayback, type Playback } from '../playback/playback.ts';
-import { type TrueTime, trueTime } from '../playback/true-time.ts';
-import { learn } from '../text/algorithms.ts';
-import { type Change, changes } from '../text/changes.ts';
-import { describe } from '../text/words.ts';
+import { createTrueTimeEstimator, type TrueTimeEstimator } from '../playback/true-time.ts';
+import { setCatalogue } from '../text/algorithms.ts';
+import { type Change, changesBetween } from '../text/changes.ts';
+import { toLogSentence } from '../text/words.ts';
 
 export type Connection = { readonly is: 'connecting' | 'live' | 'refused' } | { readonly is: 'reconnecting'; readonly attempt: number };
 
@@ -45,7 +45,7 @@ export interface Store {
   readonly shown: ReadonlySignal<StateView | undefined>;
   /** The instant of the displayed state. */
   readonly shownUs: () => number;
-  readonly log: ReadonlySignal<readonly Entry[]>;
+  readonly log: ReadonlySignal<readonly LogEntry[]>;
   /** The newest rare event, for screen readers. */
   readonly announcement: ReadonlySignal<string>;
   readonly connection: Signal<Connection>;
@@ -61,9 +61,9 @@ export interface Store {
   /** The node that the viewer chose. `selected` is that node, or a follower until the viewer chooses. */
   readonly chosen: Signal<string | undefined>;
   readonly selected: ReadonlySignal<string | undefined>;
-  readonly time: TrueTime;
+  readonly time: TrueTimeEstimator;
   readonly history: () => { readonly ring: Ring; readonly markers: readonly Marker[] };
-  readonly snapshots: Moments;
+  readonly snapshots: SnapshotHistory;
   /** Returns a node's state at a retained instant. */
   readonly nodeAt: (name: string, atUs: number) => NodeView | undefined;
   /** Returns the ring column of a node's curve, or -1 if the node is not in the cluster. */
@@ -76,28 +76,28 @@ export interface Store {
 }
 
 /** A run that is simulated in the browser passes its own playback factory. */
-export function createStore(playbackFactory: (time: TrueTime) => Playback = createPlayback): Store {
+export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playback = createPlayback): Store {
   const hello = signal<HelloFrame | undefined>(undefined);
   const shown = signal<StateView | undefined>(undefined);
-  const log = signal<readonly Entry[]>([]);
+  const log = signal<readonly LogEntry[]>([]);
   const announcement = signal('');
   const connection = signal<Connection>({ is: 'connecting' });
   const chosen = signal<string | undefined>(undefined);
   const follower = signal<string | undefined>(undefined);
   const selected = computed(() => chosen.value ?? follower.value);
-  const time = trueTime();
+  const time = createTrueTimeEstimator();
   const playback = playbackFactory(time);
-  const snapshots = new Moments();
+  const snapshots = new SnapshotHistory();
   const messages = new Messages();
   const lanes = new Lanes();
   const events = new Events();
   const wantsMessages = signal(false);
   const isVisible = signal(true);
-  let logHistory = new Chronicle();
+  let logHistory = new LogHistory();
 
   let latest: StateView | undefined;
   let updatedMs = Number.NEGATIVE_INFINITY;
-  let displayed: Moment | undefined;
+  let displayed: TimedState | undefined;
   let moved = 0;
   /** The number of the newest event from this console. `lastEventUs` holds the time of each node's newest event. */
   let lastSeq = 0;
@@ -105,7 +105,7 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
   /** The time of each node's newest event from the previous console. */
   let previousConsoleUs: ReadonlyMap<number, number> = new Map();
   let names: readonly string[] = [];
-  let rings = ring(maxSamples, 0);
+  let rings = createRing(maxSamples, 0);
   let markers: readonly Marker[] = [];
 
   const nameOf = (id: unknown): string => hello.peek()?.cluster.find((n) => n.id === id)?.name ?? `node ${String(id)}`;
@@ -115,13 +115,13 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
   function handleHello(frame: HelloFrame): void {
     const before = hello.peek();
     hello.value = frame;
-    learn(frame.catalogue);
+    setCatalogue(frame.catalogue);
     if (before !== undefined && frame.epoch !== before.epoch)
       handleNewConsole(frame.world !== 'browser' && Math.abs(frame.wallUs - before.wallUs) < sameClockUs);
     const now = frame.cluster.map((n) => n.name);
     if (now.join() === names.join()) return;
     names = now;
-    rings = ring(maxSamples, now.length * curvesPerNode);
+    rings = createRing(maxSamples, now.length * curvesPerNode);
   }
 
   /**
@@ -138,16 +138,16 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
       snapshots.clear();
       lanes.clear();
       events.all.clear();
-      logHistory = new Chronicle();
+      logHistory = new LogHistory();
       markers = [];
-      rings = ring(maxSamples, names.length * curvesPerNode);
+      rings = createRing(maxSamples, names.length * curvesPerNode);
     }
     previousConsoleUs = new Map(lastEventUs);
   }
 
   function addBacklog({ atUs, nodes }: PastFrame): void {
     const columns = nodes.flatMap(({ errorUs, deviationUs, boundUs }) => [errorUs, deviationUs, boundUs]);
-    rings = joined(
+    rings = mergeBacklog(
       rings,
       atUs,
       columns.map((column) => column.map(inMs)),
@@ -156,12 +156,12 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
 
   function addState(received: StateView, atUs: number, nowMs: number): void {
     // Structural sharing does not pay for a simulated run, which is short and is recomputed after every edit.
-    const state = isSimulatedRun() ? received : sharing(latest, received);
+    const state = isSimulatedRun() ? received : shareStructure(latest, received);
     time.addTick(atUs, nowMs);
-    for (const change of latest === undefined ? [] : changes(latest, state)) reportChange(change, atUs);
+    for (const change of latest === undefined ? [] : changesBetween(latest, state)) reportChange(change, atUs);
     latest = state;
     follower.value ??= (state.nodes.find((n) => n.role === 'member' && n.name !== state.leader) ?? state.nodes[0])?.name;
-    push(
+    pushSample(
       rings,
       atUs,
       names.flatMap((name) => curvesOf(pointsOf(state.nodes.find((n) => n.name === name)))),
@@ -187,7 +187,7 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
     lastEventUs.set(node, Math.max(trueUs, lastEventUs.get(node) ?? trueUs));
     lanes.addEvent(event);
     events.add(event);
-    const sentence = describe(event, nameOf);
+    const sentence = toLogSentence(event, nameOf);
     if (sentence === undefined) return;
     if (sentence.label !== undefined) addMarker({ atUs: trueUs, label: sentence.label, tone: 'fault' });
     logHistory.add({ ...sentence, atUs: trueUs, topic: `${node}.${kind}` });
@@ -204,7 +204,7 @@ export function createStore(playbackFactory: (time: TrueTime) => Playback = crea
     const atUs = playback.at(nowMs);
     const snapshot = snapshots.at(atUs);
     if (snapshot === undefined) return;
-    const stateChanges = changes(displayed?.state ?? snapshot.state, snapshot.state);
+    const stateChanges = changesBetween(displayed?.state ?? snapshot.state, snapshot.state);
     const isRare = moved !== playback.moved.peek() || stateChanges.length > 0;
     const motion = playback.motion.peek();
     if (displayed !== undefined && !isRare && nowMs - updatedMs < Math.max(updateIntervalMs[motion], motion === 'live' ? minIntervalMs : 0)) return;

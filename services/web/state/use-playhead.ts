@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { store } from './model.ts';
-import { everyFrame, isSparing } from './motion.ts';
+import { everyFrame, isThrottled } from './motion.ts';
 
 /** Calls `read` on every frame, and renders the component again only if the result changes. `dependencies` lists the other inputs of `read`. */
 export function usePlayhead<T extends string | number | boolean>(read: (atUs: number) => T, dependencies: readonly unknown[]): T {
@@ -32,4 +32,4 @@ export function useInstant(): number {
  * are expensive, the instant of the displayed numbers is used, so that all text changes in one frame. The timeline strip still shows every critical
  * section.
  */
-export const sectionsAt = (atUs: number): number => (isSparing() ? store.shownUs() : atUs);
+export const sectionsAt = (atUs: number): number => (isThrottled() ? store.shownUs() : atUs);

@@ -1,65 +1,68 @@
 /** Stories about leader election: a crashed leader, a paused leader, split brain, and the majority votes that prevent it. */
 
-import { leadsOn, named } from '../analysis/questions.ts';
-import { change, kill, partition, pause, restart } from '../control/deeds.ts';
-import { algorithm } from '../text/algorithms.ts';
-import { span } from '../text/format.ts';
+import { allowsAnyLeader, questionByTitle } from '../analysis/questions.ts';
+import { killCommand, partitionCommand, pauseCommand, restartCommand, switchCommand } from '../control/deeds.ts';
+import { findAlgorithm } from '../text/algorithms.ts';
+import { formatTimeSpan } from '../text/format.ts';
 import { withNames } from '../text/words.ts';
-import { asItIs, at, type Cast, first, type Seen, type Station, type Story, termNumber } from './story.ts';
+import { findFirstEvent, immediateStep, resultAt, type StepContext, type Story, type StoryRoles, type StoryStep, termNumber } from './story.ts';
 
 /** Returns the first event in which a node other than `except` becomes leader. */
-const findWin = (context: Seen, except?: string) =>
-  first(context, 'election.elected', undefined, (e) => e.leader === e.node && context.nameOf(e.node) !== except);
+const findWin = (context: StepContext, except?: string) =>
+  findFirstEvent(context, 'election.elected', undefined, (e) => e.leader === e.node && context.nameOf(e.node) !== except);
 
-const formatFailoverTime = (context: Seen, name: string): string => {
-  const silent = first(context, 'node.silent', name);
+const formatFailoverTime = (context: StepContext, name: string): string => {
+  const silent = findFirstEvent(context, 'node.silent', name);
   const next = findWin(context, name);
-  return silent === undefined || next === undefined ? '' : `, ${span(next.trueUs - silent.trueUs)} after ${name} went silent`;
+  return silent === undefined || next === undefined ? '' : `, ${formatTimeSpan(next.trueUs - silent.trueUs)} after ${name} went silent`;
 };
 
-const newLeaderStep: Station = {
+const newLeaderStep: StoryStep = {
   preview: () => 'Another node wins the election.',
   findResult: (context) =>
-    at(
+    resultAt(
       findWin(context, context.roles.leader),
       (e) => `${context.nameOf(e.node)} leads in term ${termNumber(e)}${formatFailoverTime(context, context.roles.leader)}.`,
     ),
 };
 
 /** Returns the first event in which the node `name` accepts another node as leader. */
-const findFollowEvent = (context: Seen, name: string) => first(context, 'election.elected', name, (e) => e.leader !== e.node);
+const findFollowEvent = (context: StepContext, name: string) => findFirstEvent(context, 'election.elected', name, (e) => e.leader !== e.node);
 
-const leaderReturnsStep: Station = {
-  preview: ({ leader, setup }) => (leadsOn(setup) ? `${leader} is back.` : `${leader} leads again.`),
+const leaderReturnsStep: StoryStep = {
+  preview: ({ leader, setup }) => (allowsAnyLeader(setup) ? `${leader} is back.` : `${leader} leads again.`),
   findResult: (context) => {
     const { leader, setup } = context.roles;
-    if (leadsOn(setup))
-      return at(findFollowEvent(context, leader), (e) => `${leader} follows ${context.nameOf(e.leader)}, which stays leader regardless of ids.`);
+    if (allowsAnyLeader(setup))
+      return resultAt(
+        findFollowEvent(context, leader),
+        (e) => `${leader} follows ${context.nameOf(e.leader)}, which stays leader regardless of ids.`,
+      );
     const again = context.events.findLast((e) => e.kind === 'election.elected' && e.leader === e.node && context.nameOf(e.node) === leader);
     return context.now.leader === leader
-      ? at(again, (e) => `${leader} has the highest id of the running nodes, so it takes over again in term ${termNumber(e)}.`)
+      ? resultAt(again, (e) => `${leader} has the highest id of the running nodes, so it takes over again in term ${termNumber(e)}.`)
       : undefined;
   },
 };
 
-export const dies: Story = {
+export const leaderCrashStory: Story = {
   name: 'leader',
   title: 'The leader crashes',
   minutes: 4,
   view: 'room',
   steps: [
-    asItIs(
+    immediateStep(
       'The cluster has a leader.',
       ({ roles: { leader, members } }) =>
         `${leader} is the leader. The ${members.length - 1} other members know that it is alive only from its heartbeats.`,
     ),
     {
       preview: ({ leader }) => `${leader} is killed.`,
-      question: named('Who leads next?'),
-      commands: ({ leader }) => [kill(leader)],
+      question: questionByTitle('Who leads next?'),
+      commands: ({ leader }) => [killCommand(leader)],
       findResult: (context) =>
-        at(
-          first(context, 'node.silent', context.roles.leader),
+        resultAt(
+          findFirstEvent(context, 'node.silent', context.roles.leader),
           () => `${context.roles.leader} has crashed. It sends no warning: its messages just stop.`,
         ),
     },
@@ -67,9 +70,9 @@ export const dies: Story = {
       preview: () => 'A node detects the failure.',
       findResult: (context) => {
         const { leader } = context.roles;
-        const suspected = first(context, 'heartbeat.suspected', undefined, (e) => context.nameOf(e.peer) === leader);
-        return at(suspected, (e) => {
-          const why = e.why === 'unreachable' ? 'it cannot be reached' : `no message arrived for ${span(Number(e.silent))}`;
+        const suspected = findFirstEvent(context, 'heartbeat.suspected', undefined, (e) => context.nameOf(e.peer) === leader);
+        return resultAt(suspected, (e) => {
+          const why = e.why === 'unreachable' ? 'it cannot be reached' : `no message arrived for ${formatTimeSpan(Number(e.silent))}`;
           return `${context.nameOf(e.node)} is the first to suspect ${leader}: ${why}.`;
         });
       },
@@ -77,15 +80,18 @@ export const dies: Story = {
     {
       preview: () => 'A node starts an election.',
       findResult: (context) =>
-        at(first(context, 'election.started'), (e) => `${context.nameOf(e.node)} starts an election: ${withNames(`${e.why}`, context.nameOf)}.`),
+        resultAt(
+          findFirstEvent(context, 'election.started'),
+          (e) => `${context.nameOf(e.node)} starts an election: ${withNames(`${e.why}`, context.nameOf)}.`,
+        ),
     },
     newLeaderStep,
     {
       preview: ({ leader }) => `${leader} is restarted.`,
-      commands: ({ leader }) => [restart(leader)],
+      commands: ({ leader }) => [restartCommand(leader)],
       findResult: (context) =>
-        at(
-          first(context, 'node.started', context.roles.leader),
+        resultAt(
+          findFirstEvent(context, 'node.started', context.roles.leader),
           () => `${context.roles.leader} is back. It remembers only the terms in which it was leader.`,
         ),
     },
@@ -93,7 +99,7 @@ export const dies: Story = {
   ],
 };
 
-export const stands: Story = {
+export const leaderPauseStory: Story = {
   name: 'pause',
   title: 'A pause is not a crash',
   minutes: 3,
@@ -101,11 +107,11 @@ export const stands: Story = {
   steps: [
     {
       preview: ({ leader }) => `${leader} is paused for five seconds.`,
-      question: named('Who leads next?'),
-      commands: ({ leader }) => [pause(leader, '5s', true)],
+      question: questionByTitle('Who leads next?'),
+      commands: ({ leader }) => [pauseCommand(leader, '5s', true)],
       findResult: (context) =>
-        at(
-          first(context, 'node.silent', context.roles.leader),
+        resultAt(
+          findFirstEvent(context, 'node.silent', context.roles.leader),
           () => `${context.roles.leader} is paused but alive. To the other nodes, this looks like a crash.`,
         ),
     },
@@ -113,10 +119,10 @@ export const stands: Story = {
     {
       preview: ({ leader }) => `${leader} resumes.`,
       findResult: (context) =>
-        at(
-          first(context, 'heartbeat.stalled', context.roles.leader),
+        resultAt(
+          findFirstEvent(context, 'heartbeat.stalled', context.roles.leader),
           (e) =>
-            `${context.roles.leader} resumes after ${span(Number(e.gap))}. Until it receives a message from the others, it still acts as the leader.`,
+            `${context.roles.leader} resumes after ${formatTimeSpan(Number(e.gap))}. Until it receives a message from the others, it still acts as the leader.`,
         ),
     },
     leaderReturnsStep,
@@ -124,23 +130,23 @@ export const stands: Story = {
 };
 
 /** Returns the two sides of the partition. The second is the minority: the leader, plus one member if there are more than three. */
-const partitionSides = ({ leader, second, members, others }: Cast): readonly [readonly string[], readonly string[]] => {
+const partitionSides = ({ leader, second, members, others }: StoryRoles): readonly [readonly string[], readonly string[]] => {
   const minority = members.length > 3 ? [leader, second] : [leader];
   return [[...members.filter((name) => !minority.includes(name)), ...others], minority];
 };
-const partitionStep: Station = {
+const partitionStep: StoryStep = {
   preview: ({ leader }) => `The network is partitioned, with ${leader} on the smaller side.`,
-  question: named('How many lead?'),
-  commands: (roles) => [partition(partitionSides(roles), '2min', false)],
+  question: questionByTitle('How many lead?'),
+  commands: (roles) => [partitionCommand(partitionSides(roles), '2min', false)],
   findResult: (context) => {
     const minority = partitionSides(context.roles)[1].join(' and ');
-    return at(
-      first(context, 'link.shaped', undefined, (e) => e.verb === 'partition'),
+    return resultAt(
+      findFirstEvent(context, 'link.shaped', undefined, (e) => e.verb === 'partition'),
       () => `${minority} can no longer reach the other nodes. No node has crashed.`,
     );
   },
 };
-const healStep: Station = {
+const healStep: StoryStep = {
   preview: () => 'The partition heals.',
   commands: () => [{ verb: 'heal', args: [], summary: 'The partition was healed' }],
   findResult(context) {
@@ -148,12 +154,12 @@ const healStep: Station = {
     const leaders = new Set(nodes.filter(({ role, up }) => role === 'member' && up).map((node) => node.leader));
     const last = context.events.findLast(({ kind }) => kind === 'election.elected');
     return leaders.size === 1 && leader !== null
-      ? at(last, (e) => `All nodes follow ${leader} in term ${termNumber(e)}. A node rejects any term lower than the newest one it has seen.`)
+      ? resultAt(last, (e) => `All nodes follow ${leader} in term ${termNumber(e)}. A node rejects any term lower than the newest one it has seen.`)
       : undefined;
   },
 };
 
-export const split: Story = {
+export const splitBrainStory: Story = {
   name: 'split',
   title: 'Split brain: two leaders',
   minutes: 4,
@@ -164,7 +170,7 @@ export const split: Story = {
     {
       preview: () => 'The other side elects its own leader.',
       findResult: (context) =>
-        at(
+        resultAt(
           findWin(context, context.roles.leader),
           (e) =>
             `${context.nameOf(e.node)} leads one side in term ${termNumber(e)}, and ${context.roles.leader} still leads the other. Both act correctly, given the messages they receive.`,
@@ -174,13 +180,13 @@ export const split: Story = {
   ],
 };
 
-export const majority: Story = {
+export const majorityStory: Story = {
   name: 'majority',
   title: 'No majority, no leader',
   minutes: 5,
   view: 'room',
   whyUnavailable: ({ setup, nodes }) =>
-    !algorithm(setup?.election)?.safe
+    !findAlgorithm(setup?.election)?.safe
       ? 'this election algorithm has no safe mode'
       : nodes.filter(({ role }) => role === 'member').length < 4
         ? 'this story needs four members'
@@ -188,7 +194,7 @@ export const majority: Story = {
   steps: [
     {
       preview: () => 'From now on a winner needs the votes of a majority.',
-      commands: (_, now) => [change({ mode: 'safe' }, now)],
+      commands: (_, now) => [switchCommand({ mode: 'safe' }, now)],
       findResult: ({ now, nowUs, roles }) =>
         now.setup?.mode === 'safe' && now.leader !== null
           ? {
@@ -201,13 +207,16 @@ export const majority: Story = {
     {
       preview: ({ leader }) => `${leader} steps down.`,
       findResult: (context) =>
-        at(first(context, 'election.stepped-down', context.roles.leader), (e) => `${context.roles.leader} steps down by itself: ${e.why}.`),
+        resultAt(
+          findFirstEvent(context, 'election.stepped-down', context.roles.leader),
+          (e) => `${context.roles.leader} steps down by itself: ${e.why}.`,
+        ),
     },
     newLeaderStep,
     healStep,
     {
       preview: ({ setup }) => `The cluster returns to ${setup.mode} mode.`,
-      commands: ({ setup }, now) => [change({ mode: setup.mode }, now)],
+      commands: ({ setup }, now) => [switchCommand({ mode: setup.mode }, now)],
       findResult: ({ now, nowUs, roles }) =>
         now.setup?.mode === roles.setup.mode
           ? {

@@ -1,8 +1,18 @@
 /** All stories, in the order of a lecture. */
-import { freezes, jumps } from './clocks.ts';
-import { dies, majority, split, stands } from './elections.ts';
-import { crowd, permission } from './locks.ts';
+import { clockJumpStory, frozenClockStory } from './clocks.ts';
+import { leaderCrashStory, leaderPauseStory, majorityStory, splitBrainStory } from './elections.ts';
+import { contentionStory, permissionStory } from './locks.ts';
 import type { Story } from './story.ts';
-import { worstCase } from './worst.ts';
+import { worstCaseStory } from './worst.ts';
 
-export const stories: readonly Story[] = [jumps, freezes, dies, stands, split, majority, crowd, permission, worstCase];
+export const stories: readonly Story[] = [
+  clockJumpStory,
+  frozenClockStory,
+  leaderCrashStory,
+  leaderPauseStory,
+  splitBrainStory,
+  majorityStory,
+  contentionStory,
+  permissionStory,
+  worstCaseStory,
+];

@@ -1,14 +1,14 @@
 /** Stories about mutual exclusion: all nodes request the lock at once, and one crash blocks a permission-based lock. */
 
-import { costOf } from '../analysis/lock-cost.ts';
-import { named } from '../analysis/questions.ts';
-import { change, enter, kill, restart } from '../control/deeds.ts';
-import { span } from '../text/format.ts';
-import { at, first, type Seen, type Story } from './story.ts';
+import { describeLockCost } from '../analysis/lock-cost.ts';
+import { questionByTitle } from '../analysis/questions.ts';
+import { enterCommand, killCommand, restartCommand, switchCommand } from '../control/deeds.ts';
+import { formatTimeSpan } from '../text/format.ts';
+import { findFirstEvent, resultAt, type StepContext, type Story } from './story.ts';
 
-const entriesIn = (context: Seen) => context.events.filter(({ kind }) => kind === 'mutex.entered');
+const entriesIn = (context: StepContext) => context.events.filter(({ kind }) => kind === 'mutex.entered');
 
-export const crowd: Story = {
+export const contentionStory: Story = {
   name: 'crowd',
   title: 'One at a time',
   minutes: 2,
@@ -17,10 +17,13 @@ export const crowd: Story = {
   steps: [
     {
       preview: () => 'All members request the lock at once.',
-      question: named('Who is inside next?'),
-      commands: ({ members }) => members.map(enter),
+      question: questionByTitle('Who is inside next?'),
+      commands: ({ members }) => members.map(enterCommand),
       findResult: (context) =>
-        at(entriesIn(context)[0], (e) => `${context.nameOf(e.node)} enters the critical section after ${span(Number(e.waited))}. The others wait.`),
+        resultAt(
+          entriesIn(context)[0],
+          (e) => `${context.nameOf(e.node)} enters the critical section after ${formatTimeSpan(Number(e.waited))}. The others wait.`,
+        ),
     },
     {
       preview: () => 'The next node enters.',
@@ -29,10 +32,10 @@ export const crowd: Story = {
         const exit = context.events.find(
           ({ kind, node, trueUs }) => kind === 'mutex.exited' && node === firstEntry?.node && trueUs >= firstEntry.trueUs,
         );
-        return at(
+        return resultAt(
           next,
           (e) =>
-            `${context.nameOf(e.node)} enters${exit === undefined ? '' : `, ${span(e.trueUs - exit.trueUs)} after ${context.nameOf(exit.node)} left`}.`,
+            `${context.nameOf(e.node)} enters${exit === undefined ? '' : `, ${formatTimeSpan(e.trueUs - exit.trueUs)} after ${context.nameOf(exit.node)} left`}.`,
         );
       },
     },
@@ -48,8 +51,8 @@ export const crowd: Story = {
         const order = [...new Set(entriesIn(context).flatMap(({ node }) => (requesters.has(node) ? [node] : [])))];
         if (order.length < requesters.size) return undefined;
         const last = entriesIn(context).find(({ node }) => node === order.at(-1));
-        const cost = costOf(context.now);
-        return at(
+        const cost = describeLockCost(context.now);
+        return resultAt(
           last,
           () =>
             `The nodes entered in this order: ${order.map(context.nameOf).join(', ')}. No two were inside at once.${cost === undefined ? '' : ` ${cost}`}`,
@@ -59,7 +62,7 @@ export const crowd: Story = {
   ],
 };
 
-export const permission: Story = {
+export const permissionStory: Story = {
   name: 'permission',
   title: 'Permission from every node',
   minutes: 4,
@@ -68,10 +71,10 @@ export const permission: Story = {
   steps: [
     {
       preview: () => 'The lock switches to the Ricart–Agrawala algorithm.',
-      commands: (_, now) => [change({ mutex: 'ricart-agrawala' }, now)],
+      commands: (_, now) => [switchCommand({ mutex: 'ricart-agrawala' }, now)],
       findResult: (context) =>
         context.now.mutex?.algorithm === 'ricart-agrawala'
-          ? at(
+          ? resultAt(
               entriesIn(context).at(-1),
               (e) => `There is no coordinator any more. ${context.nameOf(e.node)} asked all other members, and each gave permission.`,
             )
@@ -79,20 +82,20 @@ export const permission: Story = {
     },
     {
       preview: ({ lowest }) => `${lowest} is killed.`,
-      commands: ({ lowest }) => [kill(lowest)],
+      commands: ({ lowest }) => [killCommand(lowest)],
       findResult: (context) =>
-        at(
-          first(context, 'mutex.blocked', undefined, (e) => Array.isArray(e.on) && e.on.map(context.nameOf).includes(context.roles.lowest)),
+        resultAt(
+          findFirstEvent(context, 'mutex.blocked', undefined, (e) => Array.isArray(e.on) && e.on.map(context.nameOf).includes(context.roles.lowest)),
           (e) =>
             `${context.nameOf(e.node)} cannot enter: it needs the permission of ${context.roles.lowest}, and no other node can give it. One crash blocks all nodes.`,
         ),
     },
     {
       preview: ({ lowest }) => `${lowest} is restarted.`,
-      commands: ({ lowest }) => [restart(lowest)],
+      commands: ({ lowest }) => [restartCommand(lowest)],
       findResult: (context) => {
-        const restarted = first(context, 'node.started', context.roles.lowest);
-        return at(
+        const restarted = findFirstEvent(context, 'node.started', context.roles.lowest);
+        return resultAt(
           entriesIn(context).find(({ trueUs }) => trueUs > (restarted?.trueUs ?? Number.POSITIVE_INFINITY)),
           (e) => `${context.roles.lowest} is back and replies. ${context.nameOf(e.node)} enters.`,
         );
@@ -100,7 +103,7 @@ export const permission: Story = {
     },
     {
       preview: ({ setup }) => `The lock switches back to ${setup.mutex}.`,
-      commands: ({ setup }, now) => [change({ mutex: setup.mutex ?? 'off' }, now)],
+      commands: ({ setup }, now) => [switchCommand({ mutex: setup.mutex ?? 'off' }, now)],
       findResult: ({ now, nowUs, roles }) =>
         (now.mutex?.algorithm ?? null) === roles.setup.mutex
           ? { atUs: nowUs, text: 'Ricart–Agrawala needs no coordinator and no token, but every member must be up.' }

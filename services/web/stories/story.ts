@@ -4,11 +4,11 @@
  */
 import type { ConsoleEvent, SetupView, StateView } from '../../console/protocol/live-frames.ts';
 import type { Question } from '../analysis/questions.ts';
-import type { Deed } from '../control/deeds.ts';
+import type { OperatorCommand } from '../control/deeds.ts';
 import type { View } from '../state/place.ts';
 
 /** The nodes that the story refers to. They are chosen at its start and do not change. */
-export interface Cast {
+export interface StoryRoles {
   readonly leader: string;
   /** `second` is the running member with the highest id apart from the leader. `lowest` is the one with the lowest id. */
   readonly second: string;
@@ -20,8 +20,8 @@ export interface Cast {
 }
 
 /** The current snapshot, and the events since the story last sent commands. */
-export interface Seen {
-  readonly roles: Cast;
+export interface StepContext {
+  readonly roles: StoryRoles;
   readonly now: StateView;
   readonly nowUs: number;
   /** Sorted by true time. */
@@ -29,20 +29,20 @@ export interface Seen {
   readonly nameOf: (id: unknown) => string;
 }
 
-export interface Reached {
+export interface StepResult {
   /** In microseconds of true time. */
   readonly atUs: number;
   readonly text: string;
 }
 
-export interface Station {
+export interface StoryStep {
   /** Describes the expected event. It is shown while the story waits. */
-  readonly preview: (roles: Cast) => string;
+  readonly preview: (roles: StoryRoles) => string;
   readonly question?: Question;
   /** The commands to send. Omitted if the step follows from earlier commands. */
-  readonly commands?: (roles: Cast, now: StateView) => readonly Deed[];
+  readonly commands?: (roles: StoryRoles, now: StateView) => readonly OperatorCommand[];
   /** Returns `undefined` until the expected event has happened. */
-  readonly findResult: (context: Seen) => Reached | undefined;
+  readonly findResult: (context: StepContext) => StepResult | undefined;
 }
 
 export interface Story {
@@ -55,11 +55,11 @@ export interface Story {
   readonly view: View;
   /** Returns the reason why the story cannot run on this cluster, or `undefined` if it can. */
   readonly whyUnavailable?: (now: StateView) => string | undefined;
-  readonly steps: readonly Station[];
+  readonly steps: readonly StoryStep[];
 }
 
 /** Returns `undefined` if there is no leader, or no other running member. */
-export function castOf({ nodes, leader, setup }: StateView): Cast | undefined {
+export function assignRoles({ nodes, leader, setup }: StateView): StoryRoles | undefined {
   const members = nodes.filter(({ role, up }) => role === 'member' && up).map(({ name }) => name);
   const [lowest, second] = [members[0], members.findLast((name) => name !== leader)];
   if (leader === null || setup === null || lowest === undefined || second === undefined) return undefined;
@@ -67,8 +67,8 @@ export function castOf({ nodes, leader, setup }: StateView): Cast | undefined {
 }
 
 /** Returns the first event of a kind that satisfies `matches`, optionally only on the node `nodeName`. */
-export function first(
-  { events, nameOf }: Seen,
+export function findFirstEvent(
+  { events, nameOf }: StepContext,
   kind: string,
   nodeName?: string,
   matches: (event: ConsoleEvent) => boolean = () => true,
@@ -76,11 +76,11 @@ export function first(
   return events.find((event) => event.kind === kind && (nodeName === undefined || nameOf(event.node) === nodeName) && matches(event));
 }
 
-export const at = (event: ConsoleEvent | undefined, describe: (event: ConsoleEvent) => string): Reached | undefined =>
+export const resultAt = (event: ConsoleEvent | undefined, describe: (event: ConsoleEvent) => string): StepResult | undefined =>
   event && { atUs: event.trueUs, text: describe(event) };
 
 /** Creates a step that describes the current state and waits for nothing. */
-export const asItIs = (preview: string, describe: (context: Seen) => string): Station => ({
+export const immediateStep = (preview: string, describe: (context: StepContext) => string): StoryStep => ({
   preview: () => preview,
   findResult: (context) => ({ atUs: context.nowUs, text: describe(context) }),
 });

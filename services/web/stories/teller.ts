@@ -5,11 +5,11 @@
  * the user continues.
  */
 import { effect } from '@preact/signals';
-import { armed, send } from '../control/operator.ts';
-import { story as named, nameOf, prefersStillness, store, view } from '../state/model.ts';
+import { isOperating, sendCommand } from '../control/operator.ts';
+import { story as named, nameOf, prefersReducedMotion, store, view } from '../state/model.ts';
 import { stories } from './index.ts';
-import { castOf, type Reached, type Seen, type Station, type Story } from './story.ts';
-import { type Guess, isChoosing, type Telling, telling } from './telling.ts';
+import { assignRoles, type StepContext, type StepResult, type Story, type StoryStep } from './story.ts';
+import { isStoryListOpen, type StoryPrediction, type StoryProgress, storyProgress } from './telling.ts';
 
 const { playback, snapshots: moments, events } = store;
 const now = (): number => performance.now();
@@ -24,51 +24,51 @@ let stepStartedMs = 0;
 /** The time of the newest snapshot. A command sent now takes effect after it. */
 const newestUs = (): number => moments.last?.atUs ?? 0;
 
-export const nextStation = ({ story, results: reached }: Telling): Station | undefined => story.steps[reached.length];
+export const nextStoryStep = ({ story, results: reached }: StoryProgress): StoryStep | undefined => story.steps[reached.length];
 
-export function begin(story: Story): void {
-  const roles = moments.last && castOf(moments.last.state);
+export function startStory(story: Story): void {
+  const roles = moments.last && assignRoles(moments.last.state);
   if (roles === undefined) return;
-  isChoosing.value = false;
+  isStoryListOpen.value = false;
   view.value = story.view;
   playback.toLive();
-  telling.value = { story, roles, results: [], stepIndex: -1, phase: 'seen', sinceUs: newestUs() };
+  storyProgress.value = { story, roles, results: [], stepIndex: -1, phase: 'seen', sinceUs: newestUs() };
   named.value = story.name;
-  forward();
+  advanceStory();
 }
 
-export function end(): void {
+export function endStory(): void {
   named.value = undefined;
   playback.toLive();
 }
 
 /** Advances the story: first to the next step's question, then to its commands. Opens the list of stories if none is running. */
-export function forward(): void {
-  const progress = telling.peek();
+export function advanceStory(): void {
+  const progress = storyProgress.peek();
   if (progress === undefined) {
-    isChoosing.value = true;
+    isStoryListOpen.value = true;
     return;
   }
-  const step = nextStation(progress);
+  const step = nextStoryStep(progress);
   if (progress.phase === 'seen' && progress.stepIndex < progress.results.length - 1) showStep(progress, progress.stepIndex + 1);
-  else if (step === undefined) end();
+  else if (step === undefined) endStory();
   // The user can skip a step whose event does not happen.
   else if (progress.phase === 'awaited') {
     if (now() - stepStartedMs > minWaitMs)
       completeStep(progress, { atUs: playback.live(now()), text: `Skipped: ${step.preview(progress.roles)}` }, true);
   } else {
     const hasQuestion = progress.phase === 'seen' && moments.last !== undefined && step.question?.ask(moments.last.state) !== undefined;
-    telling.value = {
+    storyProgress.value = {
       ...progress,
       phase: hasQuestion ? 'asks' : 'awaited',
       guess: hasQuestion || isAnswered(progress.guess) ? undefined : progress.guess,
     };
-    if (!hasQuestion) run(step);
+    if (!hasQuestion) runStoryStep(step);
   }
 }
 
 /** A prediction stays on screen until its answer is known, which may be several steps later. */
-function isAnswered(guess: Guess | undefined): boolean {
+function isAnswered(guess: StoryPrediction | undefined): boolean {
   const atUs = playback.at(now());
   const state = moments.at(atUs)?.state;
   return (
@@ -77,38 +77,38 @@ function isAnswered(guess: Guess | undefined): boolean {
   );
 }
 
-export function back(): void {
-  const progress = telling.peek();
+export function rewindStory(): void {
+  const progress = storyProgress.peek();
   if (progress === undefined || progress.stepIndex < 0) return;
   clearInterval(pollTimer);
-  if (progress.phase !== 'seen') telling.value = { ...progress, phase: 'seen' };
+  if (progress.phase !== 'seen') storyProgress.value = { ...progress, phase: 'seen' };
   else if (progress.stepIndex > 0) showStep(progress, progress.stepIndex - 1);
 }
 
-export function guess(prediction: string): void {
-  const progress = telling.peek();
-  const step = progress && nextStation(progress);
+export function recordPrediction(prediction: string): void {
+  const progress = storyProgress.peek();
+  const step = progress && nextStoryStep(progress);
   const last = moments.last;
   if (step?.question === undefined || last === undefined) return;
-  telling.value = {
+  storyProgress.value = {
     ...progress,
     phase: 'awaited',
     guess: { question: step.question, prediction, since: last.state, sinceUs: last.atUs },
-  } as Telling;
-  run(step);
+  } as StoryProgress;
+  runStoryStep(step);
 }
 
 /** Sends the step's commands if Operate is on, and polls until the step has a result. */
-export function run(step: Station): void {
+export function runStoryStep(step: StoryStep): void {
   clearInterval(pollTimer);
-  const progress = telling.peek();
+  const progress = storyProgress.peek();
   if (progress === undefined) return;
   if (step.commands !== undefined) {
     playback.toLive();
     store.updateDisplay(now());
-    telling.value = { ...progress, sinceUs: newestUs() };
+    storyProgress.value = { ...progress, sinceUs: newestUs() };
     const last = moments.last?.state;
-    if (armed.peek() && last !== undefined) for (const command of step.commands(progress.roles, last)) void send(command);
+    if (isOperating.peek() && last !== undefined) for (const command of step.commands(progress.roles, last)) void sendCommand(command);
   }
   stepStartedMs = now();
   if (checkStep()) return;
@@ -118,31 +118,31 @@ export function run(step: Station): void {
 
 /** Checks the events up to the live position, which all nodes have reported by now. Returns true if polling can stop. */
 function checkStep(): boolean {
-  const progress = telling.peek();
-  const step = progress && nextStation(progress);
+  const progress = storyProgress.peek();
+  const step = progress && nextStoryStep(progress);
   const nowUs = playback.live(now());
   const moment = moments.at(nowUs);
   if (progress === undefined || step === undefined || moment === undefined) return true;
-  const context: Seen = { roles: progress.roles, now: moment.state, nowUs, events: events.between(progress.sinceUs, nowUs), nameOf };
+  const context: StepContext = { roles: progress.roles, now: moment.state, nowUs, events: events.between(progress.sinceUs, nowUs), nameOf };
   const result = step.findResult(context);
   if (result !== undefined) completeStep(progress, result, result.atUs === nowUs);
   return result !== undefined;
 }
 
 /** Records a step's result. `isNow` means that the result is the current state, which needs no replay. */
-function completeStep(progress: Telling, result: Reached, isNow: boolean): void {
+function completeStep(progress: StoryProgress, result: StepResult, isNow: boolean): void {
   clearInterval(pollTimer);
   const fromUs = Math.max(progress.results.at(-1)?.atUs ?? 0, progress.sinceUs);
   showStep({ ...progress, results: [...progress.results, { ...result, fromUs }] }, progress.results.length, isNow);
 }
 
 /** Replays the events that led to a step's result. A slow step is not replayed in live mode, because the user has just watched it. */
-function showStep(progress: Telling, stepIndex: number, isNow = false): void {
-  telling.value = { ...progress, stepIndex, phase: 'seen' };
+function showStep(progress: StoryProgress, stepIndex: number, isNow = false): void {
+  storyProgress.value = { ...progress, stepIndex, phase: 'seen' };
   const { atUs: toUs = 0, fromUs = 0 } = progress.results[stepIndex] ?? {};
   const elapsedUs = toUs - fromUs;
   if (isNow || (elapsedUs > maxReplayedUs && playback.motion.peek() === 'live')) return;
-  if (elapsedUs <= 0 || elapsedUs > maxReplayedUs || prefersStillness()) playback.seek(toUs);
+  if (elapsedUs <= 0 || elapsedUs > maxReplayedUs || prefersReducedMotion()) playback.seek(toUs);
   else playback.play(fromUs, Math.min(1, elapsedUs / replayDurationUs), now(), toUs, 'still');
 }
 
@@ -151,6 +151,6 @@ effect(() => {
   const story = stories.find(({ name }) => name === named.value);
   if (story === undefined) {
     clearInterval(pollTimer);
-    telling.value = undefined;
-  } else if (telling.peek()?.story !== story && store.shown.value !== undefined) begin(story);
+    storyProgress.value = undefined;
+  } else if (storyProgress.peek()?.story !== story && store.shown.value !== undefined) startStory(story);
 });

@@ -2,10 +2,10 @@
 import { signal } from '@preact/signals';
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import type { Question } from '../analysis/questions.ts';
-import type { Cast, Reached, Story } from './story.ts';
+import type { StepResult, Story, StoryRoles } from './story.ts';
 
 /** The user's answer to a question, given before the step runs. */
-export interface Guess {
+export interface StoryPrediction {
   readonly question: Question;
   readonly prediction: string;
   /** The snapshot at the time of the prediction, and that time. */
@@ -13,18 +13,18 @@ export interface Guess {
   readonly sinceUs: number;
 }
 
-export interface Telling {
+export interface StoryProgress {
   readonly story: Story;
-  readonly roles: Cast;
+  readonly roles: StoryRoles;
   /** The results of the steps so far. `at` is the index of the displayed one. */
-  readonly results: readonly (Reached & { readonly fromUs: number })[];
+  readonly results: readonly (StepResult & { readonly fromUs: number })[];
   readonly stepIndex: number;
   /** `seen`: a result is displayed. `asks`: the next step's question is displayed. `awaited`: the story waits for the next result. */
   readonly phase: 'seen' | 'asks' | 'awaited';
   /** The time at which the story last sent commands. */
   readonly sinceUs: number;
-  readonly guess?: Guess | undefined;
+  readonly guess?: StoryPrediction | undefined;
 }
 
-export const telling = signal<Telling | undefined>(undefined);
-export const isChoosing = signal(false);
+export const storyProgress = signal<StoryProgress | undefined>(undefined);
+export const isStoryListOpen = signal(false);

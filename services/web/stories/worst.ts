@@ -3,22 +3,22 @@
  * assume a ring in ascending order of id.
  */
 
-import { leadsOn, named } from '../analysis/questions.ts';
-import { elect } from '../control/deeds.ts';
-import { algorithm } from '../text/algorithms.ts';
-import { allowed, span } from '../text/format.ts';
-import { at, type Cast, type Story } from './story.ts';
+import { allowsAnyLeader, questionByTitle } from '../analysis/questions.ts';
+import { electCommand } from '../control/deeds.ts';
+import { findAlgorithm } from '../text/algorithms.ts';
+import { formatLimits, formatTimeSpan } from '../text/format.ts';
+import { resultAt, type Story, type StoryRoles } from './story.ts';
 
-function initiatorsOf({ setup, lowest, second, members }: Cast): readonly string[] {
-  const calls = algorithm(setup.election)?.worst?.calls;
+function initiatorsOf({ setup, lowest, second, members }: StoryRoles): readonly string[] {
+  const calls = findAlgorithm(setup.election)?.worst?.calls;
   return calls === 'all' ? members : [calls === 'second' ? second : lowest];
 }
-const formatWorstCase = ({ setup, members }: Cast): string => {
-  const worst = algorithm(setup.election)?.worst;
+const formatWorstCase = ({ setup, members }: StoryRoles): string => {
+  const worst = findAlgorithm(setup.election)?.worst;
   return `${worst?.form} = ${worst?.messages[members.length - 1]} messages`;
 };
 
-export const worstCase: Story = {
+export const worstCaseStory: Story = {
   name: 'worst',
   title: 'The worst case of an election',
   minutes: 2,
@@ -27,15 +27,15 @@ export const worstCase: Story = {
     {
       preview: (roles) =>
         `${initiatorsOf(roles).length === 1 ? `${initiatorsOf(roles)}${initiatorsOf(roles)[0] === roles.lowest ? ', the lowest id,' : ''} starts` : 'All members start'} an election: at most ${formatWorstCase(roles)}.`,
-      question: named('How many messages?'),
-      commands: (roles) => initiatorsOf(roles).map(elect),
+      question: questionByTitle('How many messages?'),
+      commands: (roles) => initiatorsOf(roles).map(electCommand),
       findResult: (context) =>
-        leadsOn(context.roles.setup)
-          ? at(
+        allowsAnyLeader(context.roles.setup)
+          ? resultAt(
               context.events.find(({ kind }) => kind === 'election.started'),
               (e) => `${context.nameOf(e.node)} becomes a candidate, although ${context.roles.leader} is the leader.`,
             )
-          : at(
+          : resultAt(
               context.events.find(({ kind, leader, node }) => kind === 'election.elected' && leader === node),
               (e) => `${context.nameOf(e.node)} wins.`,
             ),
@@ -48,7 +48,7 @@ export const worstCase: Story = {
         if (last === null || startedUs === undefined || last.beganUs + last.durationUs < startedUs) return undefined;
         return {
           atUs: nowUs,
-          text: `${last.delivered} messages arrived within ${span(last.durationUs)}. The worst case is ${formatWorstCase(roles)}. For this election, theory predicts ${allowed(last.expected)}.`,
+          text: `${last.delivered} messages arrived within ${formatTimeSpan(last.durationUs)}. The worst case is ${formatWorstCase(roles)}. For this election, theory predicts ${formatLimits(last.expected)}.`,
         };
       },
     },

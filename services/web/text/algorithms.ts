@@ -6,12 +6,12 @@ let known: Catalogue = {};
 const senders = new Map<string, Entry>();
 
 /** Call this before the first state or message is shown. */
-export function learn(catalogue: Catalogue): void {
+export function setCatalogue(catalogue: Catalogue): void {
   known = catalogue;
   for (const entry of Object.values(catalogue)) for (const kind of Object.keys(entry.purposes)) senders.set(kind, entry);
 }
 
-export const algorithm = (name: string | null | undefined): Entry | undefined => known[name ?? ''];
+export const findAlgorithm = (name: string | null | undefined): Entry | undefined => known[name ?? ''];
 /** Returns the algorithm that sends this kind of message. Messages to and from the ledger belong to no algorithm. */
 export const senderOf = (kind: string): Entry | undefined => senders.get(kind);
 export const purposeOf = (kind: string): Purpose => senderOf(kind)?.purposes[kind] ?? (kind === 'ledger.write' ? 'request' : 'reply');

@@ -3,7 +3,7 @@
  * states and not from the history, because a killed node emits no event.
  */
 import type { StateView } from '../../console/protocol/live-frames.ts';
-import { term } from './format.ts';
+import { formatTermNumber } from './format.ts';
 import type { Tone } from './words.ts';
 
 export interface Change {
@@ -14,7 +14,7 @@ export interface Change {
   readonly marks: 'leader' | 'down' | 'up';
 }
 
-export function changes(before: StateView, after: StateView): readonly Change[] {
+export function changesBetween(before: StateView, after: StateView): readonly Change[] {
   const wasUp = new Map(before.nodes.map((n) => [n.name, n.up]));
   const nodeChanges = after.nodes
     .filter(({ name, up }) => wasUp.has(name) && wasUp.get(name) !== up)
@@ -28,7 +28,9 @@ export function changes(before: StateView, after: StateView): readonly Change[] 
 }
 
 function leaderChanges(before: StateView, after: StateView): readonly Change[] {
-  if (before.leader === after.leader && term(before.term) === term(after.term)) return [];
+  if (before.leader === after.leader && formatTermNumber(before.term) === formatTermNumber(after.term)) return [];
   if (after.leader === null) return [{ text: 'There is no leader', tone: 'warn', label: 'no leader', marks: 'leader' }];
-  return [{ text: `${after.leader} is the leader, term ${term(after.term)}`, tone: 'good', label: `${after.leader} leads`, marks: 'leader' }];
+  return [
+    { text: `${after.leader} is the leader, term ${formatTermNumber(after.term)}`, tone: 'good', label: `${after.leader} leads`, marks: 'leader' },
+  ];
 }

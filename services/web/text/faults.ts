@@ -9,7 +9,7 @@ export const isPaused = (state: Pick<StateView, 'faults'> | undefined, name: str
  * For example `mit killed`, `cut off: sols, master` or `delay kmc/mit constant:50ms`. The smallest side of a partition is called cut off; if sizes
  * are equal, the side without the leader is.
  */
-export function worded({ verb, args }: Pick<FaultView, 'verb' | 'args'>, leader: string | null = null): string {
+export function describeFault({ verb, args }: Pick<FaultView, 'verb' | 'args'>, leader: string | null = null): string {
   const [first = '', ...rest] = args.map(String);
   if (verb === 'kill') return `${first} killed`;
   if (verb === 'pause') return `${first} paused`;

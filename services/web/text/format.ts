@@ -15,45 +15,46 @@ const magnitude = (us: number): string =>
   Math.abs(us) >= 9_999_950 ? `${(Math.abs(us) / 1e6).toFixed(2)}${gap}s` : `${digits(Math.abs(us) / 1_000)}${gap}ms`;
 
 /** `+3.42 ms`, `−350.0 ms`, `+12.00 s`. A value that rounds to zero has no sign. */
-export const signed = (us: number | null | undefined): string =>
+export const formatSigned = (us: number | null | undefined): string =>
   us === null || us === undefined ? dash : us === 0 ? `0${gap}ms` : `${Math.abs(us) < 5 ? '' : us < 0 ? '−' : '+'}${magnitude(us)}`;
-export const bound = (us: number | null | undefined): string =>
+export const formatErrorBound = (us: number | null | undefined): string =>
   us === null || us === undefined ? dash : us === 0 ? `±0${gap}ms` : `±${magnitude(us)}`;
-export const span = (us: number | null | undefined): string => (us === null || us === undefined ? dash : magnitude(us));
-export const ppm = (rate: number | null | undefined): string =>
+export const formatTimeSpan = (us: number | null | undefined): string => (us === null || us === undefined ? dash : magnitude(us));
+export const formatPpm = (rate: number | null | undefined): string =>
   rate === null || rate === undefined ? dash : `${rate < 0 ? '−' : '+'}${Math.abs(rate).toFixed(0)}${gap}ppm`;
 /** `12,345`. Small numbers skip `toLocaleString`, whose first call takes about half an animation frame. */
-export const count = (n: number): string => (n < 1_000 ? `${n}` : n.toLocaleString('en-US'));
+export const formatCount = (n: number): string => (n < 1_000 ? `${n}` : n.toLocaleString('en-US'));
 
 /** Formats the limits of a formula: `28`, `≤ 28`, `4 to 11`, `≥ 4`. */
-export function allowed({ least, most }: LimitsView): string {
-  if (most === null) return `≥${gap}${count(least)}`;
-  if (least === most) return count(most);
-  return least === 0 ? `≤${gap}${count(most)}` : `${count(least)} to ${count(most)}`;
+export function formatLimits({ least, most }: LimitsView): string {
+  if (most === null) return `≥${gap}${formatCount(least)}`;
+  if (least === most) return formatCount(most);
+  return least === 0 ? `≤${gap}${formatCount(most)}` : `${formatCount(least)} to ${formatCount(most)}`;
 }
 
 /** Shortens a fencing token to its term number and count, which identify it within one cluster. */
-export const token = (text: string | null): string => text?.replace(/^(\d+)\.\d+\.\d+\//, '$1/') ?? dash;
+export const formatShortToken = (text: string | null): string => text?.replace(/^(\d+)\.\d+\.\d+\//, '$1/') ?? dash;
 
 /** Shortens a term to its number, without the node and the incarnation that make it unique. */
-export const term = (text: string | null): string => text?.split('.')[0] ?? dash;
+export const formatTermNumber = (text: string | null): string => text?.split('.')[0] ?? dash;
 
 /** Removes the sixteen-digit incarnation from each term in a text. */
-export const shortTerms = (text: string): string => text.replace(/(\d+\.\d+)\.\d{16}/g, '$1');
+export const shortenTerms = (text: string): string => text.replace(/(\d+\.\d+)\.\d{16}/g, '$1');
 
 /** `19:48:52.314`. `utcOffsetMinutes` is how far local time is ahead of UTC. */
-export function timeOfDay(epochUs: number, utcOffsetMinutes: number): string {
-  const ms = inDay(epochUs, utcOffsetMinutes) / 1_000;
+export function formatTimeOfDay(epochUs: number, utcOffsetMinutes: number): string {
+  const ms = sinceMidnightUs(epochUs, utcOffsetMinutes) / 1_000;
   const twoDigits = (n: number): string => String(Math.floor(n)).padStart(2, '0');
   return `${twoDigits(ms / 3_600_000)}:${twoDigits((ms / 60_000) % 60)}:${twoDigits((ms / 1_000) % 60)}.${String(Math.floor(ms % 1_000)).padStart(3, '0')}`;
 }
 
 const dayUs = 86_400_000_000;
 /** Microseconds since local midnight. */
-export const inDay = (epochUs: number, utcOffsetMinutes: number): number => (((epochUs + utcOffsetMinutes * 60_000_000) % dayUs) + dayUs) % dayUs;
+export const sinceMidnightUs = (epochUs: number, utcOffsetMinutes: number): number =>
+  (((epochUs + utcOffsetMinutes * 60_000_000) % dayUs) + dayUs) % dayUs;
 
 /** Formats a duration roughly: `0.4 s`, `12 s`, `3 min`. */
-export function behind(us: number): string {
+export function formatRoughDuration(us: number): string {
   const seconds = Math.max(0, us / 1e6);
   if (seconds < 10) return `${seconds.toFixed(1)}${gap}s`;
   return seconds < 120 ? `${Math.round(seconds)}${gap}s` : `${Math.round(seconds / 60)}${gap}min`;

@@ -4,7 +4,7 @@ interface InvariantDescription {
   readonly source: string;
 }
 
-export const rules: Readonly<Record<string, InvariantDescription>> = {
+export const invariantDescriptions: Readonly<Record<string, InvariantDescription>> = {
   'clock.bound': {
     statement: 'Clock accuracy: a node’s offset estimate is never wrong by more than its error bound.',
     source: 'Cristian 1989',

@@ -3,7 +3,7 @@
  * sentence and do not appear in the log.
  */
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
-import { ppm, signed, span } from './format.ts';
+import { formatPpm, formatSigned, formatTimeSpan } from './format.ts';
 
 /** How a log entry is highlighted. */
 export type Tone = 'plain' | 'good' | 'warn' | 'bad';
@@ -42,12 +42,16 @@ function describeSelection(e: ConsoleEvent, nameOf: (id: unknown) => string): st
 
 /** Describes a fault of a node's raw clock, with a label for the chart marker. */
 function describeClockFault(e: ConsoleEvent, name: string): Sentence | undefined {
-  const by = signed(toNumber(e.by));
+  const by = formatSigned(toNumber(e.by));
   switch (e.fault) {
     case 'step':
       return { text: `${name}’s clock jumped by ${by}`, tone: 'bad', label: `${name} ${by}` };
     case 'drift':
-      return { text: `${name}’s clock runs at ${ppm(toNumber(e.rate))} from now on`, tone: 'bad', label: `${name} ${ppm(toNumber(e.rate))}` };
+      return {
+        text: `${name}’s clock runs at ${formatPpm(toNumber(e.rate))} from now on`,
+        tone: 'bad',
+        label: `${name} ${formatPpm(toNumber(e.rate))}`,
+      };
     case 'freeze':
       return { text: `${name}’s clock is frozen`, tone: 'bad', label: `${name} frozen` };
     case 'thaw':
@@ -104,12 +108,12 @@ const electionDescribers: Readonly<Record<string, Describer>> = {
     routine: true,
   }),
   'heartbeat.suspected': (e, name, nameOf) => ({
-    text: `${name} suspects ${nameOf(e.peer)}: ${e.why === 'unreachable' ? 'it is unreachable' : `no heartbeat for ${span(toNumber(e.silent))}`}`,
+    text: `${name} suspects ${nameOf(e.peer)}: ${e.why === 'unreachable' ? 'it is unreachable' : `no heartbeat for ${formatTimeSpan(toNumber(e.silent))}`}`,
     tone: 'warn',
     routine: true,
   }),
   'heartbeat.trusted': (e, name, nameOf) => ({ text: `${name} receives heartbeats from ${nameOf(e.peer)}`, tone: 'good', routine: true }),
-  'heartbeat.stalled': (e, name) => ({ text: `${name} stalled for ${span(toNumber(e.gap))}`, tone: 'bad' }),
+  'heartbeat.stalled': (e, name) => ({ text: `${name} stalled for ${formatTimeSpan(toNumber(e.gap))}`, tone: 'bad' }),
 };
 
 /** Formats a fencing token as its term number and count. */
@@ -121,7 +125,7 @@ function describeToken(value: unknown): string {
 /** Events of the lock and the ledger. Entering the critical section is routine. */
 const mutexDescribers: Readonly<Record<string, Describer>> = {
   'mutex.entered': (e, name) => ({
-    text: `${name} entered the critical section after ${span(toNumber(e.waited))}, ${describeToken(e.token)}`,
+    text: `${name} entered the critical section after ${formatTimeSpan(toNumber(e.waited))}, ${describeToken(e.token)}`,
     tone: 'plain',
     routine: true,
   }),
@@ -157,27 +161,28 @@ const describers: Readonly<Record<string, Describer>> = {
     tone: e.status === 'synchronized' ? 'good' : e.status === 'disrupted' ? 'bad' : 'warn',
   }),
   'berkeley.round-finished': (e, name) => ({
-    text: `${name}’s round ${text(e.round)}: ${text(e.agreeing)} of ${text(e.heard)} clocks agree; their average is ${signed(toNumber(e.average))} from its own clock`,
+    text: `${name}’s round ${text(e.round)}: ${text(e.agreeing)} of ${text(e.heard)} clocks agree; their average is ${formatSigned(toNumber(e.average))} from its own clock`,
     tone: 'plain',
     routine: true,
   }),
   'berkeley.round-refused': (e, name) => ({ text: `${name} abandoned round ${text(e.round)}${reasonSuffix(e.reason)}`, tone: 'warn', routine: true }),
-  'berkeley.adjusted': (e, name) => (e.how === 'step' ? { text: `${name} stepped its clock by ${signed(toNumber(e.by))}`, tone: 'warn' } : undefined),
+  'berkeley.adjusted': (e, name) =>
+    e.how === 'step' ? { text: `${name} stepped its clock by ${formatSigned(toNumber(e.by))}`, tone: 'warn' } : undefined,
   'cristian.read': (e, name, nameOf) =>
     e.how === 'step'
-      ? { text: `${name} stepped its clock by ${signed(toNumber(e.by))} to ${nameOf(e.of)}’s time`, tone: 'warn' }
-      : { text: `${name} read ${nameOf(e.of)}’s clock and corrects by ${signed(toNumber(e.by))}`, tone: 'plain', routine: true },
+      ? { text: `${name} stepped its clock by ${formatSigned(toNumber(e.by))} to ${nameOf(e.of)}’s time`, tone: 'warn' }
+      : { text: `${name} read ${nameOf(e.of)}’s clock and corrects by ${formatSigned(toNumber(e.by))}`, tone: 'plain', routine: true },
   'cristian.failed': (e, name, nameOf) => ({
     text: `${name} could not read ${nameOf(e.of)}’s clock${e.reason === 'contradiction' ? ': the replies contradict each other' : reasonSuffix(e.reason)}`,
     tone: 'warn',
     routine: true,
   }),
   'cristian.disproved': (e, name) => ({
-    text: `${name} no longer assumes a minimum delay: a round trip took ${span(toNumber(e.roundTrip))}, but the assumed one-way minimum was ${span(toNumber(e.leastDelay))}`,
+    text: `${name} no longer assumes a minimum delay: a round trip took ${formatTimeSpan(toNumber(e.roundTrip))}, but the assumed one-way minimum was ${formatTimeSpan(toNumber(e.leastDelay))}`,
     tone: 'warn',
   }),
   'marzullo.selected': (e, name, nameOf) => ({
-    text: `${name} ${e.how === 'step' ? `stepped its clock by ${signed(toNumber(e.by))}` : `corrects by ${signed(toNumber(e.by))}`}: ${describeSelection(e, nameOf)}`,
+    text: `${name} ${e.how === 'step' ? `stepped its clock by ${formatSigned(toNumber(e.by))}` : `corrects by ${formatSigned(toNumber(e.by))}`}: ${describeSelection(e, nameOf)}`,
     ...(e.how === 'step' ? { tone: 'warn' } : { tone: 'plain', routine: true }),
   }),
   'marzullo.refused': (e, name) => ({
@@ -186,7 +191,7 @@ const describers: Readonly<Record<string, Describer>> = {
     routine: true,
   }),
   'berkeley.excluded': (e, name, nameOf) => ({
-    text: `${name} excludes ${nameOf(e.of)} from the average: ${e.why === 'frozen' ? 'its clock is frozen' : 'its clock was outside the tolerance (gamma) three times'}; the offset is ${signed(toNumber(e.offset))}`,
+    text: `${name} excludes ${nameOf(e.of)} from the average: ${e.why === 'frozen' ? 'its clock is frozen' : 'its clock was outside the tolerance (gamma) three times'}; the offset is ${formatSigned(toNumber(e.offset))}`,
     tone: 'bad',
   }),
   'berkeley.readmitted': (e, name, nameOf) => ({ text: `${name} includes ${nameOf(e.of)} in the average again`, tone: 'good' }),
@@ -202,7 +207,7 @@ const describers: Readonly<Record<string, Describer>> = {
   'node.lies': (e, name, nameOf) =>
     e.by === 0
       ? { text: `${name} reports its real clock again`, tone: 'good' }
-      : { text: `${name} lies about its clock by ${signed(toNumber(e.by))}, to ${formatNames(e.to, nameOf) || 'all nodes'}`, tone: 'bad' },
+      : { text: `${name} lies about its clock by ${formatSigned(toNumber(e.by))}, to ${formatNames(e.to, nameOf) || 'all nodes'}`, tone: 'bad' },
   'node.started': (_, name) => ({ text: `${name} started`, tone: 'good' }),
   'node.stopped': (e, name) => (e.how === 'left' ? { text: `${name} shut down cleanly`, tone: 'plain' } : { text: `${name} crashed`, tone: 'bad' }),
   'command.result': (e, name) => ({
@@ -216,7 +221,7 @@ export const withNames = (reason: string, nameOf: (id: unknown) => string): stri
   reason.replaceAll(/\b\d+(?= (?:is suspected|leads, which|still runs))/g, (id) => nameOf(Number(id)));
 
 /** Returns the sentence for an event, or `undefined` if the event does not belong in the log. */
-export function describe(event: ConsoleEvent, nameOf: (id: unknown) => string): Sentence | undefined {
+export function toLogSentence(event: ConsoleEvent, nameOf: (id: unknown) => string): Sentence | undefined {
   const sentence = Object.hasOwn(describers, event.kind) ? describers[event.kind]?.(event, nameOf(event.node), nameOf) : undefined;
   return sentence && { ...sentence, text: withNames(sentence.text, nameOf) };
 }

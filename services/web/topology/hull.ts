@@ -18,7 +18,7 @@ export function hullOf(points: readonly Point[]): readonly Point[] {
 }
 
 /** Returns the hull as an SVG path. With a thick, round stroke it surrounds the points, even if there are only one or two. */
-export const outline = (points: readonly Point[]): string =>
+export const hullPath = (points: readonly Point[]): string =>
   points.length === 0
     ? ''
     : `M${hullOf(points)

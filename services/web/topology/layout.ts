@@ -6,9 +6,9 @@
  * member, and the ledger moves off centre if two members are opposite each other.
  */
 import type { Role } from '../../console/protocol/live-frames.ts';
-import { fromSegment } from '../spacetime/hit.ts';
+import { distanceToSegment } from '../spacetime/hit.ts';
 
-export interface Placeable {
+export interface LayoutNode {
   readonly id: number;
   readonly name: string;
   readonly role: Role;
@@ -39,7 +39,7 @@ const maxSmallDevices = 2;
 const ledgerScale = 0.9;
 
 /** Returns the layout with the largest faces that fit. `fontSize` is in pixels. */
-export function arrange(cluster: readonly Placeable[], width: number, height: number, fontSize = 14): Layout {
+export function computeLayout(cluster: readonly LayoutNode[], width: number, height: number, fontSize = 14): Layout {
   const labelHeight = Math.round(labelLines * fontSize) + 2;
   let radius = Math.max(minRadius, Math.round(Math.min(64, height * 0.108, width * 0.064)));
   let positions = placeNodes(cluster, width, height, radius, labelHeight);
@@ -61,12 +61,12 @@ const isCrowded = (all: readonly Point[], radius: number, labelHeight: number, h
     all.some(({ x, y }) => y > upper.y + radius && Math.abs(x - upper.x) < radius + halfWidth && y - upper.y < 2 * radius + labelHeight),
   );
 
-const isSmallCluster = (cluster: readonly Placeable[]): boolean =>
+const isSmallCluster = (cluster: readonly LayoutNode[]): boolean =>
   cluster.filter(({ role }) => role === 'member').length <= maxSmallMembers &&
   cluster.filter(({ role }) => role === 'device').length <= maxSmallDevices;
 
 /** Whether a link from a member to any other node passes through the face of a third node. */
-function hasBlockedLink(cluster: readonly Placeable[], positions: ReadonlyMap<number, Point>, radius: number): boolean {
+function hasBlockedLink(cluster: readonly LayoutNode[], positions: ReadonlyMap<number, Point>, radius: number): boolean {
   const faces = cluster.map(({ id, role }) => ({ id, role, ...(positions.get(id) as Point) }));
   return faces.some(
     (a) =>
@@ -74,13 +74,13 @@ function hasBlockedLink(cluster: readonly Placeable[], positions: ReadonlyMap<nu
       faces.some((b) =>
         faces.some(({ id, role, x, y }) => {
           const size = role === 'ledger' ? radius * ledgerScale : radius;
-          return id !== a.id && id !== b.id && fromSegment([a.x, a.y], [b.x, b.y], x, y) < size;
+          return id !== a.id && id !== b.id && distanceToSegment([a.x, a.y], [b.x, b.y], x, y) < size;
         }),
       ),
   );
 }
 
-function placeNodes(cluster: readonly Placeable[], width: number, height: number, radius: number, labelHeight: number): ReadonlyMap<number, Point> {
+function placeNodes(cluster: readonly LayoutNode[], width: number, height: number, radius: number, labelHeight: number): ReadonlyMap<number, Point> {
   const members = cluster.filter(({ role }) => role === 'member').toSorted((a, b) => a.id - b.id);
   const devices = cluster.filter(({ role }) => role === 'device').toSorted((a, b) => a.id - b.id);
   const top = radius + crownHeight + 6;
@@ -117,7 +117,7 @@ function placeNodes(cluster: readonly Placeable[], width: number, height: number
 }
 
 /** Returns the segment between two nodes, from the edge of one face to the edge of the other. */
-export function between(from: Point, to: Point, radius: number): readonly [Point, Point] {
+export function segmentBetween(from: Point, to: Point, radius: number): readonly [Point, Point] {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy) || 1;
   const [x, y] = [(dx / length) * radius, (dy / length) * radius];
@@ -128,7 +128,7 @@ export function between(from: Point, to: Point, radius: number): readonly [Point
 }
 
 /** Returns the point at `fraction` of the distance between two points. */
-export const along = (from: Point, to: Point, fraction: number): Point => ({
+export const pointAlong = (from: Point, to: Point, fraction: number): Point => ({
   x: from.x + (to.x - from.x) * fraction,
   y: from.y + (to.y - from.y) * fraction,
 });

@@ -4,15 +4,15 @@ import type { Message } from '../history/messages.ts';
 import { colour } from '../styles/colours.ts';
 import { familyOf, type Shape, shapeOf } from '../styles/message-style.ts';
 import type { Flight } from './flight.ts';
-import { along, between, type Layout, type Point } from './layout.ts';
+import { type Layout, type Point, pointAlong, segmentBetween } from './layout.ts';
 
-export interface Drawn {
+export interface DrawnMessage {
   readonly message: Message;
   readonly flight: Flight;
 }
 
 /** More messages than this at once are unreadable. */
-export const most = 150;
+export const maxDrawnMessages = 150;
 /** Up to this many moving messages get labels at any speed. */
 const maxLabelledMessages = 6;
 /** The minimum distance from the centre of a message label to a face, in pixels. */
@@ -34,27 +34,27 @@ const nodeRects = ({ positions: places, radius }: Layout): OccupiedRect[] =>
   ]);
 
 /** Returns a message's path between the edges of two faces, and its current position on that path. */
-export function wayOf(
+export function messagePathOf(
   { positions: places, radius }: Layout,
-  { message, flight }: Drawn,
+  { message, flight }: DrawnMessage,
 ): { readonly from: Point; readonly to: Point; readonly at: Point } | undefined {
   const [a, b] = [places.get(message.from), places.get(message.to)];
   if (a === undefined || b === undefined) return undefined;
-  const [from, to] = between(a, b, radius + 7);
-  return { from, to, at: along(from, to, flight.progress) };
+  const [from, to] = segmentBetween(a, b, radius + 7);
+  return { from, to, at: pointAlong(from, to, flight.progress) };
 }
 
-export function paintFlights(ctx: CanvasRenderingContext2D, layout: Layout, drawn: readonly Drawn[], forceLabels: boolean): void {
+export function paintFlights(ctx: CanvasRenderingContext2D, layout: Layout, drawn: readonly DrawnMessage[], forceLabels: boolean): void {
   const size = Math.max(4, Math.min(8, layout.radius / 6));
   const occupied = nodeRects(layout);
   const hasLabels = forceLabels || drawn.filter(({ flight }) => flight.is !== 'streak').length <= maxLabelledMessages;
   for (const item of drawn) {
-    const path = wayOf(layout, item);
+    const path = messagePathOf(layout, item);
     if (path === undefined) continue;
     const { from, to, at } = path;
     // Keep the label away from the faces, which would cover it.
     const edge = Math.min(0.5, labelClearance / Math.max(1, Math.hypot(to.x - from.x, to.y - from.y)));
-    const labelPosition = along(from, to, Math.min(1 - edge, Math.max(edge, item.flight.progress)));
+    const labelPosition = pointAlong(from, to, Math.min(1 - edge, Math.max(edge, item.flight.progress)));
     const { message, flight } = item;
     ctx.globalAlpha = flight.opacity;
     ctx.strokeStyle = ctx.fillStyle = colour(familyOf(message.kind));

@@ -1,9 +1,9 @@
 /** Finds the links that the active faults cut or degrade (with delay, loss and so on). */
 import type { FaultView } from '../../console/protocol/live-frames.ts';
-import type { Placeable } from './layout.ts';
+import type { LayoutNode } from './layout.ts';
 import type { Pair } from './structure.ts';
 
-export interface ShapedLink {
+export interface FaultyLink {
   readonly pair: Pair;
   readonly is: 'cut' | 'worse';
   /** The label, such as `delay constant:50ms`. It is empty for a cut, which has a symbol instead. */
@@ -22,15 +22,15 @@ const includesNode = (side: readonly string[] | undefined, name: string): boolea
   side === undefined || side.includes('all') || side.includes(name);
 
 /** Returns the most severe fault, in either direction, of each link between two of `nodes`. */
-export function shapedLinks(faults: readonly Pick<FaultView, 'verb' | 'args'>[], nodes: readonly Placeable[]): readonly ShapedLink[] {
+export function findFaultyLinks(faults: readonly Pick<FaultView, 'verb' | 'args'>[], nodes: readonly LayoutNode[]): readonly FaultyLink[] {
   return nodes.flatMap((a, i) =>
-    nodes.slice(i + 1).flatMap((b): readonly ShapedLink[] => {
+    nodes.slice(i + 1).flatMap((b): readonly FaultyLink[] => {
       const pair: Pair = [a.id, b.id];
-      let found: ShapedLink | undefined;
+      let found: FaultyLink | undefined;
       for (const { verb, args } of faults) {
         const sides = sidesOf(args[0]);
         if (verb === 'partition') {
-          const sideIndexOf = ({ name }: Placeable): number => sides.findIndex((side) => side.includes(name));
+          const sideIndexOf = ({ name }: LayoutNode): number => sides.findIndex((side) => side.includes(name));
           if (sideIndexOf(a) !== -1 && sideIndexOf(b) !== -1 && sideIndexOf(a) !== sideIndexOf(b)) return [{ pair, is: 'cut', text: '' }];
         }
         const [one, other] = sides;

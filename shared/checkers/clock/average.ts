@@ -4,22 +4,22 @@
  * The correct clocks are the majority that truly agree. A round may misread them by up to the error that it reports. Only averaging rules that reject
  * outliers guarantee this invariant. The plain mean and the historical rule do not, and exist to demonstrate the failure.
  */
-import { type Average, liars as trimmed } from '../../clocks/agreement.ts';
+import { type Average, toleratedFaults as trimmed } from '../../clocks/agreement.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
-import { type ClockLine, errorAt, pendingAt } from '../../oracle.ts';
+import { type ClockSegment, errorAt, pendingAt } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
-import { type Duration, format, longest, minus, none, shortest, sum } from '../../time.ts';
+import { type Duration, formatOffset, longest, minus, none, shortest, sum } from '../../time.ts';
 import { forever } from '../breaches.ts';
-import { type Hosts, withinHosts } from '../hosts.ts';
+import { type Hosts, hostClockUncertainty } from '../hosts.ts';
 import type { Observer } from '../observer.ts';
-import { clocks } from '../rests.ts';
-import type { Rule } from '../rule.ts';
-import type { Line, Lines } from './bound.ts';
+import { clockAssumptions } from '../rests.ts';
+import type { InvariantChecker } from '../rule.ts';
+import type { SegmentEvent, SegmentsByNode } from './bound.ts';
 
 /** The assumptions that a clock must satisfy to count as correct. */
 const correctClockAssumptions = ['honest-clocks', 'bounded-drift', 'continuous-clocks'] as const;
-export const unguarded: readonly Average[] = ['mean', 'historical'];
+export const rulesWithoutOutlierCheck: readonly Average[] = ['mean', 'historical'];
 /** The averaging rules that use the largest set of agreeing clocks. */
 const majorityRules: readonly Average[] = ['gamma', 'historical'];
 
@@ -28,9 +28,9 @@ interface Settings {
   readonly gamma: Duration;
 }
 
-export function average(segments: Lines, hosts: Hosts, observer: Observer, { configured, gamma }: Settings): Rule {
+export function averageChecker(segments: SegmentsByNode, hosts: Hosts, observer: Observer, { configured, gamma }: Settings): InvariantChecker {
   const { cluster } = observer;
-  const findings = observer.createFindings('berkeley.average', clocks.average);
+  const findings = observer.createFindings('berkeley.average', clockAssumptions.average);
   /** By coordinator: the maximum error of the readings in its current round. */
   const readingErrors = new Map<NodeId, Duration>();
   /** By coordinator: the offsets that it has read in its current round. */
@@ -51,8 +51,8 @@ export function average(segments: Lines, hosts: Hosts, observer: Observer, { con
     const averagedSegments = averaged.flatMap((id) => segments.get(id) ?? []);
     if (own === undefined || averagedSegments.length < averaged.length || [coordinator, ...averaged].some((id) => disturbed.has(id))) return;
     rounds += 1;
-    const target = (segment: ClockLine): number => errorAt(segment, at) + pendingAt(segment, at);
-    const offsetOf = (segment: Line): Duration => (target(segment) - target(own)) as Duration;
+    const target = (segment: ClockSegment): number => errorAt(segment, at) + pendingAt(segment, at);
+    const offsetOf = (segment: SegmentEvent): Duration => (target(segment) - target(own)) as Duration;
     const offsets = averagedSegments.map(offsetOf);
     // Comparing clocks across hosts adds uncertainty. It does not widen the allowed range, but a violation that it could explain is marked as unsure.
     const hostUncertainty = longest(none, ...averaged.map((id) => hosts.uncertaintyBetween(coordinator, id)));
@@ -65,13 +65,16 @@ export function average(segments: Lines, hosts: Hosts, observer: Observer, { con
     const faulty = averaged.filter((id) => !meetsAssumptions(id, correctClockAssumptions));
     const isJumping = observer.brokenAssumptions.findExplanation(['continuous-clocks'], { since: at, at, of: [coordinator] })?.until === forever;
     const reportViolation = (why: string, isPulled = false): boolean =>
-      findings.recordEvent(event, `a round of ${cluster.name(coordinator)} moved the group by ${format(moved)}, ${why}`, {
+      findings.recordEvent(event, `a round of ${cluster.name(coordinator)} moved the group by ${formatOffset(moved)}, ${why}`, {
         // No rule tolerates more than a minority of lying, frozen, drifting or jumping clocks among those that replied, which may be few. Also, if
         // the coordinator's own clock is frozen, drifts too fast or keeps jumping, it misreads all peers by more than it can detect.
         ...(isPulled || faulty.length > toleratedBy(rule, averaged.length)
-          ? { assumptions: [...clocks.average, ...correctClockAssumptions], about: faulty }
-          : { assumptions: [...clocks.average, 'bounded-drift', ...(isJumping ? (['continuous-clocks'] as const) : [])], about: [coordinator] }),
-        ...(hostUncertainty === none ? {} : { unsure: withinHosts(averaged, at, hostUncertainty) }),
+          ? { assumptions: [...clockAssumptions.average, ...correctClockAssumptions], about: faulty }
+          : {
+              assumptions: [...clockAssumptions.average, 'bounded-drift', ...(isJumping ? (['continuous-clocks'] as const) : [])],
+              about: [coordinator],
+            }),
+        ...(hostUncertainty === none ? {} : { unsure: hostClockUncertainty(averaged, at, hostUncertainty) }),
       });
     if (agreeing.length === 0 && majorityRules.includes(rule)) {
       reportViolation('although no majority of the clocks agrees');
@@ -90,7 +93,7 @@ export function average(segments: Lines, hosts: Hosts, observer: Observer, { con
     const pull = (side: -1 | 1): number => beyond.reduce((all, by) => all + Math.max(0, side * by), 0) / averaged.length;
     const isPulled = majorityRules.includes(rule) && moved >= low - readingError - pull(-1) && moved <= high + readingError + pull(1);
     reportViolation(
-      `but the correct clocks are in [${format(low)}, ${format(high)}], with a reading error of at most ${format(readingError)}`,
+      `but the correct clocks are in [${formatOffset(low)}, ${formatOffset(high)}], with a reading error of at most ${formatOffset(readingError)}`,
       isPulled,
     );
   }

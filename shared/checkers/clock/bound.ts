@@ -5,31 +5,35 @@
  * Between two breakpoints, every clock, offset and bound is linear. So a bound that holds at both ends of a segment holds at every instant in
  * between.
  */
-import { remembered } from '../../clocks/estimation/steady-rates.ts';
+import { steadyWindow } from '../../clocks/estimation/steady-rates.ts';
 import type { EventOf } from '../../history.ts';
-import { type ClockAt, type ClockLine, clockAt, holds } from '../../oracle.ts';
+import { type ClockAt, type ClockSegment, clockAt, isWithinBound } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
-import { format, formatBound, minus, none, sum, type TrueTime } from '../../time.ts';
-import { type Hosts, withinHosts } from '../hosts.ts';
+import { formatBound, formatOffset, minus, none, sum, type TrueTime } from '../../time.ts';
+import { type Hosts, hostClockUncertainty } from '../hosts.ts';
 import type { Observer } from '../observer.ts';
-import { clocks } from '../rests.ts';
-import type { Fold } from '../rule.ts';
+import { clockAssumptions } from '../rests.ts';
+import type { EventHandlers } from '../rule.ts';
 import type { Verdict } from '../verdict.ts';
 
-export type Line = EventOf<'clock.line'>;
-export type Lines = ReadonlyMap<NodeId, Line>;
+export type SegmentEvent = EventOf<'clock.line'>;
+export type SegmentsByNode = ReadonlyMap<NodeId, SegmentEvent>;
 
-export function bounds(observer: Observer, hosts: Hosts) {
+export function boundChecker(observer: Observer, hosts: Hosts) {
   /** The current clock segment of each node. The other invariants receive each event first, so they see this map as it was just before the event. */
-  const segments = new Map<NodeId, Line>();
+  const segments = new Map<NodeId, SegmentEvent>();
   /** The two kinds of bound. `memory` is the maximum age of the exchanges that a bound is based on. */
   const boundKinds = [
-    { findings: observer.createFindings('clock.bound', clocks.bound), of: ({ boundUs }: ClockAt) => boundUs, memory: none },
-    { findings: observer.createFindings('clock.steady', clocks.steady), of: ({ steadyUs }: ClockAt) => steadyUs ?? null, memory: remembered },
+    { findings: observer.createFindings('clock.bound', clockAssumptions.bound), of: ({ boundUs }: ClockAt) => boundUs, memory: none },
+    {
+      findings: observer.createFindings('clock.steady', clockAssumptions.steady),
+      of: ({ steadyUs }: ClockAt) => steadyUs ?? null,
+      memory: steadyWindow,
+    },
   ].map((boundKind) => ({ ...boundKind, checked: 0, contained: 0, ofFollowers: 0 }));
-  const leaderOf = ({ leader }: Line): ClockLine | undefined => (leader === null ? undefined : segments.get(leader));
+  const leaderOf = ({ leader }: SegmentEvent): ClockSegment | undefined => (leader === null ? undefined : segments.get(leader));
 
-  function checkSegment(segment: Line, at: TrueTime): void {
+  function checkSegment(segment: SegmentEvent, at: TrueTime): void {
     const { node, leader } = segment;
     const clock = clockAt(segment, leaderOf(segment), at);
     const of = leader === null ? [node] : [node, leader];
@@ -42,14 +46,14 @@ export function bounds(observer: Observer, hosts: Hosts) {
       boundKind.checked += 1;
       // The leader's offset to itself is zero by definition, and is no evidence.
       if (leader !== node) boundKind.ofFollowers += 1;
-      if (holds({ offsetUs, trueOffsetUs, boundUs: minus(bound, hostUncertainty) })) boundKind.contained += 1;
+      if (isWithinBound({ offsetUs, trueOffsetUs, boundUs: minus(bound, hostUncertainty) })) boundKind.contained += 1;
       else {
-        const unsure = holds({ offsetUs, trueOffsetUs, boundUs: sum(bound, hostUncertainty) })
-          ? { unsure: withinHosts(of, at, hostUncertainty) }
+        const unsure = isWithinBound({ offsetUs, trueOffsetUs, boundUs: sum(bound, hostUncertainty) })
+          ? { unsure: hostClockUncertainty(of, at, hostUncertainty) }
           : {};
-        const message = `${observer.cluster.name(node)} reports an offset of ${format(offsetUs)} ${formatBound(bound)}, but the true offset is ${format(trueOffsetUs)}`;
+        const message = `${observer.cluster.name(node)} reports an offset of ${formatOffset(offsetUs)} ${formatBound(bound)}, but the true offset is ${formatOffset(trueOffsetUs)}`;
         // A jump or a lie that is smaller than the delays causes no contradiction, so the node keeps using the exchanges from before it.
-        const or = { at, since: (segment.trueUs - boundKind.memory) as TrueTime, of, assumptions: clocks.bound };
+        const or = { at, since: (segment.trueUs - boundKind.memory) as TrueTime, of, assumptions: clockAssumptions.bound };
         boundKind.findings.record({ at, since: segment.trueUs, of, or, ...unsure, description: message, proof: [segment] });
       }
     }
@@ -62,7 +66,7 @@ export function bounds(observer: Observer, hosts: Hosts) {
   /** Forgets the node's clock until it reports its next segment. */
   const forget = (node: NodeId): boolean => segments.delete(node);
 
-  const on: Fold = {
+  const on: EventHandlers = {
     'clock.line': (event) => {
       const { node, trueUs: at } = event;
       // Check both the end of the old segment and the start of the new one.
@@ -79,7 +83,7 @@ export function bounds(observer: Observer, hosts: Hosts) {
   };
   return {
     on,
-    segments: segments as Lines,
+    segments: segments as SegmentsByNode,
     check,
     forget,
     /** The clock of `node` at `at`, according to its current segment. */

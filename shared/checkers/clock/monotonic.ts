@@ -2,16 +2,16 @@
 import type { EventOf } from '../../history.ts';
 import { errorAt } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
-import { ms } from '../breaches.ts';
+import { formatMs } from '../breaches.ts';
 import type { Observer } from '../observer.ts';
-import { clocks } from '../rests.ts';
-import type { Rule } from '../rule.ts';
-import type { Lines } from './bound.ts';
+import { clockAssumptions } from '../rests.ts';
+import type { InvariantChecker } from '../rule.ts';
+import type { SegmentsByNode } from './bound.ts';
 
 const rounding = 3;
 
-export function monotonic(segments: Lines, observer: Observer): Rule {
-  const findings = observer.createFindings('clock.monotonic', clocks.monotonic);
+export function monotonicChecker(segments: SegmentsByNode, observer: Observer): InvariantChecker {
+  const findings = observer.createFindings('clock.monotonic', clockAssumptions.monotonic);
   /** The clocks that were just stepped instead of slewed. */
   const stepped = new Set<NodeId>();
   let segmentCount = 0;
@@ -31,7 +31,7 @@ export function monotonic(segments: Lines, observer: Observer): Rule {
           findings.recordEvent(segment, `${observer.cluster.name(node)} ${problem}`, { of: [node], after: before, since: segment.trueUs });
         segmentCount += 1;
         if (segment.ratePpm < -1_000_000) reportViolation('runs backwards');
-        if (back > rounding && !isRecorded) reportViolation(`went back by ${ms(back)}`);
+        if (back > rounding && !isRecorded) reportViolation(`went back by ${formatMs(back)}`);
       },
     },
     verdicts: (at) =>

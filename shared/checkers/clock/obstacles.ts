@@ -8,21 +8,21 @@ import { isClockKind } from '../../clocks/index.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Duration, TrueTime } from '../../time.ts';
-import { type Breach, ms } from '../breaches.ts';
+import { type BrokenAssumption, formatMs } from '../breaches.ts';
 import type { Observer } from '../observer.ts';
-import type { clocks } from '../rests.ts';
-import type { Fold } from '../rule.ts';
-import type { Lines } from './bound.ts';
+import type { clockAssumptions } from '../rests.ts';
+import type { EventHandlers } from '../rule.ts';
+import type { SegmentsByNode } from './bound.ts';
 
-export interface Obstacle extends Pick<Breach, 'description'> {
-  readonly assumption: (typeof clocks.progress)[number];
+export interface Obstacle extends Pick<BrokenAssumption, 'description'> {
+  readonly assumption: (typeof clockAssumptions.progress)[number];
 }
 
 /** A running node sends or receives in every period. One that records nothing for this many periods may be paused, which no event reports. */
 const silentPeriods = 2;
 
-export function obstacles(
-  segments: Lines,
+export function trackObstacles(
+  segments: SegmentsByNode,
   { cluster, brokenAssumptions: breaches }: Observer,
   limits: { readonly period: Duration; readonly longestDelay: Duration },
 ) {
@@ -46,7 +46,7 @@ export function obstacles(
   }
   const noteRefusal = ({ node, trueUs }: HistoryEvent, why: string): void =>
     note(own, node, trueUs, 'agreeing-clocks', `${name(node)} refused a correction: ${why}`);
-  const describeSilence = (node: NodeId, length: number): string => `${name(node)} recorded no event for ${ms(length)}, and may be paused`;
+  const describeSilence = (node: NodeId, length: number): string => `${name(node)} recorded no event for ${formatMs(length)}, and may be paused`;
 
   function handleLoss(event: EventOf<'message.dropped' | 'message.unanswered'>): void {
     const { node, to, message } = event;
@@ -77,7 +77,7 @@ export function obstacles(
       const { node, from, message, delayUs } = event;
       if (message.kind === 'berkeley.report') answered.add(node);
       if (delayUs < limits.longestDelay || !isClockKind(message.kind)) return;
-      const says = `${message.kind} from ${name(from)} to ${name(node)} took ${ms(delayUs)}, but timeouts allow for only ${ms(limits.longestDelay)}`;
+      const says = `${message.kind} from ${name(from)} to ${name(node)} took ${formatMs(delayUs)}, but timeouts allow for only ${formatMs(limits.longestDelay)}`;
       noteLink(event, from, 'bounded-delay', says);
     },
     'berkeley.ignored': handleIgnored,
@@ -88,7 +88,7 @@ export function obstacles(
       answered.delete(node) && note(ofLeader, node, trueUs, 'agreeing-clocks', `${name(node)} refused a round: ${reason}`),
     'cristian.failed': (event) => event.reason !== 'timeout' && noteRefusal(event, event.reason),
     'marzullo.refused': (event) => noteRefusal(event, event.reason),
-  } satisfies Fold;
+  } satisfies EventHandlers;
 
   /** Finds the obstacle that prevented a correction of `node` between `since` and `at`. */
   function find(node: NodeId, since: TrueTime, at: TrueTime): Obstacle | undefined {

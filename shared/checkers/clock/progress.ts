@@ -11,10 +11,10 @@ import type { NodeConfig } from '../../node.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, half, longest, microseconds, shortest, type TrueTime } from '../../time.ts';
 import type { Observer } from '../observer.ts';
-import type { Rule } from '../rule.ts';
-import { finding, type Verdict } from '../verdict.ts';
-import type { Lines } from './bound.ts';
-import { type Obstacle, obstacles } from './obstacles.ts';
+import type { InvariantChecker } from '../rule.ts';
+import { type Verdict, verdictKindOf } from '../verdict.ts';
+import type { SegmentsByNode } from './bound.ts';
+import { type Obstacle, trackObstacles } from './obstacles.ts';
 
 export interface ProgressLimits {
   /** The wait before the first reading. */
@@ -38,12 +38,12 @@ export function progressLimitsOf(config: Pick<NodeConfig, 'cristian' | 'berkeley
 /** A follower is overdue after this many periods without a correction. */
 const overduePeriods = 5;
 
-export function progress(segments: Lines, observer: Observer, limits: ProgressLimits): Rule {
+export function progressChecker(segments: SegmentsByNode, observer: Observer, limits: ProgressLimits): InvariantChecker {
   const { cluster } = observer;
   // `trackObstacles` checks the assumptions, and only for a follower that is overdue.
   const findings = observer.createFindings('clock.progress', []);
   const window = microseconds(overduePeriods * limits.period);
-  const tracker = obstacles(segments, observer, limits);
+  const tracker = trackObstacles(segments, observer, limits);
   /** For each running member or device: the event of its start or of its last correction. */
   const latest = new Map<NodeId, HistoryEvent>();
   /** The events in `latest` for which a violation was already reported. */
@@ -79,7 +79,7 @@ export function progress(segments: Lines, observer: Observer, limits: ProgressLi
     const [first] = overdue;
     if (first?.obstacle === undefined || found.some(({ verdict }) => verdict !== 'holds')) return found;
     const detail = `${summary}; ${describe(first.last, at)}; ${first.obstacle.description}`;
-    return [{ rule: 'clock.progress', verdict: finding(corrections === 0, first.obstacle.assumption), detail }];
+    return [{ rule: 'clock.progress', verdict: verdictKindOf(corrections === 0, first.obstacle.assumption), detail }];
   }
 
   return {

@@ -3,14 +3,14 @@
  * lets any node lead. In the safe variant this needs a live majority; without one, no node may lead. Also checks that there is no election storm.
  */
 import type { ElectionConfig } from '../../elections/config.ts';
-import { aboutElection } from '../../elections/index.ts';
-import { longestDelay } from '../../elections/may-call.ts';
+import { electionDescriptorOf } from '../../elections/index.ts';
+import { maxElectionBackoff } from '../../elections/may-call.ts';
 import { majority } from '../../elections/safe-bully/votes.ts';
 import type { EventOf } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
 import type { Observer } from '../observer.ts';
-import type { Rule } from '../rule.ts';
+import type { InvariantChecker } from '../rule.ts';
 import type { Verdict } from '../verdict.ts';
 
 /** More elections than this on one node within a minute are a storm. */
@@ -18,9 +18,9 @@ const maxElectionsPerMinute = 20;
 const minute = seconds(60);
 
 /** `laps` returns the part of the settling time that depends on the cluster size. The aftermath of a broken assumption covers the rest. */
-export function agreement({ algorithm, mode, begins }: ElectionConfig, observer: Observer, laps: () => Duration): Rule {
+export function agreement({ algorithm, mode, begins }: ElectionConfig, observer: Observer, laps: () => Duration): InvariantChecker {
   const { cluster } = observer;
-  const { anyLeads, liveness } = aboutElection(algorithm, mode);
+  const { anyLeads, liveness } = electionDescriptorOf(algorithm, mode);
   /** The assumptions whose failure can delay a running election. Its timeouts run on the hardware clocks. */
   const disturbances = [...liveness.filter((assumption) => assumption !== 'stable-membership'), 'bounded-drift' as const];
   const agreed = observer.createFindings('election.agreement', liveness);
@@ -50,7 +50,7 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
     // In manual mode, no election has been requested since that stop.
     const since = begins !== 'by-itself' && noElectionSince !== undefined ? noElectionSince : ((at - laps()) as TrueTime);
     // A disturbed election may be retried only after a backoff.
-    const backoffWindow = { at, since: (since - longestDelay) as TrueTime, about: cluster.ids, assumptions: disturbances };
+    const backoffWindow = { at, since: (since - maxElectionBackoff) as TrueTime, about: cluster.ids, assumptions: disturbances };
     return [agreed.verdict(at, '', { at, since, or: backoffWindow, description: says, proof: [] })];
   }
 

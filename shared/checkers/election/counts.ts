@@ -1,22 +1,22 @@
 /** Compares the measured message cost of an election with its algorithm's formula. */
 import type { Algorithm, Mode } from '../../elections/config.ts';
-import { type Circumstances as BaseConditions, type Expected, type Limits, type Theory, total } from '../../elections/cost.ts';
-import { aboutElection } from '../../elections/index.ts';
+import { type ElectionConditions as BaseConditions, type ExpectedCount, type ExpectedCounts, type Limits, total } from '../../elections/cost.ts';
+import { electionDescriptorOf } from '../../elections/index.ts';
 import type { MessageCount } from '../../history.ts';
-import { finding, type Verdict } from '../verdict.ts';
+import { type Verdict, verdictKindOf } from '../verdict.ts';
 
-export type { Limits, Theory } from '../../elections/cost.ts';
+export type { ExpectedCounts, Limits } from '../../elections/cost.ts';
 
-export interface Circumstances extends BaseConditions {
+export interface CountConditions extends BaseConditions {
   readonly algorithm: Algorithm;
   readonly mode: Mode;
 }
 
-export function theory(conditions: Circumstances): Theory {
+export function expectedCountsOf(conditions: CountConditions): ExpectedCounts {
   const alive = conditions.ids.filter((id) => !conditions.down.includes(id));
   const initiators = conditions.initiators.filter((id) => alive.includes(id));
   if (initiators.length === 0) return {};
-  return aboutElection(conditions.algorithm, conditions.mode).cost(conditions, {
+  return electionDescriptorOf(conditions.algorithm, conditions.mode).cost(conditions, {
     alive,
     first: Math.min(...initiators),
     initiators: initiators.length,
@@ -24,28 +24,28 @@ export function theory(conditions: Circumstances): Theory {
 }
 
 /** The expected number of delivered messages of all kinds together. */
-export function delivered(expected: Theory): Limits {
+export function totalDelivered(expected: ExpectedCounts): Limits {
   const all = Object.values(expected).flatMap((kind) => kind?.delivered ?? []);
   return { least: total(all.map(({ least }) => least)), most: total(all.map(({ most }) => most)) };
 }
 
 /** Compares measured and expected counts over `runs` runs. `why` explains why the formulas do not apply, and `broken` names the broken assumption. */
-export function judgeCounts(
-  expected: Theory,
+export function checkElectionCounts(
+  expected: ExpectedCounts,
   measured: Readonly<Record<string, MessageCount>>,
   runs: number,
   why: string | undefined,
   broken: string | undefined = why,
 ): Verdict {
-  const kinds = Object.entries(expected) as [string, Expected][];
+  const kinds = Object.entries(expected) as [string, ExpectedCount][];
   const wrong = kinds.flatMap(([kind, limits]) =>
     (['attempted', 'delivered'] as const).flatMap((outcome) =>
       describeMismatch(`${kind} ${outcome}`, measured[kind]?.[outcome] ?? 0, limits[outcome], runs),
     ),
   );
   const sum = total(kinds.map(([kind]) => measured[kind]?.delivered ?? 0));
-  const detail = [`${sum} delivered, expected ${formatLimits(delivered(expected), runs)}`, ...wrong, ...(why === undefined ? [] : [why])];
-  return { rule: 'election.counts', verdict: finding(wrong.length > 0, broken), detail: detail.join('; ') };
+  const detail = [`${sum} delivered, expected ${formatLimits(totalDelivered(expected), runs)}`, ...wrong, ...(why === undefined ? [] : [why])];
+  return { rule: 'election.counts', verdict: verdictKindOf(wrong.length > 0, broken), detail: detail.join('; ') };
 }
 
 const describeMismatch = (what: string, n: number, limits: Limits, runs: number): readonly string[] =>

@@ -2,14 +2,14 @@
  * The faults of a scenario that can keep heartbeats from arriving. A history records neither heartbeats nor a pause that has not ended, so
  * the checker of the failure detector takes these faults from the scenario.
  */
-import { type DetectorConfig, timeout } from '../../detector/heartbeat.ts';
-import { type Deed as Fault, isLinkDeed, isLinkVerb, type LinkDeed, renamed, rulesOfDeed } from '../../faults/deeds.ts';
-import { type Delay, longestOf } from '../../faults/delay.ts';
-import type { Rule } from '../../faults/rules.ts';
+import { type DetectorConfig, detectorTimeout } from '../../detector/heartbeat.ts';
+import { type FaultAction as Fault, isLinkCommandName, isLinkFault, type LinkFault, mapFaultNodes, rulesOfFault } from '../../faults/deeds.ts';
+import { type Delay, maxDelayOf } from '../../faults/delay.ts';
+import type { LinkRule } from '../../faults/rules.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, later, none, type TrueTime } from '../../time.ts';
-import { type Breach, forever } from '../breaches.ts';
+import { type BrokenAssumption, forever } from '../breaches.ts';
 
 interface Entry {
   readonly at: Duration;
@@ -22,24 +22,25 @@ interface Scenario {
   readonly nodes: readonly { readonly id: NodeId; readonly name: string; readonly role: string }[];
   readonly delay: Delay | null;
   readonly loss: number;
-  readonly links?: readonly LinkDeed<string>[];
+  readonly links?: readonly LinkFault<string>[];
   readonly timeline: readonly Entry[];
 }
 
 /** These end a pause, because they resume the process or end it. */
 const pauseEnders: readonly string[] = ['resume', 'kill', 'crash', 'wipe', 'stop', 'restart'];
 
-const affectsHeartbeats = (entry: Entry): entry is TimedFault => isLinkVerb(entry.verb) || ['pause', 'stall', ...pauseEnders].includes(entry.verb);
+const affectsHeartbeats = (entry: Entry): entry is TimedFault =>
+  isLinkCommandName(entry.verb) || ['pause', 'stall', ...pauseEnders].includes(entry.verb);
 
 /** `start` is the true time at which the timeline starts. */
-export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, start: TrueTime): readonly Breach[] {
+export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, start: TrueTime): readonly BrokenAssumption[] {
   const { nodes, loss, delay, links = [] } = scenario;
   const timeline = scenario.timeline.filter(affectsHeartbeats).toSorted((a, b) => a.at - b.at);
   const ids = new Map(nodes.map(({ name, id }) => [name, id]));
   const idOf = (name: string): NodeId => ids.get(name) as NodeId;
   const members = nodes.filter(({ role }) => role === 'member');
 
-  function spanOf(at: Duration, lasts: Duration | undefined, end?: TimedFault): Pick<Breach, 'from' | 'until'> {
+  function spanOf(at: Duration, lasts: Duration | undefined, end?: TimedFault): Pick<BrokenAssumption, 'from' | 'until'> {
     const from = later(start, at);
     return {
       from,
@@ -47,13 +48,13 @@ export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, st
     };
   }
 
-  function brokenByRule(rule: Rule, span: Pick<Breach, 'from' | 'until'>): readonly Breach[] {
+  function brokenByRule(rule: LinkRule, span: Pick<BrokenAssumption, 'from' | 'until'>): readonly BrokenAssumption[] {
     const assumption = brokenBy(rule, detector);
     if (assumption === undefined) return [];
     const does = assumption === 'no-loss' ? 'loses' : 'delays';
     if (rule.from === undefined && rule.to === undefined)
       return [{ assumption, of: [], ...span, description: `every link ${does} heartbeats`, proof: [] }];
-    const among = (ends: Rule['from']): typeof members => members.filter(({ id }) => ends?.includes(id) ?? true);
+    const among = (ends: LinkRule['from']): typeof members => members.filter(({ id }) => ends?.includes(id) ?? true);
     return among(rule.from).flatMap((from) =>
       among(rule.to)
         .filter((to) => to !== from)
@@ -67,12 +68,12 @@ export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, st
     );
   }
 
-  const brokenByLinkFault = (fault: LinkDeed<string>, at: Duration, heal?: TimedFault): readonly Breach[] =>
-    rulesOfDeed(renamed(fault, idOf)).flatMap((rule) => brokenByRule(rule, spanOf(at, 'lasts' in fault ? fault.lasts : undefined, heal)));
+  const brokenByLinkFault = (fault: LinkFault<string>, at: Duration, heal?: TimedFault): readonly BrokenAssumption[] =>
+    rulesOfFault(mapFaultNodes(fault, idOf)).flatMap((rule) => brokenByRule(rule, spanOf(at, 'lasts' in fault ? fault.lasts : undefined, heal)));
 
-  function brokenByFault(fault: TimedFault, i: number): readonly Breach[] {
+  function brokenByFault(fault: TimedFault, i: number): readonly BrokenAssumption[] {
     const next = (isEnd: (other: TimedFault) => boolean): TimedFault | undefined => timeline.find((other, j) => j > i && isEnd(other));
-    if (isLinkDeed<string>(fault)) {
+    if (isLinkFault<string>(fault)) {
       const heal = next(({ verb }) => verb === 'heal');
       return brokenByLinkFault(fault, fault.at, heal);
     }
@@ -94,7 +95,7 @@ export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, st
 }
 
 /** A link rule for one numbered message affects one heartbeat at most, which the detector allows for. */
-export function brokenBy(rule: Rule, detector: DetectorConfig): Assumption | undefined {
+export function brokenBy(rule: LinkRule, detector: DetectorConfig): Assumption | undefined {
   if (rule.nth !== undefined || (rule.message ?? 'heartbeat.beat') !== 'heartbeat.beat') return undefined;
   switch (rule.does) {
     case 'cut':
@@ -106,7 +107,7 @@ export function brokenBy(rule: Rule, detector: DetectorConfig): Assumption | und
     case 'hold':
       return 'bounded-delay';
     case 'delay':
-      return longestOf(rule.delay) > timeout(detector) - detector.every ? 'bounded-delay' : undefined;
+      return maxDelayOf(rule.delay) > detectorTimeout(detector) - detector.every ? 'bounded-delay' : undefined;
     case 'duplicate':
     case 'reorder':
       return undefined;

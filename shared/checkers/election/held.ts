@@ -6,20 +6,20 @@
  * one election at a time. If that did not hold, the verdict gives the reason.
  */
 
-import { objectingTo } from '../../detector/events.ts';
-import { longestTimeout, timeout } from '../../detector/heartbeat.ts';
+import { lowerLeaderReason } from '../../detector/events.ts';
+import { detectorTimeout, maxDetectorTimeout } from '../../detector/heartbeat.ts';
 import type { Algorithm, ElectionConfig, Mode } from '../../elections/config.ts';
-import { aboutElection, electionKinds, isDrawingIn, isElectionKind } from '../../elections/index.ts';
+import { electionDescriptorOf, electionKinds, isElectionKind, isJoinKind } from '../../elections/index.ts';
 import type { EventOf, MessageCount } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../time.ts';
 import type { Observer } from '../observer.ts';
-import type { Fold } from '../rule.ts';
+import type { EventHandlers } from '../rule.ts';
 import type { Verdict } from '../verdict.ts';
-import { judgeCounts, type Theory, theory } from './counts.ts';
+import { checkElectionCounts, type ExpectedCounts, expectedCountsOf } from './counts.ts';
 
-export interface Held {
+export interface FinishedElection {
   readonly algorithm: Algorithm;
   readonly mode: Mode;
   readonly members: readonly NodeId[];
@@ -32,7 +32,7 @@ export interface Held {
   /** The time until the last node accepted a leader, or until the last message if none did. */
   readonly lasted: Duration;
   readonly messages: Readonly<Record<string, MessageCount>>;
-  readonly expected: Theory;
+  readonly expected: ExpectedCounts;
   readonly verdict: Verdict;
 }
 
@@ -71,7 +71,7 @@ interface RunningElection {
 }
 
 /** `configOf` returns the current configuration, which a switch may change. */
-export function elections(
+export function trackElections(
   { cluster, brokenAssumptions: breaches, limits }: Observer,
   { equalDelays, quiet }: Setting,
   configOf: () => ElectionConfig,
@@ -80,10 +80,10 @@ export function elections(
   const invitedAt = new Map<NodeId, TrueTime>();
   let newest: Term | null = null;
   let running: RunningElection | undefined;
-  let finished: Held | undefined;
+  let finished: FinishedElection | undefined;
 
   /** The last election that has finished by `at`. */
-  function last(at: TrueTime): Held | undefined {
+  function last(at: TrueTime): FinishedElection | undefined {
     if (running !== undefined && elapsed(running.last, at) >= (quiet ?? silenceLimit(running.config)) && !awaitsDetector(running, at)) {
       finished = summarise(running);
       running = undefined;
@@ -96,13 +96,13 @@ export function elections(
   /** Whether there is no leader yet, and the future winner may still be waiting for its detector to suspect the higher nodes. */
   function awaitsDetector({ config, down, followed, last: since }: RunningElection, at: TrueTime): boolean {
     const isOpen = config.begins === 'by-itself' && down.length > 0 && followed === undefined && cluster.leaders.length === 0;
-    return isOpen && elapsed(since, at) < longestTimeout(config.detector);
+    return isOpen && elapsed(since, at) < maxDetectorTimeout(config.detector);
   }
 
   /** Longer than any node stays silent during an election. */
   function silenceLimit({ algorithm, mode, answerWithin, coordinatorWithin, lease, detector }: ElectionConfig): Duration {
-    const laps = Math.max(0, aboutElection(algorithm, mode).laps - 1);
-    const grants = mode === 'safe' ? Math.max(lease, 2 * timeout(detector)) : 0;
+    const laps = Math.max(0, electionDescriptorOf(algorithm, mode).laps - 1);
+    const grants = mode === 'safe' ? Math.max(lease, 2 * detectorTimeout(detector)) : 0;
     return (answerWithin + coordinatorWithin + laps * cluster.members.size * answerWithin + grants) as Duration;
   }
 
@@ -124,7 +124,7 @@ export function elections(
     running.last = at;
     running.present.add(node);
     running.starts.push({ node, number, hasJoined: invitedAt.get(node) === at });
-    running.isChallenged ||= running.followed !== undefined && newest !== null && why === objectingTo(newest.node);
+    running.isChallenged ||= running.followed !== undefined && newest !== null && why === lowerLeaderReason(newest.node);
   }
 
   function recordElected({ node, term, trueUs: at }: EventOf<'election.elected'>): void {
@@ -143,7 +143,7 @@ export function elections(
       if (!running.down.includes('to' in event ? event.to : node)) running.outstanding += outcome === 'attempted' ? 1 : -1;
       running.last = trueUs;
       if (outcome === 'attempted') running.present.add(node);
-      if (outcome === 'delivered' && isDrawingIn(kind)) invitedAt.set(node, trueUs);
+      if (outcome === 'delivered' && isJoinKind(kind)) invitedAt.set(node, trueUs);
       const before = running.messages.get(kind) ?? zeroCounts;
       running.messages.set(kind, { ...before, [outcome]: before[outcome] + 1 });
     };
@@ -152,7 +152,7 @@ export function elections(
   function findExemption(election: RunningElection): readonly [why?: string, broken?: Assumption] {
     const { config, began, down, skipped, isChallenged, starts, present, messages, outstanding } = election;
     const { algorithm, mode } = config;
-    const descriptor = aboutElection(algorithm, mode);
+    const descriptor = electionDescriptorOf(algorithm, mode);
     const purposes = [...messages.keys()].map((kind) => descriptor.purposes[kind]);
     if (purposes.includes(undefined)) return ['the nodes ran different election algorithms'];
     // A fault that ended before the election began did not affect it.
@@ -175,7 +175,7 @@ export function elections(
     return mode === 'safe' && purposes.includes('refusal') ? ['votes were refused'] : [];
   }
 
-  function summarise(election: RunningElection): Held {
+  function summarise(election: RunningElection): FinishedElection {
     const { config, began, followed = election.last, starts, present } = election;
     const { algorithm, mode } = config;
     const { ids: members, live, leaders } = cluster;
@@ -185,7 +185,7 @@ export function elections(
     const messages = Object.fromEntries(electionKinds(algorithm, mode).map((kind) => [kind, election.messages.get(kind) ?? zeroCounts]));
     const followedBy = [...present].flatMap((id) => cluster.follows.get(id) ?? []);
     const terms = followedBy.flatMap(({ leader, term }) => (leaders.includes(leader) ? [term] : []));
-    const expected = theory({
+    const expected = expectedCountsOf({
       algorithm,
       mode,
       ids: members,
@@ -197,12 +197,12 @@ export function elections(
       together: initiators.length === 1,
       confirmed: !election.hasNewTerm,
     });
-    const verdict = judgeCounts(expected, messages, 1, ...findExemption(election));
+    const verdict = checkElectionCounts(expected, messages, 1, ...findExemption(election));
     const term = terms.toSorted(compareTerms).at(-1) ?? null;
     return { algorithm, mode, members, crashed, initiators, term, began, lasted: elapsed(began, followed), messages, expected, verdict };
   }
 
-  const on: Fold = {
+  const on: EventHandlers = {
     each: ({ trueUs }) => last(trueUs),
     'election.started': recordStart,
     'election.elected': recordElected,

@@ -6,11 +6,11 @@ import type { HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import { compareTerms } from '../../protocol.ts';
 import { type Duration, elapsed, longest, none, type TrueTime } from '../../time.ts';
-import { ms } from '../breaches.ts';
+import { formatMs } from '../breaches.ts';
 import type { Observer } from '../observer.ts';
-import type { Rule } from '../rule.ts';
+import type { InvariantChecker } from '../rule.ts';
 
-export function oneLeader(observer: Observer, safety: readonly Assumption[], settle: () => Duration): Rule {
+export function oneLeader(observer: Observer, safety: readonly Assumption[], settle: () => Duration): InvariantChecker {
   const { cluster } = observer;
   const findings = observer.createFindings('election.one-leader', safety);
   // A leader stays leader when the election algorithm is switched.
@@ -25,7 +25,7 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
     maxOverlap = longest(maxOverlap, elapsed(second.trueUs, at));
     if (elapsed(second.trueUs, at) <= settle()) return;
     // The text omits the actual overlap, which may still grow, so each pair of leaderships is reported once.
-    const says = `${cluster.formatLeader(first)} and ${cluster.formatLeader(second)} both led for more than ${ms(settle())}`;
+    const says = `${cluster.formatLeader(first)} and ${cluster.formatLeader(second)} both led for more than ${formatMs(settle())}`;
     const when = { at, since: second.trueUs };
     // Look first for a fault between the two leaders, then for any other fault, which matters on a ring.
     findings.record({ ...when, of: [first.node, second.node], or: when, description: says, proof: [first, second] });
@@ -53,7 +53,7 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
     },
     verdicts(at) {
       checkOverlap(at);
-      const summary = maxOverlap > 0 ? `, two at once for ${ms(maxOverlap)}, which is no longer than an election takes` : ', one at a time';
+      const summary = maxOverlap > 0 ? `, two at once for ${formatMs(maxOverlap)}, which is no longer than an election takes` : ', one at a time';
       return findings.verdicts(at, cluster.ledTerms.size, `leaders: ${cluster.ledTerms.size}${findings.ifNoViolation(summary)}`);
     },
   };

@@ -7,12 +7,12 @@ import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
 import { later, microseconds, type TrueTime } from '../../time.ts';
 import type { Observer } from '../observer.ts';
-import type { Rule } from '../rule.ts';
-import { commandOf } from './terms.ts';
+import type { InvariantChecker } from '../rule.ts';
+import { commandTermOf } from './terms.ts';
 
 type Lease = EventOf<'election.lease'>;
 
-export function oneLease(observer: Observer, safety: readonly Assumption[]): Rule {
+export function oneLease(observer: Observer, safety: readonly Assumption[]): InvariantChecker {
   const { cluster } = observer;
   const findings = observer.createFindings('election.one-lease', safety);
   const leases = new Map<NodeId, Lease>();
@@ -35,7 +35,7 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Rul
             });
       },
       'message.sent': (event) => {
-        const term = commandOf(event.message);
+        const term = commandTermOf(event.message);
         if (term?.node !== event.node || cluster.members.size === 1) return;
         const lease = leases.get(event.node);
         if (lease === undefined || latestEndOf(lease) < event.trueUs)

@@ -3,12 +3,12 @@
  * the deliveries in the history, not taken from the messages.
  */
 
-import { aboutKind } from '../../elections/index.ts';
+import { electionOfKind } from '../../elections/index.ts';
 import type { HistoryEvent } from '../../history.ts';
 import { kindFor, type Purpose } from '../../model/descriptor.ts';
 import { formatTerm, type NodeId, type Term } from '../../protocol.ts';
 import type { Observer } from '../observer.ts';
-import type { Rule } from '../rule.ts';
+import type { InvariantChecker } from '../rule.ts';
 
 /** The fields that identify a ring message and stay the same from hop to hop. */
 interface RingMessage {
@@ -28,7 +28,7 @@ interface RingMessage {
 /** An upper bound on the ring messages in flight at once. */
 const maxInFlight = 4_096;
 
-export function rings(observer: Observer): Rule {
+export function ringInvariants(observer: Observer): InvariantChecker {
   const { cluster } = observer;
   const winner = observer.createFindings('ring.winner', []);
   const hopLimit = observer.createFindings('ring.hops', []);
@@ -97,9 +97,9 @@ export function rings(observer: Observer): Rule {
 const keyOf = ({ kind, initiator, candidate, incarnation, incarnations, attempt, number, phase, way, term }: RingMessage): string =>
   [kind, initiator ?? candidate ?? (term && formatTerm(term)), incarnation ?? incarnations?.[0], attempt ?? number, phase, way].join('/');
 
-const purposeOf = ({ kind }: RingMessage): Purpose | undefined => aboutKind(kind)?.purposes[kind];
+const purposeOf = ({ kind }: RingMessage): Purpose | undefined => electionOfKind(kind)?.purposes[kind];
 /** The message kind that the same algorithm sends for another purpose. */
-const siblingOf = ({ kind }: RingMessage, purpose: Purpose): string => kindFor(aboutKind(kind) ?? { purposes: {} }, purpose) ?? '';
+const siblingOf = ({ kind }: RingMessage, purpose: Purpose): string => kindFor(electionOfKind(kind) ?? { purposes: {} }, purpose) ?? '';
 
 const ownerOf = (ringMessage: RingMessage): NodeId | undefined =>
   purposeOf(ringMessage) === 'reply' ? undefined : (ringMessage.initiator ?? ringMessage.candidate ?? ringMessage.term?.node);

@@ -3,23 +3,23 @@
  * from the `link.shaped` events of the senders.
  */
 import type { DetectorConfig } from '../../detector/heartbeat.ts';
-import { parseDeed } from '../../faults/deed-text.ts';
-import { rulesOfDeed } from '../../faults/deeds.ts';
+import { parseLinkFaultArguments } from '../../faults/deed-text.ts';
+import { rulesOfFault } from '../../faults/deeds.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
 import { later, seconds, type TrueTime } from '../../time.ts';
-import { type Breach, forever } from '../breaches.ts';
+import { type BrokenAssumption, forever } from '../breaches.ts';
 import { brokenBy } from './heartbeat-faults.ts';
 
 /** A fault that ended longer ago explains no suspicion. */
 const retained = seconds(600);
 
-export class ShapedLinks {
+export class RecordedLinkFaults {
   readonly #detector: DetectorConfig;
   readonly #name: (id: NodeId) => string;
   /** `of` is the sender and the receiver, or the sender alone for all of its links. */
-  #broken: readonly Breach[] = [];
+  #broken: readonly BrokenAssumption[] = [];
 
   constructor(detector: DetectorConfig, name: (id: NodeId) => string) {
     this.#detector = detector;
@@ -35,7 +35,7 @@ export class ShapedLinks {
   }
 
   /** A fault that affected the heartbeats from `sender` to `receiver` at some time between `since` and `at`. */
-  find(sender: NodeId, receiver: NodeId, since: TrueTime, at: TrueTime): Breach | undefined {
+  find(sender: NodeId, receiver: NodeId, since: TrueTime, at: TrueTime): BrokenAssumption | undefined {
     return this.#broken.find(({ of: [a, b = receiver], from, until }) => a === sender && b === receiver && from <= at && until >= since);
   }
 
@@ -66,9 +66,9 @@ function assumptionBrokenBy({ verb, how }: EventOf<'link.shaped'>, detector: Det
     .filter((arg) => arg !== '')
     .map((arg) => (/^[a-z][\w-]*\.[\w-]+$/.test(arg) ? `message=${arg}` : arg));
   // `hold` does not parse without a duration, whose value is not used here.
-  const parsed = parseDeed(verb, ['all', ...args, ...(verb === 'hold' ? ['1s'] : [])], { node: () => undefined });
+  const parsed = parseLinkFaultArguments(verb, ['all', ...args, ...(verb === 'hold' ? ['1s'] : [])], { node: () => undefined });
   // Only a long `trace` delay does not parse, because `how` is cut short.
   if (!parsed.ok) return 'bounded-delay';
-  const [rule] = rulesOfDeed(parsed.fault as Parameters<typeof rulesOfDeed>[0]);
+  const [rule] = rulesOfFault(parsed.fault as Parameters<typeof rulesOfFault>[0]);
   return rule && brokenBy(rule, detector);
 }

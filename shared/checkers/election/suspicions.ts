@@ -2,21 +2,26 @@
  * The properties of the failure detector once the cluster has been quiet for a while (Chandra and Toueg 1996, section 2.2). Strong completeness:
  * every live node suspects every crashed node. Eventual strong accuracy: no live node is suspected.
  */
-import { type DetectorConfig, longestTimeout } from '../../detector/heartbeat.ts';
+import { type DetectorConfig, maxDetectorTimeout } from '../../detector/heartbeat.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
-import type { Breach } from '../breaches.ts';
+import type { BrokenAssumption } from '../breaches.ts';
 import type { Observer } from '../observer.ts';
-import { detectors } from '../rests.ts';
-import type { Rule } from '../rule.ts';
-import { graver, type Verdict } from '../verdict.ts';
-import type { ShapedLinks } from './shaped-links.ts';
+import { detectorAssumptions } from '../rests.ts';
+import type { InvariantChecker } from '../rule.ts';
+import { moreSevere, type Verdict } from '../verdict.ts';
+import type { RecordedLinkFaults } from './shaped-links.ts';
 
 /** `unrecorded` lists the faults that affect heartbeats and that the history does not show; `linkFaults` has those that it shows. */
-export function suspicions(observer: Observer, detector: DetectorConfig, unrecorded: readonly Breach[], linkFaults: ShapedLinks): Rule {
+export function detectorInvariant(
+  observer: Observer,
+  detector: DetectorConfig,
+  unrecorded: readonly BrokenAssumption[],
+  linkFaults: RecordedLinkFaults,
+): InvariantChecker {
   const { cluster, brokenAssumptions: breaches } = observer;
-  const findings = observer.createFindings('detector.suspicions', detectors);
-  const limit = 2 * longestTimeout(detector);
+  const findings = observer.createFindings('detector.suspicions', detectorAssumptions);
+  const limit = 2 * maxDetectorTimeout(detector);
 
   /** Describes the wrong opinions, except those for which `isExplained` returns true. */
   function wrongOpinions(isExplained: (node: NodeId, peer: NodeId) => boolean = () => false): readonly string[] {
@@ -38,9 +43,9 @@ export function suspicions(observer: Observer, detector: DetectorConfig, unrecor
   const pairs = (): number => cluster.live.length * (cluster.members.size - 1);
 
   /** Why `node` may be wrong about `peer`. Only its own pause or clock drift keeps it from suspecting a peer that is down. */
-  function causeOf(node: NodeId, peer: NodeId, since: TrueTime, at: TrueTime): Breach | undefined {
+  function causeOf(node: NodeId, peer: NodeId, since: TrueTime, at: TrueTime): BrokenAssumption | undefined {
     const isUp = cluster.up.has(peer);
-    const concerns = ({ assumption, of }: Breach): boolean =>
+    const concerns = ({ assumption, of }: BrokenAssumption): boolean =>
       assumption === 'no-long-pause' ? of[0] === node || (isUp && of[0] === peer) : isUp && (of.length === 0 || (of[0] === peer && of[1] === node));
     const fault =
       unrecorded.find((broken) => broken.from <= at && broken.until >= since && concerns(broken)) ??
@@ -50,14 +55,14 @@ export function suspicions(observer: Observer, detector: DetectorConfig, unrecor
   }
 
   function settledVerdict(says: string, since: TrueTime, at: TrueTime): Verdict {
-    let cause: Breach | undefined;
+    let cause: BrokenAssumption | undefined;
     const unexplained = wrongOpinions((node, peer) => {
       const found = causeOf(node, peer, since, at);
       cause ??= found;
       return found !== undefined;
     }).join('; ');
     if (unexplained !== '') return findings.verdict(at, '', { at, since, description: unexplained, proof: [] });
-    return graver({ rule: 'detector.suspicions', verdict: 'at-risk', detail: `${says}; ${cause?.description}` }, findings.verdict(at, says));
+    return moreSevere({ rule: 'detector.suspicions', verdict: 'at-risk', detail: `${says}; ${cause?.description}` }, findings.verdict(at, says));
   }
 
   return {
@@ -67,7 +72,7 @@ export function suspicions(observer: Observer, detector: DetectorConfig, unrecor
       if (says === '') return findings.verdicts(at, pairs(), 'completeness and accuracy: every crashed node is suspected, and no live node is');
       const since = (at - limit) as TrueTime;
       // After a recent crash or pause, the detectors need time to catch up. A lossy link may also lose heartbeats, which the history does not record.
-      const isSettled = breaches.findExplanation(detectors, { at, since }) === undefined && observer.lastDisturbanceAt < since;
+      const isSettled = breaches.findExplanation(detectorAssumptions, { at, since }) === undefined && observer.lastDisturbanceAt < since;
       return isSettled ? [settledVerdict(says, since, at)] : findings.verdicts(at, 0, 'the cluster has not been quiet for long enough to check this');
     },
   };

@@ -4,17 +4,17 @@
  * assumptions, and a violation is a bug.
  */
 
-import { clockRules } from '../../clocks/index.ts';
+import { clockAlgorithms } from '../../clocks/index.ts';
 import { elections } from '../../elections/index.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import { compareTerms, formatTerm, type NodeId, type Term } from '../../protocol.ts';
 import type { Elected } from '../cluster.ts';
 import type { Observer } from '../observer.ts';
-import type { Rule } from '../rule.ts';
+import type { InvariantChecker } from '../rule.ts';
 
 type Accepted = EventOf<'election.elected' | 'election.granted'>;
 
-export function terms(observer: Observer): Rule {
+export function termInvariants(observer: Observer): InvariantChecker {
   const { cluster } = observer;
   const onePerTerm = observer.createFindings('election.one-per-term', []);
   const order = observer.createFindings('election.term-order', []);
@@ -71,7 +71,7 @@ export function terms(observer: Observer): Rule {
       },
       'election.granted': checkTermOrder,
       'message.received': (event) => {
-        const term = commandOf(event.message);
+        const term = commandTermOf(event.message);
         if (term !== undefined) commanded.set(event.node, { term, event });
       },
       'berkeley.adjusted': checkCommand,
@@ -85,9 +85,9 @@ export function terms(observer: Observer): Rule {
   };
 }
 
-const commands = Object.values({ ...clockRules, ...elections }).flatMap((descriptor) => descriptor.commands ?? []);
+const commands = Object.values({ ...clockAlgorithms, ...elections }).flatMap((descriptor) => descriptor.commands ?? []);
 /** The term of a leader's command, or `undefined` for any other message. A reply from an unsynchronised clock is not a command. */
-export function commandOf(message: EventOf<'message.sent'>['message']): Term | undefined {
+export function commandTermOf(message: EventOf<'message.sent'>['message']): Term | undefined {
   const isCommand = commands.includes(message.kind) && !('synchronized' in message && !message.synchronized);
   return isCommand && 'term' in message ? (message.term ?? undefined) : undefined;
 }

@@ -8,11 +8,11 @@ import { quorumsOf } from '../../locks/maekawa/quorums.ts';
 import type { Purpose } from '../../model/descriptor.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, seconds } from '../../time.ts';
-import type { Fold } from '../rule.ts';
+import type { EventHandlers } from '../rule.ts';
 import type { Findings } from '../verdict.ts';
-import { greetings } from './greetings.ts';
+import { trackHandshakes } from './greetings.ts';
 import type { LockRun, Requested } from './run.ts';
-import type { Tokens } from './tokens.ts';
+import type { TokenTracker } from './tokens.ts';
 
 interface EntryCost {
   readonly requested: Requested;
@@ -32,7 +32,7 @@ const maxOpen = 500;
 /** Within this time, repeated requests are answered even if they are forwarded, and every node has learnt of a new token. */
 const regenerationSettleTime: Duration = seconds(1);
 
-export function bills(run: LockRun, findings: Findings, tokens: Tokens | undefined) {
+export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenTracker | undefined) {
   const { lock, descriptor, observer, cluster } = run;
   const { tree, quorums } = lock;
   const open = new Set<EntryCost>();
@@ -40,7 +40,7 @@ export function bills(run: LockRun, findings: Findings, tokens: Tokens | undefin
   const current = new Map<NodeId, EntryCost>();
   /** The entry that each message in transit serves, by sender and Lamport send time. */
   const inTransit = new Map<string, EntryCost>();
-  const handshakes = greetings(run);
+  const handshakes = trackHandshakes(run);
   /** For each node, the count of the last lease that it asked to renew. The reply may arrive while it waits for its next lease. */
   const renewing = new Map<NodeId, number>();
   /** The nodes that have had a lease from their current coordinator. A lease from an earlier coordinator is not renewed. */
@@ -126,7 +126,7 @@ export function bills(run: LockRun, findings: Findings, tokens: Tokens | undefin
     entry.delivered += 1;
   }
 
-  const on: Fold = {
+  const on: EventHandlers = {
     ...handshakes.on,
     // A new coordinator restarts the grant count.
     'election.elected': ({ node }) => {

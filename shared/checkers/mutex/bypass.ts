@@ -7,7 +7,7 @@
 import type { EventOf } from '../../history.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
-import { linkFaults } from '../rests.ts';
+import { linkFaultCause } from '../rests.ts';
 import type { Entered, LockRun, Requested } from './run.ts';
 
 interface Wait {
@@ -20,7 +20,7 @@ interface Wait {
   receivedBy: Set<NodeId>;
 }
 
-export function bypass({ lock, descriptor, observer, cluster, waiting, isCounted, purposeOf }: LockRun) {
+export function checkBypass({ lock, descriptor, observer, cluster, waiting, isCounted, purposeOf }: LockRun) {
   const findings = observer.createFindings('mutex.bypass', []);
   const waits = new WeakMap<Requested, Wait>();
   /** The nodes that the ring's token has visited, each with the disturbance count at that time. */
@@ -55,7 +55,7 @@ export function bypass({ lock, descriptor, observer, cluster, waiting, isCounted
     largest = Math.max(largest, wait.passed);
     if (wait.counted > limit())
       findings.recordEvent(entry, `${cluster.name(node)} was overtaken ${wait.counted} times while waiting, last by ${cluster.name(entry.node)}`, {
-        or: linkFaults(lock, entry.trueUs),
+        or: linkFaultCause(lock, entry.trueUs),
       });
   }
 

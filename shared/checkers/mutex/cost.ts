@@ -7,10 +7,10 @@ import type { MutexAlgorithm } from '../../locks/config.ts';
 import type { Cost, CostOptions } from '../../locks/descriptor.ts';
 import { locks } from '../../locks/index.ts';
 import type { TrueTime } from '../../time.ts';
-import type { Fold } from '../rule.ts';
-import { bills } from './bills.ts';
+import type { EventHandlers } from '../rule.ts';
+import { trackEntryCosts } from './bills.ts';
 import type { LockRun } from './run.ts';
-import type { Tokens } from './tokens.ts';
+import type { TokenTracker } from './tokens.ts';
 
 export { quorumSize } from '../../locks/maekawa/quorums.ts';
 
@@ -21,12 +21,12 @@ interface CostQuery extends Partial<CostOptions> {
 
 export const costOf = ({ algorithm, n, ...options }: CostQuery): Cost => locks[algorithm].cost(n, { tree: 'binary', quorum: 1, ...options });
 
-export function costs(run: LockRun, tokens: Tokens | undefined) {
+export function checkMessageCost(run: LockRun, tokens: TokenTracker | undefined) {
   const { lock, descriptor, cluster, observer } = run;
   const { algorithm, tree } = lock;
   const findings = observer.createFindings('mutex.counts', []);
   const formula = (): Cost => costOf({ algorithm, n: cluster.members.size, tree });
-  const { on, sum } = descriptor.pooled ? trackPooledCost(run, formula) : bills(run, findings, tokens);
+  const { on, sum } = descriptor.pooled ? trackPooledCost(run, formula) : trackEntryCosts(run, findings, tokens);
   return {
     on,
     verdicts(at: TrueTime) {
@@ -62,7 +62,7 @@ function trackPooledCost({ observer, cluster, waiting, isCounted }: LockRun, for
     current = { disturbances: observer.disturbances, hasRequest: false, messages: 0, entries: 0, requests: waiting.size + cluster.inside.size };
   }
 
-  const on: Fold = {
+  const on: EventHandlers = {
     each: () => {
       if (current.disturbances !== observer.disturbances) closeWindow();
     },

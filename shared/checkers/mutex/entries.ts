@@ -1,9 +1,9 @@
 /** Checks that entries are well formed: a node enters only after a request, exits only after an entry, and earlier incarnations emit no events. */
 import type { HistoryEvent } from '../../history.ts';
-import type { Rule } from '../rule.ts';
+import type { InvariantChecker } from '../rule.ts';
 import type { LockRun } from './run.ts';
 
-export function entries({ observer, cluster, waiting }: LockRun): Rule {
+export function checkEntries({ observer, cluster, waiting }: LockRun): InvariantChecker {
   const findings = observer.createFindings('mutex.entries', []);
   const { inside } = cluster;
   let count = 0;

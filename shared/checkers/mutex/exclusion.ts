@@ -13,13 +13,13 @@ import type { Assumption } from '../../model/assumptions.ts';
 import { kindFor } from '../../model/descriptor.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { elapsed, milliseconds, minus, type TrueTime } from '../../time.ts';
-import { type Cause, ms, pair } from '../breaches.ts';
+import { type Cause, formatMs, sortedPair } from '../breaches.ts';
 import type { Elected } from '../cluster.ts';
 import type { Observer } from '../observer.ts';
-import { linkFaults, restsOf, switching } from '../rests.ts';
-import type { Fold } from '../rule.ts';
+import { assumptionsOf, linkFaultCause, switchAssumptions } from '../rests.ts';
+import type { EventHandlers } from '../rule.ts';
 import type { Entered } from './run.ts';
-import { hiding, type Tokens } from './tokens.ts';
+import { hiddenHolderCause, type TokenTracker } from './tokens.ts';
 
 interface Section {
   readonly entered: Entered;
@@ -32,12 +32,17 @@ interface Section {
 
 const maxLeaderships = 20;
 
-export type Exclusion = ReturnType<typeof exclusion>;
+export type ExclusionChecker = ReturnType<typeof checkExclusion>;
 
 /** `algorithmOf` gives the lock that a node runs. `tokens` gives the token tracker of the current lock, if it uses a token. */
-export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: (node: NodeId) => MutexAlgorithm, tokens: () => Tokens | undefined) {
+export function checkExclusion(
+  config: MutexConfig,
+  observer: Observer,
+  algorithmOf: (node: NodeId) => MutexAlgorithm,
+  tokens: () => TokenTracker | undefined,
+) {
   const { cluster, brokenAssumptions } = observer;
-  const findings = observer.createFindings('mutex.exclusion', restsOf(config).safety);
+  const findings = observer.createFindings('mutex.exclusion', assumptionsOf(config).safety);
   const sections = new Map<NodeId, Section>();
   /** The possible cause of the latest overlap of each pair of nodes. */
   const causes = new Map<string, Cause>();
@@ -51,8 +56,9 @@ export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: 
     const { algorithm } = b;
     const when = { at: b.entered.trueUs, since: Math.min(a.since, b.since) as TrueTime };
     const generations = a.entered.generation - b.entered.generation;
-    if (generations !== 0 || a.algorithm !== algorithm) return { ...when, about: [(generations <= 0 ? a : b).entered.node], assumptions: switching };
-    const assumptions = restsOf({ ...config, algorithm }).safety;
+    if (generations !== 0 || a.algorithm !== algorithm)
+      return { ...when, about: [(generations <= 0 ? a : b).entered.node], assumptions: switchAssumptions };
+    const assumptions = assumptionsOf({ ...config, algorithm }).safety;
     const both = [a.entered.node, b.entered.node];
     const { basis } = locks[algorithm];
     if (locks[algorithm].topology === 'quorums') return suspicionCause([a, b], when) ?? arbiterRestartCause([a, b], when);
@@ -76,7 +82,7 @@ export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: 
   function orLinkFault(cause: Cause, algorithm: MutexAlgorithm): Cause {
     const isBroken = (found: Cause): boolean => brokenAssumptions.findExplanation(found.assumptions ?? [], found) !== undefined;
     const isSafeInAnyOrder = algorithm === 'ricart-agrawala' || algorithm === 'roucairol-carvalho';
-    const linkCause = linkFaults(config, cause.at, isSafeInAnyOrder || cause.assumptions?.includes('fifo') ? [] : ['fifo']);
+    const linkCause = linkFaultCause(config, cause.at, isSafeInAnyOrder || cause.assumptions?.includes('fifo') ? [] : ['fifo']);
     return linkCause !== undefined && !isBroken(cause) && isBroken(linkCause) ? linkCause : cause;
   }
 
@@ -87,7 +93,7 @@ export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: 
       { fork: tokens()?.findFork(b.term, a.term), other: a.entered },
     ].toSorted((x, y) => (x.fork?.event.trueUs ?? 0) - (y.fork?.event.trueUs ?? 0));
     const last = forks[1];
-    return last?.fork === undefined ? {} : hiding(last.fork, last.other.node, last.other.trueUs);
+    return last?.fork === undefined ? {} : hiddenHolderCause(last.fork, last.other.node, last.other.trueUs);
   }
 
   /** Whether a new coordinator or arbiter has waited for its grace period. It must always do so: no broken assumption explains an early grant. */
@@ -138,13 +144,13 @@ export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: 
     for (const other of others) {
       const { entered: before } = other;
       const cause = orLinkFault(causeOf(other, section), section.algorithm);
-      causes.set(pair(before.node, node).join(), cause);
-      const description = `${cluster.name(node)} entered when ${cluster.name(before.node)} had been in the critical section for ${ms(trueUs - before.trueUs)}`;
+      causes.set(sortedPair(before.node, node).join(), cause);
+      const description = `${cluster.name(node)} entered when ${cluster.name(before.node)} had been in the critical section for ${formatMs(trueUs - before.trueUs)}`;
       findings.record({ ...cause, description, proof: [before, event] });
     }
   }
 
-  const on: Fold = {
+  const on: EventHandlers = {
     'mutex.entered': handleEntry,
     'election.elected': (event) => {
       if (event.leader === event.node) leaderships = [...leaderships.slice(-maxLeaderships), event];
@@ -162,9 +168,9 @@ export function exclusion(config: MutexConfig, observer: Observer, algorithmOf: 
     },
     figures,
     /** The possible cause of the latest overlap of these two nodes. */
-    causeOf: (a: NodeId, b: NodeId) => causes.get(pair(a, b).join()),
+    causeOf: (a: NodeId, b: NodeId) => causes.get(sortedPair(a, b).join()),
     /** Switches to the assumptions of a new lock. */
-    open: (algorithm: MutexAlgorithm) => findings.setAssumptions(restsOf({ ...config, algorithm }).safety),
+    open: (algorithm: MutexAlgorithm) => findings.setAssumptions(assumptionsOf({ ...config, algorithm }).safety),
   };
 }
 

@@ -12,8 +12,8 @@ import { compareTokens, type FencingToken, formatToken, type NodeId } from '../.
 import { later, type TrueTime } from '../../time.ts';
 import type { Cause } from '../breaches.ts';
 import type { Observer } from '../observer.ts';
-import type { Rule } from '../rule.ts';
-import { type Entered, recoveryTime, sectionOf } from './run.ts';
+import type { InvariantChecker } from '../rule.ts';
+import { type Entered, recoveryTime, sectionKey } from './run.ts';
 
 interface AcceptedWrite {
   readonly generation: number;
@@ -24,7 +24,7 @@ interface AcceptedWrite {
 /** The broken assumptions that can explain why the ledger knows a higher token than the newest grant, including a lease that arrived late. */
 const higherTokenCauses = ['stable-storage', 'one-coordinator', 'accurate-detector', 'no-long-pause', 'bounded-delay'] as const;
 
-export function fencing(observer: Observer): Rule {
+export function checkFencing(observer: Observer): InvariantChecker {
   const { cluster } = observer;
   const findings = observer.createFindings('mutex.fencing', ['fencing', 'stable-storage']);
   /** Each node's latest entry. `last` is the latest entry of any node. */
@@ -39,15 +39,15 @@ export function fencing(observer: Observer): Rule {
 
   function handleAccepted(event: EventOf<'ledger.accepted'>, token: FencingToken): void {
     accepted += 1;
-    const [section, name] = [sectionOf(event), cluster.name(event.from)];
+    const [section, name] = [sectionKey(event), cluster.name(event.from)];
     const entry = entered.get(event.from);
-    const isOwn = entry !== undefined && sectionOf(entry) === section;
+    const isOwn = entry !== undefined && sectionKey(entry) === section;
     const generation = isOwn ? entry.generation : (highest?.generation ?? 0);
     const order = highest === undefined ? 1 : generation - highest.generation || compareTokens(token, highest.token);
     const before = highest === undefined ? 'a higher one' : formatToken(highest.token);
     const recordViolation = (description: string): boolean => findings.recordEvent(event, description, { after: highest?.event });
     if (order < 0 || event.stale) recordViolation(`the ledger accepted fencing token ${formatToken(token)} from ${name} after ${before}`);
-    else if (order === 0 && highest !== undefined && sectionOf(highest.event) !== section)
+    else if (order === 0 && highest !== undefined && sectionKey(highest.event) !== section)
       recordViolation(`fencing token ${before} was used by both ${cluster.name(highest.event.from)} and ${name}`);
     if (order > 0) highest = { generation, token, event };
   }
@@ -55,7 +55,7 @@ export function fencing(observer: Observer): Rule {
   /** A refusal is suspicious only if no node has entered since. The ledger's higher token must then come from an earlier leader or epoch. */
   function handleRefused(event: EventOf<'ledger.refused'>): void {
     refused += 1;
-    if (last === undefined || sectionOf(last) !== sectionOf(event)) return;
+    if (last === undefined || sectionKey(last) !== sectionKey(event)) return;
     const { node: ledger, trueUs: at } = event;
     if (refusing === undefined || refusing.by !== highest) refusing = { by: highest, since: at };
     const isOverdue = later(refusing.since, recoveryTime) < at;

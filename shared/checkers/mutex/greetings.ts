@@ -2,13 +2,13 @@
  * Estimates which sessions may not have started yet. A lock's messages are dropped until the handshake is complete, and histories do not record
  * handshakes. So if frames are being lost, only a message sent over a link proves that its handshake succeeded.
  */
-import { longestWait } from '../../links/sessions.ts';
+import { maxResendTimeout } from '../../links/sessions.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
-import type { Fold } from '../rule.ts';
+import type { EventHandlers } from '../rule.ts';
 import type { LockRun } from './run.ts';
 
-export function greetings({ isCounted }: LockRun) {
+export function trackHandshakes({ isCounted }: LockRun) {
   /** For each node, the peers to which its lock has sent nothing since it last trusted them. */
   const unconfirmed = new Map<NodeId, Set<NodeId>>();
   let lostAt = Number.NEGATIVE_INFINITY;
@@ -18,8 +18,8 @@ export function greetings({ isCounted }: LockRun) {
     'message.dropped': ({ trueUs }) => {
       lostAt = trueUs;
     },
-  } satisfies Fold;
+  } satisfies EventHandlers;
   /** How many of a node's handshakes may still need a retransmission at time `at`. Frames may have been lost after the last recorded loss. */
-  const missing = (node: NodeId, at: TrueTime): number => (at - lostAt > 2 * longestWait ? 0 : (unconfirmed.get(node)?.size ?? 0));
+  const missing = (node: NodeId, at: TrueTime): number => (at - lostAt > 2 * maxResendTimeout ? 0 : (unconfirmed.get(node)?.size ?? 0));
   return { on, missing };
 }

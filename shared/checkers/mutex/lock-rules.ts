@@ -3,30 +3,32 @@ import type { MutexConfig } from '../../locks/config.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Duration, TrueTime } from '../../time.ts';
 import type { Observer } from '../observer.ts';
-import { telling, together } from '../rule.ts';
-import { violated } from '../verdict.ts';
-import { bypass } from './bypass.ts';
-import { costs } from './cost.ts';
-import { entries } from './entries.ts';
-import { order } from './order.ts';
-import { progress } from './progress.ts';
-import { lockRunOf } from './run.ts';
+import { combineCheckers, dispatchTo } from '../rule.ts';
+import { pastViolations } from '../verdict.ts';
+import { checkBypass } from './bypass.ts';
+import { checkMessageCost } from './cost.ts';
+import { checkEntries } from './entries.ts';
+import { checkRequestOrder } from './order.ts';
+import { checkProgress } from './progress.ts';
+import { createLockRun } from './run.ts';
 import { trackTokens } from './tokens.ts';
-import { votes } from './votes.ts';
+import { checkVotes } from './votes.ts';
 
-export type LockRules = ReturnType<typeof lockRules>;
+export type LockCheckers = ReturnType<typeof createLockCheckers>;
 
-export function lockRules(lock: MutexConfig, observer: Observer, heartbeat: Duration, isRunBy: (node: NodeId) => boolean) {
-  const run = lockRunOf(lock, observer, isRunBy);
+export function createLockCheckers(lock: MutexConfig, observer: Observer, heartbeat: Duration, isRunBy: (node: NodeId) => boolean) {
+  const run = createLockRun(lock, observer, isRunBy);
   const { basis, fairness, topology } = run.descriptor;
   const tokens = basis === 'token' ? trackTokens(run) : undefined;
-  const [bypassChecker, costChecker] = [bypass(run), costs(run, tokens)];
-  const specific = [fairness === 'request-order' ? order(run) : undefined, topology === 'quorums' ? votes(run) : undefined, tokens].filter(
-    (checker) => checker !== undefined,
-  );
-  const { handlers, verdicts } = together([progress(run, tokens, heartbeat), bypassChecker, entries(run), ...specific, costChecker]);
+  const [bypassChecker, costChecker] = [checkBypass(run), checkMessageCost(run, tokens)];
+  const specific = [
+    fairness === 'request-order' ? checkRequestOrder(run) : undefined,
+    topology === 'quorums' ? checkVotes(run) : undefined,
+    tokens,
+  ].filter((checker) => checker !== undefined);
+  const { handlers, verdicts } = combineCheckers([checkProgress(run, tokens, heartbeat), bypassChecker, checkEntries(run), ...specific, costChecker]);
   return {
-    observe: telling([...handlers, run.on]),
+    observe: dispatchTo([...handlers, run.on]),
     verdicts,
     tokens,
     bypass: bypassChecker.figures,
@@ -37,6 +39,6 @@ export function lockRules(lock: MutexConfig, observer: Observer, heartbeat: Dura
       run.waiting.clear();
     },
     /** The violations to report after this lock was replaced. */
-    pastViolations: (at: TrueTime) => violated(verdicts(at), lock.algorithm),
+    pastViolations: (at: TrueTime) => pastViolations(verdicts(at), lock.algorithm),
   };
 }

@@ -3,12 +3,12 @@
  * id. The order can break if a node restarts and counts from zero, or if a suspected node is skipped.
  */
 import type { TrueTime } from '../../time.ts';
-import { linkFaults, restsOf } from '../rests.ts';
-import type { Rule } from '../rule.ts';
+import { assumptionsOf, linkFaultCause } from '../rests.ts';
+import type { InvariantChecker } from '../rule.ts';
 import type { LockRun } from './run.ts';
 
-export function order({ lock, observer, cluster, waiting }: LockRun): Rule {
-  const findings = observer.createFindings('mutex.order', [...restsOf(lock).safety, 'no-restart']);
+export function checkRequestOrder({ lock, observer, cluster, waiting }: LockRun): InvariantChecker {
+  const findings = observer.createFindings('mutex.order', [...assumptionsOf(lock).safety, 'no-restart']);
   let entries = 0;
   return {
     on: {
@@ -23,7 +23,7 @@ export function order({ lock, observer, cluster, waiting }: LockRun): Rule {
         if (earlier === undefined) return;
         const description = `${cluster.name(node)} (timestamp ${own.timestamp}) entered before ${cluster.name(earlier.node)} (timestamp ${earlier.timestamp})`;
         const since = Math.min(own.trueUs, earlier.trueUs) as TrueTime;
-        const or = linkFaults(lock, event.trueUs, ['no-loss', 'fifo']);
+        const or = linkFaultCause(lock, event.trueUs, ['no-loss', 'fifo']);
         findings.recordEvent(event, description, { since, or, of: [node, earlier.node], proof: [earlier, own, event] });
       },
     },

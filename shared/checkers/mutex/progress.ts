@@ -9,11 +9,11 @@ import { kindFor } from '../../model/descriptor.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, longest as longer, microseconds, seconds, type TrueTime } from '../../time.ts';
 import type { Cause } from '../breaches.ts';
-import { ms } from '../breaches.ts';
-import { linkFaults, restsOf } from '../rests.ts';
-import type { Rule } from '../rule.ts';
+import { formatMs } from '../breaches.ts';
+import { assumptionsOf, linkFaultCause } from '../rests.ts';
+import type { InvariantChecker } from '../rule.ts';
 import type { LockRun, Requested } from './run.ts';
-import type { Tokens } from './tokens.ts';
+import type { TokenTracker } from './tokens.ts';
 
 /** The minimum time allowed for the messages of a wait, in addition to the critical sections of the nodes ahead. */
 const minSlack: Duration = seconds(10);
@@ -21,10 +21,10 @@ const minSlack: Duration = seconds(10);
 const detectionHeartbeats = 40;
 
 /** `heartbeat` is the heartbeat interval. */
-export function progress(run: LockRun, tokens: Tokens | undefined, heartbeat: Duration): Rule {
+export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, heartbeat: Duration): InvariantChecker {
   const { lock, descriptor, observer, cluster, waiting } = run;
   const slack = longer(minSlack, microseconds(detectionHeartbeats * heartbeat));
-  const findings = observer.createFindings('mutex.progress', restsOf(lock).liveness);
+  const findings = observer.createFindings('mutex.progress', assumptionsOf(lock).liveness);
   /** The total time by which critical sections have overrun. `overtimeAtRequest` holds its value at the start of each node's wait. */
   let overtime = 0;
   const overtimeAtRequest = new Map<NodeId, number>();
@@ -55,11 +55,11 @@ export function progress(run: LockRun, tokens: Tokens | undefined, heartbeat: Du
     const { node } = request;
     const limit = slack + run.maxQueueTime() + overtime - (overtimeAtRequest.get(node) ?? overtime);
     if (at - request.trueUs <= limit || reported.has(request)) return;
-    const description = `${cluster.name(node)} waited ${ms(at - request.trueUs)} for the critical section, longer than the limit of ${ms(limit)}`;
+    const description = `${cluster.name(node)} waited ${formatMs(at - request.trueUs)} for the critical section, longer than the limit of ${formatMs(limit)}`;
     const down = neededBy(node).filter((id) => !cluster.up.has(id));
     const cause: Omit<Cause, 'at'> =
       down.length > 0 ? { since: at, about: down, assumptions: ['no-crash'] as const } : { since: (at - limit - run.maxQueueTime()) as TrueTime };
-    if (!findings.record({ at, description, proof: [request], or: linkFaults(lock, at, ['fifo']), ...cause })) reported.add(request);
+    if (!findings.record({ at, description, proof: [request], or: linkFaultCause(lock, at, ['fifo']), ...cause })) reported.add(request);
   }
   function checkAllWaits(at: TrueTime): void {
     for (const request of waiting.values()) checkWait(request, at);
@@ -109,8 +109,8 @@ export function progress(run: LockRun, tokens: Tokens | undefined, heartbeat: Du
         return on.length === 0 ? [] : [`${cluster.name(node)} is waiting for ${cluster.formatNames(on)}`];
       });
       const oldest = Math.min(...[...waiting.values()].map(({ trueUs }) => trueUs));
-      const waitingNote = `nodes waiting: ${waiting.size}${at - oldest > longest ? `, for up to ${ms(at - oldest)}` : ''}`;
-      const summary = `${findings.count === 0 ? 'no starvation' : 'starvation'} (entries: ${entered}, longest completed wait: ${ms(longest)})`;
+      const waitingNote = `nodes waiting: ${waiting.size}${at - oldest > longest ? `, for up to ${formatMs(at - oldest)}` : ''}`;
+      const summary = `${findings.count === 0 ? 'no starvation' : 'starvation'} (entries: ${entered}, longest completed wait: ${formatMs(longest)})`;
       return findings.verdicts(at, entered, [summary, waitingNote, ...waits].join('; '));
     },
   };

@@ -8,13 +8,13 @@ import { locks } from '../../locks/index.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds } from '../../time.ts';
 import type { Observer } from '../observer.ts';
-import type { Fold } from '../rule.ts';
+import type { EventHandlers } from '../rule.ts';
 
 export type Requested = EventOf<'mutex.requested'>;
 export type Entered = EventOf<'mutex.entered'>;
 
 /** A key for the critical section that an entry or a ledger write belongs to. */
-export const sectionOf = (event: Entered | EventOf<'mutex.written' | 'ledger.accepted' | 'ledger.refused'>): string =>
+export const sectionKey = (event: Entered | EventOf<'mutex.written' | 'ledger.accepted' | 'ledger.refused'>): string =>
   'from' in event ? `${event.from}/${event.start}/${event.request}` : `${event.node}/${event.incarnation}/${event.request}`;
 
 /** A wait may last for this many critical sections of each member. */
@@ -22,15 +22,15 @@ const maxRounds = 2;
 /** Within this time, lost messages have been retransmitted and a lost token has been searched for. */
 export const recoveryTime: Duration = seconds(2);
 
-export type LockRun = ReturnType<typeof lockRunOf>;
+export type LockRun = ReturnType<typeof createLockRun>;
 
 /** `isRunBy` tests whether a node runs this lock. A node that missed a switch, or has not left the previous lock, does not yet. */
-export function lockRunOf(lock: MutexConfig, observer: Observer, isRunBy: (node: NodeId) => boolean) {
+export function createLockRun(lock: MutexConfig, observer: Observer, isRunBy: (node: NodeId) => boolean) {
   const { cluster } = observer;
   const waiting = new Map<NodeId, Requested>();
   const descriptor = locks[lock.algorithm];
   const purposes = new Map(Object.entries(descriptor.purposes));
-  const on: Fold = {
+  const on: EventHandlers = {
     'node.started': ({ node }) => waiting.delete(node),
     'node.stopped': ({ node }) => waiting.delete(node),
     // A node that is waiting during a switch repeats its request under the new lock.

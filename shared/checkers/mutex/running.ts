@@ -4,7 +4,7 @@
  */
 import { type EventOf, type HistoryEvent, isMessageEvent, isMutexEvent } from '../../history.ts';
 import type { MutexAlgorithm } from '../../locks/config.ts';
-import { isSpokenBy } from '../../locks/index.ts';
+import { isKindOfLock } from '../../locks/index.ts';
 import type { NodeId } from '../../protocol.ts';
 
 interface Lock {
@@ -13,7 +13,7 @@ interface Lock {
   readonly mutex: MutexAlgorithm | null;
 }
 
-export function running(configured: Lock) {
+export function trackActiveLocks(configured: Lock) {
   /** The lock being checked, the newest known lock (not open yet if it differs), and the number of the latest switch. */
   let [checked, newest, latestSwitch] = [configured, configured, 0];
   /** The lock that each node runs, if known. */
@@ -75,7 +75,7 @@ export function running(configured: Lock) {
       if (isMessageEvent(kind)) {
         const { message } = event as MessageTrafficEvent;
         const { mutex, generation } = checked;
-        if (mutex === null || !isSpokenBy(mutex, message.kind)) return true;
+        if (mutex === null || !isKindOfLock(mutex, message.kind)) return true;
         // A node that runs another lock ignores the message.
         return (message.setup ?? 0) === generation && (kind !== 'message.received' || isRunBy(node, checked));
       }

@@ -10,8 +10,8 @@ import type { EventOf, HistoryEvent } from '../../history.ts';
 import { compareTerms, formatTerm, type NodeId, type Term } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
 import type { Cause } from '../breaches.ts';
-import { linkFaults, restsOf } from '../rests.ts';
-import type { Rule } from '../rule.ts';
+import { assumptionsOf, linkFaultCause } from '../rests.ts';
+import type { InvariantChecker } from '../rule.ts';
 import { type LockRun, recoveryTime } from './run.ts';
 
 interface Regeneration {
@@ -34,7 +34,7 @@ interface TokenLocation {
 }
 type Arrived = EventOf<'message.received' | 'mutex.recovered'>;
 
-export interface Tokens extends Rule {
+export interface TokenTracker extends InvariantChecker {
   /** The location of the newest epoch's token. */
   readonly newest: () => TokenLocation | undefined;
   /** Whether a token has been regenerated. */
@@ -52,12 +52,12 @@ const maxReported = 3;
  * The cause that may have hidden from a token's creator that `holder` has held a token since `since`: a fault between those two nodes. Shortly after
  * the token's arrival, the hidden node may instead be the previous holder.
  */
-export function hiding({ event: { node, trueUs: at }, trusted }: Regeneration, holder: NodeId, since: TrueTime): Cause {
+export function hiddenHolderCause({ event: { node, trueUs: at }, trusted }: Regeneration, holder: NodeId, since: TrueTime): Cause {
   const isKnown = later(since, recoveryTime) < at && trusted.has(holder);
   return { at, since: at, ...(isKnown ? { of: [holder, node] } : { about: [node] }) };
 }
 
-export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): Tokens {
+export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): TokenTracker {
   const findings = observer.createFindings('mutex.census', []);
   const locations = new Map<string, TokenLocation>();
   const regenerations: string[] = [];
@@ -71,7 +71,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
   const describeLocation = ({ holder, sender }: TokenLocation): string =>
     holder === undefined ? `in transit from ${cluster.name(sender)}` : `held by ${cluster.name(holder)}`;
   const recordViolation = (event: HistoryEvent, problem: string): boolean =>
-    findings.recordEvent(event, `${cluster.name(event.node)} ${problem}`, { or: linkFaults(lock, event.trueUs) });
+    findings.recordEvent(event, `${cluster.name(event.node)} ${problem}`, { or: linkFaultCause(lock, event.trueUs) });
   /** Ignores tokens of the previous lock, which may still be in transit. */
   const tokenIn = ({ message }: Arrived | EventOf<'message.sent'>): Pick<TokenLocation, 'epoch' | 'hop'> | undefined => {
     const isOwn = purposeOf(message.kind) === 'token';
@@ -130,7 +130,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
     // If the replaced token is later than any in the history, it was created unobserved, and its holder is unknown.
     const isLast = last !== undefined && (replaced === null || compareTerms(replaced, last.epoch) <= 0);
     if (isLast && last.holder !== undefined && !isHolderUncertain(last)) {
-      const hidden = observer.brokenAssumptions.findExplanation(restsOf(lock).safety, hiding(origin, last.holder, last.since));
+      const hidden = observer.brokenAssumptions.findExplanation(assumptionsOf(lock).safety, hiddenHolderCause(origin, last.holder, last.since));
       if (hidden === undefined) recordViolation(event, `regenerated the token although ${cluster.name(last.holder)} holds it and is not suspected`);
     }
     if (replaced !== null && regenerations.length < maxReported)

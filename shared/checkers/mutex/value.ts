@@ -8,15 +8,15 @@ import type { NodeId } from '../../protocol.ts';
 import { seconds } from '../../time.ts';
 import type { Cause } from '../breaches.ts';
 import type { Observer } from '../observer.ts';
-import type { Rule } from '../rule.ts';
+import type { InvariantChecker } from '../rule.ts';
 import type { Violation } from '../verdict.ts';
-import type { Exclusion } from './exclusion.ts';
-import { sectionOf } from './run.ts';
+import type { ExclusionChecker } from './exclusion.ts';
+import { sectionKey } from './run.ts';
 
 /** How late the ledger's event for a write may arrive. Broken assumptions that could explain its absence are retained for longer. */
 const maxReportDelay = seconds(60);
 
-export function ledgerValue(observer: Observer, causeOf: Exclusion['causeOf']): Rule {
+export function checkLedgerValue(observer: Observer, causeOf: ExclusionChecker['causeOf']): InvariantChecker {
   const { cluster } = observer;
   const findings = observer.createFindings('ledger.value', ['fencing', 'stable-storage']);
   /** The sections whose `close` write was accepted, and whose node has not received the reply yet. */
@@ -46,7 +46,7 @@ export function ledgerValue(observer: Observer, causeOf: Exclusion['causeOf']): 
     closed += 1;
     value = event.value;
     last = event;
-    if (!unreported.delete(sectionOf(event))) unacknowledged.add(sectionOf(event));
+    if (!unreported.delete(sectionKey(event))) unacknowledged.add(sectionKey(event));
   }
 
   return {
@@ -72,7 +72,7 @@ export function ledgerValue(observer: Observer, causeOf: Exclusion['causeOf']): 
         // If the section began before this history, the ledger's event may be earlier too. A ledger that seems to be down but replies is alive, and
         // only its events are missing.
         if (
-          unacknowledged.delete(sectionOf(event)) ||
+          unacknowledged.delete(sectionKey(event)) ||
           !cluster.inside.has(node) ||
           possiblyWritten.has(node) ||
           (ledger !== undefined && !cluster.up.has(ledger))
@@ -81,7 +81,7 @@ export function ledgerValue(observer: Observer, causeOf: Exclusion['causeOf']): 
         const cause: Partial<Cause> = ledger === undefined ? { assumptions: [] } : { assumptions: ['no-long-pause'], of: [ledger] };
         const description = `${cluster.name(node)} received an acknowledgement for a write that the ledger never accepted`;
         const proof = last === undefined ? [event] : [last, event];
-        unreported.set(sectionOf(event), { at: event.trueUs, since: (last ?? event).trueUs, description, proof, ...cause });
+        unreported.set(sectionKey(event), { at: event.trueUs, since: (last ?? event).trueUs, description, proof, ...cause });
       },
     },
     verdicts(at) {

@@ -12,14 +12,14 @@ import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
 import type { Cause } from '../breaches.ts';
-import { linkFaults, restsOf } from '../rests.ts';
-import type { Rule } from '../rule.ts';
+import { assumptionsOf, linkFaultCause } from '../rests.ts';
+import type { InvariantChecker } from '../rule.ts';
 import type { LockRun } from './run.ts';
 
 /** A wait cycle younger than this may still be resolved by INQUIRE and YIELD. */
 const minDeadlockAge: Duration = seconds(1);
 
-export function votes({ lock, observer, cluster, waiting, maxQueueTime, purposeOf }: LockRun): Rule {
+export function checkVotes({ lock, observer, cluster, waiting, maxQueueTime, purposeOf }: LockRun): InvariantChecker {
   const findings = observer.createFindings('mutex.votes', ['inquiry']);
   /** For each arbiter: the node and incarnation that holds its grant, and since when. */
   const granted = new Map<NodeId, { readonly to: NodeId; readonly start: number | undefined; readonly at: TrueTime }>();
@@ -31,7 +31,7 @@ export function votes({ lock, observer, cluster, waiting, maxQueueTime, purposeO
 
   const name = (id: NodeId): string => cluster.name(id);
   const recordViolation = (event: HistoryEvent, problem: string, cause: Partial<Cause> = {}): boolean =>
-    findings.recordEvent(event, `${name(event.node)} ${problem}`, { assumptions: [], or: linkFaults(lock, event.trueUs, ['fifo']), ...cause });
+    findings.recordEvent(event, `${name(event.node)} ${problem}`, { assumptions: [], or: linkFaultCause(lock, event.trueUs, ['fifo']), ...cause });
   /** With `onCrash: suspect`, an arbiter revokes its grant from a holder that it suspects, and no message shows that. */
   const suspicionCause = (arbiter: NodeId, holder: NodeId): Partial<Cause> =>
     lock.onCrash === 'suspect' ? { assumptions: ['accurate-detector'], of: [arbiter, holder], since: granted.get(arbiter)?.at as TrueTime } : {};
@@ -105,7 +105,7 @@ export function votes({ lock, observer, cluster, waiting, maxQueueTime, purposeO
       // A cycle caused by a lost INQUIRE or YIELD resolves when the message is retransmitted.
       const since = (at - maxQueueTime() - minDeadlockAge) as TrueTime;
       if (description !== undefined)
-        findings.record({ at, since, assumptions: restsOf(lock).liveness, or: linkFaults(lock, at, ['fifo']), description, proof: [] });
+        findings.record({ at, since, assumptions: assumptionsOf(lock).liveness, or: linkFaultCause(lock, at, ['fifo']), description, proof: [] });
       return findings.verdicts(at, grants, `grants: ${grants}${findings.ifNoViolation(', one at a time from each arbiter')}`);
     },
   };

@@ -1,10 +1,10 @@
 /** Detects broken clock assumptions: raw clocks that drift too much, jump, or change rate abruptly, and nodes that report a false time. */
-import { remembered, steadiest } from '../../clocks/estimation/steady-rates.ts';
+import { maxSteadyWander, steadyWindow } from '../../clocks/estimation/steady-rates.ts';
 import type { NodeId } from '../../protocol.ts';
 import { elapsed, later, type Ppm, type TrueTime } from '../../time.ts';
-import { forever, ms } from '../breaches.ts';
-import type { Fold } from '../rule.ts';
-import type { Monitor } from './monitor.ts';
+import { forever, formatMs } from '../breaches.ts';
+import type { EventHandlers } from '../rule.ts';
+import type { AssumptionTracker } from './monitor.ts';
 
 /** A rate that a clock had until the given time. */
 interface PastRate {
@@ -12,7 +12,7 @@ interface PastRate {
   readonly until: TrueTime;
 }
 
-export function clocks(tracker: Monitor): Fold {
+export function observeClocks(tracker: AssumptionTracker): EventHandlers {
   const { cluster, brokenAssumptions } = tracker;
   const { drift: rho } = tracker.limits;
   const rates = new Map<NodeId, Ppm>();
@@ -24,8 +24,8 @@ export function clocks(tracker: Monitor): Fold {
     const last = rates.get(node);
     rates.set(node, rate);
     if (last === undefined || last === rate) return undefined;
-    const recent = [...(pastRates.get(node) ?? []), { rate: last, until: at }].filter(({ until }) => elapsed(until, at) <= remembered);
-    const outlier = recent.find(({ rate: before, until }) => Math.abs(rate - before) > steadiest * Math.sqrt(elapsed(until, at) / 1e6 + 1));
+    const recent = [...(pastRates.get(node) ?? []), { rate: last, until: at }].filter(({ until }) => elapsed(until, at) <= steadyWindow);
+    const outlier = recent.find(({ rate: before, until }) => Math.abs(rate - before) > maxSteadyWander * Math.sqrt(elapsed(until, at) / 1e6 + 1));
     // After a jump, discard the earlier rates: steadiness is measured from here.
     pastRates.set(node, outlier === undefined ? recent : []);
     return outlier && rate - outlier.rate;
@@ -40,7 +40,7 @@ export function clocks(tracker: Monitor): Fold {
       const by = detectRateJump(node, rate, at);
       tracker.setBroken(segment, 'bounded-drift', [node], Math.abs(rate) > rho, `${clock} drifts by ${rate} ppm, more than the assumed ${rho} ppm`);
       // Other nodes use their earlier measurements of this clock for this long.
-      const until = later(at, remembered);
+      const until = later(at, steadyWindow);
       if (by !== undefined) tracker.recordBroken(segment, 'steady-rates', [node], `the rate of ${clock} jumped by ${by.toFixed(0)} ppm`, { until });
     },
     'clock.fault': (event) => {
@@ -50,7 +50,7 @@ export function clocks(tracker: Monitor): Fold {
       else if (strobing.has(node)) return;
       brokenAssumptions.end('continuous-clocks', [node], at);
       if (event.fault !== 'step' && event.fault !== 'strobe' && event.fault !== 'flip') return;
-      const description = `the raw clock of ${cluster.name(node)} jumped by ${ms(event.fault === 'flip' ? 2 ** event.bit : event.by)}`;
+      const description = `the raw clock of ${cluster.name(node)} jumped by ${formatMs(event.fault === 'flip' ? 2 ** event.bit : event.by)}`;
       tracker.recordBroken(event, 'continuous-clocks', [node], description, { until: event.fault === 'strobe' ? forever : at });
     },
     // Injected faults end when the node restarts.
@@ -60,7 +60,7 @@ export function clocks(tracker: Monitor): Fold {
     },
     'node.lies': (event) => {
       const { node, by } = event;
-      tracker.setBroken(event, 'honest-clocks', [node], by !== 0, `${cluster.name(node)} reports a time that is wrong by ${ms(by)}`);
+      tracker.setBroken(event, 'honest-clocks', [node], by !== 0, `${cluster.name(node)} reports a time that is wrong by ${formatMs(by)}`);
     },
   };
 }

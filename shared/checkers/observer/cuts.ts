@@ -2,15 +2,15 @@
 import type { NodeId } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
 import { forever } from '../breaches.ts';
-import type { Fold } from '../rule.ts';
-import type { Monitor } from './monitor.ts';
+import type { EventHandlers } from '../rule.ts';
+import type { AssumptionTracker } from './monitor.ts';
 
-export type Cuts = ReturnType<typeof cutsOf>;
+export type Cuts = ReturnType<typeof trackCuts>;
 
-export function cutsOf({ cluster, limits }: Monitor) {
+export function trackCuts({ cluster, limits }: AssumptionTracker) {
   /** For each node, the peers that it cannot reach and until when. */
   const cuts = new Map<NodeId, ReadonlyMap<NodeId, TrueTime>>();
-  const on: Fold = {
+  const on: EventHandlers = {
     'link.shaped': ({ node, verb: command, to, lasts: duration, trueUs }) => {
       const until = duration === null ? forever : later(trueUs, duration);
       if (command === 'heal') cuts.delete(node);

@@ -4,16 +4,16 @@ import type { EventOf } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
 import { none } from '../../time.ts';
-import { forever, ms } from '../breaches.ts';
-import type { Fold } from '../rule.ts';
-import type { Monitor } from './monitor.ts';
+import { forever, formatMs } from '../breaches.ts';
+import type { EventHandlers } from '../rule.ts';
+import type { AssumptionTracker } from './monitor.ts';
 
 /** After this many consecutive losses, a link counts as delivering nothing. */
 const deadLinkLosses = 4;
 /** How many recent messages per link are retained to detect duplicates. */
 const duplicateWindow = 1_000;
 
-export function links(tracker: Monitor): Fold {
+export function observeLinks(tracker: AssumptionTracker): EventHandlers {
   const { cluster, limits } = tracker;
   const { maxDelay = forever, isAwaited = () => true, minDelay = none, timeUncertainty, isFairLoss } = limits;
   /** For each fair-loss link, the Lamport send times of the messages in transit. */
@@ -78,9 +78,9 @@ export function links(tracker: Monitor): Fold {
       const { node, from, message, delayUs } = event;
       if (consecutiveLosses.size > 0) consecutiveLosses.delete(linkKey(from, node));
       if (delayUs > maxDelay && isAwaited(message.kind))
-        recordBroken(event, 'bounded-delay', `took ${ms(delayUs)}, more than the allowed ${ms(maxDelay)}`);
+        recordBroken(event, 'bounded-delay', `took ${formatMs(delayUs)}, more than the allowed ${formatMs(maxDelay)}`);
       if (delayUs + (timeUncertainty?.(from, node) ?? 0) < minDelay)
-        recordBroken(event, 'least-delay', `took ${ms(delayUs)}, less than the assumed ${ms(minDelay)}`);
+        recordBroken(event, 'least-delay', `took ${formatMs(delayUs)}, less than the assumed ${formatMs(minDelay)}`);
       if (isFairLoss?.(message.kind) && isDuplicate(event)) recordBroken(event, 'no-duplication', 'arrived twice');
       if (inTransit.size > 0 && hasOvertaken(event)) recordBroken(event, 'fifo', 'overtook an earlier message: the links are not FIFO');
     },

@@ -3,12 +3,12 @@ import type { HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Duration, Ppm, TrueTime } from '../../time.ts';
-import { type Breach, Breaches, forever } from '../breaches.ts';
+import { type BrokenAssumption, BrokenAssumptions, forever } from '../breaches.ts';
 import { Cluster } from '../cluster.ts';
 import { Findings } from '../verdict.ts';
 
 /** The limits that the observed algorithms tolerate, and their disabled safeguards. A limit that is omitted is not checked. */
-export interface Limits {
+export interface ObserverLimits {
   /** How long after its end a broken assumption can still cause a violation. */
   readonly aftermath: Duration;
   readonly maxDelay?: Duration | undefined;
@@ -28,17 +28,17 @@ export interface Limits {
   readonly disabledSafeguards?: Readonly<Partial<Record<Assumption, string>>> | undefined;
 }
 
-export class Monitor {
+export class AssumptionTracker {
   readonly cluster = new Cluster();
-  readonly limits: Limits;
-  readonly brokenAssumptions: Breaches;
+  readonly limits: ObserverLimits;
+  readonly brokenAssumptions: BrokenAssumptions;
   /** The number of disturbances so far: starts, stops, losses, suspicions, leader changes and other faults. */
   disturbances = 0;
   lastDisturbanceAt = 0 as TrueTime;
 
-  constructor(limits: Limits) {
+  constructor(limits: ObserverLimits) {
     this.limits = limits;
-    this.brokenAssumptions = new Breaches(limits.aftermath);
+    this.brokenAssumptions = new BrokenAssumptions(limits.aftermath);
     for (const [assumption, description] of Object.entries(limits.disabledSafeguards ?? {}))
       this.recordExternal(assumption as Assumption, [], description, 0 as TrueTime, forever);
   }
@@ -59,7 +59,7 @@ export class Monitor {
     assumption: Assumption,
     of: readonly NodeId[],
     description: string,
-    span: Partial<Pick<Breach, 'from' | 'until'>> = {},
+    span: Partial<Pick<BrokenAssumption, 'from' | 'until'>> = {},
   ): void {
     const { trueUs: at } = event;
     this.recordDisturbance(event);

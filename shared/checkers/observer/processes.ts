@@ -2,12 +2,12 @@
 import type { EventOf } from '../../history.ts';
 import { compareTerms, formatTerm, type NodeId, type Term } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
-import { ms, pair } from '../breaches.ts';
-import type { Fold } from '../rule.ts';
+import { formatMs, sortedPair } from '../breaches.ts';
+import type { EventHandlers } from '../rule.ts';
 import type { Cuts } from './cuts.ts';
-import type { Monitor } from './monitor.ts';
+import type { AssumptionTracker } from './monitor.ts';
 
-export function processes(tracker: Monitor, cuts: Cuts): Fold {
+export function observeNodes(tracker: AssumptionTracker, cuts: Cuts): EventHandlers {
   const { cluster, limits, brokenAssumptions } = tracker;
   const name = (id: NodeId): string => cluster.name(id);
   /** The highest term that each node has ever accepted. */
@@ -18,7 +18,7 @@ export function processes(tracker: Monitor, cuts: Cuts): Fold {
     for (const peer of cluster.members) {
       brokenAssumptions.end('accurate-detector', [node, peer], at);
       brokenAssumptions.end('accurate-detector', [peer, node], at);
-      brokenAssumptions.end('one-coordinator', pair(node, peer), at);
+      brokenAssumptions.end('one-coordinator', sortedPair(node, peer), at);
     }
     brokenAssumptions.end('no-crash', [node], at);
   }
@@ -56,7 +56,7 @@ export function processes(tracker: Monitor, cuts: Cuts): Fold {
     tracker.setBroken(event, 'stable-storage', [node], isForgotten, `${name(node)} has forgotten term ${formatTerm(newest ?? event.term)}`);
     for (const other of cluster.leaders) {
       const description = `${name(other)} and ${name(node)} were both leader${cuts.between(other, node, event.trueUs)}`;
-      if (other !== node) tracker.setBroken(event, 'one-coordinator', pair(node, other), leader === node, description);
+      if (other !== node) tracker.setBroken(event, 'one-coordinator', sortedPair(node, other), leader === node, description);
     }
   }
 
@@ -83,7 +83,7 @@ export function processes(tracker: Monitor, cuts: Cuts): Fold {
     },
     'heartbeat.stalled': (event) => {
       const from = (event.trueUs - event.gap) as TrueTime;
-      tracker.recordBroken(event, 'no-long-pause', [event.node], `${name(event.node)} was paused for ${ms(event.gap)}`, { from });
+      tracker.recordBroken(event, 'no-long-pause', [event.node], `${name(event.node)} was paused for ${formatMs(event.gap)}`, { from });
     },
     'heartbeat.suspected': (event) => {
       if (cluster.up.has(event.peer)) handleFalseSuspicion(event);

@@ -4,11 +4,11 @@ import { isLease } from '../../locks/index.ts';
 import type { NodeId } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
 import { forever } from '../breaches.ts';
-import type { Fold } from '../rule.ts';
+import type { EventHandlers } from '../rule.ts';
 import type { Cuts } from './cuts.ts';
-import type { Monitor } from './monitor.ts';
+import type { AssumptionTracker } from './monitor.ts';
 
-export function sections(tracker: Monitor, cuts: Cuts): Fold {
+export function observeSections(tracker: AssumptionTracker, cuts: Cuts): EventHandlers {
   const { cluster, brokenAssumptions } = tracker;
   const { lease } = tracker.limits;
   /** For each node, when its lease expires at the coordinator, however late the grant arrives. */

@@ -1,5 +1,5 @@
 /** Descriptor of Berkeley's algorithm: its source, assumptions and message cost. */
-import { type About, remoteReading } from '../descriptor.ts';
+import { type ClockDescriptor, remoteReadingAssumptions } from '../descriptor.ts';
 
 export const berkeley = {
   name: 'berkeley',
@@ -8,8 +8,8 @@ export const berkeley = {
   purposes: { 'berkeley.poll': 'request', 'berkeley.report': 'reply', 'berkeley.adjust': 'announcement' },
   timers: ['berkeley.round', 'berkeley.probe', 'berkeley.gather', 'berkeley.silence'],
   commands: ['berkeley.poll', 'berkeley.adjust'],
-  safety: remoteReading,
+  safety: remoteReadingAssumptions,
   liveness: ['no-loss', 'bounded-delay', 'no-crash', 'guarded-average'],
   /** A poll and a report for each probe, plus one adjustment for each peer. */
   cost: (others, probes) => 2 * others * probes + others,
-} as const satisfies About;
+} as const satisfies ClockDescriptor;

@@ -6,21 +6,21 @@
  * adjustment. It sends differences, not times, so the delay of that last message does not matter. It also corrects its own clock.
  */
 import type { Protocol } from '../../protocol.ts';
-import { clockRule, uncorrected } from '../rule.ts';
-import { unheard } from '../sync-state.ts';
-import { gathered, next, take } from './coordinator.ts';
-import { lead, withdraw } from './leader-change.ts';
-import { obey, report } from './peer.ts';
-import { probe } from './steady.ts';
+import { createClockProtocol, handleSilenceTimer } from '../rule.ts';
+import { initialSyncState } from '../sync-state.ts';
+import { endRound, handleReport, handleRoundTimer } from './coordinator.ts';
+import { handleDeposed, handleLeader } from './leader-change.ts';
+import { handleAdjust, handlePoll } from './peer.ts';
+import { sendNextProbe } from './steady.ts';
 import { type Berkeley, type Config, defaults } from './vocabulary.ts';
 
 export { type Berkeley, type Config, defaults } from './vocabulary.ts';
 
 export const berkeley = (config: Config = defaults): Protocol<Berkeley> =>
-  clockRule<Berkeley>({
+  createClockProtocol<Berkeley>({
     initial: (member) => ({
       member,
-      sync: unheard,
+      sync: initialSyncState,
       round: 0,
       gathering: undefined,
       followed: new Map(),
@@ -32,27 +32,27 @@ export const berkeley = (config: Config = defaults): Protocol<Berkeley> =>
 
     timers: {
       // 1. Each period the coordinator polls every peer, several times.
-      'berkeley.round': (state, now) => next(config, state, now),
-      'berkeley.probe': (state) => probe(config, state),
+      'berkeley.round': (state, now) => handleRoundTimer(config, state, now),
+      'berkeley.probe': (state) => sendNextProbe(config, state),
       // 4. The coordinator averages the largest set of clocks that agree, and sends each peer its difference from the average.
-      'berkeley.gather': (state, now) => gathered(config, state, now),
-      'berkeley.silence': (state) => uncorrected(state, 'berkeley.silence', config.voidAfter),
+      'berkeley.gather': (state, now) => endRound(config, state, now),
+      'berkeley.silence': (state) => handleSilenceTimer(state, 'berkeley.silence', config.voidAfter),
     },
 
     receive(state, from, message, departed, now) {
       switch (message.kind) {
         // 2. Each peer replies with its clock reading.
         case 'berkeley.poll':
-          return report(config, state, from, message, departed, now);
+          return handlePoll(config, state, from, message, departed, now);
         // 3. The coordinator estimates the peer's offset from the round trip.
         case 'berkeley.report':
-          return take(config, state, from, message, departed, now);
+          return handleReport(config, state, from, message, departed, now);
         // 5. Each peer adjusts its clock by the difference that it receives.
         case 'berkeley.adjust':
-          return obey(config, state, from, message, now);
+          return handleAdjust(config, state, from, message, now);
       }
     },
 
-    onLeader: (state, leader, now) => lead(config, state, leader, now),
-    onDeposed: withdraw,
+    onLeader: (state, leader, now) => handleLeader(config, state, leader, now),
+    onDeposed: handleDeposed,
   });

@@ -4,19 +4,19 @@
 import { type Adjustment, type Effect, type NodeId, peers, type Reading, type Step } from '../../protocol.ts';
 import { type Duration, elapsed, minus, none, type Ppm, ppm, type RawTime, sum } from '../../time.ts';
 import { median } from '../agreement.ts';
-import { correction, steered } from '../correction.ts';
-import { fitted } from '../disciplines/index.ts';
-import { correctedBy, isNewer, isStale, reference, statusChange, targetOf } from '../sync-state.ts';
-import { decide } from './decision.ts';
-import type { Report, Unfinished } from './messages.ts';
-import { changes, judged, type Trusts } from './outliers.ts';
-import { type PeerReading, peerReading, probed } from './probes.ts';
+import { planCorrection, withFrequency } from '../correction.ts';
+import { fittedEvent } from '../disciplines/index.ts';
+import { asReference, isNewer, isStale, recordCorrection, statusChange, targetOf } from '../sync-state.ts';
+import { decideRound } from './decision.ts';
+import type { CoordinatorClock, Report } from './messages.ts';
+import { exclusionEvents, type Trusts, updateTrusts } from './outliers.ts';
+import { addProbeReply, type PeerReading, peerReading } from './probes.ts';
 import * as spread from './steady.ts';
-import { type Berkeley, type Config, ignored, noPeerAnswered, type State } from './vocabulary.ts';
+import { type Berkeley, type Config, ignoreMessage, noPeerAnswered, type State } from './vocabulary.ts';
 
 /** Ends the current round if its probes were spread over the period, and starts the next one. */
-export function next(config: Config, state: State, now: Reading): Step<Berkeley> {
-  return config.discipline === 'offset' || state.completed === undefined ? startBurstRound(config, state, now) : gathered(config, state, now);
+export function handleRoundTimer(config: Config, state: State, now: Reading): Step<Berkeley> {
+  return config.discipline === 'offset' || state.completed === undefined ? startBurstRound(config, state, now) : endRound(config, state, now);
 }
 
 /** Starts a round that sends all probes at once. */
@@ -27,7 +27,7 @@ function startBurstRound(config: Config, state: State, now: Reading): Step<Berke
   const polled = peers(state.member);
   const probes = Array.from({ length: config.probes }, (_, probe) => probe);
   return {
-    state: { ...state, round, gathering: spread.gatheringSince(now) },
+    state: { ...state, round, gathering: spread.emptyGathering(now) },
     effects: [
       { kind: 'emit', event: { kind: 'berkeley.round-started', round, polled: polled.length } },
       ...probes.flatMap((probe) => polled.map((to) => ({ kind: 'send', to, message: { kind: 'berkeley.poll', term, round, probe } }) as const)),
@@ -37,14 +37,14 @@ function startBurstRound(config: Config, state: State, now: Reading): Step<Berke
   };
 }
 
-export function take(config: Config, state: State, from: NodeId, report: Report, departed: RawTime, now: Reading): Step<Berkeley> {
+export function handleReport(config: Config, state: State, from: NodeId, report: Report, departed: RawTime, now: Reading): Step<Berkeley> {
   const { term, round, clock, inStep, arrived, incarnation } = report;
   const { gathering, sync } = state;
-  if (isStale(sync, term)) return ignored(state, 'stale-term', from);
-  if (gathering === undefined || isNewer(sync, term) || round !== state.round) return ignored(state, 'stale-round', from);
+  if (isStale(sync, term)) return ignoreMessage(state, 'stale-term', from);
+  if (gathering === undefined || isNewer(sync, term) || round !== state.round) return ignoreMessage(state, 'stale-round', from);
   const latestIncarnation = gathering.incarnations.get(from) ?? incarnation;
-  if (incarnation < latestIncarnation) return ignored(state, 'stale-round', from);
-  const answer = probed(gathering.sent, latestIncarnation === incarnation ? gathering.probed.get(from) : undefined, {
+  if (incarnation < latestIncarnation) return ignoreMessage(state, 'stale-round', from);
+  const answer = addProbeReply(gathering.sent, latestIncarnation === incarnation ? gathering.probed.get(from) : undefined, {
     peer: clock,
     asked: arrived,
     target: targetOf(now),
@@ -55,7 +55,7 @@ export function take(config: Config, state: State, from: NodeId, report: Report,
     followed:
       config.discipline === 'offset'
         ? state.followed
-        : new Map(state.followed).set(from, spread.follow(config, state.followed.get(from), report, departed, now)),
+        : new Map(state.followed).set(from, spread.trackReport(config, state.followed.get(from), report, departed, now)),
     gathering: {
       ...gathering,
       incarnations: new Map(gathering.incarnations).set(from, incarnation),
@@ -65,21 +65,21 @@ export function take(config: Config, state: State, from: NodeId, report: Report,
   };
   if (gathering.spread > 0) return { state: updated, effects: [] };
   const isComplete = peers(state.member).every((id) => updated.gathering?.probed.get(id)?.answers === config.probes);
-  return isComplete ? gathered(config, updated, now) : { state: updated, effects: [] };
+  return isComplete ? endRound(config, updated, now) : { state: updated, effects: [] };
 }
 
 /** Ends a round, because all peers have replied or the timeout has expired. Starts a spread round next, if the discipline allows it. */
-export function gathered(config: Config, state: State, now: Reading): Step<Berkeley> {
+export function endRound(config: Config, state: State, now: Reading): Step<Berkeley> {
   const ended = completeRound(config, state, now);
   if (config.discipline === 'offset' || ended.state.completed === undefined) return ended;
-  const started = spread.begin(config, ended.state, now);
+  const started = spread.startSpreadRound(config, ended.state, now);
   return { state: started.state, effects: [...ended.effects, ...started.effects] };
 }
 
 function completeRound(config: Config, state: State, now: Reading): Step<Berkeley> {
   const { gathering, sync, round } = state;
   if (gathering === undefined) return { state, effects: [] };
-  const { lines, held } = spread.read(config, state, now);
+  const { lines, held } = spread.readPeers(config, state, now);
   const idle: State = { ...state, gathering: undefined };
   const span = elapsed(gathering.sent.raw, now.raw);
   // An error that is not positive means that the peer's clock jumped during the round.
@@ -88,7 +88,7 @@ function completeRound(config: Config, state: State, now: Reading): Step<Berkele
       ? [...gathering.probed].map(([of, p]) => peerReading(of, p, span, config.rho)).filter((r) => r.error > 0)
       : lines.map(({ reading }) => reading);
   if (readings.length === 0 && peers(state.member).length > 0) return refuseRound(idle, noPeerAnswered);
-  const { voters, rule, agreement } = decide(config, state, readings, held?.adopted === true, now);
+  const { voters, rule, agreement } = decideRound(config, state, readings, held?.adopted === true, now);
   if (agreement.kind === 'refused') return refuseRound(idle, agreement.reason);
   const frequency = spread.commonRate(
     readings,
@@ -96,23 +96,23 @@ function completeRound(config: Config, state: State, now: Reading): Step<Berkele
     held,
     config,
   );
-  const decided = correction(sync, agreement.average, config.policy);
+  const decided = planCorrection(sync, agreement.average, config.policy);
   if (decided === undefined) return refuseRound(idle, 'the average is beyond the panic limit');
   // The slew rate and the frequency together must stay within the limit that is announced to the peers.
   const own = decided.how === 'step' ? decided : { ...decided, rate: ppm(ownSlewRate(config, state, decided.by, now) - Math.abs(frequency)) };
 
   // The coordinator counts as in sync with the group if it read most peers precisely enough.
   const error = readings.length > 0 ? median(readings.map((r) => r.error)) : none;
-  const corrected = reference(correctedBy(sync, { error, asOf: now.raw }, round));
+  const corrected = asReference(recordCorrection(sync, { error, asOf: now.raw }, round));
   const ownClock = clockAfterCorrection(config, own, now);
   const adjustPeer = (r: PeerReading): Effect<Berkeley> => buildAdjustMessage(config, state, r, agreement.average, frequency, ownClock);
   const trusts = assessPeers(config, state, readings, agreement.average, now);
   return {
-    state: { ...idle, sync: corrected, trusts, completed: now.raw, followed: spread.laid(state.followed, lines) },
+    state: { ...idle, sync: corrected, trusts, completed: now.raw, followed: spread.storeFits(state.followed, lines) },
     effects: [
       { kind: 'clear-timer', timer: 'berkeley.gather' },
       ...readings.map(({ asOf: _, rate: __, steady: ___, ...r }) => ({ kind: 'emit', event: { kind: 'berkeley.sampled', ...r } }) as const),
-      ...lines.map(({ reading, line, newExchanges }) => ({ kind: 'emit', event: fitted(reading.of, line, newExchanges) }) as const),
+      ...lines.map(({ reading, line, newExchanges }) => ({ kind: 'emit', event: fittedEvent(reading.of, line, newExchanges) }) as const),
       {
         kind: 'emit',
         event: {
@@ -125,10 +125,10 @@ function completeRound(config: Config, state: State, now: Reading): Step<Berkele
           rule,
         },
       },
-      ...changes(state.trusts, trusts, readings).map((event) => ({ kind: 'emit', event }) as const),
+      ...exclusionEvents(state.trusts, trusts, readings).map((event) => ({ kind: 'emit', event }) as const),
       ...readings.map(adjustPeer),
       { kind: 'emit', event: { kind: 'berkeley.adjusted', round, by: own.by, how: own.how } },
-      { kind: 'adjust-clock', adjustment: steered(own, frequency, now) },
+      { kind: 'adjust-clock', adjustment: withFrequency(own, frequency, now) },
       ...statusChange(sync, corrected),
     ],
   };
@@ -150,7 +150,7 @@ function ownSlewRate({ period, policy }: Config, { sync }: State, by: Duration, 
  * one.
  */
 function refuseRound(state: State, reason: string): Step<Berkeley> {
-  const sync = state.sync.updates > 0 && state.sync.status !== 'synchronized' ? reference(state.sync) : state.sync;
+  const sync = state.sync.updates > 0 && state.sync.status !== 'synchronized' ? asReference(state.sync) : state.sync;
   return {
     state: { ...state, sync },
     effects: [
@@ -162,7 +162,7 @@ function refuseRound(state: State, reason: string): Step<Berkeley> {
 }
 
 /** The coordinator's clock after its own correction: the total correction, the part still to be slewed, and the maximum slew rate. */
-function clockAfterCorrection(config: Config, own: Adjustment, now: Reading): Unfinished {
+function clockAfterCorrection(config: Config, own: Adjustment, now: Reading): CoordinatorClock {
   const pending = own.how === 'slew' ? sum(now.pending, own.by) : now.pending;
   const slewing = own.how === 'slew' ? own.rate : now.slewing;
   const corrected = sum((targetOf(now) - now.raw) as Duration, own.by);
@@ -175,13 +175,13 @@ function buildAdjustMessage(
   { of, offset, error, asOf, rate, steady: steadyReading }: PeerReading,
   average: Duration,
   common: Ppm,
-  ownClock: Unfinished,
+  ownClock: CoordinatorClock,
 ): Effect<Berkeley> {
   const incarnation = gathering?.incarnations.get(of);
   if (term === undefined || incarnation === undefined) throw new Error('the coordinator needs a term and a report from each peer that it adjusts');
   const frequency = spread.frequencyAt(common, rate);
-  const limit = spread.partingBeside(rho, common, frequency, ownClock.limit);
-  const narrower = steadyReading === undefined ? null : spread.claimWithin(steadyReading, common, frequency, ownClock.limit);
+  const limit = spread.extraDivergenceRate(rho, common, frequency, ownClock.limit);
+  const narrower = steadyReading === undefined ? null : spread.peerSteadyBound(steadyReading, common, frequency, ownClock.limit);
   return {
     kind: 'send',
     to: of,
@@ -211,5 +211,5 @@ function assessPeers(
 ): Trusts {
   if (config.average === 'mean') return trusts;
   const inSync = readings.filter((r) => gathering?.inStep.has(r.of));
-  return judged(trusts, inSync, average, config.gamma, completed === undefined ? undefined : elapsed(completed, now.raw));
+  return updateTrusts(trusts, inSync, average, config.gamma, completed === undefined ? undefined : elapsed(completed, now.raw));
 }

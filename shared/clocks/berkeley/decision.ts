@@ -1,7 +1,7 @@
 /** Decides a round: which clocks are averaged, by which rule, and with what result. */
 import type { Reading } from '../../protocol.ts';
-import { type Duration, elapsed, gained, magnitude, none, sum } from '../../time.ts';
-import { type Agreement, type Average, agree, fewest, median } from '../agreement.ts';
+import { type Duration, driftOver, elapsed, magnitude, none, sum } from '../../time.ts';
+import { type Agreement, type Average, averageOffsets, median, minClocksFor } from '../agreement.ts';
 import { eligibleClocks, type Voter } from './eligible.ts';
 import type { PeerReading } from './probes.ts';
 import type { Config, State } from './vocabulary.ts';
@@ -13,7 +13,7 @@ export interface Decision {
 }
 
 /** `adopting` is true if the coordinator was not part of the group before its term, and is still learning the group's time. */
-export function decide(config: Config, state: State, readings: readonly PeerReading[], adopting: boolean, now: Reading): Decision {
+export function decideRound(config: Config, state: State, readings: readonly PeerReading[], adopting: boolean, now: Reading): Decision {
   const eligible = eligibleClocks(config, state, readings);
   const voters = adopting ? withGroupVote(config, state, eligible.voters) : eligible.voters;
   const decision = averageVotes(config, voters, readings.length + 1, eligible.isFallback);
@@ -32,8 +32,8 @@ export function decide(config: Config, state: State, readings: readonly PeerRead
 function averageVotes(config: Config, voters: readonly Voter[], clocksRead: number, isFallback: boolean): Decision {
   const rule = config.average;
   const offsets = voters.map(({ offset }) => offset);
-  const agreement = agree(rule, offsets, config.gamma);
-  const useMedian = agreement.kind === 'refused' && (rule === 'gamma' ? isFallback : clocksRead >= fewest(rule));
+  const agreement = averageOffsets(rule, offsets, config.gamma);
+  const useMedian = agreement.kind === 'refused' && (rule === 'gamma' ? isFallback : clocksRead >= minClocksFor(rule));
   return useMedian
     ? { voters, rule: 'median', agreement: { kind: 'agreed', average: median(offsets), agreeing: offsets.length } }
     : { voters, rule, agreement };
@@ -68,7 +68,7 @@ const periodsToCatchUp = 5;
  */
 function wouldLag({ period, policy }: Config, { sync }: State, by: Duration, regular: readonly PeerReading[] | undefined, now: Reading): boolean {
   if (sync.status !== 'synchronized') return false;
-  const maxLag = gained((periodsToCatchUp * period) as Duration, policy.leader);
+  const maxLag = driftOver((periodsToCatchUp * period) as Duration, policy.leader);
   if (magnitude(by) <= maxLag || magnitude(sum(by, now.pending)) <= maxLag) return false;
   return regular === undefined || regular.length === 0 || magnitude(by) <= median(regular.map(({ error }) => error));
 }

@@ -7,8 +7,8 @@
  * refuses every later round.
  */
 import { compareTerms, type NodeId, type Reading, type Term } from '../../protocol.ts';
-import { atMost, elapsed, magnitude, none, sum } from '../../time.ts';
-import { apart, ledBy, type Round, type SyncState } from '../sync-state.ts';
+import { elapsed, magnitude, maxDriftOver, none, sum } from '../../time.ts';
+import { maxRelativeDrift, type Round, type SyncState, withLeader } from '../sync-state.ts';
 import { isExcluded } from './outliers.ts';
 import type { PeerReading } from './probes.ts';
 import type { Config, State } from './vocabulary.ts';
@@ -16,17 +16,18 @@ import type { Config, State } from './vocabulary.ts';
 export type Voter = Pick<PeerReading, 'of' | 'offset'>;
 
 /** The round in which the clock was last corrected, if that correction was accurate to within gamma. */
-export const inStepSince = ({ gamma }: Config, { corrected }: SyncState): Round | undefined =>
+export const inSyncSince = ({ gamma }: Config, { corrected }: SyncState): Round | undefined =>
   corrected !== undefined && corrected.error <= gamma ? corrected.in : undefined;
 
 /**
  * The sync state under a new leader. The last correction is forgotten if the clock may have drifted beyond gamma since. This is checked here and not
  * in every round, so that correct clocks keep their vote while faulty ones cause rounds to be refused.
  */
-export function follow({ gamma, rho }: Config, { sync, member }: State, leader: NodeId, term: Term, now: Pick<Reading, 'raw'>): SyncState {
-  const next = ledBy(sync, leader, term, member.self);
+export function syncUnderLeader({ gamma, rho }: Config, { sync, member }: State, leader: NodeId, term: Term, now: Pick<Reading, 'raw'>): SyncState {
+  const next = withLeader(sync, leader, term, member.self);
   const { corrected } = next;
-  const mayHaveDrifted = corrected !== undefined && sum(corrected.error, atMost(elapsed(corrected.asOf, now.raw), apart(rho))) > gamma;
+  const mayHaveDrifted =
+    corrected !== undefined && sum(corrected.error, maxDriftOver(elapsed(corrected.asOf, now.raw), maxRelativeDrift(rho))) > gamma;
   return mayHaveDrifted ? { ...next, corrected: undefined } : next;
 }
 
@@ -48,7 +49,7 @@ export function eligibleClocks(
   const { sync, member, gathering, trusts, completed } = state;
   const own: Voter = { of: member.self, offset: none };
   const inSync = [own, ...readings].flatMap((voter) => {
-    const since = voter === own ? inStepSince(config, sync) : gathering?.inStep.get(voter.of);
+    const since = voter === own ? inSyncSince(config, sync) : gathering?.inStep.get(voter.of);
     return since === undefined || isExcluded(trusts, voter.of) ? [] : [{ ...voter, since }];
   });
   const newest = inSync

@@ -1,9 +1,9 @@
 /** Holdover in Berkeley's algorithm: a new coordinator assumes that the clocks of its peers still agree with each other. */
 import { compareTerms, type Reading } from '../../protocol.ts';
-import type { Line } from '../disciplines/descriptor.ts';
+import type { FittedLine } from '../disciplines/descriptor.ts';
 import { type ClockEstimate, type Evidence, evidenceOf, medianEstimate, ownEstimate, remoteEstimate } from '../holdover.ts';
 import type { Round } from '../sync-state.ts';
-import type { Config, Followed, State } from './vocabulary.ts';
+import type { Config, State, TrackedPeer } from './vocabulary.ts';
 
 /** The clock that the group had under the previous coordinator. */
 export interface GroupClock {
@@ -22,7 +22,7 @@ const isBehind = (own: Round, other: Round): boolean => (compareTerms(other.term
 export function groupClock(
   { period, probes }: Config,
   { holdover }: State,
-  measured: readonly { readonly peer: Followed; readonly line: Line }[],
+  measured: readonly { readonly peer: TrackedPeer; readonly line: FittedLine }[],
   now: Reading,
 ): GroupClock | undefined {
   const held = measured.flatMap(({ peer, line }) => (peer.held === undefined ? [] : [{ ...peer.held, line }]));

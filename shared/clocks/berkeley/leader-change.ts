@@ -1,22 +1,22 @@
 /** Handles a change of leader, which the paper does not cover: the state that a node retains and the state that it resets. */
 import type { Reading, Step } from '../../protocol.ts';
 import { elapsed } from '../../time.ts';
-import { unsteered } from '../correction.ts';
+import { resetFrequency } from '../correction.ts';
 import { holdoverOf } from '../holdover.ts';
 import type { Leader } from '../rule.ts';
-import { isNewer, reference, type SyncState, settling, statusChange, unled } from '../sync-state.ts';
-import { follow, inStepSince } from './eligible.ts';
+import { asReference, isNewer, type SyncState, settleDelay, statusChange, withoutLeader } from '../sync-state.ts';
+import { inSyncSince, syncUnderLeader } from './eligible.ts';
 import type { Berkeley, Config, State } from './vocabulary.ts';
 
-export function lead(config: Config, state: State, { leader, term }: Leader, now: Reading): Step<Berkeley> {
-  const underLeader = follow(config, state, leader, term, now);
+export function handleLeader(config: Config, state: State, { leader, term }: Leader, now: Reading): Step<Berkeley> {
+  const underLeader = syncUnderLeader(config, state, leader, term, now);
   const sync = underLeader.leading && underLeader.updates > 0 ? becomeCoordinator(config, state, underLeader, now) : underLeader;
   // A leader that reconnects in the same term continues its round, so the record of our report stays valid.
   const isNewTerm = isNewer(state.sync, term);
   const reported = isNewTerm ? undefined : state.reported;
   // If this node is that leader, its next round number must be higher than any that its peers have seen.
   const round = isNewTerm ? 0 : state.round;
-  const since = inStepSince(config, underLeader);
+  const since = inSyncSince(config, underLeader);
   const own = holdoverOf(underLeader, { period: config.period, perPeriod: config.probes }, now);
   const holdover = underLeader.leading ? { began: now.raw, own: own && since && { ...own, since } } : undefined;
   return {
@@ -24,9 +24,9 @@ export function lead(config: Config, state: State, { leader, term }: Leader, now
     effects: [
       { kind: 'clear-timer', timer: 'berkeley.gather' },
       { kind: 'clear-timer', timer: 'berkeley.probe' },
-      ...unsteered(config.discipline, now),
+      ...resetFrequency(config.discipline, now),
       underLeader.leading
-        ? { kind: 'set-timer', timer: 'berkeley.round', after: settling(underLeader, config.settle) }
+        ? { kind: 'set-timer', timer: 'berkeley.round', after: settleDelay(underLeader, config.settle) }
         : { kind: 'clear-timer', timer: 'berkeley.round' },
       ...statusChange(state.sync, sync),
     ],
@@ -42,12 +42,12 @@ const periodsUntilStale = 3;
  */
 function becomeCoordinator({ period }: Config, before: State, underLeader: SyncState, now: Reading): SyncState {
   const isRecent = underLeader.corrected !== undefined && elapsed(underLeader.corrected.asOf, now.raw) <= periodsUntilStale * period;
-  if (isRecent || underLeader.term === undefined || !isNewer(before.sync, underLeader.term)) return reference(underLeader);
+  if (isRecent || underLeader.term === undefined || !isNewer(before.sync, underLeader.term)) return asReference(underLeader);
   return { ...underLeader, status: 'free-running', why: "this node is the new leader, and first reads the group's time" };
 }
 
-export function withdraw(state: State): Step<Berkeley> {
-  const sync = unled(state.sync);
+export function handleDeposed(state: State): Step<Berkeley> {
+  const sync = withoutLeader(state.sync);
   return {
     state: { ...state, sync, gathering: undefined },
     effects: [

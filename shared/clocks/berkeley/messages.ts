@@ -7,17 +7,17 @@ import {
   type MessageOf,
   nullable,
   offset,
-  own,
-  ownTerm,
   ratePpm,
   rawTime,
   record,
+  senderIncarnation,
+  senderTerm,
   slewLimit,
   term,
 } from '../../model/schema.ts';
 
 export const messages = {
-  'berkeley.poll': { term: ownTerm, round: count, probe: count },
+  'berkeley.poll': { term: senderTerm, round: count, probe: count },
   /**
    * `term` and `round` are copied from the poll; the term is needed because a restarted coordinator counts rounds from one again. `clock` is the
    * peer's target clock. `inStep` is the round of its last correction, or `null` if it is not known to be in sync.
@@ -27,7 +27,7 @@ export const messages = {
     round: count,
     probe: count,
     /** The peer's incarnation. A restart loses all corrections, so readings of an earlier incarnation are invalid. */
-    incarnation: own,
+    incarnation: senderIncarnation,
     /** The coordinator's raw clock when the poll left, and the peer's raw clock when it arrived. */
     origin: rawTime,
     arrived: rawTime,
@@ -38,7 +38,7 @@ export const messages = {
     inStep: nullable(record({ term, round: count })),
   },
   'berkeley.adjust': {
-    term: ownTerm,
+    term: senderTerm,
     round: count,
     /** The incarnation of the peer that was read. */
     incarnation,
@@ -64,4 +64,4 @@ export type Poll = Extract<Message, { kind: 'berkeley.poll' }>;
 export type Report = Extract<Message, { kind: 'berkeley.report' }>;
 export type Adjust = Extract<Message, { kind: 'berkeley.adjust' }>;
 /** The coordinator's clock after its own correction. */
-export type Unfinished = Pick<Adjust, 'corrected' | 'pending' | 'limit'>;
+export type CoordinatorClock = Pick<Adjust, 'corrected' | 'pending' | 'limit'>;

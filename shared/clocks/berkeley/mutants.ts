@@ -1,7 +1,7 @@
 /** Mutants of Berkeley's algorithm. */
 import type { Input } from '../../protocol.ts';
 import { minus, none, sum } from '../../time.ts';
-import { type Mutant, sent, spoilt, withoutCorrections } from '../mutant.ts';
+import { alterSentMessages, type Mutant, mutateSteps, withoutCorrections } from '../mutant.ts';
 import { targetOf } from '../sync-state.ts';
 import type { Adjust } from './messages.ts';
 import type { Berkeley } from './vocabulary.ts';
@@ -14,13 +14,13 @@ export const mutants: readonly Mutant<Berkeley>[] = [
     name: 'berkeley/never-corrects',
     says: 'corrections are never applied to the clock',
     rule: 'clock.bound',
-    plant: spoilt({ effects: withoutCorrections }),
+    plant: mutateSteps({ effects: withoutCorrections }),
   },
   {
     name: 'berkeley/corrects-twice',
     says: 'each correction is applied twice',
     rule: 'clock.bound',
-    plant: spoilt({
+    plant: mutateSteps({
       effects: ({ effects }) =>
         effects.map((e) =>
           e.kind === 'adjust-clock' ? { ...e, adjustment: { ...e.adjustment, by: minus(sum(e.adjustment.by, e.adjustment.by), none) } } : e,
@@ -31,11 +31,11 @@ export const mutants: readonly Mutant<Berkeley>[] = [
     name: 'berkeley/sends-absolute-time',
     says: 'the coordinator sends an absolute time instead of a difference, so the message delay becomes an error',
     rule: 'clock.bound',
-    plant: spoilt({
+    plant: mutateSteps({
       effects({ effects }, now) {
         const finished = effects.find((e) => e.kind === 'emit' && e.event.kind === 'berkeley.round-finished');
         const average = finished?.kind === 'emit' && finished.event.kind === 'berkeley.round-finished' ? finished.event.average : none;
-        return sent(effects, (m) => (m.kind === 'berkeley.adjust' ? { ...m, by: (targetOf(now) + average) as Adjust['by'] } : m));
+        return alterSentMessages(effects, (m) => (m.kind === 'berkeley.adjust' ? { ...m, by: (targetOf(now) + average) as Adjust['by'] } : m));
       },
       input: (input, _, now) => alterAdjust(input, (adjust) => ({ ...adjust, by: (adjust.by - targetOf(now)) as Adjust['by'] })),
     }),
@@ -44,13 +44,13 @@ export const mutants: readonly Mutant<Berkeley>[] = [
     name: 'berkeley/forgets-unfinished-slew',
     says: 'adjustments omit the correction that the leader still has to slew',
     rule: 'clock.bound',
-    plant: spoilt({ effects: ({ effects }) => sent(effects, (m) => (m.kind === 'berkeley.adjust' ? { ...m, pending: none } : m)) }),
+    plant: mutateSteps({ effects: ({ effects }) => alterSentMessages(effects, (m) => (m.kind === 'berkeley.adjust' ? { ...m, pending: none } : m)) }),
   },
   {
     name: 'berkeley/obeys-stale-adjustments',
     says: 'a peer applies every adjustment, even a duplicate or one from another round',
     rule: 'clock.bound',
-    plant: spoilt({
+    plant: mutateSteps({
       state: (state, input) =>
         input.kind === 'message' && input.message.kind === 'berkeley.adjust' && state.reported !== undefined
           ? { ...state, reported: { ...state.reported, adjusted: false } }

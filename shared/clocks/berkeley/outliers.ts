@@ -8,20 +8,20 @@ import type { NodeId } from '../../protocol.ts';
 import { type Duration, magnitude, minus } from '../../time.ts';
 import type { PeerReading } from './probes.ts';
 
-export type Fault = 'beyond-gamma' | 'frozen';
+export type ExclusionReason = 'beyond-gamma' | 'frozen';
 
 export interface Trust {
   /** The number of consecutive rounds beyond gamma, and within gamma. */
   readonly strikes: number;
   readonly good: number;
-  readonly excluded: Fault | undefined;
+  readonly excluded: ExclusionReason | undefined;
 }
 
 /** One record for each peer that was read in a successful round. Peers without a record are trusted. */
 export type Trusts = ReadonlyMap<NodeId, Trust>;
 
-export type Change =
-  | { readonly kind: 'berkeley.excluded'; readonly of: NodeId; readonly offset: Duration; readonly why: Fault }
+export type ExclusionEvent =
+  | { readonly kind: 'berkeley.excluded'; readonly of: NodeId; readonly offset: Duration; readonly why: ExclusionReason }
   | { readonly kind: 'berkeley.readmitted'; readonly of: NodeId; readonly offset: Duration };
 
 const strikesToExclude = 3;
@@ -34,7 +34,13 @@ export const isExcluded = (trusts: Trusts, id: NodeId): boolean => trusts.get(id
  * Updates the record of each peer that was read in a round that agreed on `average`. `since` is the time since the previous successful round, whose
  * adjustments brought every peer into sync with the coordinator.
  */
-export function judged(trusts: Trusts, readings: readonly PeerReading[], average: Duration, gamma: Duration, since: Duration | undefined): Trusts {
+export function updateTrusts(
+  trusts: Trusts,
+  readings: readonly PeerReading[],
+  average: Duration,
+  gamma: Duration,
+  since: Duration | undefined,
+): Trusts {
   const next = new Map(trusts);
   for (const { of, offset } of readings) {
     const before = trusts.get(of);
@@ -64,8 +70,8 @@ function recordGoodRound(t: Trust): Trust {
 }
 
 /** The events for the peers that this round excluded or readmitted. */
-export function changes(before: Trusts, after: Trusts, readings: readonly PeerReading[]): readonly Change[] {
-  return readings.flatMap(({ of, offset }): readonly Change[] => {
+export function exclusionEvents(before: Trusts, after: Trusts, readings: readonly PeerReading[]): readonly ExclusionEvent[] {
+  return readings.flatMap(({ of, offset }): readonly ExclusionEvent[] => {
     const [was, is] = [before.get(of)?.excluded, after.get(of)?.excluded];
     if (was === is) return [];
     return [is === undefined ? { kind: 'berkeley.readmitted', of, offset } : { kind: 'berkeley.excluded', of, offset, why: is }];

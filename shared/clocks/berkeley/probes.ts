@@ -5,24 +5,24 @@
  * direction, even from different probes. The two minima bound the offset.
  */
 import type { NodeId } from '../../protocol.ts';
-import { atMost, type ClockTime, type Duration, elapsed, half, minus, type Ppm, ppm, type RawTime, shortest, sum } from '../../time.ts';
-import { apart } from '../sync-state.ts';
+import { type ClockTime, type Duration, elapsed, half, maxDriftOver, minus, type Ppm, ppm, type RawTime, shortest, sum } from '../../time.ts';
+import { maxRelativeDrift } from '../sync-state.ts';
 
 /** The coordinator's clocks when it sent the probes of a round. */
-export interface Sent {
+export interface ProbeDeparture {
   readonly target: ClockTime;
   readonly raw: RawTime;
 }
 
 /** One answered probe: the peer's target clock and raw clock when the poll arrived, and the coordinator's clocks when the report arrived. */
-export interface Answer {
+export interface ProbeReply {
   readonly peer: ClockTime;
   readonly asked: RawTime;
   readonly target: ClockTime;
   readonly raw: RawTime;
 }
 
-export interface Probed {
+export interface ProbeSummary {
   /** The minimum apparent delays to the peer and back. Their sum is the round-trip delay, and half their difference is the offset. */
   readonly forth: Duration;
   readonly back: Duration;
@@ -52,7 +52,7 @@ export interface SteadyReading {
   readonly rates: readonly [slowest: Ppm, fastest: Ppm];
 }
 
-export function probed(sent: Sent, before: Probed | undefined, reply: Answer): Probed {
+export function addProbeReply(sent: ProbeDeparture, before: ProbeSummary | undefined, reply: ProbeReply): ProbeSummary {
   const forth = elapsed(sent.target, reply.peer);
   const back = elapsed(reply.peer, reply.target);
   const roundTrip = elapsed(sent.raw, reply.raw);
@@ -67,8 +67,8 @@ export function probed(sent: Sent, before: Probed | undefined, reply: Answer): P
 }
 
 /** `span` is the length of the round on our raw clock. During it, the two clocks may have diverged at twice rho. */
-export function peerReading(of: NodeId, { forth, back, roundTrip, since }: Probed, span: Duration, rho: Ppm): PeerReading {
+export function peerReading(of: NodeId, { forth, back, roundTrip, since }: ProbeSummary, span: Duration, rho: Ppm): PeerReading {
   const rounding = 1 as Duration;
-  const error = sum(half(sum(forth, back)), atMost(span, apart(rho)), rounding);
+  const error = sum(half(sum(forth, back)), maxDriftOver(span, maxRelativeDrift(rho)), rounding);
   return { of, offset: half(minus(forth, back)), error, roundTrip, asOf: since, rate: ppm(0) };
 }

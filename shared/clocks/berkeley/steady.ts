@@ -6,28 +6,28 @@
  */
 import { type NodeId, peers, type Reading, type Step } from '../../protocol.ts';
 import { type Duration, elapsed, microseconds, minus, none, type Ppm, ppm, type RawTime } from '../../time.ts';
-import type { Line } from '../disciplines/descriptor.ts';
-import { fitLine, readAlong } from '../estimation/along.ts';
+import type { FittedLine } from '../disciplines/descriptor.ts';
+import { evaluateFit, fitLine } from '../estimation/along.ts';
 import type { Exchange } from '../estimation/exchange.ts';
-import { exchangeOf, farthest, growthOf, keepingUp, targetAt, toldBy } from '../estimation/remote-target.ts';
-import { ratesOf, steadilyAged } from '../estimation/steady-rates.ts';
-import { begun, heard } from '../estimation/track.ts';
+import { exchangeOf, growthOf, matchingFrequency, maxTargetError, targetAt, targetClockOf } from '../estimation/remote-target.ts';
+import { ageSteadyBounds, rateRangeOf } from '../estimation/steady-rates.ts';
+import { addExchange, emptyTrack } from '../estimation/track.ts';
 import { isHoldoverOver } from '../holdover.ts';
 import { type SteadyBound, targetOf } from '../sync-state.ts';
 import { type GroupClock, groupClock } from './holdover.ts';
 import type { Report } from './messages.ts';
 import type { PeerReading, SteadyReading } from './probes.ts';
-import type { Berkeley, Config, Followed, State } from './vocabulary.ts';
+import type { Berkeley, Config, State, TrackedPeer } from './vocabulary.ts';
 
-export interface Steady {
+export interface PeerFit {
   readonly reading: PeerReading;
-  readonly line: Line;
+  readonly line: FittedLine;
   /** The exchanges since the previous fit. */
   readonly newExchanges: readonly Exchange[];
 }
 
 /** The state of a round that starts now and has no reports yet. */
-export const gatheringSince = (now: Reading): NonNullable<State['gathering']> => ({
+export const emptyGathering = (now: Reading): NonNullable<State['gathering']> => ({
   sent: { target: targetOf(now), raw: now.raw },
   incarnations: new Map(),
   probed: new Map(),
@@ -36,10 +36,10 @@ export const gatheringSince = (now: Reading): NonNullable<State['gathering']> =>
 });
 
 /** Starts a round whose first probe is slightly delayed, so that the adjustments of the previous round can arrive first. */
-export function begin(config: Config, state: State, now: Reading): Step<Berkeley> {
+export function startSpreadRound(config: Config, state: State, now: Reading): Step<Berkeley> {
   const round = state.round + 1;
   return {
-    state: { ...state, round, gathering: gatheringSince(now) },
+    state: { ...state, round, gathering: emptyGathering(now) },
     effects: [
       { kind: 'emit', event: { kind: 'berkeley.round-started', round, polled: peers(state.member).length } },
       { kind: 'set-timer', timer: 'berkeley.probe', after: probeSpacing(config, state) },
@@ -49,7 +49,7 @@ export function begin(config: Config, state: State, now: Reading): Step<Berkeley
 }
 
 /** Sends the round's next probe. The peers are polled in round-robin order. */
-export function probe(config: Config, state: State): Step<Berkeley> {
+export function sendNextProbe(config: Config, state: State): Step<Berkeley> {
   const { gathering, round } = state;
   const { term } = state.sync;
   const polled = peers(state.member);
@@ -71,13 +71,13 @@ const probeSpacing = ({ period, probes }: Config, { member }: State): Duration =
   Math.floor(period / (probes * peers(member).length + 1)) as Duration;
 
 /** Adds an exchange to the peer's track. A restart resets the track, because the peer may have a different raw clock on another disk or host. */
-export function follow(config: Config, known: Followed | undefined, report: Report, departed: RawTime, now: Reading): Followed {
+export function trackReport(config: Config, known: TrackedPeer | undefined, report: Report, departed: RawTime, now: Reading): TrackedPeer {
   const before = known?.incarnation === report.incarnation ? known : undefined;
-  const track = before?.track ?? begun(now.raw, ppm(now.frequency - report.frequency));
+  const track = before?.track ?? emptyTrack(now.raw, ppm(now.frequency - report.frequency));
   const roundTrip = elapsed(report.origin, now.raw);
   const isFirst = before === undefined || before.round !== report.round;
-  const after = heard(track, exchangeOf(report, departed, now.raw, none), config.rho);
-  const target = toldBy(report);
+  const after = addExchange(track, exchangeOf(report, departed, now.raw, none), config.rho);
+  const target = targetClockOf(report);
   const held = before === undefined && report.inStep !== null ? { clock: target, since: report.inStep } : before?.held;
   return {
     track: after,
@@ -92,7 +92,7 @@ export function follow(config: Config, known: Followed | undefined, report: Repo
 }
 
 /** For each peer that reported in this round, estimates the offset of its target clock from the coordinator's. */
-export function read(config: Config, state: State, now: Reading): { readonly lines: readonly Steady[]; readonly held: GroupClock | undefined } {
+export function readPeers(config: Config, state: State, now: Reading): { readonly lines: readonly PeerFit[]; readonly held: GroupClock | undefined } {
   const measured = [...state.followed].flatMap(([of, peer]) => {
     const line = peer.round === state.round ? fitLine(config.discipline, peer.track) : undefined;
     return line === undefined ? [] : [{ of, peer, line }];
@@ -101,24 +101,31 @@ export function read(config: Config, state: State, now: Reading): { readonly lin
   return { lines: measured.map(({ of, peer, line }) => readPeer(config, of, peer, line, held, now)), held };
 }
 
-function readPeer({ discipline, rho }: Config, of: NodeId, peer: Followed, measured: Line, held: GroupClock | undefined, now: Reading): Steady {
+function readPeer(
+  { discipline, rho }: Config,
+  of: NodeId,
+  peer: TrackedPeer,
+  measured: FittedLine,
+  held: GroupClock | undefined,
+  now: Reading,
+): PeerFit {
   const { track, target: remote, roundTrip, fresh } = peer;
   const prediction = held && peer.held && { ...held, remote: peer.held.clock };
-  const { line, bounds, steady, ahead } = readAlong(discipline, measured, track, now.raw, rho, prediction);
-  const narrower = steady && steadilyAged(steady, bounds);
+  const { line, bounds, steady, ahead } = evaluateFit(discipline, measured, track, now.raw, rho, prediction);
+  const narrower = steady && ageSteadyBounds(steady, bounds);
   const target = microseconds(targetAt(remote, now.raw, ahead));
   const offset = minus(target, (targetOf(now) - now.raw) as Duration);
   // Use the earliest possible time on the peer's raw clock, because its bound grows from there.
   const asOf = Math.floor(now.raw + bounds.low) as RawTime;
   const reading = {
-    ...{ of, offset, error: farthest(bounds, remote, target), roundTrip, asOf, rate: line.rate },
-    steady: narrower && { error: farthest(narrower, remote, target), rates: ratesOf(steady) },
+    ...{ of, offset, error: maxTargetError(bounds, remote, target), roundTrip, asOf, rate: line.rate },
+    steady: narrower && { error: maxTargetError(narrower, remote, target), rates: rateRangeOf(steady) },
   };
   return { reading, line, newExchanges: track.exchanges.slice(-fresh) };
 }
 
 /** Stores the fitted lines until the next round. */
-export const laid = (followed: State['followed'], lines: readonly Steady[]): State['followed'] =>
+export const storeFits = (followed: State['followed'], lines: readonly PeerFit[]): State['followed'] =>
   new Map([
     ...followed,
     ...lines.flatMap(({ reading: { of }, line }) => {
@@ -141,11 +148,11 @@ export function commonRate(readings: readonly PeerReading[], averaged: readonly 
 export const frequencyAt = (common: Ppm, rate: Ppm): Ppm => ppm((common - rate) / (1 + rate / 1e6));
 
 /** The maximum rate at which the coordinator's and a peer's clocks diverge, in addition to raw drift, if the coordinator slews at up to `limit`. */
-export const partingBeside = (rho: Ppm, common: Ppm, frequency: Ppm, limit: Ppm): Ppm =>
+export const extraDivergenceRate = (rho: Ppm, common: Ppm, frequency: Ppm, limit: Ppm): Ppm =>
   common === 0 && frequency === 0 ? limit : ppm(growthOf(rho, common, frequency, ppm(limit + Math.abs(common))) - 2 * rho);
 
 /** The peer's error bound on the coordinator's clock, assuming steady oscillators. */
-export function claimWithin({ error, rates }: SteadyReading, common: Ppm, frequency: Ppm, limit: Ppm): SteadyBound {
-  const divergences = rates.map((rate) => Math.abs(keepingUp(frequency, rate) - common));
+export function peerSteadyBound({ error, rates }: SteadyReading, common: Ppm, frequency: Ppm, limit: Ppm): SteadyBound {
+  const divergences = rates.map((rate) => Math.abs(matchingFrequency(frequency, rate) - common));
   return { error, growth: ppm(Math.max(...divergences) + limit + Math.abs(common) + 1) };
 }

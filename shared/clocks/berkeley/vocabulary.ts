@@ -3,14 +3,14 @@ import type { Incarnation, Member, NodeId, Protocol, Step } from '../../protocol
 import { type Duration, milliseconds, type Ppm, ppm, type RawTime, seconds } from '../../time.ts';
 import type { Average } from '../agreement.ts';
 import { type CorrectionPolicy, defaultPolicy } from '../correction.ts';
-import type { Discipline, Fitted } from '../disciplines/index.ts';
-import type { Told } from '../estimation/remote-target.ts';
+import type { Discipline, FittedEvent } from '../disciplines/index.ts';
+import type { TargetClock } from '../estimation/remote-target.ts';
 import type { Track } from '../estimation/track.ts';
 import type { Holdover } from '../holdover.ts';
 import type { Round, StatusChanged, SyncState } from '../sync-state.ts';
 import type { Message } from './messages.ts';
-import type { Change, Trusts } from './outliers.ts';
-import type { PeerReading, Probed, Sent } from './probes.ts';
+import type { ExclusionEvent, Trusts } from './outliers.ts';
+import type { PeerReading, ProbeDeparture, ProbeSummary } from './probes.ts';
 
 export interface Config {
   /** From the start of one round to the start of the next. */
@@ -75,14 +75,14 @@ export type Event =
   | { readonly kind: 'berkeley.round-refused'; readonly round: number; readonly reason: string }
   | { readonly kind: 'berkeley.adjusted'; readonly round: number; readonly by: Duration; readonly how: 'step' | 'slew' }
   | { readonly kind: 'berkeley.ignored'; readonly reason: 'stale-term' | 'stale-round' | 'not-leader' | 'unasked' | 'panic'; readonly from: NodeId }
-  | Change
-  | Fitted
+  | ExclusionEvent
+  | FittedEvent
   | StatusChanged;
 
 /** The coordinator's record of a peer: the track of its raw clock, and the target clock that it reported in `round`. */
-export interface Followed {
+export interface TrackedPeer {
   readonly track: Track;
-  readonly target: Told;
+  readonly target: TargetClock;
   /** The incarnation of the peer that sent these reports. */
   readonly incarnation: Incarnation;
   readonly round: number;
@@ -92,14 +92,14 @@ export interface Followed {
   /** Whether an exchange contradicted the earlier ones since the peer was last adjusted. */
   readonly jumped: boolean;
   /** During holdover: the peer's target clock as the previous coordinator left it, and the round of that correction. */
-  readonly held: { readonly clock: Told; readonly since: Round } | undefined;
+  readonly held: { readonly clock: TargetClock; readonly since: Round } | undefined;
 }
 
 export interface Gathering {
-  readonly sent: Sent;
+  readonly sent: ProbeDeparture;
   /** The latest incarnation of each peer that has reported. */
   readonly incarnations: ReadonlyMap<NodeId, Incarnation>;
-  readonly probed: ReadonlyMap<NodeId, Probed>;
+  readonly probed: ReadonlyMap<NodeId, ProbeSummary>;
   readonly inStep: ReadonlyMap<NodeId, Round>;
   /** The number of probes sent so far in a spread round. It stays 0 if all probes are sent at once. */
   readonly spread: number;
@@ -112,7 +112,7 @@ export interface State {
   /** The coordinator's current round: when it started, the reports so far, and the round in which each clock was last corrected. */
   readonly gathering: Gathering | undefined;
   /** The coordinator's record of each peer's clock. */
-  readonly followed: ReadonlyMap<NodeId, Followed>;
+  readonly followed: ReadonlyMap<NodeId, TrackedPeer>;
   /** When this node became coordinator, and its own clock at that time if it was in sync. */
   readonly holdover: { readonly began: RawTime; readonly own: (Holdover & { readonly since: Round }) | undefined } | undefined;
   /** The outlier record of each peer, and the raw time of the coordinator's last completed round. */
@@ -123,7 +123,7 @@ export interface State {
 }
 
 /** A step that ignores a message and emits the reason. */
-export const ignored = (state: State, reason: Extract<Event, { kind: 'berkeley.ignored' }>['reason'], from: NodeId): Step<Berkeley> => ({
+export const ignoreMessage = (state: State, reason: Extract<Event, { kind: 'berkeley.ignored' }>['reason'], from: NodeId): Step<Berkeley> => ({
   state,
   effects: [{ kind: 'emit', event: { kind: 'berkeley.ignored', reason, from } }],
 });

@@ -1,5 +1,5 @@
 /** Descriptor of Cristian's algorithm: its source, assumptions and message cost. */
-import { type About, remoteReading } from '../descriptor.ts';
+import { type ClockDescriptor, remoteReadingAssumptions } from '../descriptor.ts';
 
 export const cristian = {
   name: 'cristian',
@@ -8,8 +8,8 @@ export const cristian = {
   purposes: { 'cristian.request': 'request', 'cristian.reply': 'reply' },
   timers: ['cristian.reading', 'cristian.attempt', 'cristian.silence'],
   commands: ['cristian.reply'],
-  safety: remoteReading,
+  safety: remoteReadingAssumptions,
   liveness: ['no-loss', 'bounded-delay', 'no-crash'],
   /** A request and a reply for each sample. */
   cost: (others, probes) => 2 * others * probes,
-} as const satisfies About;
+} as const satisfies ClockDescriptor;

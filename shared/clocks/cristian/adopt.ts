@@ -6,16 +6,16 @@
  */
 import { type NodeId, peers, type Reading, type Step, unchanged } from '../../protocol.ts';
 import { type Duration, elapsed, longest, microseconds, minus, none, ppm, type RawTime, shortest, sum } from '../../time.ts';
-import { correction, steered } from '../correction.ts';
+import { planCorrection, withFrequency } from '../correction.ts';
 import { fitLine } from '../estimation/along.ts';
-import { exchangeOf, farthest, toldBy } from '../estimation/remote-target.ts';
-import { aged } from '../estimation/sure.ts';
-import { begun, heard, maxExchanges } from '../estimation/track.ts';
+import { exchangeOf, maxTargetError, targetClockOf } from '../estimation/remote-target.ts';
+import { ageBounds } from '../estimation/sure.ts';
+import { addExchange, emptyTrack, maxExchanges } from '../estimation/track.ts';
 import { medianEstimate, remoteEstimate } from '../holdover.ts';
-import type { Paper } from '../rule.ts';
-import { correctedBy, statusChange, targetOf } from '../sync-state.ts';
+import type { ClockHandlers } from '../rule.ts';
+import { recordCorrection, statusChange, targetOf } from '../sync-state.ts';
 import type { Reply } from './messages.ts';
-import { serving } from './time-server.ts';
+import { startServing } from './time-server.ts';
 import type { Adoption, Config, Cristian, State } from './vocabulary.ts';
 
 /** The first reading is short, because no client is served until it ends. Its requests take one `answerWithin`, and the last replies another. */
@@ -34,7 +34,7 @@ export function beginAdoption(config: Config, state: State): Step<Cristian> {
 }
 
 /** Wraps Cristian's client so that its timers and replies go to the adoption while one is in progress. */
-export function withAdoption(config: Config, client: Paper<Cristian>): Paper<Cristian> {
+export function withAdoption(config: Config, client: ClockHandlers<Cristian>): ClockHandlers<Cristian> {
   const { timers, receive } = client;
   return {
     ...client,
@@ -90,8 +90,8 @@ function handleMemberReply(
       ? endAdoption(state, now)
       : unchanged({ ...state, adoption: { ...adoption, uncorrected } });
   }
-  const before = known ?? { track: begun(now.raw, ppm(now.frequency - reply.frequency)), clock: toldBy(reply), isUsable: true };
-  const track = heard(before.track, exchangeOf(reply, departed, now.raw, state.leastDelay), config.rho);
+  const before = known ?? { track: emptyTrack(now.raw, ppm(now.frequency - reply.frequency)), clock: targetClockOf(reply), isUsable: true };
+  const track = addExchange(before.track, exchangeOf(reply, departed, now.raw, state.leastDelay), config.rho);
   const sources = new Map(adoption.sources).set(from, { ...before, track, isUsable: before.isUsable && !track.contradicted });
   return unchanged({ ...state, adoption: { ...adoption, sources } });
 }
@@ -111,18 +111,18 @@ function finishReading(config: Config, state: State, adoption: Adoption, now: Re
   });
   const group = medianEstimate(estimates, now.raw);
   const target = microseconds(group.ahead);
-  const decided = correction(state.sync, minus(target, (targetOf(now) - now.raw) as Duration), policy);
+  const decided = planCorrection(state.sync, minus(target, (targetOf(now) - now.raw) as Duration), policy);
   if (decided === undefined) return endAdoption(state, now);
 
   const limit = frequencyShare * policy.leader;
   const frequency = ppm(discipline === 'offset' ? 0 : Math.min(Math.max(group.rate, -limit), limit));
   const adjustment = decided.how === 'step' ? decided : { ...decided, rate: ppm(policy.leader - Math.abs(frequency)) };
   const [of, { track, clock }] = first;
-  const error = farthest(aged(track.bounds, now.raw, rho), clock, target);
+  const error = maxTargetError(ageBounds(track.bounds, now.raw, rho), clock, target);
   const latest = track.exchanges.slice(-samples);
   // An exchange's `asked` time is `leastDelay` after the request left, so add that back.
   const roundTrip = sum(shortest(...latest.map(({ asked, at }) => elapsed(asked, at))), state.leastDelay);
-  const sync = serving(correctedBy(state.sync, { error, asOf: now.raw }), now);
+  const sync = startServing(recordCorrection(state.sync, { error, asOf: now.raw }), now);
   const readings = adoption.readings + 1;
   const isOver = discipline === 'offset' || readings * samples >= maxExchanges;
   const next = isOver ? endAdoption({ ...state, sync }, now) : beginReading(config, { ...state, sync }, { ...adoption, readings });
@@ -139,7 +139,7 @@ function finishReading(config: Config, state: State, adoption: Adoption, now: Re
     state: next.state,
     effects: [
       { kind: 'emit', event: { kind: 'cristian.read', ...read } },
-      { kind: 'adjust-clock', adjustment: steered(adjustment, frequency, now) },
+      { kind: 'adjust-clock', adjustment: withFrequency(adjustment, frequency, now) },
       ...statusChange(state.sync, sync),
       ...next.effects,
     ],
@@ -147,7 +147,7 @@ function finishReading(config: Config, state: State, adoption: Adoption, now: Re
 }
 
 function endAdoption(state: State, now: Reading): Step<Cristian> {
-  const sync = serving(state.sync, now);
+  const sync = startServing(state.sync, now);
   return {
     state: { ...state, sync, adoption: undefined },
     effects: [

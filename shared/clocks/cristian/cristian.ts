@@ -4,13 +4,13 @@
  * Every period the client requests the leader's time k times, and times each round trip on its raw clock from the actual departure. From these
  * samples, or from a line fitted to those of the last minute, it sets its target clock to the server's and computes an error bound.
  */
-import { inTurn, type Protocol, type Reading, type Step, unchanged } from '../../protocol.ts';
+import { chainTransition, type Protocol, type Reading, type Step, unchanged } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
-import { clockRule, type Paper, uncorrected } from '../rule.ts';
-import { finish } from './adjust.ts';
+import { type ClockHandlers, createClockProtocol, handleSilenceTimer } from '../rule.ts';
+import { completeReading } from './adjust.ts';
 import { withAdoption } from './adopt.ts';
-import { follow, withdraw } from './leader-change.ts';
-import { recordReply, refuse } from './samples.ts';
+import { handleDeposed, handleLeader } from './leader-change.ts';
+import { recordReply, rejectReply } from './samples.ts';
 import { type Config, type Cristian, defaults, initialState, type State } from './vocabulary.ts';
 
 export { type Config, type Cristian, defaults } from './vocabulary.ts';
@@ -24,7 +24,8 @@ export function cristian(config: Config = defaults): Protocol<Cristian> {
 
   /** Starts a reading every period. If the previous reading still lacks a reply, it is completed with the samples that it has. */
   function startReading(state: State, now: Reading): Step<Cristian> {
-    const before = config.discipline !== 'offset' && state.exchanges !== undefined ? finish(config, state, state.exchanges, now) : unchanged(state);
+    const before =
+      config.discipline !== 'offset' && state.exchanges !== undefined ? completeReading(config, state, state.exchanges, now) : unchanged(state);
     const asked = sendRequest({ ...before.state, exchanges: { attempts: 0, awaited: undefined, samples: [], newest: undefined } });
     const timer = { kind: 'set-timer', timer: 'cristian.reading', after: config.period } as const;
     return { state: asked.state, effects: [...before.effects, timer, ...asked.effects] };
@@ -51,26 +52,26 @@ export function cristian(config: Config = defaults): Protocol<Cristian> {
   /** After a reply or a timeout, starts the next attempt. After k attempts, applies the correction by slewing (amortisation, section 5). */
   function endAttempt(state: State, now: Reading): Step<Cristian> {
     if (state.exchanges === undefined) return unchanged(state);
-    return isComplete(state) ? finish(config, state, state.exchanges, now) : sendRequest(state);
+    return isComplete(state) ? completeReading(config, state, state.exchanges, now) : sendRequest(state);
   }
 
-  const client: Paper<Cristian> = {
+  const client: ClockHandlers<Cristian> = {
     initial: (member) => initialState(config, member),
     timers: {
       'cristian.reading': startReading,
       'cristian.attempt': endAttempt,
-      'cristian.silence': (state) => uncorrected(state, 'cristian.silence', config.voidAfter),
+      'cristian.silence': (state) => handleSilenceTimer(state, 'cristian.silence', config.voidAfter),
     },
 
     // The server read its clock during the round trip. A reply whose round trip exceeds 2U is discarded.
     receive(state, from, message, departed, now) {
       if (message.kind !== 'cristian.reply') return unchanged(state);
       const proceed = (updated: State): Step<Cristian> => (isSpread(state) && !isComplete(updated) ? unchanged(updated) : endAttempt(updated, now));
-      return refuse(config, state, from, message, now) ?? inTurn(recordReply(config, state, from, message, departed, now), proceed);
+      return rejectReply(config, state, from, message, now) ?? chainTransition(recordReply(config, state, from, message, departed, now), proceed);
     },
 
-    onLeader: (state, leader, now) => follow(config, state, leader, now),
-    onDeposed: withdraw,
+    onLeader: (state, leader, now) => handleLeader(config, state, leader, now),
+    onDeposed: handleDeposed,
   };
-  return clockRule(withAdoption(config, client));
+  return createClockProtocol(withAdoption(config, client));
 }

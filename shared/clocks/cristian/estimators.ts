@@ -4,8 +4,20 @@
  * Samples use the raw clock, which no correction can move during an exchange. The estimated value is `correction`: the server's target clock minus
  * our raw clock, at raw time `asOf`.
  */
-import { atMost, type ClockTime, type Duration, elapsed, longest, microseconds, minus, type Ppm, type RawTime, shortest, sum } from '../../time.ts';
-import { apart } from '../sync-state.ts';
+import {
+  type ClockTime,
+  type Duration,
+  elapsed,
+  longest,
+  maxDriftOver,
+  microseconds,
+  minus,
+  type Ppm,
+  type RawTime,
+  shortest,
+  sum,
+} from '../../time.ts';
+import { maxRelativeDrift } from '../sync-state.ts';
 
 export interface Sample {
   /** Raw time when the request was sent and when the reply arrived. */
@@ -38,7 +50,7 @@ export const roundTrip = (s: Sample): Duration => elapsed(s.sent, s.received);
  * [server + d(1-rho), server + 2D(1+2rho) - d(1+rho)]. The estimate is the midpoint, and its error is D(1+2rho) - d. The error is rounded up, and
  * includes half a microsecond for the rounding of each reading.
  */
-export function single(sample: Sample, { rho, leastDelay }: Assumptions): Estimate {
+export function estimateSingle(sample: Sample, { rho, leastDelay }: Assumptions): Estimate {
   const halfTrip = (roundTrip(sample) / 2) * (1 + (2 * rho) / 1e6);
   return {
     correction: microseconds(sample.server + halfTrip - (leastDelay * rho) / 1e6 - sample.received),
@@ -48,15 +60,15 @@ export function single(sample: Sample, { rho, leastDelay }: Assumptions): Estima
 }
 
 /** The estimate from the exchange with the shortest round trip, aged to the time of the newest exchange. */
-export function minRtt(samples: readonly [Sample, ...Sample[]], assumptions: Assumptions): Estimate {
+export function estimateMinRtt(samples: readonly [Sample, ...Sample[]], assumptions: Assumptions): Estimate {
   const best = samples.reduce((a, b) => (roundTrip(b) < roundTrip(a) ? b : a));
-  return ageEstimate(single(best, assumptions), lastReceivedAt(samples), assumptions.rho);
+  return ageEstimate(estimateSingle(best, assumptions), lastReceivedAt(samples), assumptions.rho);
 }
 
 /** The intersection of the intervals of all exchanges. Returns `undefined` if it is empty, which means that an assumption is broken. */
-export function intersection(samples: readonly [Sample, ...Sample[]], { rho, leastDelay }: Assumptions): Estimate | undefined {
+export function estimateIntersection(samples: readonly [Sample, ...Sample[]], { rho, leastDelay }: Assumptions): Estimate | undefined {
   const asOf = lastReceivedAt(samples);
-  const marginOf = (s: Sample): Duration => sum(atMost(sum(elapsed(s.received, asOf), roundTrip(s)), apart(rho)), microseconds(1));
+  const marginOf = (s: Sample): Duration => sum(maxDriftOver(sum(elapsed(s.received, asOf), roundTrip(s)), maxRelativeDrift(rho)), microseconds(1));
   const highest = shortest(...samples.map((s) => sum((s.server - s.sent) as Duration, minus(marginOf(s), leastDelay))));
   const lowest = longest(...samples.map((s) => minus((s.server - s.received) as Duration, minus(marginOf(s), leastDelay))));
   if (lowest > highest) return undefined;
@@ -67,11 +79,11 @@ export function intersection(samples: readonly [Sample, ...Sample[]], { rho, lea
 export function estimate(estimator: Estimator, samples: readonly [Sample, ...Sample[]], assumptions: Assumptions): Estimate | undefined {
   switch (estimator) {
     case 'single':
-      return single(samples.at(-1) ?? samples[0], assumptions);
+      return estimateSingle(samples.at(-1) ?? samples[0], assumptions);
     case 'min-rtt':
-      return minRtt(samples, assumptions);
+      return estimateMinRtt(samples, assumptions);
     case 'intersection':
-      return intersection(samples, assumptions);
+      return estimateIntersection(samples, assumptions);
   }
 }
 
@@ -79,6 +91,6 @@ const lastReceivedAt = (samples: readonly Sample[]): RawTime => Math.max(...samp
 
 const ageEstimate = (e: Estimate, asOf: RawTime, rho: Ppm): Estimate => ({
   ...e,
-  error: sum(e.error, atMost(elapsed(e.asOf, asOf), apart(rho))),
+  error: sum(e.error, maxDriftOver(elapsed(e.asOf, asOf), maxRelativeDrift(rho))),
   asOf,
 });

@@ -1,49 +1,49 @@
 /** Handles a change of leader, which the paper does not cover. The leader is the time server, and a client's measurements are valid for one term. */
-import { inTurn, type NodeId, peers, type Reading, type Step, type Term } from '../../protocol.ts';
-import { unsteered } from '../correction.ts';
+import { chainTransition, type NodeId, peers, type Reading, type Step, type Term } from '../../protocol.ts';
+import { resetFrequency } from '../correction.ts';
 import { holdoverOf } from '../holdover.ts';
 import type { Leader } from '../rule.ts';
-import { isNewer, ledBy, settling, statusChange, unled } from '../sync-state.ts';
-import { failed } from './adjust.ts';
+import { isNewer, settleDelay, statusChange, withLeader, withoutLeader } from '../sync-state.ts';
+import { failReading } from './adjust.ts';
 import { beginAdoption } from './adopt.ts';
 import type { Reply } from './messages.ts';
-import { serving } from './time-server.ts';
+import { startServing } from './time-server.ts';
 import type { Config, Cristian, State } from './vocabulary.ts';
 
-export function follow(config: Config, state: State, { leader, term }: Leader, now: Reading): Step<Cristian> {
-  const underLeader = ledBy(state.sync, leader, term, state.member.self);
+export function handleLeader(config: Config, state: State, { leader, term }: Leader, now: Reading): Step<Cristian> {
+  const underLeader = withLeader(state.sync, leader, term, state.member.self);
   // In the first term there was no earlier leader, so no member has a better time.
   const adopts = underLeader.leading && underLeader.corrected === undefined && term.number > 1 && peers(state.member).length > 0;
-  const sync = underLeader.leading && !adopts ? serving(underLeader, now) : underLeader;
+  const sync = underLeader.leading && !adopts ? startServing(underLeader, now) : underLeader;
   const next: State = { ...state, sync, exchanges: undefined, track: undefined, adoption: undefined, holdover: currentHoldover(config, state, now) };
   const effects: Step<Cristian>['effects'] = [
     { kind: 'clear-timer', timer: 'cristian.attempt' },
-    ...unsteered(config.discipline, now),
+    ...resetFrequency(config.discipline, now),
     underLeader.leading
       ? { kind: 'clear-timer', timer: 'cristian.reading' }
-      : { kind: 'set-timer', timer: 'cristian.reading', after: settling(underLeader, config.settle) },
+      : { kind: 'set-timer', timer: 'cristian.reading', after: settleDelay(underLeader, config.settle) },
     ...statusChange(state.sync, sync),
   ];
-  return adopts ? inTurn({ state: next, effects }, (leading) => beginAdoption(config, leading)) : { state: next, effects };
+  return adopts ? chainTransition({ state: next, effects }, (leading) => beginAdoption(config, leading)) : { state: next, effects };
 }
 
 const currentHoldover = ({ period, samples }: Config, { sync }: State, now: Reading): State['holdover'] =>
   holdoverOf(sync, { period, perPeriod: samples }, now);
 
-export function withdraw(state: State): Step<Cristian> {
-  const sync = unled(state.sync);
+export function handleDeposed(state: State): Step<Cristian> {
+  const sync = withoutLeader(state.sync);
   return { state: { ...state, sync, exchanges: undefined, track: undefined, adoption: undefined }, effects: statusChange(state.sync, sync) };
 }
 
 /** Handles a reply from a leader that is not synchronised yet. If it has restarted, the error bound from its old term is withdrawn. */
-export function unsynchronized(config: Config, state: State, from: NodeId, { term }: Reply, now: Reading): Step<Cristian> {
-  const next = led(config, state, from, term, now);
-  const after = failed({ ...next, exchanges: undefined }, 'server-not-synchronized', from);
+export function handleUnsynchronisedReply(config: Config, state: State, from: NodeId, { term }: Reply, now: Reading): Step<Cristian> {
+  const next = applyTerm(config, state, from, term, now);
+  const after = failReading({ ...next, exchanges: undefined }, 'server-not-synchronized', from);
   return { state: after.state, effects: [...after.effects, ...statusChange(state.sync, next.sync)] };
 }
 
 /** Resets the measurements if `term` is newer than the current one. */
-export function led(config: Config, state: State, from: NodeId, term: Term, now: Reading): State {
+export function applyTerm(config: Config, state: State, from: NodeId, term: Term, now: Reading): State {
   if (!isNewer(state.sync, term)) return state;
-  return { ...state, sync: ledBy(state.sync, from, term, state.member.self), track: undefined, holdover: currentHoldover(config, state, now) };
+  return { ...state, sync: withLeader(state.sync, from, term, state.member.self), track: undefined, holdover: currentHoldover(config, state, now) };
 }

@@ -3,20 +3,20 @@ import {
   clockTime,
   count,
   duration,
+  flag,
   incarnation,
   type MessageOf,
   offset,
-  own,
   ratePpm,
   rawTime,
+  senderIncarnation,
   slewLimit,
   term,
-  truth,
 } from '../../model/schema.ts';
 
 export const messages = {
   /** `incarnation` is the client's. A restarted client counts its attempts from one again, and must ignore replies to its earlier incarnation. */
-  'cristian.request': { attempt: count, incarnation: own },
+  'cristian.request': { attempt: count, incarnation: senderIncarnation },
   'cristian.reply': {
     /** Copied from the request. */
     attempt: count,
@@ -40,7 +40,7 @@ export const messages = {
     /** The number of corrections that the server has made. Samples from before and after a correction cannot be compared. */
     updates: count,
     /** Whether clients may synchronise to the server's clock yet. */
-    synchronized: truth,
+    synchronized: flag,
   },
 };
 type Message = MessageOf<typeof messages>;

@@ -1,7 +1,7 @@
 /** Mutants of Cristian's algorithm. */
 import { type Duration, elapsed, half, microseconds, none, ppm } from '../../time.ts';
-import type { Line } from '../disciplines/descriptor.ts';
-import { type Mutant, spoilt, withoutCorrections } from '../mutant.ts';
+import type { FittedLine } from '../disciplines/descriptor.ts';
+import { type Mutant, mutateSteps, withoutCorrections } from '../mutant.ts';
 import type { ErrorBound } from '../sync-state.ts';
 import type { Cristian } from './vocabulary.ts';
 
@@ -10,13 +10,13 @@ export const mutants: readonly Mutant<Cristian>[] = [
     name: 'cristian/never-corrects',
     says: 'corrections are never applied to the clock',
     rule: 'clock.bound',
-    plant: spoilt({ effects: withoutCorrections }),
+    plant: mutateSteps({ effects: withoutCorrections }),
   },
   {
     name: 'cristian/guesses-least-delay',
     says: 'the client uses half of the shortest round trip as the minimum delay, as if paths were symmetric',
     rule: 'clock.bound',
-    plant: spoilt({
+    plant: mutateSteps({
       state(state, input, now) {
         if (input.kind !== 'message' || input.message.kind !== 'cristian.reply') return state;
         const halfTrip = half(elapsed(input.message.origin, now.raw));
@@ -28,7 +28,7 @@ export const mutants: readonly Mutant<Cristian>[] = [
     name: 'cristian/ignores-the-way-back',
     says: 'the client ignores the delay of the reply',
     rule: 'clock.bound',
-    plant: spoilt({
+    plant: mutateSteps({
       input(input, _, now) {
         if (input.kind !== 'message' || input.message.kind !== 'cristian.reply') return input;
         const halfTrip = half(elapsed(input.message.origin, now.raw));
@@ -43,7 +43,7 @@ export const mutants: readonly Mutant<Cristian>[] = [
     name: 'cristian/claims-by-the-line',
     says: 'the error bound shrinks with the number of exchanges like a standard error, but statistics cannot detect an asymmetric path',
     rule: 'clock.bound',
-    plant: spoilt({
+    plant: mutateSteps({
       after: (state) => alterErrorBound(state, (bound) => ({ ...bound, error: microseconds(standardError(state.track?.line) ?? bound.error) })),
     }),
   },
@@ -51,7 +51,7 @@ export const mutants: readonly Mutant<Cristian>[] = [
     name: 'cristian/claims-steadily-by-the-line',
     says: 'the narrower error bound shrinks with the number of exchanges, as if steady oscillators made paths symmetric',
     rule: 'clock.steady',
-    plant: spoilt({
+    plant: mutateSteps({
       after: (state) =>
         alterErrorBound(state, ({ steady, ...bound }) => ({
           ...bound,
@@ -63,13 +63,13 @@ export const mutants: readonly Mutant<Cristian>[] = [
     name: 'cristian/grows-by-drift-alone',
     says: 'the growth of the error bound includes the drift of the raw clocks, but omits the frequency correction',
     rule: 'clock.bound',
-    plant: spoilt({
+    plant: mutateSteps({
       after: (state) => alterErrorBound(state, (bound) => ({ ...bound, growth: ppm(bound.growth - Math.abs(state.track?.line?.rate ?? 0)) })),
     }),
   },
 ];
 
-const standardError = (line: Line | undefined): number | undefined => line && line.margin / Math.sqrt(line.exchanges);
+const standardError = (line: FittedLine | undefined): number | undefined => line && line.margin / Math.sqrt(line.exchanges);
 
 const alterErrorBound = (state: Cristian['state'], change: (bound: ErrorBound) => ErrorBound): Cristian['state'] => ({
   ...state,

@@ -1,11 +1,21 @@
 /** Computes the result of one reading of the leader's clock: combines its exchanges, and checks them against the previous reading. */
 import type { Reading } from '../../protocol.ts';
-import { atMost, type Duration, elapsed, minus, none, type Ppm, ppm, shortest, sum } from '../../time.ts';
-import type { Line } from '../disciplines/descriptor.ts';
+import { type Duration, elapsed, maxDriftOver, minus, none, type Ppm, ppm, shortest, sum } from '../../time.ts';
+import type { FittedLine } from '../disciplines/descriptor.ts';
 import type { DriftSample } from '../estimation/drift.ts';
-import type { Steady } from '../estimation/steady-rates.ts';
-import { apart, contradiction, type ErrorBound, type SyncState } from '../sync-state.ts';
-import { type Assumptions, type Estimate, type Estimator, estimate, intersection, minRtt, roundTrip, type Sample, single } from './estimators.ts';
+import type { SteadyOffsetBounds } from '../estimation/steady-rates.ts';
+import { type ErrorBound, findContradiction, maxRelativeDrift, type SyncState } from '../sync-state.ts';
+import {
+  type Assumptions,
+  type Estimate,
+  type Estimator,
+  estimate,
+  estimateIntersection,
+  estimateMinRtt,
+  estimateSingle,
+  roundTrip,
+  type Sample,
+} from './estimators.ts';
 import type { Reply } from './messages.ts';
 
 export type Samples = readonly [Sample, ...Sample[]];
@@ -13,23 +23,31 @@ export type Samples = readonly [Sample, ...Sample[]];
 /** `sample` is set if it contradicts the previous reading, and absent if the samples contradict each other. */
 export type Contradiction = Extract<Conclusion, { kind: 'contradiction' }>;
 
-export interface Accepted {
+export interface AcceptedReading {
   readonly kind: 'accepted';
   readonly errorBound: ErrorBound;
   readonly sample: DriftSample;
   /** The fitted line, if one was used; the frequency that matches the server's rate; and the bounds that assume steady oscillators. */
-  readonly line: Line | undefined;
+  readonly line: FittedLine | undefined;
   readonly frequency: Ppm;
-  readonly steady: Steady | undefined;
+  readonly steady: SteadyOffsetBounds | undefined;
 }
 
-export type Conclusion = Accepted | { readonly kind: 'contradiction'; readonly why: string; readonly sample?: DriftSample };
+export type Conclusion = AcceptedReading | { readonly kind: 'contradiction'; readonly why: string; readonly sample?: DriftSample };
 
 /** `newest` is the last reply, which gives the correction that the server still has to slew. */
-export function conclude(estimator: Estimator, samples: Samples, newest: Reply, sync: SyncState, now: Reading, assumptions: Assumptions): Conclusion {
+export function concludeFromSamples(
+  estimator: Estimator,
+  samples: Samples,
+  newest: Reply,
+  sync: SyncState,
+  now: Reading,
+  assumptions: Assumptions,
+): Conclusion {
   // Contradictory samples mean that a clock jumped, froze or drifted too fast, whichever sample the estimator would choose.
-  if (intersection(samples, assumptions) === undefined) return { kind: 'contradiction', why: 'the samples of one reading contradict each other' };
-  const result = estimate(estimator, samples, assumptions) ?? minRtt(samples, assumptions);
+  if (estimateIntersection(samples, assumptions) === undefined)
+    return { kind: 'contradiction', why: 'the samples of one reading contradict each other' };
+  const result = estimate(estimator, samples, assumptions) ?? estimateMinRtt(samples, assumptions);
   const errorBound = errorBoundOf(result, samples, newest, assumptions);
   const sample = {
     at: result.asOf,
@@ -38,9 +56,9 @@ export function conclude(estimator: Estimator, samples: Samples, newest: Reply, 
     error: errorBound.error,
     growth: errorBound.growth,
     free: minus(result.correction, newest.corrected),
-    apart: apart(assumptions.rho),
+    apart: maxRelativeDrift(assumptions.rho),
   };
-  const why = contradiction(sync, sample, now);
+  const why = findContradiction(sync, sample, now);
   return why === undefined
     ? { kind: 'accepted', errorBound, sample, line: undefined, frequency: ppm(0), steady: undefined }
     : { kind: 'contradiction', why, sample };
@@ -49,12 +67,12 @@ export function conclude(estimator: Estimator, samples: Samples, newest: Reply, 
 function errorBoundOf(result: Estimate, samples: Samples, newest: Reply, { rho }: Assumptions): ErrorBound {
   const last = samples.at(-1) ?? samples[0];
   // The server reported its pending slew when it replied, and may have slewed further while the reply was in transit.
-  const slewed = atMost(elapsed(last.sent, result.asOf), newest.limit);
-  return { leaderPending: newest.pending, error: sum(result.error, slewed), asOf: result.asOf, growth: ppm(apart(rho) + newest.limit) };
+  const slewed = maxDriftOver(elapsed(last.sent, result.asOf), newest.limit);
+  return { leaderPending: newest.pending, error: sum(result.error, slewed), asOf: result.asOf, growth: ppm(maxRelativeDrift(rho) + newest.limit) };
 }
 
 /** The offset and error that each estimator computes from the same samples. */
-export interface Compared {
+export interface EstimatorComparison {
   readonly single: Duration;
   readonly singleError: Duration;
   readonly minRtt: Duration;
@@ -64,10 +82,10 @@ export interface Compared {
 }
 
 /** Each estimate is given relative to `target`, our target clock minus our raw clock. */
-export function compared(samples: Samples, target: Duration, assumptions: Assumptions): Compared {
-  const one = single(samples.at(-1) ?? samples[0], assumptions);
-  const smallest = minRtt(samples, assumptions);
-  const all = intersection(samples, assumptions) ?? smallest;
+export function compareEstimators(samples: Samples, target: Duration, assumptions: Assumptions): EstimatorComparison {
+  const one = estimateSingle(samples.at(-1) ?? samples[0], assumptions);
+  const smallest = estimateMinRtt(samples, assumptions);
+  const all = estimateIntersection(samples, assumptions) ?? smallest;
   return {
     single: minus(one.correction, target),
     singleError: one.error,
@@ -81,4 +99,4 @@ export function compared(samples: Samples, target: Duration, assumptions: Assump
 export const smallestRoundTrip = (samples: Samples): Duration => shortest(...samples.map(roundTrip));
 
 /** A round trip shorter than twice the assumed minimum delay disproves that assumption. */
-export const disproves = (sample: Sample, leastDelay: Duration): boolean => leastDelay > none && roundTrip(sample) < 2 * leastDelay;
+export const disprovesMinDelay = (sample: Sample, leastDelay: Duration): boolean => leastDelay > none && roundTrip(sample) < 2 * leastDelay;

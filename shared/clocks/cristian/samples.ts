@@ -4,20 +4,20 @@ import { none, type RawTime } from '../../time.ts';
 import { isNewer, isStale, statusChange } from '../sync-state.ts';
 import * as fittedReading from './along-line.ts';
 import { roundTrip, type Sample } from './estimators.ts';
-import { led, unsynchronized } from './leader-change.ts';
+import { applyTerm, handleUnsynchronisedReply } from './leader-change.ts';
 import type { Reply } from './messages.ts';
-import { disproves } from './reading.ts';
-import type { Config, Cristian, Event, Exchanges, State } from './vocabulary.ts';
+import { disprovesMinDelay } from './reading.ts';
+import type { Config, Cristian, CurrentReading, Event, State } from './vocabulary.ts';
 
 /** Handles a reply that is unexpected or gives no information about the leader's clock. Returns `undefined` if the reply is usable. */
-export function refuse(config: Config, state: State, from: NodeId, reply: Reply, now: Reading): Step<Cristian> | undefined {
+export function rejectReply(config: Config, state: State, from: NodeId, reply: Reply, now: Reading): Step<Cristian> | undefined {
   const { sync, exchanges } = state;
   // A former leader replies with its successor's time and term, so the reply does not describe its own clock.
   if (from !== sync.leader || from !== reply.term.node) return ignoreMessage(state, 'not-leader', from);
   if (isStale(sync, reply.term)) return ignoreMessage(state, 'stale-term', from);
   if (exchanges === undefined || reply.attempt !== exchanges.awaited || reply.incarnation !== state.member.incarnation)
     return ignoreMessage(state, 'unasked', from);
-  return reply.synchronized ? undefined : unsynchronized(config, state, from, reply, now);
+  return reply.synchronized ? undefined : handleUnsynchronisedReply(config, state, from, reply, now);
 }
 
 /** Emits the reply's sample, and adds it to the current reading. */
@@ -35,7 +35,7 @@ function addSample(
   config: Config,
   state: State,
   from: NodeId,
-  exchanges: Exchanges,
+  exchanges: CurrentReading,
   sample: Sample,
   reply: Reply,
   departed: RawTime,
@@ -45,14 +45,14 @@ function addSample(
   // Samples from before the server restarted or corrected its clock are not comparable with this one.
   const sameClock = !isNewer(state.sync, reply.term) && exchanges.newest?.updates === reply.updates;
   const samples = sameClock ? [...exchanges.samples, sample] : [sample];
-  const updated = { ...led(config, state, from, reply.term, now), exchanges: { ...exchanges, samples, newest: reply } };
-  const next = config.discipline === 'offset' ? updated : fittedReading.hear(config, updated, sample, reply, departed, now);
+  const updated = { ...applyTerm(config, state, from, reply.term, now), exchanges: { ...exchanges, samples, newest: reply } };
+  const next = config.discipline === 'offset' ? updated : fittedReading.recordExchange(config, updated, sample, reply, departed, now);
   return { state: next, effects: statusChange(state.sync, next.sync) };
 }
 
 /** Drops the assumed minimum delay if the sample disproves it, together with the track that depends on it. */
 function checkMinDelay(state: State, sample: Sample): State {
-  return disproves(sample, state.leastDelay) ? { ...state, leastDelay: none, track: undefined } : state;
+  return disprovesMinDelay(sample, state.leastDelay) ? { ...state, leastDelay: none, track: undefined } : state;
 }
 
 function minDelayEvents(before: State, after: State, sample: Sample): Step<Cristian>['effects'] {

@@ -7,14 +7,20 @@
  */
 import type { Reading } from '../../protocol.ts';
 import { type Duration, none, type Ppm, ppm, type RawTime } from '../../time.ts';
-import { boundOf, reference, type SyncState, targetOf } from '../sync-state.ts';
+import { asReference, boundOf, type SyncState, targetOf } from '../sync-state.ts';
 import type { Reply, Request } from './messages.ts';
 
 /**
  * Builds the reply to a request that left at `origin` on the client's raw clock. Returns `undefined` if this node has not seen any term yet.
  * `selfSlew` is the rate at which the clock algorithm slews a leader.
  */
-export function answer(sync: SyncState, { attempt, incarnation }: Request, origin: RawTime, now: Reading, selfSlew: Ppm): Reply | undefined {
+export function answerTimeRequest(
+  sync: SyncState,
+  { attempt, incarnation }: Request,
+  origin: RawTime,
+  now: Reading,
+  selfSlew: Ppm,
+): Reply | undefined {
   const { term, leading, errorBound, status, updates } = sync;
   if (term === undefined) return undefined;
   const common = {
@@ -38,7 +44,7 @@ export function answer(sync: SyncState, { attempt, incarnation }: Request, origi
 }
 
 /** The state of a leader that serves its clock. Its error is zero by definition. */
-export const serving = (sync: SyncState, now: Pick<Reading, 'raw'>): SyncState => ({
-  ...reference(sync),
+export const startServing = (sync: SyncState, now: Pick<Reading, 'raw'>): SyncState => ({
+  ...asReference(sync),
   corrected: { error: none, asOf: now.raw, in: sync.term && { term: sync.term, round: 0 } },
 });

@@ -2,14 +2,14 @@
 import type { Member, NodeId, Protocol } from '../../protocol.ts';
 import { type ClockTime, type Duration, milliseconds, ppm, seconds } from '../../time.ts';
 import { type CorrectionPolicy, defaultPolicy } from '../correction.ts';
-import type { Discipline, Fitted } from '../disciplines/index.ts';
-import type { Told } from '../estimation/remote-target.ts';
+import type { Discipline, FittedEvent } from '../disciplines/index.ts';
+import type { TargetClock } from '../estimation/remote-target.ts';
 import type { Track } from '../estimation/track.ts';
 import type { Holdover } from '../holdover.ts';
-import { type StatusChanged, type SyncState, unheard } from '../sync-state.ts';
+import { initialSyncState, type StatusChanged, type SyncState } from '../sync-state.ts';
 import type { Assumptions, Estimator, Sample } from './estimators.ts';
 import type { Reply, Request } from './messages.ts';
-import type { Compared } from './reading.ts';
+import type { EstimatorComparison } from './reading.ts';
 
 export interface Config extends Assumptions {
   /** From the start of one reading to the start of the next. */
@@ -73,14 +73,14 @@ export type Event =
   | { readonly kind: 'cristian.failed'; readonly reason: 'timeout' | 'contradiction' | 'panic' | 'server-not-synchronized'; readonly of: NodeId }
   | { readonly kind: 'cristian.ignored'; readonly reason: 'stale-term' | 'not-leader' | 'unasked' | 'slow'; readonly from: NodeId }
   /** The offset and error that each of the three estimators computes from the same samples. */
-  | ({ readonly kind: 'cristian.compared' } & Compared)
+  | ({ readonly kind: 'cristian.compared' } & EstimatorComparison)
   /** A round trip was shorter than twice the assumed minimum delay. The client assumes zero from now on. */
   | { readonly kind: 'cristian.disproved'; readonly leastDelay: Duration; readonly roundTrip: Duration }
-  | Fitted
+  | FittedEvent
   | StatusChanged;
 
 /** The reading in progress. */
-export interface Exchanges {
+export interface CurrentReading {
   readonly attempts: number;
   /** The attempt number of the request that has no reply yet. */
   readonly awaited: number | undefined;
@@ -93,7 +93,7 @@ export interface Exchanges {
 interface Source {
   readonly track: Track;
   /** Its target clock at its first reply. Later replies include corrections from this leader, which must not follow itself. */
-  readonly clock: Told;
+  readonly clock: TargetClock;
   /** False once its raw clock has jumped. */
   readonly isUsable: boolean;
 }
@@ -112,7 +112,7 @@ export interface State {
   readonly sync: SyncState;
   /** Numbers the requests, so that a late reply is not mistaken for the expected one. */
   readonly attempt: number;
-  readonly exchanges: Exchanges | undefined;
+  readonly exchanges: CurrentReading | undefined;
   /** The track of the server's raw clock, or `undefined` before the first exchange. */
   readonly track: Track | undefined;
   /** Our clock at the last change of leader, for as long as that is a better estimate than the measurements of the new leader. */
@@ -125,7 +125,7 @@ export interface State {
 
 export const initialState = ({ leastDelay }: Config, member: Member): State => ({
   member,
-  sync: unheard,
+  sync: initialSyncState,
   attempt: 0,
   exchanges: undefined,
   track: undefined,

@@ -7,7 +7,7 @@ import type { Ppm, RawTime } from '../../time.ts';
 import type { Exchange } from '../estimation/exchange.ts';
 
 /** A fitted line. At `at` on our raw clock, the other raw clock was `ahead` of ours, in microseconds, and it gains on ours at `rate`. */
-export interface Line {
+export interface FittedLine {
   readonly at: RawTime;
   readonly ahead: number;
   readonly rate: Ppm;
@@ -18,15 +18,15 @@ export interface Line {
 }
 
 /** Fits a line to the exchanges, which are ordered oldest first. `expected` is the previous estimate of the other clock's rate. */
-export type Fit = (exchanges: readonly [Exchange, ...Exchange[]], expected: Ppm) => Line;
+export type FitFunction = (exchanges: readonly [Exchange, ...Exchange[]], expected: Ppm) => FittedLine;
 
-export interface AboutDiscipline {
+export interface DisciplineDescriptor {
   readonly name: string;
   /** The name to show in headings. */
   readonly title: string;
   /** Authors, year and publication. */
   readonly source: string;
-  readonly fit: Fit;
+  readonly fit: FitFunction;
   /** The typical error at the midpoint of a fit to this many exchanges, as a fraction of the mean delay above the minimum. */
   readonly scatter: (exchanges: number) => number;
 }

@@ -7,14 +7,14 @@ export interface Point {
 }
 
 /** The minimum of `value + slope * age`. */
-export function edge(points: readonly Point[], slope: number): number {
+export function lowerEdge(points: readonly Point[], slope: number): number {
   let min = Number.POSITIVE_INFINITY;
   for (const { age, value } of points) min = Math.min(min, value + slope * age);
   return min;
 }
 
 /** The lower convex hull (Andrew 1979): the only points that can be the minimum along some slope. `points` must be ordered by age. */
-export function hull(points: readonly Point[]): readonly Point[] {
+export function lowerHull(points: readonly Point[]): readonly Point[] {
   const vertices: Point[] = [];
   for (const next of points) {
     const last = vertices.at(-1);
@@ -35,7 +35,7 @@ const goldenRatio = (Math.sqrt(5) - 1) / 2;
 const steps = 26;
 
 /** Finds the `x` in [-limit, limit] that maximises `f`, by golden-section search. */
-export function peak(f: (x: number) => number, limit: number): number {
+export function findMaximum(f: (x: number) => number, limit: number): number {
   let [low, high] = [-limit, limit];
   let [left, right] = [high - goldenRatio * (high - low), low + goldenRatio * (high - low)];
   let [atLeft, atRight] = [f(left), f(right)];

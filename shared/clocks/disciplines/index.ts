@@ -2,12 +2,12 @@
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, microseconds, type Ppm, type RawTime } from '../../time.ts';
 import type { Exchange } from '../estimation/exchange.ts';
-import type { AboutDiscipline, Line } from './descriptor.ts';
+import type { DisciplineDescriptor, FittedLine } from './descriptor.ts';
 import { kalman } from './kalman/about.ts';
 import { regression } from './regression/about.ts';
 import { strip } from './strip/about.ts';
 
-export const disciplines = { strip, regression, kalman } as const satisfies Readonly<Record<string, AboutDiscipline>>;
+export const disciplines = { strip, regression, kalman } as const satisfies Readonly<Record<string, DisciplineDescriptor>>;
 
 /** With `offset`, each reading corrects only the time and not the rate, as in the original papers. */
 export type Discipline = 'offset' | keyof typeof disciplines;
@@ -17,7 +17,7 @@ export const disciplineNames = ['offset', ...(Object.keys(disciplines) as (keyof
  * Event: a line was fitted to the raw clock of node `of`. At `at` on our raw clock, that clock was `ahead` of ours, and it gains at `rate`. `heard`
  * lists the exchanges since the previous fit.
  */
-export interface Fitted {
+export interface FittedEvent {
   readonly kind: 'clock.fitted';
   readonly of: NodeId;
   readonly at: RawTime;
@@ -30,7 +30,7 @@ export interface Fitted {
 
 type RecordedExchange = Pick<Exchange, 'at' | 'high' | 'low'>;
 
-export const fitted = (of: NodeId, { at, ahead, rate, margin, exchanges }: Line, newExchanges: readonly Exchange[]): Fitted => ({
+export const fittedEvent = (of: NodeId, { at, ahead, rate, margin, exchanges }: FittedLine, newExchanges: readonly Exchange[]): FittedEvent => ({
   kind: 'clock.fitted',
   of,
   at,

@@ -3,17 +3,17 @@
  * Instead, `test/unit/shared/disciplines.test.ts` compares the error of its fit with that of the correct discipline.
  */
 import type { Exchange } from '../estimation/exchange.ts';
-import type { Fit } from './descriptor.ts';
+import type { FitFunction } from './descriptor.ts';
 
 export interface Mutant {
   readonly name: string;
   /** A description of the bug. */
   readonly says: string;
-  readonly plant: (fit: Fit) => Fit;
+  readonly plant: (fit: FitFunction) => FitFunction;
 }
 
 /** Builds a mutant that alters the exchanges before the fit. */
-export const hearing =
+export const alterExchanges =
   (change: (exchanges: readonly Exchange[]) => readonly Exchange[]): Mutant['plant'] =>
   (correctFit) =>
   (exchanges, expected) => {

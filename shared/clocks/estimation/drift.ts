@@ -36,7 +36,8 @@ const minSamples = 6;
 const maxSamples = 64;
 
 /** Appends a sample, and drops the oldest ones beyond the limit. */
-export const kept = (samples: readonly DriftSample[], next: DriftSample): readonly DriftSample[] => [...samples, next].slice(-maxSamples);
+export const appendDriftSample = (samples: readonly DriftSample[], next: DriftSample): readonly DriftSample[] =>
+  [...samples, next].slice(-maxSamples);
 
 /** Returns `undefined` if there are too few samples. */
 export function estimateDrift(samples: readonly DriftSample[]): Drift | undefined {
@@ -52,7 +53,7 @@ export function estimateDrift(samples: readonly DriftSample[]): Drift | undefine
  * Whether a line with a slope below `maxRate` passes within the error of every sample. If so, no estimate can exceed `maxRate` by more than its own
  * `worst`, and the caller can skip `estimateDrift`, which may run one regression per sample.
  */
-export function isWithin(samples: readonly DriftSample[], maxRate: Ppm): boolean {
+export function isDriftBelow(samples: readonly DriftSample[], maxRate: Ppm): boolean {
   const [first] = samples;
   const last = samples.at(-1);
   if (first === undefined || last === undefined) return true;

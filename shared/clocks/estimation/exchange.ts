@@ -10,5 +10,5 @@ export interface Exchange {
 }
 
 /** The midpoint and the half-width of the exchange's interval, in microseconds. */
-export const middle = ({ high, low }: Exchange): number => (high + low) / 2;
-export const width = ({ high, low }: Exchange): number => (high - low) / 2;
+export const midpointOf = ({ high, low }: Exchange): number => (high + low) / 2;
+export const halfWidthOf = ({ high, low }: Exchange): number => (high - low) / 2;

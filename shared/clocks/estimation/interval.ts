@@ -14,7 +14,7 @@ export interface Interval {
 }
 
 /** The interval that contains the leader's disciplined clock now, or `undefined` if the node has no error bound. */
-export function interval(sync: SyncState, now: Pick<Reading, 'clock' | 'raw' | 'pending'>): Interval | undefined {
+export function leaderInterval(sync: SyncState, now: Pick<Reading, 'clock' | 'raw' | 'pending'>): Interval | undefined {
   const offset = offsetOf(sync, now);
   const bound = boundOf(sync, now);
   if (offset === undefined || bound === undefined) return undefined;

@@ -7,7 +7,7 @@ export interface Point {
   readonly weight: number;
 }
 
-export interface Fitted {
+export interface RegressionResult {
   readonly slope: number;
   /** Evaluates the line at `x`. */
   readonly at: (x: number) => number;
@@ -19,7 +19,7 @@ export interface Fitted {
 }
 
 /** Weighted least squares. Returns `undefined` if all points have the same x. */
-export function regress(points: readonly Point[]): Fitted | undefined {
+export function regress(points: readonly Point[]): RegressionResult | undefined {
   const total = sumOf(points, ({ weight }) => weight);
   const meanX = sumOf(points, ({ x, weight }) => weight * x) / total;
   const meanY = sumOf(points, ({ y, weight }) => weight * y) / total;

@@ -7,18 +7,18 @@
 import { type ClockTime, type Duration, elapsed, later, type Ppm, ppm, type RawTime } from '../../time.ts';
 import type { SteadyBound } from '../sync-state.ts';
 import type { Exchange } from './exchange.ts';
-import { ratesOf, type Steady, steadilyAged } from './steady-rates.ts';
-import { parting, type Sure } from './sure.ts';
+import { ageSteadyBounds, rateRangeOf, type SteadyOffsetBounds } from './steady-rates.ts';
+import { maxDivergenceRate, type OffsetBounds } from './sure.ts';
 
 /** When the other raw clock read `asOf`, its target clock was `corrected` ahead of it, and was gaining on it at `frequency`. */
-export interface Told {
+export interface TargetClock {
   readonly corrected: Duration;
   readonly frequency: Ppm;
   readonly asOf: RawTime;
 }
 
 /** The clock fields of a reply. `origin` is the departure time of the request, on the requester's raw clock. */
-export interface Answer {
+export interface ClockReply {
   readonly origin: RawTime;
   readonly arrived: RawTime;
   /** The sender's target clock when the request arrived, and that target clock minus its raw clock. */
@@ -28,12 +28,12 @@ export interface Answer {
 }
 
 /** The sender's raw clock when the request arrived, derived from the reported target clock. */
-const rawOf = ({ clock, corrected }: Answer): RawTime => (clock - corrected) as number as RawTime;
+const rawOf = ({ clock, corrected }: ClockReply): RawTime => (clock - corrected) as number as RawTime;
 
-export const toldBy = (reply: Answer): Told => ({ corrected: reply.corrected, frequency: reply.frequency, asOf: rawOf(reply) });
+export const targetClockOf = (reply: ClockReply): TargetClock => ({ corrected: reply.corrected, frequency: reply.frequency, asOf: rawOf(reply) });
 
 /** Builds the exchange for a reply that left at `departed` and arrived at `received`. Each direction took at least `leastDelay`. */
-export function exchangeOf(reply: Answer, departed: RawTime, received: RawTime, leastDelay: Duration): Exchange {
+export function exchangeOf(reply: ClockReply, departed: RawTime, received: RawTime, leastDelay: Duration): Exchange {
   const arrived = rawOf(reply);
   const processingTime = elapsed(reply.arrived, departed);
   const asked = later(reply.origin, leastDelay);
@@ -46,14 +46,14 @@ export function exchangeOf(reply: Answer, departed: RawTime, received: RawTime, 
 }
 
 /** The other target clock minus our raw clock at `at`, in microseconds, given that the other raw clock is `ahead` of ours. */
-export const targetAt = ({ corrected, frequency, asOf }: Told, at: RawTime, ahead: number): number =>
+export const targetAt = ({ corrected, frequency, asOf }: TargetClock, at: RawTime, ahead: number): number =>
   ahead + corrected + ((at + ahead - asOf) * frequency) / 1e6;
 
 /** Allowance for rounding: each of the two target clocks is read twice, in whole microseconds. */
 const rounding = 2;
 
 /** The maximum distance between the two target clocks, if ours is `target` ahead of our raw clock. The farther of the two bounds decides. */
-export function farthest(bounds: Sure, remote: Told, target: Duration): Duration {
+export function maxTargetError(bounds: OffsetBounds, remote: TargetClock, target: Duration): Duration {
   const ends = [bounds.low, bounds.high].map((ahead) => Math.abs(targetAt(remote, bounds.at, ahead) - target));
   return (Math.ceil(Math.max(...ends)) + rounding) as Duration;
 }
@@ -63,24 +63,24 @@ export function farthest(bounds: Sure, remote: Told, target: Duration): Duration
  * `ours`, and the other clock may also slew at up to `limit`.
  */
 export const growthOf = (rho: Ppm, theirs: Ppm, ours: Ppm, limit: Ppm): Ppm =>
-  ppm(parting(rho) * (1 + (Math.abs(theirs) + limit) / 1e6) + Math.abs(theirs - ours) + limit);
+  ppm(maxDivergenceRate(rho) * (1 + (Math.abs(theirs) + limit) / 1e6) + Math.abs(theirs - ours) + limit);
 
 /** Like `maxTargetError` and `growthOf`, but assuming steady oscillators, which gives a narrower bound. */
-export function steadyBound(
-  steady: Steady | undefined,
-  bounds: Sure,
-  remote: Told,
+export function computeSteadyBound(
+  steady: SteadyOffsetBounds | undefined,
+  bounds: OffsetBounds,
+  remote: TargetClock,
   target: Duration,
   ours: Ppm,
   limit: Ppm,
 ): SteadyBound | undefined {
-  const narrower = steady && steadilyAged(steady, bounds);
+  const narrower = steady && ageSteadyBounds(steady, bounds);
   if (steady === undefined || narrower === undefined) return undefined;
-  const divergences = ratesOf(steady).map((rate) => Math.abs(keepingUp(remote.frequency, rate) - ours));
-  return { error: farthest(narrower, remote, target), growth: ppm(Math.max(...divergences) + limit + 1) };
+  const divergences = rateRangeOf(steady).map((rate) => Math.abs(matchingFrequency(remote.frequency, rate) - ours));
+  return { error: maxTargetError(narrower, remote, target), growth: ppm(Math.max(...divergences) + limit + 1) };
 }
 
 /**
  * The frequency at which our clock matches another one, given its frequency correction `theirs` and the `rate` at which its raw clock gains on ours.
  */
-export const keepingUp = (theirs: Ppm, rate: Ppm): Ppm => ppm(theirs + rate + (theirs * rate) / 1e6);
+export const matchingFrequency = (theirs: Ppm, rate: Ppm): Ppm => ppm(theirs + rate + (theirs * rate) / 1e6);

@@ -7,17 +7,17 @@
  * its minimum and maximum (Moon, Skelly and Towsley 1999 find the line itself in this way).
  */
 import { elapsed, type Ppm, ppm, type RawTime, seconds } from '../../time.ts';
-import { edge, hull, type Point, peak } from '../disciplines/edges.ts';
+import { findMaximum, lowerEdge, lowerHull, type Point } from '../disciplines/edges.ts';
 import type { Exchange } from './exchange.ts';
-import { parting, type Sure } from './sure.ts';
+import { maxDivergenceRate, type OffsetBounds } from './sure.ts';
 
 /** The maximum change of one oscillator's rate, in ppm per square root of a second. The relative rate of two changes by twice as much. */
-export const steadiest = ppm(4);
-const omega = 2 * steadiest;
+export const maxSteadyWander = ppm(4);
+const omega = 2 * maxSteadyWander;
 /** Older exchanges are ignored, and the bounds expire after this time. */
-export const remembered = seconds(64);
+export const steadyWindow = seconds(64);
 
-export interface Steady extends Sure {
+export interface SteadyOffsetBounds extends OffsetBounds {
   /** The minimum and maximum rate at which the other raw clock gains on ours. */
   readonly slowest: Ppm;
   readonly fastest: Ppm;
@@ -30,13 +30,13 @@ function maxDeviation(age: number): number {
 }
 
 /** Computes the bounds as of the last exchange. Returns `undefined` if the recent exchanges are impossible with steady oscillators. */
-export function steadily(exchanges: readonly Exchange[], rho: Ppm): Steady | undefined {
+export function steadyOffsetBounds(exchanges: readonly Exchange[], rho: Ppm): SteadyOffsetBounds | undefined {
   const at = exchanges.at(-1)?.at;
   if (at === undefined) return undefined;
   const points = (since: (e: Exchange) => RawTime, value: (e: Exchange) => number): readonly Point[] =>
-    hull(
+    lowerHull(
       exchanges
-        .filter((e) => elapsed(e.asked, at) <= remembered)
+        .filter((e) => elapsed(e.asked, at) <= steadyWindow)
         .map((e) => {
           const age = elapsed(since(e), at) / 1e6;
           return { age, value: value(e) + maxDeviation(age) + 1 };
@@ -50,11 +50,11 @@ export function steadily(exchanges: readonly Exchange[], rho: Ppm): Steady | und
     (e) => e.at,
     (e) => -e.low,
   );
-  const high = (rate: number): number => edge(requests, rate);
-  const low = (rate: number): number => -edge(replies, -rate);
+  const high = (rate: number): number => lowerEdge(requests, rate);
+  const low = (rate: number): number => -lowerEdge(replies, -rate);
   const gap = (rate: number): number => high(rate) - low(rate);
-  const maxRate = parting(rho);
-  const bestRate = peak(gap, maxRate);
+  const maxRate = maxDivergenceRate(rho);
+  const bestRate = findMaximum(gap, maxRate);
   if (gap(bestRate) < 0) return undefined;
   const [slowest, fastest] = [findRateLimit(gap, bestRate, -maxRate), findRateLimit(gap, bestRate, maxRate)];
   return { at, low: low(slowest), high: high(fastest), slowest: ppm(slowest), fastest: ppm(fastest) };
@@ -76,9 +76,9 @@ function findRateLimit(gap: (rate: number) => number, from: number, end: number)
 }
 
 /** Ages the steady bounds to `bounds.at`, and intersects them with `bounds`. Returns `undefined` if they have expired or the two do not overlap. */
-export function steadilyAged({ at: before, low, high, slowest, fastest }: Steady, bounds: Sure): Sure | undefined {
+export function ageSteadyBounds({ at: before, low, high, slowest, fastest }: SteadyOffsetBounds, bounds: OffsetBounds): OffsetBounds | undefined {
   const age = elapsed(before, bounds.at) / 1e6;
-  if (age * 1e6 > remembered) return undefined;
+  if (age * 1e6 > steadyWindow) return undefined;
   const result = {
     at: bounds.at,
     low: Math.max(bounds.low, low + slowest * age - maxDeviation(age)),
@@ -88,7 +88,7 @@ export function steadilyAged({ at: before, low, high, slowest, fastest }: Steady
 }
 
 /** The range of rates at which the other raw clock may gain on ours until the bounds expire. */
-export function ratesOf({ slowest, fastest }: Steady): readonly [slowest: Ppm, fastest: Ppm] {
-  const maxChange = omega * Math.sqrt(remembered / 1e6 + 1);
+export function rateRangeOf({ slowest, fastest }: SteadyOffsetBounds): readonly [slowest: Ppm, fastest: Ppm] {
+  const maxChange = omega * Math.sqrt(steadyWindow / 1e6 + 1);
   return [ppm(slowest - maxChange), ppm(fastest + maxChange)];
 }

@@ -7,15 +7,15 @@
  * involved. Error bounds are based on this, never on a fitted line.
  */
 import type { Ppm, RawTime } from '../../time.ts';
-import type { Line } from '../disciplines/descriptor.ts';
+import type { FittedLine } from '../disciplines/descriptor.ts';
 import type { Exchange } from './exchange.ts';
-import type { Steady } from './steady-rates.ts';
-import { aged, type Sure } from './sure.ts';
+import type { SteadyOffsetBounds } from './steady-rates.ts';
+import { ageBounds, type OffsetBounds } from './sure.ts';
 
 export interface Track {
   /** The most recent exchanges that are consistent with each other, in order of completion. */
   readonly exchanges: readonly Exchange[];
-  readonly bounds: Sure;
+  readonly bounds: OffsetBounds;
   /** Whether the last exchange contradicted the earlier ones. */
   readonly contradicted: boolean;
   /** The number of consistent exchanges still needed before an error bound is reported. A contradiction shows that one of the clocks is faulty. */
@@ -23,19 +23,19 @@ export interface Track {
   /** The probation after the next contradiction. It doubles each time, so that a clock with intermittent faults waits longer. */
   readonly nextProbation: number;
   /** The latest fitted line, and the rate that was expected before the first fit. */
-  readonly line: Line | undefined;
+  readonly line: FittedLine | undefined;
   readonly expected: Ppm;
   /** The steady bounds at the time of the latest fit. */
-  readonly steady: Steady | undefined;
+  readonly steady: SteadyOffsetBounds | undefined;
 }
 
 /** About a minute at four exchanges per second. Older exchanges are useless, because oscillator rates wander. */
 export const maxExchanges = 256;
 const initialProbation = 8;
-const unbounded = (at: RawTime): Sure => ({ at, high: Number.POSITIVE_INFINITY, low: Number.NEGATIVE_INFINITY });
+const unbounded = (at: RawTime): OffsetBounds => ({ at, high: Number.POSITIVE_INFINITY, low: Number.NEGATIVE_INFINITY });
 
 /** A track without exchanges. `expected` is the rate at which the other raw clock is expected to gain on ours. */
-export const begun = (at: RawTime, expected: Ppm): Track => ({
+export const emptyTrack = (at: RawTime, expected: Ppm): Track => ({
   exchanges: [],
   bounds: unbounded(at),
   contradicted: false,
@@ -47,11 +47,11 @@ export const begun = (at: RawTime, expected: Ppm): Track => ({
 });
 
 /** Adds an exchange. If it contradicts the current bounds, the track is reset. */
-export function heard(track: Track, exchange: Exchange, rho: Ppm): Track {
+export function addExchange(track: Track, exchange: Exchange, rho: Ppm): Track {
   const { asked, at } = exchange;
-  const high = aged({ at: asked, high: exchange.high + 1, low: 0 }, at, rho).high;
+  const high = ageBounds({ at: asked, high: exchange.high + 1, low: 0 }, at, rho).high;
   const low = exchange.low - 1;
-  const before = aged(track.bounds, at, rho);
+  const before = ageBounds(track.bounds, at, rho);
   const bounds = { at, high: Math.min(high, before.high), low: Math.max(low, before.low) };
   if (bounds.low <= bounds.high) {
     const exchanges = [...track.exchanges, exchange].slice(-maxExchanges);
@@ -59,7 +59,7 @@ export function heard(track: Track, exchange: Exchange, rho: Ppm): Track {
     return { ...track, exchanges, bounds, contradicted: false, probation: Math.max(0, track.probation - 1), nextProbation };
   }
   const reset: Track = {
-    ...begun(at, track.line?.rate ?? track.expected),
+    ...emptyTrack(at, track.line?.rate ?? track.expected),
     contradicted: true,
     probation: track.nextProbation,
     nextProbation: Math.min(2 * track.nextProbation, maxExchanges),

@@ -1,6 +1,6 @@
 /** Descriptor of Marzullo's algorithm: its source, assumptions and message cost. It queries several servers with Cristian's messages. */
 import { cristian } from '../cristian/about.ts';
-import { type About, remoteReading } from '../descriptor.ts';
+import { type ClockDescriptor, remoteReadingAssumptions } from '../descriptor.ts';
 
 export const marzullo = {
   name: 'marzullo',
@@ -9,7 +9,7 @@ export const marzullo = {
   purposes: cristian.purposes,
   timers: ['marzullo.survey', 'marzullo.gather', 'marzullo.silence'],
   commands: cristian.commands,
-  safety: remoteReading,
+  safety: remoteReadingAssumptions,
   liveness: ['no-loss', 'bounded-delay'],
   cost: (others) => 2 * others,
-} as const satisfies About;
+} as const satisfies ClockDescriptor;

@@ -1,19 +1,19 @@
 /** Ends a survey (one query of all servers): corrects the clock to the selected interval, or emits the reason for refusing. */
 import { peers, type Reading, type Step } from '../../protocol.ts';
-import { atMost, type Duration, half, longest, minus, type Ppm, ppm, type RawTime, sum } from '../../time.ts';
-import { beyondPanicLimit, correction } from '../correction.ts';
-import { apart, contradiction, disrupted, sampled, statusChange, targetOf } from '../sync-state.ts';
-import { select } from './selection.ts';
+import { type Duration, half, longest, maxDriftOver, minus, type Ppm, ppm, type RawTime, sum } from '../../time.ts';
+import { beyondPanicLimit, planCorrection } from '../correction.ts';
+import { acceptSample, findContradiction, markDisrupted, maxRelativeDrift, statusChange, targetOf } from '../sync-state.ts';
+import { selectInterval } from './selection.ts';
 import type { Config, Marzullo, State } from './vocabulary.ts';
 
-export function finish(config: Config, state: State, now: Reading): Step<Marzullo> {
+export function completeSurvey(config: Config, state: State, now: Reading): Step<Marzullo> {
   const { survey, sync, member } = state;
   if (survey === undefined) return { state, effects: [] };
   const idle: State = { ...state, survey: undefined };
   const clearTimer = { kind: 'clear-timer', timer: 'marzullo.gather' } as const;
   const answers = [...survey.answers.values()];
-  const growth = ppm(Math.max(apart(config.rho), ...answers.map((a) => a.growth)));
-  const selection = select(
+  const growth = ppm(Math.max(maxRelativeDrift(config.rho), ...answers.map((a) => a.growth)));
+  const selection = selectInterval(
     answers.map(({ interval }) => interval),
     peers(member).length,
   );
@@ -24,17 +24,17 @@ export function finish(config: Config, state: State, now: Reading): Step<Marzull
   const middle = half(sum(low, high));
   const error = sum(longest(minus(guaranteed.high, middle), minus(middle, guaranteed.low)), agingError(survey.sent, now, growth));
   const sample = { at: now.raw, correction: middle, pending: 0 as Duration, error, growth, free: middle, apart: growth };
-  const why = contradiction(sync, sample, now);
+  const why = findContradiction(sync, sample, now);
   const by = minus(middle, (targetOf(now) - now.raw) as Duration);
-  const adjustment = why === undefined ? correction(sync, by, config.policy) : undefined;
+  const adjustment = why === undefined ? planCorrection(sync, by, config.policy) : undefined;
   if (adjustment === undefined) {
-    const withdrawn = disrupted(sync, why ?? beyondPanicLimit, sample);
+    const withdrawn = markDisrupted(sync, why ?? beyondPanicLimit, sample);
     return {
       state: { ...idle, sync: withdrawn },
       effects: [clearTimer, { kind: 'emit', event: { kind: 'marzullo.refused', reason: withdrawn.why } }, ...statusChange(sync, withdrawn)],
     };
   }
-  const corrected = sampled(sync, { leaderPending: 0 as Duration, error, asOf: now.raw, growth }, sample);
+  const corrected = acceptSample(sync, { leaderPending: 0 as Duration, error, asOf: now.raw, growth }, sample);
   return {
     state: { ...idle, sync: corrected },
     effects: [
@@ -48,4 +48,4 @@ export function finish(config: Config, state: State, now: Reading): Step<Marzull
 }
 
 /** The replies arrived at different times during the survey, so each is aged by the whole duration of the survey. */
-const agingError = (sent: RawTime, now: Reading, growth: Ppm): Duration => sum(atMost((now.raw - sent) as Duration, growth), 1 as Duration);
+const agingError = (sent: RawTime, now: Reading, growth: Ppm): Duration => sum(maxDriftOver((now.raw - sent) as Duration, growth), 1 as Duration);

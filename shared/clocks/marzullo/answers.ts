@@ -1,9 +1,9 @@
 /** Decides which replies count in a survey, and converts each to an interval. */
 import type { Effect, NodeId, Reading, Step } from '../../protocol.ts';
-import { atMost, type Duration, minus, ppm, sum } from '../../time.ts';
-import { type Estimate, roundTrip, type Sample, single } from '../cristian/estimators.ts';
+import { type Duration, maxDriftOver, minus, ppm, sum } from '../../time.ts';
+import { type Estimate, estimateSingle, roundTrip, type Sample } from '../cristian/estimators.ts';
 import type { Reply } from '../cristian/messages.ts';
-import { apart, isNewer, isStale, ledBy, statusChange, targetOf } from '../sync-state.ts';
+import { isNewer, isStale, maxRelativeDrift, statusChange, targetOf, withLeader } from '../sync-state.ts';
 import type { Answer, Config, Event, Marzullo, State } from './vocabulary.ts';
 
 export function recordReply(config: Config, state: State, from: NodeId, reply: Reply, now: Reading): Step<Marzullo> {
@@ -13,11 +13,11 @@ export function recordReply(config: Config, state: State, from: NodeId, reply: R
   if (isStale(sync, reply.term)) return ignoreMessage(state, 'stale-term', from);
   if (!reply.synchronized) return ignoreMessage(state, 'not-synchronized', from);
   const isNewTerm = isNewer(sync, reply.term);
-  const nextSync = isNewTerm ? ledBy(sync, reply.term.node, reply.term, state.member.self) : sync;
+  const nextSync = isNewTerm ? withLeader(sync, reply.term.node, reply.term, state.member.self) : sync;
   // Replies from an older term describe a different clock.
   const before = isNewTerm ? new Map<NodeId, Answer>() : survey.answers;
   const sample: Sample = { sent: reply.origin, received: now.raw, server: reply.clock };
-  const estimate = single(sample, { rho: config.rho, leastDelay: 0 as Duration });
+  const estimate = estimateSingle(sample, { rho: config.rho, leastDelay: 0 as Duration });
   const answers = new Map(before).set(from, intervalOf(config, from, sample, estimate, reply));
   const updated: State = { ...state, sync: nextSync, survey: { ...survey, answers } };
   return { state: updated, effects: [sampledEvent(from, sample, estimate, now), ...statusChange(sync, nextSync)] };
@@ -26,9 +26,9 @@ export function recordReply(config: Config, state: State, from: NodeId, reply: R
 /** The interval that contains the leader's disciplined clock minus our raw clock, according to one server's reply. */
 function intervalOf(config: Config, of: NodeId, sample: Sample, { correction: target, error }: Estimate, { pending, bound, limit }: Reply): Answer {
   const middle = minus(target, pending);
-  const slewed = atMost((sample.received - sample.sent) as Duration, limit);
+  const slewed = maxDriftOver((sample.received - sample.sent) as Duration, limit);
   const radius = sum(error, bound, slewed);
-  return { interval: { of, low: minus(middle, radius), high: sum(middle, radius) }, growth: ppm(apart(config.rho) + limit) };
+  return { interval: { of, low: minus(middle, radius), high: sum(middle, radius) }, growth: ppm(maxRelativeDrift(config.rho) + limit) };
 }
 
 /** The event reports the server's own clock, not its estimate of the leader's, so that a lying or faulty server is visible. */

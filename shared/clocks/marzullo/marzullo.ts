@@ -4,11 +4,11 @@
  * A follower knows the leader's clock to within its own error bound. So each reply, widened by its round trip, is an interval that contains the
  * leader's clock, unless the server lies or is faulty. The other replies reveal such a server.
  */
-import { inTurn, type Protocol, peers, type Reading, type Step, unchanged } from '../../protocol.ts';
-import { unsteered } from '../correction.ts';
-import { clockRule, type Leader, uncorrected } from '../rule.ts';
-import { ledBy, reference, settling, statusChange, unheard } from '../sync-state.ts';
-import { finish } from './adjust.ts';
+import { chainTransition, type Protocol, peers, type Reading, type Step, unchanged } from '../../protocol.ts';
+import { resetFrequency } from '../correction.ts';
+import { createClockProtocol, handleSilenceTimer, type Leader } from '../rule.ts';
+import { asReference, initialSyncState, settleDelay, statusChange, withLeader } from '../sync-state.ts';
+import { completeSurvey } from './adjust.ts';
 import { recordReply } from './answers.ts';
 import { type Config, defaults, type Marzullo, type State } from './vocabulary.ts';
 
@@ -31,30 +31,30 @@ export function marzullo(config: Config = defaults): Protocol<Marzullo> {
 
   /** Not in the paper: a survey measures one leader's clock, so a change of leader cancels it. */
   function handleLeader(state: State, { leader, term }: Leader, now: Reading): Step<Marzullo> {
-    const underLeader = ledBy(state.sync, leader, term, state.member.self);
-    const sync = underLeader.leading ? reference(underLeader) : underLeader;
+    const underLeader = withLeader(state.sync, leader, term, state.member.self);
+    const sync = underLeader.leading ? asReference(underLeader) : underLeader;
     const next = underLeader.leading
       ? ({ kind: 'clear-timer', timer: 'marzullo.survey' } as const)
-      : ({ kind: 'set-timer', timer: 'marzullo.survey', after: settling(underLeader, config.settle) } as const);
-    return { state: { ...state, sync, survey: undefined }, effects: [next, ...unsteered('offset', now), ...statusChange(state.sync, sync)] };
+      : ({ kind: 'set-timer', timer: 'marzullo.survey', after: settleDelay(underLeader, config.settle) } as const);
+    return { state: { ...state, sync, survey: undefined }, effects: [next, ...resetFrequency('offset', now), ...statusChange(state.sync, sync)] };
   }
 
-  return clockRule<Marzullo>({
-    initial: (member) => ({ member, sync: unheard, attempt: 0, survey: undefined }),
+  return createClockProtocol<Marzullo>({
+    initial: (member) => ({ member, sync: initialSyncState, attempt: 0, survey: undefined }),
 
     // 2. Each reply is an interval: the server's time, widened by its own error and by the round trip.
     receive(state, from, message, _, now) {
       if (message.kind !== 'cristian.reply') return unchanged(state);
       const recorded = recordReply(config, state, from, message, now);
       const isComplete = (recorded.state.survey?.answers.size ?? 0) >= peers(state.member).length;
-      return isComplete ? inTurn(recorded, (next) => finish(config, next, now)) : recorded;
+      return isComplete ? chainTransition(recorded, (next) => completeSurvey(config, next, now)) : recorded;
     },
 
     timers: {
       'marzullo.survey': startSurvey,
       // 3. After all replies or a timeout, the clock is corrected to the midpoint of the best overlap (`shared/clocks/marzullo/selection.ts`).
-      'marzullo.gather': (state, now) => finish(config, state, now),
-      'marzullo.silence': (state) => uncorrected(state, 'marzullo.silence', config.voidAfter),
+      'marzullo.gather': (state, now) => completeSurvey(config, state, now),
+      'marzullo.silence': (state) => handleSilenceTimer(state, 'marzullo.silence', config.voidAfter),
     },
 
     onLeader: handleLeader,

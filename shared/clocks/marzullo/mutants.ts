@@ -1,5 +1,5 @@
 /** Mutants of Marzullo's algorithm. */
-import { type Mutant, spoilt, withoutCorrections } from '../mutant.ts';
+import { type Mutant, mutateSteps, withoutCorrections } from '../mutant.ts';
 import type { Marzullo } from './vocabulary.ts';
 
 export const mutants: readonly Mutant<Marzullo>[] = [
@@ -7,13 +7,13 @@ export const mutants: readonly Mutant<Marzullo>[] = [
     name: 'marzullo/never-corrects',
     says: 'corrections are never applied to the clock',
     rule: 'clock.bound',
-    plant: spoilt({ effects: withoutCorrections }),
+    plant: mutateSteps({ effects: withoutCorrections }),
   },
   {
     name: 'marzullo/ignores-the-way',
     says: 'the client ignores the round-trip delay',
     rule: 'clock.bound',
-    plant: spoilt({
+    plant: mutateSteps({
       input: (input, _, now) =>
         input.kind === 'message' && input.message.kind === 'cristian.reply' ? { ...input, message: { ...input.message, origin: now.raw } } : input,
     }),
@@ -22,7 +22,7 @@ export const mutants: readonly Mutant<Marzullo>[] = [
     name: 'marzullo/believes-one-for-all',
     says: 'the latest reply overwrites the earlier replies of all other servers',
     rule: 'clock.bound',
-    plant: spoilt({
+    plant: mutateSteps({
       state(state) {
         const answers = [...(state.survey?.answers ?? [])];
         const last = answers.at(-1)?.[1];

@@ -30,7 +30,7 @@ export type Selection =
   | { readonly kind: 'refused'; readonly reason: string };
 
 /** `configured` is the total number of servers, including those that did not reply. */
-export function select(intervals: readonly Interval[], configured: number): Selection {
+export function selectInterval(intervals: readonly Interval[], configured: number): Selection {
   const best = findBestOverlap(intervals);
   const agreeing = best === undefined ? 0 : best.agreeing;
   if (best === undefined || agreeing * 2 <= configured) return { kind: 'refused', reason: `no majority, only ${agreeing} of ${configured} agree` };

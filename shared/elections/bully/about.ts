@@ -1,10 +1,10 @@
 /** The descriptor of the Bully algorithm: source, assumptions and message cost. */
-import { type About, synchronous } from '../descriptor.ts';
-import { planted } from '../options.ts';
+import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';
+import { applyMutant } from '../options.ts';
 import { safeBully } from '../safe-bully/about.ts';
 import { classic } from '../variant.ts';
 import { bully as createAlgorithm } from './bully.ts';
-import { cost, timeOuts, timesOf } from './cost.ts';
+import { cost, timeoutConditions, timeoutsOf } from './cost.ts';
 import { purposes } from './purposes.ts';
 
 export const bully = {
@@ -15,12 +15,12 @@ export const bully = {
   commands: ['bully.coordinator'],
   timers: ['bully.answer', 'bully.coordinator'],
   joinKind: 'bully.election',
-  safety: synchronous,
-  liveness: synchronous,
+  safety: synchronousModel,
+  liveness: synchronousModel,
   cost: (conditions, participants) => cost(conditions, participants),
   worst: { calls: 'lowest', form: 'n² − 1' },
-  timeouts: timeOuts,
+  timeouts: timeoutConditions,
   laps: 0,
-  variant: (options) => classic(planted(options, createAlgorithm(timesOf(options)))),
+  variant: (options) => classic(applyMutant(options, createAlgorithm(timeoutsOf(options)))),
   safe: safeBully,
-} as const satisfies About;
+} as const satisfies ElectionDescriptor;

@@ -5,8 +5,8 @@
  * overtake an ELECTION message, which would then restart the election.
  */
 import { compareTerms } from '../../protocol.ts';
-import type { Act, Algorithm, Move, View } from '../algorithm.ts';
-import type { Message, TimeOuts } from './messages.ts';
+import type { Algorithm, ElectionAction, Move, View } from '../algorithm.ts';
+import type { BullyTimeouts, Message } from './messages.ts';
 
 export interface Bully {
   readonly state: State;
@@ -21,15 +21,15 @@ export interface State {
 
 const endElection = (s: State): Move<Bully> => [{ ...s, phase: 'idle' }, { clear: 'bully.answer' }, { clear: 'bully.coordinator' }];
 
-export function bully({ answerWithin, coordinatorWithin, hasDetector: detects }: TimeOuts): Algorithm<Bully> {
+export function bully({ answerWithin, coordinatorWithin, hasDetector: detects }: BullyTimeouts): Algorithm<Bully> {
   /** Step 1: send ELECTION to all nodes with higher ids. */
   function start(number: number, view: View, why: string): Move<Bully> {
     const higher = view.member.members.filter((id) => id > view.member.self);
-    const started: Act<Bully> = { says: { kind: 'election.started', number, why } };
+    const started: ElectionAction<Bully> = { says: { kind: 'election.started', number, why } };
     if (higher.length === 0) return [{ number, phase: 'idle' }, started, { wins: number }];
     const message = { kind: 'bully.election', number } as const;
-    const requests = higher.map((to): Act<Bully> => ({ to, message }));
-    const setTimer: Act<Bully> = { set: 'bully.answer', after: answerWithin };
+    const requests = higher.map((to): ElectionAction<Bully> => ({ to, message }));
+    const setTimer: ElectionAction<Bully> = { set: 'bully.answer', after: answerWithin };
     return [{ number, phase: 'asking' }, started, ...requests, setTimer, { set: 'bully.coordinator', after: coordinatorWithin }];
   }
 
@@ -46,7 +46,7 @@ export function bully({ answerWithin, coordinatorWithin, hasDetector: detects }:
       if (message.kind === 'bully.ok')
         return s.phase === 'asking' && message.number === s.number ? [{ ...s, phase: 'answered' }, { clear: 'bully.answer' }] : [s];
       // A node that receives ELECTION from a lower node answers OK, and starts its own election unless it has done so already.
-      const ok: Act<Bully> = { to: from, message: { kind: 'bully.ok', number: message.number, highest } };
+      const ok: ElectionAction<Bully> = { to: from, message: { kind: 'bully.ok', number: message.number, highest } };
       if (message.number <= s.number || (term !== undefined && term.number >= message.number)) return [s, ok];
       if (s.phase === 'announced' && term !== undefined) return [s, ok, { to: from, message: { kind: 'bully.coordinator', term } }];
       const [next, ...acts] = start(message.number, view, `${from} asked`);
@@ -70,7 +70,7 @@ export function bully({ answerWithin, coordinatorWithin, hasDetector: detects }:
     /** Sends COORDINATOR to all members, up or down. Until T_ok expires, an ELECTION still in flight is answered with COORDINATOR. */
     announce(s, term, { member }) {
       const others = member.members.filter((id) => id !== member.self);
-      const sends = others.map((to): Act<Bully> => ({ to, message: { kind: 'bully.coordinator', term } }));
+      const sends = others.map((to): ElectionAction<Bully> => ({ to, message: { kind: 'bully.coordinator', term } }));
       return [{ ...s, phase: 'announced' }, ...sends, { set: 'bully.answer', after: answerWithin }];
     },
   };

@@ -1,18 +1,18 @@
 /** The message cost of the Bully algorithm, and its timeouts. */
-import { above, type Callers, type Circumstances, exactly, type Limits, type Theory, total } from '../cost.ts';
-import type { TimeOut } from '../descriptor.ts';
+import { countHigher, type ElectionConditions, type ExpectedCounts, exactly, type Limits, type Participants, total } from '../cost.ts';
+import type { TimeoutCondition } from '../descriptor.ts';
 import type { ElectionOptions } from '../options.ts';
-import type { TimeOuts } from './messages.ts';
+import type { BullyTimeouts } from './messages.ts';
 
 /**
  * Every live node from the lowest initiator upwards sends ELECTION once to all higher nodes, and each live one answers. With unequal delays, a live
  * highest node may announce itself before every ELECTION has arrived; the formulas are then upper bounds. `silent` is a leader that only confirms its
  * term and sends no ELECTION.
  */
-export function cost({ ids, equalDelays, together = true }: Circumstances, { alive, first }: Callers, silent?: number): Theory {
+export function cost({ ids, equalDelays, together = true }: ElectionConditions, { alive, first }: Participants, silent?: number): ExpectedCounts {
   const senders = alive.filter((id) => id >= first && id !== silent);
-  const requests = total(senders.map((id) => above(ids, id)));
-  const answers = total(senders.map((id) => above(alive, id)));
+  const requests = total(senders.map((id) => countHigher(ids, id)));
+  const answers = total(senders.map((id) => countHigher(alive, id)));
   const isHighestUp = Math.max(...ids) === Math.max(...alive);
   const limitsOf = (n: number): Limits => (together && (equalDelays || !isHighestUp) ? exactly(n) : { least: 0, most: n });
   return {
@@ -26,13 +26,13 @@ export function cost({ ids, equalDelays, together = true }: Circumstances, { ali
   };
 }
 
-export const timesOf = ({ answerWithin, coordinatorWithin, begins }: ElectionOptions): TimeOuts => ({
+export const timeoutsOf = ({ answerWithin, coordinatorWithin, begins }: ElectionOptions): BullyTimeouts => ({
   answerWithin,
   coordinatorWithin,
   hasDetector: begins === 'by-itself',
 });
 
-export const timeOuts: readonly TimeOut[] = [
+export const timeoutConditions: readonly TimeoutCondition[] = [
   { says: 'T_ok is longer than a round trip', of: ({ answerWithin }) => answerWithin, longerThan: (delay) => 2 * delay },
   {
     says: 'T_coord is longer than T_ok plus a round trip',

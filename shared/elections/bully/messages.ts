@@ -1,16 +1,16 @@
 /** The messages and timeouts of the Bully algorithm. */
-import { count, type MessageOf, ownTerm } from '../../model/schema.ts';
+import { count, type MessageOf, senderTerm } from '../../model/schema.ts';
 import type { Duration } from '../../time.ts';
 
 export const messages = {
   'bully.election': { number: count },
   /** `highest` is the highest term number that the sender knows. It updates an initiator that has missed some terms. */
   'bully.ok': { number: count, highest: count },
-  'bully.coordinator': { term: ownTerm },
+  'bully.coordinator': { term: senderTerm },
 };
 export type Message = MessageOf<typeof messages>;
 
-export interface TimeOuts {
+export interface BullyTimeouts {
   /** T_ok. Must be longer than a round trip. */
   readonly answerWithin: Duration;
   /** T_coord. Must be longer than T_ok plus a round trip. */

@@ -1,8 +1,8 @@
 /** The descriptor of the Chang-Roberts election: source, assumptions and message cost. */
 import type { Duration } from '../../time.ts';
-import { type About, synchronous } from '../descriptor.ts';
+import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';
 import { onRing } from '../on-ring.ts';
-import { planted } from '../options.ts';
+import { applyMutant } from '../options.ts';
 import { classic } from '../variant.ts';
 import { changRoberts as createAlgorithm } from './chang-roberts.ts';
 import { cost } from './cost.ts';
@@ -15,8 +15,8 @@ export const changRoberts = {
   timers: ['chang-roberts.lap'],
   forwards: true,
   joinKind: 'chang-roberts.election',
-  safety: synchronous,
-  liveness: synchronous,
+  safety: synchronousModel,
+  liveness: synchronousModel,
   cost,
   worst: { calls: 'lowest', form: '3n − 1' },
   timeouts: [
@@ -31,10 +31,10 @@ export const changRoberts = {
     classic(
       onRing(
         options.ring,
-        planted(
+        applyMutant(
           options,
           createAlgorithm((members) => (2 * options.answerWithin * members) as Duration),
         ),
       ),
     ),
-} as const satisfies About;
+} as const satisfies ElectionDescriptor;

@@ -4,11 +4,11 @@
  * A candidate's id travels to the next higher node, which drops it and becomes a candidate itself. The highest id travels the whole ring.
  * If all n nodes start, that is 2n − 1 messages on an ascending ring and n(n + 1)/2 on a descending one.
  */
-import { type Callers, type Circumstances, forwarded, type Theory, total } from '../cost.ts';
+import { type ElectionConditions, type ExpectedCounts, forwardedCount, type Participants, total } from '../cost.ts';
 
-export function cost({ ring: order, initiators, together, equalDelays }: Circumstances, { alive }: Callers): Theory {
+export function cost({ ring: order, initiators, together, equalDelays }: ElectionConditions, { alive }: Participants): ExpectedCounts {
   const n = alive.length;
-  if (n === 1) return { 'chang-roberts.election': forwarded(0), 'chang-roberts.elected': forwarded(0) };
+  if (n === 1) return { 'chang-roberts.election': forwardedCount(0), 'chang-roberts.elected': forwardedCount(0) };
   const ring = order?.filter((id) => alive.includes(id)) ?? alive;
   const highest = Math.max(...alive);
   const starters = initiators.filter((id) => alive.includes(id));
@@ -20,7 +20,7 @@ export function cost({ ring: order, initiators, together, equalDelays }: Circums
   // With unequal delays a higher id can overtake a lower one, and a node that has forwarded the higher id does not become a candidate.
   const canOvertake = order !== undefined && !equalDelays;
   const min = together === false ? n : canOvertake ? hopsOf(new Set([...starters, highest])) : max;
-  return { 'chang-roberts.election': forwarded(max, min), 'chang-roberts.elected': forwarded(n) };
+  return { 'chang-roberts.election': forwardedCount(max, min), 'chang-roberts.elected': forwardedCount(n) };
 }
 
 /** The first node after `id` whose id is at least as high, and the hops to it. */

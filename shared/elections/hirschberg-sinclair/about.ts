@@ -1,9 +1,9 @@
 /** The descriptor of the Hirschberg-Sinclair election: source, assumptions and message cost. */
 import type { Duration } from '../../time.ts';
-import { forwarded } from '../cost.ts';
-import { type About, synchronous } from '../descriptor.ts';
+import { forwardedCount } from '../cost.ts';
+import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';
 import { onRing } from '../on-ring.ts';
-import { planted } from '../options.ts';
+import { applyMutant } from '../options.ts';
 import { classic } from '../variant.ts';
 import { hirschbergSinclair as createAlgorithm } from './hirschberg-sinclair.ts';
 
@@ -15,8 +15,8 @@ export const hirschbergSinclair = {
   timers: ['hirschberg-sinclair.lap'],
   forwards: true,
   joinKind: 'hirschberg-sinclair.probe',
-  safety: synchronous,
-  liveness: synchronous,
+  safety: synchronousModel,
+  liveness: synchronousModel,
   /** Upper bounds for probes and replies, from the paper's O(n log n) analysis. A probe that is discarded early costs less. */
   cost(_circumstances, { alive }) {
     const n = alive.length;
@@ -25,7 +25,7 @@ export const hirschbergSinclair = {
     return {
       'hirschberg-sinclair.probe': limited,
       'hirschberg-sinclair.reply': limited,
-      'hirschberg-sinclair.elected': forwarded(n === 1 ? 0 : n),
+      'hirschberg-sinclair.elected': forwardedCount(n === 1 ? 0 : n),
     };
   },
   worst: { calls: 'all', form: '8n(1 + ⌈log₂ n⌉) + n' },
@@ -41,10 +41,10 @@ export const hirschbergSinclair = {
     classic(
       onRing(
         options.ring,
-        planted(
+        applyMutant(
           options,
           createAlgorithm((members) => (8 * options.answerWithin * members) as Duration),
         ),
       ),
     ),
-} as const satisfies About;
+} as const satisfies ElectionDescriptor;

@@ -1,9 +1,9 @@
 /** The descriptor of the ring election with a list: source, assumptions and message cost. */
 import type { Duration } from '../../time.ts';
 import { exactly } from '../cost.ts';
-import { type About, synchronous } from '../descriptor.ts';
+import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';
 import { onRing } from '../on-ring.ts';
-import { planted } from '../options.ts';
+import { applyMutant } from '../options.ts';
 import { classic } from '../variant.ts';
 import { ring as createAlgorithm } from './ring.ts';
 
@@ -14,8 +14,8 @@ export const ring = {
   purposes: { 'ring.election': 'request', 'ring.coordinator': 'announcement' },
   timers: ['ring.lap'],
   forwards: true,
-  safety: synchronous,
-  liveness: synchronous,
+  safety: synchronousModel,
+  liveness: synchronousModel,
   /** Each initiator causes one lap of ELECTION and one of COORDINATOR. Each lap also tries every crashed node that is not yet suspected. */
   cost({ down, suspected = [] }, { alive, initiators }) {
     const delivered = alive.length === 1 ? 0 : alive.length * initiators;
@@ -36,10 +36,10 @@ export const ring = {
     classic(
       onRing(
         options.ring,
-        planted(
+        applyMutant(
           options,
           createAlgorithm((members) => (options.answerWithin * members) as Duration),
         ),
       ),
     ),
-} as const satisfies About;
+} as const satisfies ElectionDescriptor;

@@ -1,14 +1,14 @@
 /** The messages of the ring election with a list. */
-import { count, id, incarnation, type MessageOf, several, term } from '../../model/schema.ts';
+import { count, id, incarnation, type MessageOf, memberList, term } from '../../model/schema.ts';
 
 /** `attempt` counts the elections that this incarnation of the initiator has started. */
-const lap = { initiator: id, attempt: count, list: several(id), hops: count };
+const lap = { initiator: id, attempt: count, list: memberList(id), hops: count };
 
 export const messages = {
   /** `incarnations` belong to the nodes in `list`, in the same order. A term includes its leader's incarnation. */
-  'ring.election': { ...lap, number: count, incarnations: several(incarnation) },
+  'ring.election': { ...lap, number: count, incarnations: memberList(incarnation) },
   /** `incarnation` is the initiator's. It is needed because `attempt` starts again in each incarnation. */
   'ring.coordinator': { ...lap, incarnation, term },
 };
 export type Message = MessageOf<typeof messages>;
-export type Gathering = Extract<Message, { kind: 'ring.election' }>;
+export type RingElectionMessage = Extract<Message, { kind: 'ring.election' }>;

@@ -10,7 +10,7 @@ import type { NodeId, Term } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
 import type { View } from '../algorithm.ts';
 import type { RingAlgorithm, RingMove } from '../on-ring.ts';
-import type { Gathering, Message } from './messages.ts';
+import type { Message, RingElectionMessage } from './messages.ts';
 
 export interface Ring {
   readonly state: State;
@@ -24,7 +24,7 @@ export interface State {
 }
 
 /** Called when the list has returned: its highest node becomes leader. */
-function electHighest(s: State, { list, incarnations, attempt, number }: Gathering, view: View): RingMove<Ring> {
+function electHighest(s: State, { list, incarnations, attempt, number }: RingElectionMessage, view: View): RingMove<Ring> {
   const { self, incarnation } = view.member;
   const node = Math.max(...list) as NodeId;
   const start = incarnations[list.indexOf(node)];

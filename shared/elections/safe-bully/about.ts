@@ -1,10 +1,10 @@
 /** The descriptor of safe Bully, whose winner needs the votes of a majority: source, assumptions and message cost. */
 import { bully as createAlgorithm } from '../bully/bully.ts';
-import { cost, timeOuts, timesOf } from '../bully/cost.ts';
+import { cost, timeoutConditions, timeoutsOf } from '../bully/cost.ts';
 import { purposes } from '../bully/purposes.ts';
 import { exactly } from '../cost.ts';
-import { type AboutVariant, synchronous } from '../descriptor.ts';
-import { planted } from '../options.ts';
+import { synchronousModel, type VariantDescriptor } from '../descriptor.ts';
+import { applyMutant } from '../options.ts';
 import { safe } from './safe-bully.ts';
 
 export const safeBully = {
@@ -16,7 +16,7 @@ export const safeBully = {
   joinKind: 'bully.election',
   // With bounded drift, no voter's grant expires before the leader's lease does.
   safety: ['bounded-drift'],
-  liveness: synchronous,
+  liveness: synchronousModel,
   cost(conditions, participants) {
     const { ids, confirmed } = conditions;
     if (confirmed === true) return cost(conditions, participants, Math.max(...participants.alive));
@@ -28,7 +28,7 @@ export const safeBully = {
     };
   },
   timeouts: [
-    ...timeOuts,
+    ...timeoutConditions,
     {
       says: 'the lease is longer than the timeout of the failure detector',
       of: ({ lease }) => lease,
@@ -36,5 +36,5 @@ export const safeBully = {
     },
   ],
   laps: 0,
-  variant: (options) => planted(options, safe(createAlgorithm(timesOf(options)), options)),
-} as const satisfies AboutVariant;
+  variant: (options) => applyMutant(options, safe(createAlgorithm(timeoutsOf(options)), options)),
+} as const satisfies VariantDescriptor;

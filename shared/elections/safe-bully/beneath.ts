@@ -1,13 +1,13 @@
 /** Adapts plain Bully to the state of safe Bully. The steps of plain Bully never read the votes. */
-import { leads } from '../../detector/leadership.ts';
+import { isLeader } from '../../detector/leadership.ts';
 import type { NodeId, Reading } from '../../protocol.ts';
 import { elapsed, type MonoTime, sum } from '../../time.ts';
 import type { Algorithm, Move } from '../algorithm.ts';
 import type { Bully } from '../bully/bully.ts';
 import type { ElectionOptions } from '../options.ts';
-import { still } from '../variant.ts';
+import { noEffects } from '../variant.ts';
 import { initialVotes } from './votes.ts';
-import type { Context, SafeBully, Turn } from './words.ts';
+import type { Context, SafeBully, SafeBullyStep } from './words.ts';
 
 export function withVotes(bully: Algorithm<Bully>, config: ElectionOptions): Algorithm<SafeBully> {
   const liftMove = (s: SafeBully['state'], [next, ...acts]: Move<Bully>): Move<SafeBully> => [{ ...s, bully: next }, ...acts];
@@ -29,16 +29,16 @@ export function withVotes(bully: Algorithm<Bully>, config: ElectionOptions): Alg
  * Answers ELECTION without starting an election, or returns `undefined` to let plain Bully handle it. A candidate is already in the election, so it
  * only sends OK. A lease outweighs a suspicion, so a leader that has missed no term confirms its term.
  */
-export function answer({ leadership, progress }: Context, from: NodeId, number: number): Turn | undefined {
+export function answerElection({ leadership, progress }: Context, from: NodeId, number: number): SafeBullyStep | undefined {
   const { term, highest } = leadership;
   const ok = { kind: 'send', to: from, message: { kind: 'bully.ok', number, highest } } as const;
   if (progress.votes.seeking !== undefined) return { leadership, progress, effects: [ok] };
-  if (!leads(leadership) || term === undefined || number <= progress.bully.number || number !== term.number + 1) return undefined;
+  if (!isLeader(leadership) || term === undefined || number <= progress.bully.number || number !== term.number + 1) return undefined;
   return { leadership, progress, effects: [ok, { kind: 'send', to: from, message: { kind: 'bully.coordinator', term } }] };
 }
 
 /** Ends this node's election and its candidacy. */
-export const idle = ({ leadership, progress }: Context): Context => ({
+export const resetToIdle = ({ leadership, progress }: Context): Context => ({
   leadership,
   progress: { ...progress, bully: { ...progress.bully, phase: 'idle' }, votes: { ...progress.votes, seeking: undefined } },
 });
@@ -46,9 +46,9 @@ export const idle = ({ leadership, progress }: Context): Context => ({
 /**
  * Handles the expiry of T_coord if the votes explain why no winner has announced itself. Otherwise returns `undefined`, and plain Bully handles it.
  */
-export function awaitVotes(config: ElectionOptions, context: Context, now: Reading): Turn | undefined {
+export function awaitVotes(config: ElectionOptions, context: Context, now: Reading): SafeBullyStep | undefined {
   const { bully, votes } = context.progress;
-  if (votes.seeking !== undefined) return still(context);
+  if (votes.seeking !== undefined) return noEffects(context);
   // A node without persisted state may not vote yet, and after a cold start no node has any. So wait longer.
   if (bully.phase !== 'answered' || votes.barred <= now.mono) return undefined;
   const after = sum(elapsed(now.mono, votes.barred), config.coordinatorWithin);

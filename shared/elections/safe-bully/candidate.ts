@@ -1,43 +1,43 @@
 /** The candidate role in safe Bully: the winner requests votes, counts them, and waits if grants to another node are still valid. */
-import { heardOf, leads, ownTerm, stepDown } from '../../detector/leadership.ts';
+import { isLeader, observeTerm, ownTerm, stepDown } from '../../detector/leadership.ts';
 import { type NodeId, peers, type Reading, type Term } from '../../protocol.ts';
 import { elapsed, later, type MonoTime, microseconds, shortest } from '../../time.ts';
 import type { ElectionOptions } from '../options.ts';
-import { andThen, isSame, still } from '../variant.ts';
-import { idle } from './beneath.ts';
+import { andThen, isSameTerm, noEffects } from '../variant.ts';
+import { resetToIdle } from './beneath.ts';
 import type { Refusal } from './messages.ts';
-import { grant, granted, leaseEnd, majority, refusal, type Votes } from './votes.ts';
-import type { Context, SafeBully, Turn } from './words.ts';
+import { findRefusal, grantVote, leaseEnd, majority, recordVote, type Votes } from './votes.ts';
+import type { Context, SafeBully, SafeBullyStep } from './words.ts';
 
 /** Jitter as a fraction of T_ok, so that candidates that wait for the same grants do not propose at the same moment. */
 const jitterFraction = 0.5;
 
 /** `becomeLeader` is called when the candidate has the votes of a majority. */
-export function candidacy(config: ElectionOptions, becomeLeader: (context: Context, now: Reading) => Turn) {
+export function createCandidate(config: ElectionOptions, becomeLeader: (context: Context, now: Reading) => SafeBullyStep) {
   return { propose, countVote, handleRefusal, handleTimeout, retry };
 
   /** Requests a vote from every member, starting with this node. A leader first steps down and gives up the votes of its old term. */
-  function propose(context: Context, now: Reading): Turn {
+  function propose(context: Context, now: Reading): SafeBullyStep {
     const { leadership, effects } = stepDown(context.leadership, 'it asks for another term');
     return andThen<SafeBully>({ ...context, leadership, effects }, (next) => requestVotes(next, now));
   }
 
-  function requestVotes({ leadership, progress }: Context, now: Reading): Turn {
+  function requestVotes({ leadership, progress }: Context, now: Reading): SafeBullyStep {
     const { self, members } = leadership.member;
     const term = ownTerm(leadership, leadership.highest + 1);
-    const refused = refusal(progress.votes, term, now);
+    const refused = findRefusal(progress.votes, term, now);
     if (refused !== undefined) return wait({ leadership, progress }, later(now.mono, refused.remaining), now);
     const seeking = { number: term.number, phase: 'proposing' } as const;
     const votes: Votes = {
-      ...grant(progress.votes, config, term, self, now),
+      ...grantVote(progress.votes, config, term, self, now),
       asked: { term, at: now.mono },
       grants: new Map(),
       wait: now.mono,
       seeking,
     };
-    const asked: Turn = {
+    const asked: SafeBullyStep = {
       // The previous leader has an older term, so this node would now reject its messages.
-      leadership: { ...heardOf(leadership, term), leader: undefined },
+      leadership: { ...observeTerm(leadership, term), leader: undefined },
       progress: { ...progress, votes },
       effects: [
         { kind: 'persist', keep: { term } },
@@ -50,38 +50,38 @@ export function candidacy(config: ElectionOptions, becomeLeader: (context: Conte
     return majority(members.length) === 1 ? andThen(asked, (next) => becomeLeader(next, now)) : asked;
   }
 
-  function countVote(context: Context, from: NodeId, { term }: { readonly term: Term }, now: Reading): Turn {
+  function countVote(context: Context, from: NodeId, { term }: { readonly term: Term }, now: Reading): SafeBullyStep {
     const { leadership, progress } = context;
     const { asked, seeking } = progress.votes;
-    if (asked === undefined || !isSame(asked.term, term) || (seeking?.phase !== 'proposing' && !leads(leadership))) return still(context);
-    const votes = granted(progress.votes, config, from, asked.at);
+    if (asked === undefined || !isSameTerm(asked.term, term) || (seeking?.phase !== 'proposing' && !isLeader(leadership))) return noEffects(context);
+    const votes = recordVote(progress.votes, config, from, asked.at);
     const counted = { leadership, progress: { ...progress, votes } };
     // Votes counted after a pause may have expired. The candidate then proposes again after its timeout.
     const hasLease = leaseEnd(votes, leadership.member.members.length) > now.mono;
-    return hasLease && !leads(leadership) ? becomeLeader(counted, now) : still(counted);
+    return hasLease && !isLeader(leadership) ? becomeLeader(counted, now) : noEffects(counted);
   }
 
-  function handleRefusal(context: Context, { term, remaining }: Refusal, now: Reading): Turn {
+  function handleRefusal(context: Context, { term, remaining }: Refusal, now: Reading): SafeBullyStep {
     const { votes } = context.progress;
-    if (votes.asked === undefined || !isSame(votes.asked.term, term)) return still(context);
+    if (votes.asked === undefined || !isSameTerm(votes.asked.term, term)) return noEffects(context);
     // No grant lasts longer than a lease.
     const until = Math.max(votes.wait, later(now.mono, shortest(remaining, config.lease))) as MonoTime;
-    return still({ ...context, progress: { ...context.progress, votes: { ...votes, wait: until } } });
+    return noEffects({ ...context, progress: { ...context.progress, votes: { ...votes, wait: until } } });
   }
 
   /** Called if no majority has answered in time. */
-  function handleTimeout(context: Context, now: Reading): Turn {
+  function handleTimeout(context: Context, now: Reading): SafeBullyStep {
     const { seeking, wait: until } = context.progress.votes;
-    return seeking?.phase === 'proposing' ? wait(context, until, now) : still(context);
+    return seeking?.phase === 'proposing' ? wait(context, until, now) : noEffects(context);
   }
 
   /** Called when the grants that the candidate waited for have expired. */
-  function retry(context: Context, now: Reading): Turn {
-    return canProposeDirectly(context) ? propose(context, now) : { ...idle(context), effects: [], call: 'it waited to ask again' };
+  function retry(context: Context, now: Reading): SafeBullyStep {
+    return canProposeDirectly(context) ? propose(context, now) : { ...resetToIdle(context), effects: [], call: 'it waited to ask again' };
   }
 
   /** Schedules another proposal for when the current grants have expired, plus jitter. */
-  function wait(context: Context, until: MonoTime, now: Reading): Turn {
+  function wait(context: Context, until: MonoTime, now: Reading): SafeBullyStep {
     const { bully: s, votes } = context.progress;
     const after = microseconds(Math.max(0, elapsed(now.mono, until)) + now.random * config.answerWithin * jitterFraction);
     const seeking = { number: votes.seeking?.number ?? s.number, phase: 'waiting' } as const;

@@ -1,16 +1,16 @@
 /** The leader's lease. It lasts as long as the grants of a majority, which voters renew by acknowledging heartbeats. */
-import { leads, stepDown } from '../../detector/leadership.ts';
-import type { BeatAck } from '../../detector/messages.ts';
+import { isLeader, stepDown } from '../../detector/leadership.ts';
+import type { HeartbeatAck } from '../../detector/messages.ts';
 import type { NodeId, Reading } from '../../protocol.ts';
 import { elapsed, longest, microseconds } from '../../time.ts';
 import type { ElectionOptions } from '../options.ts';
-import { isSame, still } from '../variant.ts';
-import { idle } from './beneath.ts';
-import { granted, leaseEnd } from './votes.ts';
-import type { Context, Turn } from './words.ts';
+import { isSameTerm, noEffects } from '../variant.ts';
+import { resetToIdle } from './beneath.ts';
+import { leaseEnd, recordVote } from './votes.ts';
+import type { Context, SafeBullyStep } from './words.ts';
 
 /** Emits the remaining duration of the lease and sets the lease timer. */
-export function leased({ leadership, progress: { votes } }: Context, now: Reading): Turn['effects'] {
+export function leaseEffects({ leadership, progress: { votes } }: Context, now: Reading): SafeBullyStep['effects'] {
   const end = leaseEnd(votes, leadership.member.members.length);
   if (votes.asked === undefined || !Number.isFinite(end)) return [];
   const lasts = elapsed(now.mono, end);
@@ -21,21 +21,21 @@ export function leased({ leadership, progress: { votes } }: Context, now: Readin
 }
 
 /** Handles a voter's acknowledgement of the heartbeat sent at `sent`. The renewed grant counts from that time. */
-export function renewed(config: ElectionOptions, context: Context, from: NodeId, { term, sent }: BeatAck, now: Reading): Turn {
+export function handleLeaseAck(config: ElectionOptions, context: Context, from: NodeId, { term, sent }: HeartbeatAck, now: Reading): SafeBullyStep {
   const { leadership, progress } = context;
   const { asked } = progress.votes;
-  if (!leads(leadership) || asked === undefined || !isSame(asked.term, term) || sent > now.mono) return still(context);
+  if (!isLeader(leadership) || asked === undefined || !isSameTerm(asked.term, term) || sent > now.mono) return noEffects(context);
   const size = leadership.member.members.length;
-  const votes = granted(progress.votes, config, from, sent);
+  const votes = recordVote(progress.votes, config, from, sent);
   const after = { leadership, progress: { ...progress, votes } };
-  return leaseEnd(votes, size) > leaseEnd(progress.votes, size) ? { ...after, effects: leased(after, now) } : still(after);
+  return leaseEnd(votes, size) > leaseEnd(progress.votes, size) ? { ...after, effects: leaseEffects(after, now) } : noEffects(after);
 }
 
-export const isLapsed = ({ leadership, progress }: Context, now: Reading): boolean =>
+export const isLeaseExpired = ({ leadership, progress }: Context, now: Reading): boolean =>
   leaseEnd(progress.votes, leadership.member.members.length) <= now.mono;
 
 /** If the lease has expired, the leader steps down and starts an election. */
-export function lapse(context: Context, now: Reading): Turn {
-  if (!leads(context.leadership) || !isLapsed(context, now)) return still(context);
-  return { ...idle(context), ...stepDown(context.leadership, 'its lease ran out'), call: 'its lease ran out' };
+export function expireLease(context: Context, now: Reading): SafeBullyStep {
+  if (!isLeader(context.leadership) || !isLeaseExpired(context, now)) return noEffects(context);
+  return { ...resetToIdle(context), ...stepDown(context.leadership, 'its lease ran out'), call: 'its lease ran out' };
 }

@@ -1,8 +1,8 @@
 /** The voting messages that safe Bully adds to those of plain Bully. */
-import { count, duration, type MessageOf, ownTerm, term } from '../../model/schema.ts';
+import { count, duration, type MessageOf, senderTerm, term } from '../../model/schema.ts';
 
 export const messages = {
-  'bully.propose': { term: ownTerm },
+  'bully.propose': { term: senderTerm },
   'bully.accept': { term },
   /** `remaining` is how long the voter's grant to another node is still valid. The candidate waits that long. */
   'bully.refuse': { term, highest: count, remaining: duration },

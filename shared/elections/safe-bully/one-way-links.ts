@@ -15,16 +15,16 @@ import type { Context, SafeBully } from './words.ts';
 
 type Progress = SafeBully['state'];
 
-export const hearsMajority = ({ member, suspects }: Leadership): boolean => member.members.length - suspects.size >= majority(member.members.length);
+export const trustsMajority = ({ member, suspects }: Leadership): boolean => member.members.length - suspects.size >= majority(member.members.length);
 
 /** Clears `unansweredSince`: an OK has arrived, so a higher node can receive. */
-export const answered = ({ bully, votes }: Progress): Progress => ({ bully, votes });
+export const clearUnanswered = ({ bully, votes }: Progress): Progress => ({ bully, votes });
 
 /**
  * Bully's step when T_ok expires. After one lease without an OK, all peers count as suspected. A lease is longer than the detector's timeout, so a
  * crashed node is suspected first.
  */
-export function withoutDeafPeers(
+export function expireAnswerTimer(
   { lease }: ElectionOptions,
   bully: Algorithm<SafeBully>,
   { leadership, progress }: Context,

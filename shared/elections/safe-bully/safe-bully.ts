@@ -8,35 +8,35 @@
  * The minority side of a partition elects no leader, and a paused leader checks its lease before it does anything else. The extra cost is
  * N - 1 PROPOSE messages and one ACCEPT from each live peer. The plain Bully algorithm is unchanged.
  */
-import { accept } from '../../detector/leadership.ts';
+import { acceptLeader } from '../../detector/leadership.ts';
 import type { Reading } from '../../protocol.ts';
 import type { Algorithm, Move } from '../algorithm.ts';
 import type { Bully } from '../bully/bully.ts';
 import type { ElectionOptions } from '../options.ts';
-import { andThen, carryOut, following, informed, still, type Variant } from '../variant.ts';
-import { answer, awaitVotes, withVotes } from './beneath.ts';
-import { candidacy } from './candidate.ts';
-import { isLapsed, lapse, leased, renewed } from './leader-lease.ts';
-import { answered, hearsMajority, withoutDeafPeers } from './one-way-links.ts';
-import { voting } from './voter.ts';
+import { andThen, applyLeadership, applyMove, learnHighestTerm, noEffects, type Variant } from '../variant.ts';
+import { answerElection, awaitVotes, withVotes } from './beneath.ts';
+import { createCandidate } from './candidate.ts';
+import { expireLease, handleLeaseAck, isLeaseExpired, leaseEffects } from './leader-lease.ts';
+import { clearUnanswered, expireAnswerTimer, trustsMajority } from './one-way-links.ts';
+import { createVoter } from './voter.ts';
 import { initialVotes } from './votes.ts';
-import type { Context, SafeBully, Turn } from './words.ts';
+import type { Context, SafeBully, SafeBullyStep } from './words.ts';
 
 export function safe(bully: Algorithm<Bully>, config: ElectionOptions): Variant<SafeBully> {
   const plain = withVotes(bully, config);
   /** When plain Bully wins, the winner becomes a candidate. */
-  const run = (leadership: Context['leadership'], move: Move<SafeBully>, now: Reading): Turn =>
-    carryOut(plain, leadership, move, (context) => candidate.propose(context, now));
-  const endElection = ({ leadership, progress }: Context, now: Reading): Turn => run(leadership, plain.endElection(progress), now);
-  const voter = voting(config, endElection);
-  const candidate = candidacy(config, becomeLeader);
+  const run = (leadership: Context['leadership'], move: Move<SafeBully>, now: Reading): SafeBullyStep =>
+    applyMove(plain, leadership, move, (context) => candidate.propose(context, now));
+  const endElection = ({ leadership, progress }: Context, now: Reading): SafeBullyStep => run(leadership, plain.endElection(progress), now);
+  const voter = createVoter(config, endElection);
+  const candidate = createCandidate(config, becomeLeader);
 
   /** Called when a majority has voted for this node. */
-  function becomeLeader(context: Context, now: Reading): Turn {
+  function becomeLeader(context: Context, now: Reading): SafeBullyStep {
     const { asked } = context.progress.votes;
-    if (asked === undefined) return still(context);
-    const accepted = following(context, accept(context.leadership, asked.term), (next) => endElection(next, now));
-    const acting = andThen(accepted, (next) => ({ ...next, effects: leased(next, now) }));
+    if (asked === undefined) return noEffects(context);
+    const accepted = applyLeadership(context, acceptLeader(context.leadership, asked.term), (next) => endElection(next, now));
+    const acting = andThen(accepted, (next) => ({ ...next, effects: leaseEffects(next, now) }));
     return andThen(acting, ({ leadership, progress }) => run(leadership, plain.announce?.(progress, asked.term, leadership) ?? [progress], now));
   }
 
@@ -48,29 +48,29 @@ export function safe(bully: Algorithm<Bully>, config: ElectionOptions): Variant<
     receive(context, from, message, now) {
       if (message.kind === 'bully.propose') return voter.vote(context, from, message.term, now);
       if (message.kind === 'bully.accept') return candidate.countVote(context, from, message, now);
-      const leadership = informed(context.leadership, message);
+      const leadership = learnHighestTerm(context.leadership, message);
       if (message.kind === 'bully.refuse') return candidate.handleRefusal({ ...context, leadership }, message, now);
-      if (message.kind === 'bully.election' && !hearsMajority(leadership)) return still(context);
-      const reply = message.kind === 'bully.election' ? answer({ ...context, leadership }, from, message.number) : undefined;
-      const progress = message.kind === 'bully.ok' ? answered(context.progress) : context.progress;
+      if (message.kind === 'bully.election' && !trustsMajority(leadership)) return noEffects(context);
+      const reply = message.kind === 'bully.election' ? answerElection({ ...context, leadership }, from, message.number) : undefined;
+      const progress = message.kind === 'bully.ok' ? clearUnanswered(context.progress) : context.progress;
       return reply ?? run(leadership, plain.receive(progress, from, message, leadership), now);
     },
 
     expire(context, timer, now) {
       if (timer === 'bully.votes') return candidate.handleTimeout(context, now);
       if (timer === 'bully.propose') return candidate.retry(context, now);
-      if (timer === 'bully.lease') return lapse(context, now);
-      if (timer === 'bully.answer') return run(context.leadership, withoutDeafPeers(config, plain, context, now), now);
+      if (timer === 'bully.lease') return expireLease(context, now);
+      if (timer === 'bully.answer') return run(context.leadership, expireAnswerTimer(config, plain, context, now), now);
       const waited = timer === 'bully.coordinator' ? awaitVotes(config, context, now) : undefined;
       return waited ?? run(context.leadership, plain.expire(context.progress, timer, context.leadership), now);
     },
 
-    undelivered: still,
-    endElection: ({ leadership, progress }) => carryOut(plain, leadership, plain.endElection(progress), still),
+    undelivered: noEffects,
+    endElection: ({ leadership, progress }) => applyMove(plain, leadership, plain.endElection(progress), noEffects),
     handleHeartbeat: (context, from, beat, now) =>
-      beat.kind === 'heartbeat.beat' ? voter.renew(context, from, beat, now) : renewed(config, context, from, beat, now),
-    mayElect: hearsMajority,
-    expiredLeaseTimer: (context, now) => (isLapsed(context, now) ? 'bully.lease' : undefined),
-    resume: (context, now) => ({ ...context, effects: leased(context, now) }),
+      beat.kind === 'heartbeat.beat' ? voter.renew(context, from, beat, now) : handleLeaseAck(config, context, from, beat, now),
+    mayElect: trustsMajority,
+    expiredLeaseTimer: (context, now) => (isLeaseExpired(context, now) ? 'bully.lease' : undefined),
+    resume: (context, now) => ({ ...context, effects: leaseEffects(context, now) }),
   };
 }

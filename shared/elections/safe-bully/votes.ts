@@ -9,9 +9,9 @@
  * from other nodes is not enough, because the term does not show which of its own grants are still valid.
  */
 
-import { timeout } from '../../detector/heartbeat.ts';
+import { detectorTimeout } from '../../detector/heartbeat.ts';
 import { compareTerms, type NodeId, type PersistentState, type Reading, type Term } from '../../protocol.ts';
-import { atMost, type Duration, elapsed, later, longest, type MonoTime, minus, none, ppm } from '../../time.ts';
+import { type Duration, elapsed, later, longest, type MonoTime, maxDriftOver, minus, none, ppm } from '../../time.ts';
 import type { ElectionOptions } from '../options.ts';
 
 export interface Votes {
@@ -34,7 +34,7 @@ export function initialVotes(config: ElectionOptions, now: Pick<Reading, 'mono'>
     granted: persisted,
     // The time of the grant is not persisted, so assume that it was just before the crash.
     until: persisted === undefined ? now.mono : later(now.mono, config.lease),
-    barred: stored === undefined ? later(now.mono, longest(config.lease, (2 * timeout(config.detector)) as Duration)) : now.mono,
+    barred: stored === undefined ? later(now.mono, longest(config.lease, (2 * detectorTimeout(config.detector)) as Duration)) : now.mono,
     asked: undefined,
     grants: new Map(),
     wait: now.mono,
@@ -43,16 +43,16 @@ export function initialVotes(config: ElectionOptions, now: Pick<Reading, 'mono'>
 }
 
 /** Why a voter refuses, and for how much longer. `remaining` is zero if waiting does not help. */
-export interface Refused {
+export interface RefusalReason {
   readonly why: string;
   readonly remaining: Duration;
 }
 
-export const outdated: Refused = { why: 'it knows a newer term', remaining: none };
+export const staleTermRefusal: RefusalReason = { why: 'it knows a newer term', remaining: none };
 
 /** Why this voter must refuse `term`, or `undefined` if it may accept. */
-export function refusal(v: Votes, term: Term, now: Reading): Refused | undefined {
-  if (v.granted !== undefined && compareTerms(term, v.granted) <= 0) return outdated;
+export function findRefusal(v: Votes, term: Term, now: Reading): RefusalReason | undefined {
+  if (v.granted !== undefined && compareTerms(term, v.granted) <= 0) return staleTermRefusal;
   if (v.barred > now.mono) return { why: 'it has no persisted state and may not vote yet', remaining: elapsed(now.mono, v.barred) };
   if (v.granted !== undefined && v.granted.node !== term.node && v.until > now.mono)
     return { why: `its grant to ${v.granted.node} still runs`, remaining: elapsed(now.mono, v.until) };
@@ -60,15 +60,15 @@ export function refusal(v: Votes, term: Term, now: Reading): Refused | undefined
 }
 
 /** Grants the leader or candidate of `term` one lease from now. A node's grant to itself ends when it stops leading. */
-export const grant = (v: Votes, config: ElectionOptions, term: Term, self: NodeId, now: Reading): Votes => ({
+export const grantVote = (v: Votes, config: ElectionOptions, term: Term, self: NodeId, now: Reading): Votes => ({
   ...v,
   granted: term,
   until: term.node === self ? now.mono : later(now.mono, config.lease),
 });
 
 /** Records a grant from `voter`. It counts from `asked`, the time of the request, and is shortened for drift and by the margin. */
-export function granted(v: Votes, config: ElectionOptions, voter: NodeId, asked: MonoTime): Votes {
-  const usable = minus(minus(config.lease, atMost(config.lease, ppm(2 * config.leaseRho))), config.leaseMargin);
+export function recordVote(v: Votes, config: ElectionOptions, voter: NodeId, asked: MonoTime): Votes {
+  const usable = minus(minus(config.lease, maxDriftOver(config.lease, ppm(2 * config.leaseRho))), config.leaseMargin);
   const until = later(asked, usable);
   const before = v.grants.get(voter);
   return before !== undefined && before >= until ? v : { ...v, grants: new Map([...v.grants, [voter, until]]) };

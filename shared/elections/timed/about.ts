@@ -1,8 +1,8 @@
 /** The descriptor of the election of the BSD time daemon, timed: source, assumptions and message cost. */
 import type { Duration } from '../../time.ts';
 import { exactly, type Limits } from '../cost.ts';
-import { type About, synchronous } from '../descriptor.ts';
-import { planted } from '../options.ts';
+import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';
+import { applyMutant } from '../options.ts';
 import { classic } from '../variant.ts';
 import { timed as createAlgorithm } from './timed.ts';
 
@@ -22,8 +22,8 @@ export const timed = {
   },
   timers: ['timed.wait'],
   anyLeads: true,
-  safety: synchronous,
-  liveness: synchronous,
+  safety: synchronousModel,
+  liveness: synchronousModel,
   /**
    * Three messages per peer: ELECTION, ACCEPT and MASTERUP. A live leader answers QUIT instead. Several candidates may have to retry, so their cost
    * has no upper bound.
@@ -55,7 +55,7 @@ export const timed = {
   laps: 8,
   variant: (options) =>
     classic(
-      planted(
+      applyMutant(
         options,
         createAlgorithm({
           answerWithin: options.answerWithin,
@@ -64,4 +64,4 @@ export const timed = {
         }),
       ),
     ),
-} as const satisfies About;
+} as const satisfies ElectionDescriptor;

@@ -2,27 +2,27 @@
  * Resolves two leaders after a partition has healed (Time Synchronization Protocol). A node that learns of a newer leader sends CONFLICT to its own
  * leader. That leader broadcasts RESOLVE, takes a term above that of each leader that answers, and sends it QUIT.
  */
-import { isNewer, leads, ownTerm } from '../../detector/leadership.ts';
+import { isLeader, isNewer, ownTerm } from '../../detector/leadership.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
-import type { Act, Move, View } from '../algorithm.ts';
+import type { ElectionAction, Move, View } from '../algorithm.ts';
 import type { Message } from './messages.ts';
 import type { State, Timed } from './words.ts';
 
-export const broadcast = ({ member }: View, message: Message): readonly Act<Timed>[] =>
+export const broadcast = ({ member }: View, message: Message): readonly ElectionAction<Timed>[] =>
   member.members.filter((id) => id !== member.self).map((to) => ({ to, message }));
 
 /** Handles a second leader. Does nothing during an election, which will resolve the conflict anyway. */
-export function rival(s: State, view: View, answerWithin: Duration): Move<Timed> {
+export function handleRival(s: State, view: View, answerWithin: Duration): Move<Timed> {
   if (view.leader === undefined || s.phase !== 'idle') return [s];
-  if (!leads(view)) return [s, { to: view.leader, message: { kind: 'timed.conflict' } }];
+  if (!isLeader(view)) return [s, { to: view.leader, message: { kind: 'timed.conflict' } }];
   return [{ ...s, phase: 'resolving' }, { set: 'timed.wait', after: answerWithin }, ...broadcast(view, { kind: 'timed.resolve' })];
 }
 
-export function resolve(s: State, from: NodeId, message: Message, view: View, answerWithin: Duration): Move<Timed> {
+export function resolveConflict(s: State, from: NodeId, message: Message, view: View, answerWithin: Duration): Move<Timed> {
   const { term, highest } = view;
-  if (!leads(view) || term === undefined) return [s];
-  if (message.kind === 'timed.conflict') return rival(s, view, answerWithin);
+  if (!isLeader(view) || term === undefined) return [s];
+  if (message.kind === 'timed.conflict') return handleRival(s, view, answerWithin);
   if (message.kind === 'timed.resolve') return [s, { to: from, message: { kind: 'timed.masterack', term } }];
   if (message.kind !== 'timed.masterack' || !isNewer(view, message.term)) return [s];
   const number = Math.max(highest, message.term.number) + 1;

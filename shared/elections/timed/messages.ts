@@ -1,5 +1,5 @@
 /** The messages of the timed election. The names come from its protocol, which calls the leader "master". */
-import { count, type MessageOf, ownTerm } from '../../model/schema.ts';
+import { count, type MessageOf, senderTerm } from '../../model/schema.ts';
 
 /**
  * `number` identifies the candidacy. `highest` is the highest term number that the sender knows; it updates a candidate that has missed some terms.
@@ -11,11 +11,11 @@ export const messages = {
   'timed.accept': answer,
   'timed.refuse': answer,
   /** Makes a candidate or a rival leader follow the sender. */
-  'timed.quit': { term: ownTerm },
-  'timed.masterup': { term: ownTerm },
+  'timed.quit': { term: senderTerm },
+  'timed.masterup': { term: senderTerm },
   /** Reports a second leader to the sender's own leader. */
   'timed.conflict': {},
   'timed.resolve': {},
-  'timed.masterack': { term: ownTerm },
+  'timed.masterack': { term: senderTerm },
 };
 export type Message = MessageOf<typeof messages>;

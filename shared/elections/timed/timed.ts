@@ -5,15 +5,15 @@
  * In the original, each node has a random timer that the leader resets. Here the failure detector reports the crash to all nodes at about the same
  * time, and the random wait follows. A leader learns its followers from heartbeats, not from ACCEPT.
  */
-import { isStale, leads } from '../../detector/leadership.ts';
+import { isLeader, isStale } from '../../detector/leadership.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
-import type { Act, Algorithm, Move } from '../algorithm.ts';
-import { broadcast, resolve, rival } from './conflict.ts';
-import type { State, Timed, TimeOuts } from './words.ts';
+import type { Algorithm, ElectionAction, Move } from '../algorithm.ts';
+import { broadcast, handleRival, resolveConflict } from './conflict.ts';
+import type { State, Timed, TimedTimeouts } from './words.ts';
 
-export function timed({ answerWithin, yieldsFor, maxCandidacyDelay: standsWithin }: TimeOuts): Algorithm<Timed> {
-  const finish = (s: State, ...acts: readonly Act<Timed>[]): Move<Timed> => [
+export function timed({ answerWithin, yieldsFor, maxCandidacyDelay: standsWithin }: TimedTimeouts): Algorithm<Timed> {
+  const finish = (s: State, ...acts: readonly ElectionAction<Timed>[]): Move<Timed> => [
     { ...s, phase: 'idle', accepted: undefined },
     { clear: 'timed.wait' },
     ...acts,
@@ -40,7 +40,7 @@ export function timed({ answerWithin, yieldsFor, maxCandidacyDelay: standsWithin
       switch (message.kind) {
         case 'timed.election': {
           const [{ number }, isCandidate] = [message, s.phase === 'candidate'];
-          if (leads(view) && term !== undefined && !isCandidate) return [s, { to: from, message: { kind: 'timed.quit', term } }];
+          if (isLeader(view) && term !== undefined && !isCandidate) return [s, { to: from, message: { kind: 'timed.quit', term } }];
           // Accept the first candidate, also if it repeats its request, and refuse all others meanwhile.
           if (isCandidate || (s.accepted ?? from) !== from) return [s, { to: from, message: { kind: 'timed.refuse', number, highest } }];
           const [next, ...acts] = startYielding(s, from);
@@ -53,7 +53,7 @@ export function timed({ answerWithin, yieldsFor, maxCandidacyDelay: standsWithin
         case 'timed.masterup':
           return isStale(view, message.term) ? [s] : finish(s, { elects: message.term });
         default:
-          return resolve(s, from, message, view, answerWithin);
+          return resolveConflict(s, from, message, view, answerWithin);
       }
     },
 
@@ -75,6 +75,6 @@ export function timed({ answerWithin, yieldsFor, maxCandidacyDelay: standsWithin
 
     endElection: (s) => finish(s),
     announce: (s, term, view) => [s, ...broadcast(view, { kind: 'timed.masterup', term })],
-    rival: (s, view) => rival(s, view, answerWithin),
+    rival: (s, view) => handleRival(s, view, answerWithin),
   };
 }

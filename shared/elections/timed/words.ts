@@ -19,7 +19,7 @@ export interface State {
   /** The candidate that this node has accepted, while it is `yielding`. */
   readonly accepted: NodeId | undefined;
 }
-export interface TimeOuts {
+export interface TimedTimeouts {
   /** Must be longer than a round trip. */
   readonly answerWithin: Duration;
   /** How long an acceptance is valid. Must be longer than `answerWithin` plus a round trip. */

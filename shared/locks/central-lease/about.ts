@@ -1,10 +1,10 @@
 /** Descriptor of the central lock with leases: source, assumptions and message cost. */
-import { type About, calm, coordinated } from '../descriptor.ts';
-import { afterGrace } from '../grace.ts';
-import { ledBy } from '../led.ts';
-import { asItIs } from '../options.ts';
+import { coordinatorCost, type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { withGracePeriod } from '../grace.ts';
+import { withLeaderEpochs } from '../led.ts';
+import { noMutation } from '../options.ts';
 import { centralLease as algorithm } from './central-lease.ts';
-import { longest } from './words.ts';
+import { leaseTimeout } from './words.ts';
 
 export const centralLease = {
   name: 'central-lease',
@@ -20,16 +20,16 @@ export const centralLease = {
   },
   timers: ['central-lease.open', 'central-lease.reclaim', 'central-lease.renew', 'central-lease.lapse'],
   safety: ['no-long-pause', 'bounded-drift', 'bounded-delay', 'unexpired-lease', 'one-coordinator'],
-  liveness: calm,
+  liveness: stableCluster,
   // Excludes renewals, which cost two messages each.
-  cost: coordinated,
+  cost: coordinatorCost,
   lock: (options) =>
-    ledBy(
-      afterGrace(
-        (options.plant ?? asItIs)('central-lease', algorithm(options)),
+    withLeaderEpochs(
+      withGracePeriod(
+        (options.plant ?? noMutation)('central-lease', algorithm(options)),
         'central-lease.open',
-        longest(options),
+        leaseTimeout(options),
         ({ kind }) => kind === 'central-lease.request',
       ),
     ),
-} as const satisfies About;
+} as const satisfies LockDescriptor;

@@ -6,12 +6,12 @@
  * the grant. A node that is still in the critical section renews its lease half-way through. An entry costs three messages, plus two per renewal.
  */
 import type { Lock } from '../lock.ts';
-import { freed, grant, serve } from './coordinator.ts';
-import { granted, lapsed, toCoordinator } from './holder.ts';
+import { grantNext, releaseLease, sendGrant } from './coordinator.ts';
+import { expireLease, handleGrant, toCoordinator } from './holder.ts';
 import type { Message } from './messages.ts';
-import type { Lengths, State, Timer } from './words.ts';
+import type { LeaseTiming, State, Timer } from './words.ts';
 
-export function centralLease(timing: Lengths): Lock<State, Message, Timer> {
+export function centralLease(timing: LeaseTiming): Lock<State, Message, Timer> {
   return {
     init: (_, __, coordinator, previous) => ({ coordinator, lease: previous?.lease, used: 0, holder: undefined, queue: [], count: 0 }),
 
@@ -20,13 +20,13 @@ export function centralLease(timing: Lengths): Lock<State, Message, Timer> {
     receive(s, from, message, context) {
       switch (message.kind) {
         case 'central-lease.request':
-          return serve(timing, { ...s, queue: [...new Set(s.queue).add(from)] });
+          return grantNext(timing, { ...s, queue: [...new Set(s.queue).add(from)] });
         case 'central-lease.renew':
-          return s.holder === from && s.count === message.count ? grant(timing, s, from) : [s];
+          return s.holder === from && s.count === message.count ? sendGrant(timing, s, from) : [s];
         case 'central-lease.release':
-          return freed(timing, s, from);
+          return releaseLease(timing, s, from);
         default:
-          return granted(timing, s, message.count, context);
+          return handleGrant(timing, s, message.count, context);
       }
     },
 
@@ -41,16 +41,16 @@ export function centralLease(timing: Lengths): Lock<State, Message, Timer> {
     enter: (s) => (s.lease === undefined ? undefined : [s, s.lease.token]),
 
     expire(s, timer, context) {
-      if (timer === 'central-lease.reclaim') return s.holder === undefined ? [s] : freed(timing, s, s.holder, 'lapsed');
+      if (timer === 'central-lease.reclaim') return s.holder === undefined ? [s] : releaseLease(timing, s, s.holder, 'lapsed');
       const { lease } = s;
       // A node that was paused finds both timers due at once.
-      if (timer === 'central-lease.lapse' || lease === undefined || lease.until <= context.now) return lapsed(s, context);
+      if (timer === 'central-lease.lapse' || lease === undefined || lease.until <= context.now) return expireLease(s, context);
       return context.phase === 'held' ? [s, { to: s.coordinator, message: { kind: 'central-lease.renew', count: lease.token.count } }] : [s];
     },
 
     // Not in the paper: drop the request of the peer's earlier incarnation. If the peer is the coordinator, repeat this node's request.
     onSessionStart(s, peer, _, { phase }) {
-      const [next, ...effects] = freed(timing, s, peer, 'crashed');
+      const [next, ...effects] = releaseLease(timing, s, peer, 'crashed');
       return peer === s.coordinator && phase === 'wanted' ? [next, ...effects, toCoordinator(s, 'central-lease.request')] : [next, ...effects];
     },
   };

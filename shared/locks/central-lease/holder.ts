@@ -1,15 +1,15 @@
 /** The holder's side of a lease, from the grant until it expires. */
-import { atMost, half, later, minus, ppm } from '../../time.ts';
+import { half, later, maxDriftOver, minus, ppm } from '../../time.ts';
 import type { Context, LockEffect } from '../lock.ts';
 import type { Message } from './messages.ts';
-import type { Lengths, Next, State, Timer } from './words.ts';
+import type { LeaseTiming, Next, State, Timer } from './words.ts';
 
 export const toCoordinator = (s: State, kind: 'central-lease.request' | 'central-lease.release'): LockEffect<Message, Timer> => ({
   to: s.coordinator,
   message: { kind },
 });
 
-export function granted({ lease: length, leaseRho }: Lengths, s: State, count: number, context: Context): Next {
+export function handleGrant({ lease: length, leaseRho }: LeaseTiming, s: State, count: number, context: Context): Next {
   const { phase, leader, now, late } = context;
   if (leader === undefined || (phase === 'wanted' && count <= s.used)) return [s];
   // The age of a delayed grant is unknown, so release it and request a new one.
@@ -17,7 +17,7 @@ export function granted({ lease: length, leaseRho }: Lengths, s: State, count: n
   const isRenewal = phase === 'held' && s.lease?.token.count === count && !s.lease.lapsed && !late;
   if (phase !== 'wanted' && !isRenewal) return [s];
   // Shorten the lease, because this clock may run slow while the coordinator's runs fast.
-  const usable = minus(length, atMost(length, ppm(2 * leaseRho)));
+  const usable = minus(length, maxDriftOver(length, ppm(2 * leaseRho)));
   const lease = { token: { term: leader.term, count }, until: later(now, usable), lapsed: false };
   return [
     { ...s, lease, used: count },
@@ -27,7 +27,7 @@ export function granted({ lease: length, leaseRho }: Lengths, s: State, count: n
 }
 
 /** Marks the lease as expired. The node still sends its write; the ledger must refuse it if it is stale. */
-export function lapsed(s: State, { phase, request }: Context): Next {
+export function expireLease(s: State, { phase, request }: Context): Next {
   if (phase !== 'held' || s.lease === undefined || s.lease.lapsed) return [s];
   return [
     { ...s, lease: { ...s.lease, lapsed: true } },

@@ -17,10 +17,10 @@ export interface State {
 export type Timer = 'central-lease.open' | 'central-lease.reclaim' | 'central-lease.renew' | 'central-lease.lapse';
 export type Next = Move<State, Message, Timer>;
 
-export interface Lengths {
+export interface LeaseTiming {
   readonly lease: Duration;
   readonly leaseMargin: Duration;
   readonly leaseRho: Ppm;
 }
 /** This long after a grant was sent, the lease has certainly expired. */
-export const longest = ({ lease, leaseMargin }: Lengths): Duration => sum(lease, leaseMargin);
+export const leaseTimeout = ({ lease, leaseMargin }: LeaseTiming): Duration => sum(lease, leaseMargin);

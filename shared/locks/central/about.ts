@@ -1,8 +1,8 @@
 /** Descriptor of the central lock: source, assumptions and message cost. */
-import { type About, calm, coordinated } from '../descriptor.ts';
-import { afterGrace } from '../grace.ts';
-import { ledBy } from '../led.ts';
-import { asItIs } from '../options.ts';
+import { coordinatorCost, type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { withGracePeriod } from '../grace.ts';
+import { withLeaderEpochs } from '../led.ts';
+import { noMutation } from '../options.ts';
 import { central as algorithm } from './central.ts';
 
 export const central = {
@@ -14,8 +14,10 @@ export const central = {
   purposes: { 'central.request': 'request', 'central.grant': 'grant', 'central.release': 'release' },
   timers: ['central.open'],
   safety: ['no-long-pause', 'accurate-detector', 'one-coordinator', 'no-loss'],
-  liveness: calm,
-  cost: coordinated,
-  lock: ({ grace, plant = asItIs }) =>
-    ledBy(afterGrace(plant('central', algorithm), 'central.open', grace, (message) => message.kind === 'central.request' && !message.inside)),
-} as const satisfies About;
+  liveness: stableCluster,
+  cost: coordinatorCost,
+  lock: ({ grace, plant = noMutation }) =>
+    withLeaderEpochs(
+      withGracePeriod(plant('central', algorithm), 'central.open', grace, (message) => message.kind === 'central.request' && !message.inside),
+    ),
+} as const satisfies LockDescriptor;

@@ -3,7 +3,7 @@
  * which grants one request at a time, in order of arrival. An entry costs three messages, or none for the coordinator.
  */
 import type { NodeId } from '../../protocol.ts';
-import { excluding, including, type Lock, type LockEffect, type Move, nobody } from '../lock.ts';
+import { excluding, including, type Lock, type LockEffect, type Move, noNodes } from '../lock.ts';
 import type { Message } from './messages.ts';
 
 export interface State {
@@ -36,7 +36,7 @@ const reclaimGrant = (s: State, from: NodeId): Move<State, Message> => {
 };
 
 export const central: Lock<State, Message> = {
-  init: (_, __, coordinator) => ({ coordinator, granted: false, inside: nobody, queue: [] }),
+  init: (_, __, coordinator) => ({ coordinator, granted: false, inside: noNodes, queue: [] }),
 
   request: (s) => [s, sendRequest(s, false)],
 

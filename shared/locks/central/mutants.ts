@@ -1,5 +1,5 @@
 /** Mutants of the central lock. */
-import { type Mutant, nobody } from '../lock.ts';
+import { type Mutant, noNodes } from '../lock.ts';
 import type { State } from './central.ts';
 import type { Message } from './messages.ts';
 
@@ -9,7 +9,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
     description: 'grants every request at once',
     rule: 'mutex.exclusion',
     plant: ({ receive }) => ({
-      receive: (s, from, message, context) => receive(message.kind === 'central.request' ? { ...s, inside: nobody } : s, from, message, context),
+      receive: (s, from, message, context) => receive(message.kind === 'central.request' ? { ...s, inside: noNodes } : s, from, message, context),
     }),
   },
   {

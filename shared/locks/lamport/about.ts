@@ -1,6 +1,6 @@
 /** Descriptor of Lamport's lock: source, assumptions and message cost. */
-import { type About, calm, exact } from '../descriptor.ts';
-import { asItIs } from '../options.ts';
+import { exactCost, type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { noMutation } from '../options.ts';
 import { lamport as algorithm } from './lamport.ts';
 
 export const lamport = {
@@ -13,8 +13,8 @@ export const lamport = {
   fairness: 'request-order',
   timers: [],
   safety: ['fifo'],
-  liveness: ['no-crash', ...calm],
-  cost: (n) => exact(3 * (n - 1)),
+  liveness: ['no-crash', ...stableCluster],
+  cost: (n) => exactCost(3 * (n - 1)),
   maySkipSuspects: true,
-  lock: ({ plant = asItIs }) => plant('lamport', algorithm),
-} as const satisfies About;
+  lock: ({ plant = noMutation }) => plant('lamport', algorithm),
+} as const satisfies LockDescriptor;

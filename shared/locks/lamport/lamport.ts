@@ -3,21 +3,21 @@
  * and it has received a later message from every other node. An entry costs 3(n - 1) messages.
  */
 import type { NodeId } from '../../protocol.ts';
-import { excluding, including, type Lock, nobody, precedes, type Send, type Stamp } from '../lock.ts';
+import { excluding, including, type Lock, noNodes, precedes, type RequestStamp, type Send } from '../lock.ts';
 import type { Message } from './messages.ts';
 
 export interface State {
   readonly self: NodeId;
   readonly others: readonly NodeId[];
   /** The paper's request queue. */
-  readonly queue: ReadonlyMap<NodeId, Stamp>;
+  readonly queue: ReadonlyMap<NodeId, RequestStamp>;
   /** The peers that have acknowledged this node's request. The acknowledgement is the later message that rule 5 requires. */
   readonly acks: ReadonlySet<NodeId>;
   /** Not in the paper: the peers that have started since this node's request. They may request with an earlier timestamp. */
   readonly late: ReadonlySet<NodeId>;
 }
 
-const enqueue = (queue: State['queue'], stamp: Stamp): State['queue'] => new Map(queue).set(stamp.node, stamp);
+const enqueue = (queue: State['queue'], stamp: RequestStamp): State['queue'] => new Map(queue).set(stamp.node, stamp);
 const dequeue = (queue: State['queue'], node: NodeId): State['queue'] => new Map([...queue].filter(([id]) => id !== node));
 /** Whether the peer's request precedes this node's request. */
 function isEarlier({ queue, self }: State, id: NodeId): boolean {
@@ -29,11 +29,11 @@ const ack = (to: NodeId): Send<Message> => ({ to, message: { kind: 'lamport.ack'
 const release = (to: NodeId): Send<Message> => ({ to, message: { kind: 'lamport.release' } });
 
 export const lamport: Lock<State, Message> = {
-  init: (self, others) => ({ self, others, queue: new Map(), acks: nobody, late: nobody }),
+  init: (self, others) => ({ self, others, queue: new Map(), acks: noNodes, late: noNodes }),
 
   // Rule 1.
   request: (s, time) => [
-    { ...s, queue: enqueue(s.queue, { time, node: s.self }), acks: nobody, late: nobody },
+    { ...s, queue: enqueue(s.queue, { time, node: s.self }), acks: noNodes, late: noNodes },
     ...s.others.map((to) => request(to, time)),
   ],
 
@@ -41,7 +41,7 @@ export const lamport: Lock<State, Message> = {
     switch (message.kind) {
       case 'lamport.request': {
         // Rule 2: queue the request and acknowledge it.
-        const theirs: Stamp = { time: message.time, node: from };
+        const theirs: RequestStamp = { time: message.time, node: from };
         const next = { ...s, queue: enqueue(s.queue, theirs) };
         // Over FIFO links, only a restarted peer can send an earlier request to a node in the critical section. Defer its acknowledgement.
         return phase === 'held' && isEarlier(next, from) && s.late.has(from) ? [next] : [next, ack(from)];

@@ -1,9 +1,9 @@
 /** Descriptor of Maekawa's lock: source, assumptions and message cost. */
 
 import type { NodeId } from '../../protocol.ts';
-import { type About, calm } from '../descriptor.ts';
-import { afterGrace } from '../grace.ts';
-import { asItIs } from '../options.ts';
+import { type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { withGracePeriod } from '../grace.ts';
+import { noMutation } from '../options.ts';
 import { maekawa as algorithm } from './maekawa.ts';
 import { quorumsOf } from './quorums.ts';
 
@@ -24,19 +24,19 @@ export const maekawa = {
   },
   timers: ['maekawa.open'],
   safety: ['no-restart'],
-  liveness: ['inquiry', 'no-crash', ...calm],
+  liveness: ['inquiry', 'no-crash', ...stableCluster],
   // At saturation, an arbiter answers most requests with FAILED before it grants them.
   cost: (_, { quorum }) => ({ least: 3 * (quorum - 1), most: 5 * (quorum - 1), each: false, light: 3 * (quorum - 1), saturated: 4 * (quorum - 1) }),
-  lock: ({ quorums, yields, grace, plant = asItIs }) => {
+  lock: ({ quorums, yields, grace, plant = noMutation }) => {
     const quorumOf = (self: NodeId, others: readonly NodeId[]): readonly NodeId[] => {
       const members = [...others, self].toSorted((a, b) => a - b);
       return quorumsOf(quorums, members)[members.indexOf(self)] ?? [];
     };
-    return afterGrace(
+    return withGracePeriod(
       plant('maekawa', algorithm(quorumOf, yields)),
       'maekawa.open',
       grace,
       (message) => message.kind === 'maekawa.request' && !message.inside,
     );
   },
-} as const satisfies About;
+} as const satisfies LockDescriptor;

@@ -5,31 +5,31 @@
  * ACM TOCS 5(3):284-299).
  */
 import type { NodeId } from '../../protocol.ts';
-import { excluding, including, nobody, precedes, type Send, type Stamp } from '../lock.ts';
+import { excluding, including, noNodes, precedes, type RequestStamp, type Send } from '../lock.ts';
 import type { Message } from './messages.ts';
 
 export interface Arbiter {
-  readonly granted: Stamp | undefined;
+  readonly granted: RequestStamp | undefined;
   /** Not in the paper: other nodes in the critical section with a grant from an earlier incarnation of this arbiter. They get the grant next. */
-  readonly inside: readonly Stamp[];
+  readonly inside: readonly RequestStamp[];
   /** True once INQUIRE has been sent to the current holder. */
   readonly inquired: boolean;
   /** The waiting requests, earliest first. */
-  readonly queue: readonly Stamp[];
+  readonly queue: readonly RequestStamp[];
   /** The queued nodes that know that they must wait: they were sent FAILED, or have yielded. */
   readonly failed: ReadonlySet<NodeId>;
 }
 export type ArbiterMove = readonly [Arbiter, ...sends: readonly Send<Message>[]];
 type Answer = 'maekawa.grant' | 'maekawa.inquire' | 'maekawa.failed';
 
-export const free: Arbiter = { granted: undefined, inside: [], inquired: false, queue: [], failed: nobody };
+export const idleArbiter: Arbiter = { granted: undefined, inside: [], inquired: false, queue: [], failed: noNodes };
 
-const send = (kind: Answer, { node: to }: Stamp): Send<Message> => ({ to, message: { kind } });
+const send = (kind: Answer, { node: to }: RequestStamp): Send<Message> => ({ to, message: { kind } });
 /** A node has one request at a time, so a new request replaces its previous one. */
-const enqueue = (queue: Arbiter['queue'], stamp: Stamp): Arbiter['queue'] =>
+const enqueue = (queue: Arbiter['queue'], stamp: RequestStamp): Arbiter['queue'] =>
   [...queue.filter(({ node }) => node !== stamp.node), stamp].toSorted((a, b) => (precedes(a, b) ? -1 : 1));
 
-export function requested(arbiter: Arbiter, stamp: Stamp, yields: boolean): ArbiterMove {
+export function handleRequest(arbiter: Arbiter, stamp: RequestStamp, yields: boolean): ArbiterMove {
   const { granted, queue } = arbiter;
   const waiting = { ...arbiter, queue: enqueue(queue, stamp) };
   if (granted === undefined) return grantNext(waiting);
@@ -44,12 +44,12 @@ export function requested(arbiter: Arbiter, stamp: Stamp, yields: boolean): Arbi
 }
 
 /** Not in the paper: a node reports that it is in the critical section with a grant from an earlier incarnation of this arbiter. */
-export const claimed = (arbiter: Arbiter, stamp: Stamp): ArbiterMove => [
+export const handleClaim = (arbiter: Arbiter, stamp: RequestStamp): ArbiterMove => [
   arbiter.granted === undefined ? { ...arbiter, granted: stamp } : { ...arbiter, inside: enqueue(arbiter.inside, stamp) },
 ];
 
 /** The holder returns the grant and rejoins the queue. */
-export const yielded = (arbiter: Arbiter, from: NodeId): ArbiterMove =>
+export const handleYield = (arbiter: Arbiter, from: NodeId): ArbiterMove =>
   arbiter.granted?.node === from
     ? grantNext({
         ...arbiter,
@@ -61,8 +61,8 @@ export const yielded = (arbiter: Arbiter, from: NodeId): ArbiterMove =>
     : [arbiter];
 
 /** Removes a node's grant and request, because it has exited or restarted. */
-export function released(arbiter: Arbiter, from: NodeId): ArbiterMove {
-  const withoutSender = (stamps: readonly Stamp[]): readonly Stamp[] => stamps.filter(({ node }) => node !== from);
+export function handleRelease(arbiter: Arbiter, from: NodeId): ArbiterMove {
+  const withoutSender = (stamps: readonly RequestStamp[]): readonly RequestStamp[] => stamps.filter(({ node }) => node !== from);
   const remaining = {
     ...arbiter,
     inside: withoutSender(arbiter.inside),

@@ -4,15 +4,15 @@
  * entry costs 3(K - 1) messages without contention and up to 5(K - 1) with it.
  */
 import type { NodeId } from '../../protocol.ts';
-import { excluding, including, type Lock, type Move, nobody, type Send, type Stamp } from '../lock.ts';
-import { type Arbiter, type ArbiterMove, claimed, free, released, requested, yielded } from './arbiter.ts';
+import { excluding, including, type Lock, type Move, noNodes, type RequestStamp, type Send } from '../lock.ts';
+import { type Arbiter, type ArbiterMove, handleClaim, handleRelease, handleRequest, handleYield, idleArbiter } from './arbiter.ts';
 import type { Message } from './messages.ts';
 
 export interface State {
   readonly self: NodeId;
   readonly quorum: readonly NodeId[];
   /** This node's request. Set from the request until the release. */
-  readonly own: Stamp | undefined;
+  readonly own: RequestStamp | undefined;
   readonly granted: ReadonlySet<NodeId>;
   /** The arbiters that sent FAILED, or that this node yielded to. While there is one, the node cannot enter soon. */
   readonly failed: ReadonlySet<NodeId>;
@@ -21,20 +21,23 @@ export interface State {
   readonly arbiter: Arbiter;
 }
 
-const noRequest = { own: undefined, granted: nobody, failed: nobody, inquired: nobody };
-const sendRequest = (to: NodeId, { time }: Stamp, inside = false): Send<Message> => ({ to, message: { kind: 'maekawa.request', time, inside } });
+const noRequest = { own: undefined, granted: noNodes, failed: noNodes, inquired: noNodes };
+const sendRequest = (to: NodeId, { time }: RequestStamp, inside = false): Send<Message> => ({
+  to,
+  message: { kind: 'maekawa.request', time, inside },
+});
 const withArbiter = (s: State, [arbiter, ...sends]: ArbiterMove): Move<State, Message> => [{ ...s, arbiter }, ...sends];
 
 /** Yields to the inquiring arbiters, once this node knows that it cannot enter soon. */
 function yieldIfFailed(s: State): Move<State, Message> {
   if (s.failed.size === 0 || s.inquired.size === 0) return [s];
   const granted = new Set([...s.granted].filter((id) => !s.inquired.has(id)));
-  const next = { ...s, granted, failed: new Set([...s.failed, ...s.inquired]), inquired: nobody };
+  const next = { ...s, granted, failed: new Set([...s.failed, ...s.inquired]), inquired: noNodes };
   return [next, ...[...s.inquired].map((to) => ({ to, message: { kind: 'maekawa.yield' } }) as const)];
 }
 
 export const maekawa = (quorumOf: (self: NodeId, others: readonly NodeId[]) => readonly NodeId[], yields: boolean): Lock<State, Message> => ({
-  init: (self, others) => ({ ...noRequest, self, quorum: quorumOf(self, others), arbiter: free }),
+  init: (self, others) => ({ ...noRequest, self, quorum: quorumOf(self, others), arbiter: idleArbiter }),
 
   request(s, time) {
     const own = { time, node: s.self };
@@ -45,12 +48,12 @@ export const maekawa = (quorumOf: (self: NodeId, others: readonly NodeId[]) => r
     switch (message.kind) {
       case 'maekawa.request': {
         const stamp = { time: message.time, node: from };
-        return withArbiter(s, message.inside ? claimed(s.arbiter, stamp) : requested(s.arbiter, stamp, yields));
+        return withArbiter(s, message.inside ? handleClaim(s.arbiter, stamp) : handleRequest(s.arbiter, stamp, yields));
       }
       case 'maekawa.yield':
-        return withArbiter(s, yielded(s.arbiter, from));
+        return withArbiter(s, handleYield(s.arbiter, from));
       case 'maekawa.release':
-        return withArbiter(s, released(s.arbiter, from));
+        return withArbiter(s, handleRelease(s.arbiter, from));
       case 'maekawa.grant':
         return [{ ...s, granted: including(s.granted, from), failed: excluding(s.failed, from) }];
       case 'maekawa.failed':
@@ -67,7 +70,7 @@ export const maekawa = (quorumOf: (self: NodeId, others: readonly NodeId[]) => r
 
   // Not in the paper: drop the request and grant of the peer's earlier incarnation, and repeat this node's request.
   onSessionStart(s, peer, _, { phase }) {
-    const [reset, ...sends] = withArbiter(s, released(s.arbiter, peer));
+    const [reset, ...sends] = withArbiter(s, handleRelease(s.arbiter, peer));
     if (s.own === undefined || !s.quorum.includes(peer)) return [reset, ...sends];
     if (phase === 'held') return [reset, ...sends, sendRequest(peer, s.own, true)];
     const withoutPeer = { granted: excluding(s.granted, peer), failed: excluding(s.failed, peer), inquired: excluding(s.inquired, peer) };

@@ -1,6 +1,6 @@
 /** Mutants of Maekawa's lock. */
 import type { Mutant } from '../lock.ts';
-import { free } from './arbiter.ts';
+import { idleArbiter } from './arbiter.ts';
 import type { State } from './maekawa.ts';
 import type { Message } from './messages.ts';
 
@@ -10,7 +10,8 @@ export const mutants: readonly Mutant<State, Message>[] = [
     description: 'grants every request at once, as an arbiter',
     rule: 'mutex.votes',
     plant: ({ receive }) => ({
-      receive: (s, from, message, context) => receive(message.kind === 'maekawa.request' ? { ...s, arbiter: free } : s, from, message, context),
+      receive: (s, from, message, context) =>
+        receive(message.kind === 'maekawa.request' ? { ...s, arbiter: idleArbiter } : s, from, message, context),
     }),
   },
   {

@@ -1,10 +1,10 @@
 /** Descriptor of Raymond's lock: source, assumptions and message cost. */
-import { type About, calm } from '../descriptor.ts';
-import { asItIs } from '../options.ts';
+import { type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { noMutation } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';
-import { oneToken } from '../token/one-token.ts';
+import { withTokenRegeneration } from '../token/one-token.ts';
 import { raymond as algorithm } from './raymond.ts';
-import { distances } from './trees.ts';
+import { treeDistances } from './trees.ts';
 
 export const raymond = {
   name: 'raymond',
@@ -18,12 +18,12 @@ export const raymond = {
   timers: ['mutex.locate'],
   upkeep,
   safety: ['accurate-detector', 'one-coordinator'],
-  liveness: calm,
+  liveness: stableCluster,
   // The request travels to the token, and the token travels back. At saturation the token crosses each edge twice per round, each time after a
   // request.
   cost(n, { tree }) {
-    const { diameter, mean } = distances(tree, n);
+    const { diameter, mean } = treeDistances(tree, n);
     return { least: 0, most: 2 * diameter, each: false, light: 2 * mean, saturated: (4 * (n - 1)) / n };
   },
-  lock: ({ tree, resend, plant = asItIs }) => oneToken(plant('raymond', algorithm(tree)), 'raymond.token', resend),
-} as const satisfies About;
+  lock: ({ tree, resend, plant = noMutation }) => withTokenRegeneration(plant('raymond', algorithm(tree)), 'raymond.token', resend),
+} as const satisfies LockDescriptor;

@@ -8,7 +8,7 @@
 import type { NodeId } from '../../protocol.ts';
 import type { Context, Lock, LockEffect, Move } from '../lock.ts';
 import type { Message } from './messages.ts';
-import { type Shape, towards } from './trees.ts';
+import { nextHop, type TreeShape } from './trees.ts';
 
 export interface State {
   readonly self: NodeId;
@@ -39,10 +39,10 @@ function makeRequest(s: State, context: Context): Move<State, Message> {
   return shouldRequest ? [{ ...s, asked: true }, request] : [s];
 }
 
-export const raymond = (tree: Shape): Lock<State, Message> => ({
+export const raymond = (tree: TreeShape): Lock<State, Message> => ({
   init(self, others, root) {
     const members = [...others, self].toSorted((a, b) => a - b);
-    return { self, holder: towards(tree, members, self, root) ?? self, queue: [], asked: false };
+    return { self, holder: nextHop(tree, members, self, root) ?? self, queue: [], asked: false };
   },
 
   request: (s, _, context) => assignPrivilege(enqueue(s, s.self), context),

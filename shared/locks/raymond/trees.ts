@@ -4,10 +4,10 @@
  */
 import { type NodeId, nodeId } from '../../protocol.ts';
 
-export type Shape = 'star' | 'binary' | 'line';
+export type TreeShape = 'star' | 'binary' | 'line';
 
 /** The parent of position `index` in a tree of `size` nodes; undefined for the root. The root only defines the shape and has no role in the lock. */
-function parentOf(shape: Shape, index: number, size: number): number | undefined {
+function parentOf(shape: TreeShape, index: number, size: number): number | undefined {
   switch (shape) {
     case 'star':
       return index === size - 1 ? undefined : size - 1;
@@ -19,13 +19,13 @@ function parentOf(shape: Shape, index: number, size: number): number | undefined
 }
 
 /** The path from `index` up to the root. */
-function pathToRoot(shape: Shape, index: number, size: number): readonly number[] {
+function pathToRoot(shape: TreeShape, index: number, size: number): readonly number[] {
   const above = parentOf(shape, index, size);
   return above === undefined ? [index] : [index, ...pathToRoot(shape, above, size)];
 }
 
 /** The path between two nodes, including both. Empty if either is not a member. */
-export function pathBetween(shape: Shape, members: readonly NodeId[], from: NodeId, to: NodeId): readonly NodeId[] {
+export function pathBetween(shape: TreeShape, members: readonly NodeId[], from: NodeId, to: NodeId): readonly NodeId[] {
   const [start, end] = [members.indexOf(from), members.indexOf(to)];
   if (start < 0 || end < 0) return [];
   const [up, down] = [pathToRoot(shape, start, members.length), pathToRoot(shape, end, members.length)];
@@ -35,11 +35,11 @@ export function pathBetween(shape: Shape, members: readonly NodeId[], from: Node
 }
 
 /** The neighbour of `self` on the path to `target`. Undefined if they are the same node. */
-export const towards = (shape: Shape, members: readonly NodeId[], self: NodeId, target: NodeId): NodeId | undefined =>
+export const nextHop = (shape: TreeShape, members: readonly NodeId[], self: NodeId, target: NodeId): NodeId | undefined =>
   pathBetween(shape, members, self, target)[1];
 
 /** The maximum and mean distance over all pairs of nodes in a tree of `n`, including each node paired with itself. */
-export function distances(shape: Shape, n: number): { readonly diameter: number; readonly mean: number } {
+export function treeDistances(shape: TreeShape, n: number): { readonly diameter: number; readonly mean: number } {
   const members = Array.from({ length: n }, (_, i) => nodeId(i + 1));
   const all = members.flatMap((a) => members.map((b) => pathBetween(shape, members, a, b).length - 1));
   return { diameter: Math.max(...all), mean: all.reduce((a, b) => a + b, 0) / all.length };

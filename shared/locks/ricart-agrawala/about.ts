@@ -1,6 +1,6 @@
 /** Descriptor of Ricart and Agrawala's lock: source, assumptions and message cost. */
-import { type About, calm, exact } from '../descriptor.ts';
-import { asItIs } from '../options.ts';
+import { exactCost, type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { noMutation } from '../options.ts';
 import { ricartAgrawala as algorithm } from './ricart-agrawala.ts';
 
 export const ricartAgrawala = {
@@ -13,8 +13,8 @@ export const ricartAgrawala = {
   fairness: 'request-order',
   timers: [],
   safety: [],
-  liveness: ['no-crash', ...calm],
-  cost: (n) => exact(2 * (n - 1)),
+  liveness: ['no-crash', ...stableCluster],
+  cost: (n) => exactCost(2 * (n - 1)),
   maySkipSuspects: true,
-  lock: ({ plant = asItIs }) => plant('ricart-agrawala', algorithm),
-} as const satisfies About;
+  lock: ({ plant = noMutation }) => plant('ricart-agrawala', algorithm),
+} as const satisfies LockDescriptor;

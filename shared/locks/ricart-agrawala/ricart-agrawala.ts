@@ -3,14 +3,14 @@
  * the critical section, or has an earlier request, defers its reply until it exits. An entry costs 2(n - 1) messages.
  */
 import type { NodeId } from '../../protocol.ts';
-import { excluding, including, type Lock, nobody, precedes, type Send, type Stamp } from '../lock.ts';
+import { excluding, including, type Lock, noNodes, precedes, type RequestStamp, type Send } from '../lock.ts';
 import type { Message } from './messages.ts';
 
 export interface State {
   readonly others: readonly NodeId[];
   readonly self: NodeId;
   /** The paper's Our_Sequence_Number. Set from the request until the release. */
-  readonly own: Stamp | undefined;
+  readonly own: RequestStamp | undefined;
   readonly replies: ReadonlySet<NodeId>;
   /** The paper's Reply_Deferred. */
   readonly deferred: ReadonlySet<NodeId>;
@@ -20,10 +20,10 @@ const request = (to: NodeId, time: number): Send<Message> => ({ to, message: { k
 const reply = (to: NodeId): Send<Message> => ({ to, message: { kind: 'ricart-agrawala.reply' } });
 
 export const ricartAgrawala: Lock<State, Message> = {
-  init: (self, others) => ({ self, others, own: undefined, replies: nobody, deferred: nobody }),
+  init: (self, others) => ({ self, others, own: undefined, replies: noNodes, deferred: noNodes }),
 
   // Section 2.1: a REQUEST to every other node.
-  request: (s, time) => [{ ...s, own: { time, node: s.self }, replies: nobody }, ...s.others.map((to) => request(to, time))],
+  request: (s, time) => [{ ...s, own: { time, node: s.self }, replies: noNodes }, ...s.others.map((to) => request(to, time))],
 
   receive(s, from, message, { phase }) {
     if (message.kind === 'ricart-agrawala.reply') return [{ ...s, replies: including(s.replies, from) }];
@@ -32,7 +32,7 @@ export const ricartAgrawala: Lock<State, Message> = {
     return defers ? [{ ...s, deferred: including(s.deferred, from) }] : [s, reply(from)];
   },
 
-  release: (s) => [{ ...s, own: undefined, deferred: nobody }, ...[...s.deferred].map(reply)],
+  release: (s) => [{ ...s, own: undefined, deferred: noNodes }, ...[...s.deferred].map(reply)],
 
   waitingFor: (s) => (s.own === undefined ? [] : s.others.filter((id) => !s.replies.has(id))),
 

@@ -1,6 +1,6 @@
 /** Descriptor of Carvalho and Roucairol's lock: source, assumptions and message cost. */
-import { type About, calm } from '../descriptor.ts';
-import { asItIs } from '../options.ts';
+import { type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { noMutation } from '../options.ts';
 import { roucairolCarvalho as algorithm } from './roucairol-carvalho.ts';
 
 export const roucairolCarvalho = {
@@ -12,9 +12,9 @@ export const roucairolCarvalho = {
   purposes: { 'roucairol-carvalho.request': 'request', 'roucairol-carvalho.reply': 'reply' },
   timers: [],
   safety: [],
-  liveness: ['no-crash', ...calm],
+  liveness: ['no-crash', ...stableCluster],
   // At light load, half of the peers have entered since this node's last entry, on average. At saturation, all of them have.
   cost: (n) => ({ least: 0, most: 2 * (n - 1), each: true, light: n - 1, saturated: 2 * (n - 1) }),
   maySkipSuspects: true,
-  lock: ({ plant = asItIs }) => plant('roucairol-carvalho', algorithm),
-} as const satisfies About;
+  lock: ({ plant = noMutation }) => plant('roucairol-carvalho', algorithm),
+} as const satisfies LockDescriptor;

@@ -3,14 +3,14 @@
  * requests it back. Each pair of nodes shares one permission, which the lower id holds at first. An entry costs 0 to 2(n - 1) messages.
  */
 import type { NodeId } from '../../protocol.ts';
-import { excluding, including, type Lock, nobody, precedes, type Send, type Stamp } from '../lock.ts';
+import { excluding, including, type Lock, noNodes, precedes, type RequestStamp, type Send } from '../lock.ts';
 import type { Message } from './messages.ts';
 
 export interface State {
   readonly self: NodeId;
   readonly others: readonly NodeId[];
   /** This node's request. Set from the request until the release. */
-  readonly own: Stamp | undefined;
+  readonly own: RequestStamp | undefined;
   /** The paper's A: the peers whose permission this node holds. */
   readonly permissions: ReadonlySet<NodeId>;
   /** The peers that get their permission when this node exits. */
@@ -22,7 +22,7 @@ const reply = (to: NodeId): Send<Message> => ({ to, message: { kind: 'roucairol-
 const missingPermissions = (s: State): readonly NodeId[] => s.others.filter((id) => !s.permissions.has(id));
 
 export const roucairolCarvalho: Lock<State, Message> = {
-  init: (self, others) => ({ self, others, own: undefined, permissions: nobody, deferred: nobody }),
+  init: (self, others) => ({ self, others, own: undefined, permissions: noNodes, deferred: noNodes }),
 
   // Request only the missing permissions.
   request: (s, time) => [{ ...s, own: { time, node: s.self } }, ...missingPermissions(s).map((to) => request(to, time))],
@@ -39,7 +39,7 @@ export const roucairolCarvalho: Lock<State, Message> = {
 
   release(s) {
     const permissions = new Set([...s.permissions].filter((id) => !s.deferred.has(id)));
-    return [{ ...s, own: undefined, permissions, deferred: nobody }, ...[...s.deferred].map(reply)];
+    return [{ ...s, own: undefined, permissions, deferred: noNodes }, ...[...s.deferred].map(reply)];
   },
 
   waitingFor: (s) => (s.own === undefined ? [] : missingPermissions(s)),

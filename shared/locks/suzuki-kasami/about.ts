@@ -1,8 +1,8 @@
 /** Descriptor of Suzuki and Kasami's lock: source, assumptions and message cost. */
-import { type About, calm } from '../descriptor.ts';
-import { asItIs } from '../options.ts';
+import { type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { noMutation } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';
-import { oneToken } from '../token/one-token.ts';
+import { withTokenRegeneration } from '../token/one-token.ts';
 import { suzukiKasami as algorithm } from './suzuki-kasami.ts';
 
 export const suzukiKasami = {
@@ -16,8 +16,8 @@ export const suzukiKasami = {
   timers: ['mutex.locate'],
   upkeep,
   safety: ['accurate-detector', 'one-coordinator'],
-  liveness: calm,
+  liveness: stableCluster,
   // At light load, one request in n comes from the node that already holds the token.
   cost: (n) => ({ least: 0, most: n === 1 ? 0 : n, each: true, exactly: n === 1 ? [0] : [0, n], light: n - 1, saturated: n === 1 ? 0 : n }),
-  lock: ({ resend, plant = asItIs }) => oneToken(plant('suzuki-kasami', algorithm), 'suzuki-kasami.token', resend),
-} as const satisfies About;
+  lock: ({ resend, plant = noMutation }) => withTokenRegeneration(plant('suzuki-kasami', algorithm), 'suzuki-kasami.token', resend),
+} as const satisfies LockDescriptor;

@@ -8,14 +8,14 @@
  */
 import type { NodeId } from '../../protocol.ts';
 import type { Context, Lock, Move, Send } from '../lock.ts';
-import type { Message, Numbered } from './messages.ts';
+import type { Message, RequestNumber } from './messages.ts';
 
 export interface State {
   readonly self: NodeId;
   readonly others: readonly NodeId[];
   /** The paper's RN: the latest known request of each node, including this one. */
   readonly requested: ReadonlyMap<NodeId, number>;
-  readonly token: { readonly served: readonly Numbered[]; readonly queue: readonly NodeId[] } | undefined;
+  readonly token: { readonly served: readonly RequestNumber[]; readonly queue: readonly NodeId[] } | undefined;
 }
 
 const request = (to: NodeId, time: number): Send<Message> => ({ to, message: { kind: 'suzuki-kasami.request', time } });

@@ -1,8 +1,8 @@
 /** Descriptor of the token ring: source, assumptions and message cost. */
-import { type About, calm } from '../descriptor.ts';
-import { asItIs } from '../options.ts';
+import { type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { noMutation } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';
-import { oneToken } from '../token/one-token.ts';
+import { withTokenRegeneration } from '../token/one-token.ts';
 import { tokenRing as algorithm } from './token-ring.ts';
 
 export const tokenRing = {
@@ -18,7 +18,7 @@ export const tokenRing = {
   timers: ['token-ring.rest', 'mutex.locate'],
   upkeep,
   safety: ['accurate-detector', 'one-coordinator'],
-  liveness: calm,
+  liveness: stableCluster,
   cost: (n) => ({ least: 0, most: Number.POSITIVE_INFINITY, each: false, ...(n === 1 ? {} : { saturated: 1 }) }),
-  lock: ({ idlePause, resend, plant = asItIs }) => oneToken(plant('token-ring', algorithm(idlePause)), 'token-ring.token', resend),
-} as const satisfies About;
+  lock: ({ idlePause, resend, plant = noMutation }) => withTokenRegeneration(plant('token-ring', algorithm(idlePause)), 'token-ring.token', resend),
+} as const satisfies LockDescriptor;

@@ -8,10 +8,10 @@
  */
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, sum } from '../../time.ts';
-import { type Dated, type Epochs, inEpochs } from '../epochs.ts';
+import { type Epochs, type WithEpoch, withEpochs } from '../epochs.ts';
 import type { Context, Lock, LockEffect, Move } from '../lock.ts';
 import type { Report, Upkeep } from './messages.ts';
-import { compareReports, findingOf } from './token-loss.ts';
+import { compareReports, evaluateReports } from './token-loss.ts';
 
 interface Message {
   readonly kind: string;
@@ -21,7 +21,7 @@ interface Transfer {
   readonly count: number;
 }
 type Renewed = Extract<Upkeep, { kind: 'mutex.renewed' }>;
-type TokenLockMessage<M> = Dated<M> | Upkeep;
+type TokenLockMessage<M> = WithEpoch<M> | Upkeep;
 
 /** The last known location of this epoch's token: the node and the hop. */
 interface TokenLocation extends Transfer {
@@ -29,7 +29,7 @@ interface TokenLocation extends Transfer {
   /** True if this node did not send the token there, or if the session that carried it has ended. The token is then not in transit from here. */
   readonly ended: boolean;
 }
-export interface HandOver<S, M> {
+export interface RegenerationState<S, M> {
   readonly epochState: Epochs<S, M>;
   readonly location: TokenLocation;
   /** The number of searches started. `reports` holds the replies to the current search, and is undefined if none is running. */
@@ -39,17 +39,17 @@ export interface HandOver<S, M> {
 }
 
 /** `transfer` is the message kind that carries the token. An unfinished search is repeated after `retryAfter`. */
-export function oneToken<S, M extends Message, T extends string>(
+export function withTokenRegeneration<S, M extends Message, T extends string>(
   lock: Lock<S, M, T>,
   transfer: M['kind'],
   retryAfter: Duration,
-): Lock<HandOver<S, M>, TokenLockMessage<M>, T | 'mutex.locate'> {
-  type State = HandOver<S, M>;
+): Lock<RegenerationState<S, M>, TokenLockMessage<M>, T | 'mutex.locate'> {
+  type State = RegenerationState<S, M>;
   type Next = Move<State, TokenLockMessage<M>, T | 'mutex.locate'>;
   type Effects = readonly LockEffect<TokenLockMessage<M>, T | 'mutex.locate'>[];
-  const epochs = inEpochs(lock);
+  const epochs = withEpochs(lock);
   const selfOf = ({ epochState }: State): NodeId => epochState.self;
-  const isTransfer = (message: TokenLockMessage<M>): message is Dated<M> & Transfer => message.kind === transfer;
+  const isTransfer = (message: TokenLockMessage<M>): message is WithEpoch<M> & Transfer => message.kind === transfer;
   const findEarlyTransfer = ({ epochState }: State, epoch: Term) =>
     epochState.early.findLast(({ message }) => isTransfer(message) && compareTerms(message.epoch, epoch) === 0);
 
@@ -103,19 +103,19 @@ export function oneToken<S, M extends Message, T extends string>(
       case 'mutex.renewed':
         return handleRenewed(s, message as Renewed, context);
       default:
-        return applyMove(recordArrival(s, message as Dated<M>), epochs.receive(s.epochState, from, message as Dated<M>, context));
+        return applyMove(recordArrival(s, message as WithEpoch<M>), epochs.receive(s.epochState, from, message as WithEpoch<M>, context));
     }
   }
 
   /** Records the arrival of this epoch's token. Ignores any other message. */
-  function recordArrival(s: State, message: Dated<M>): State {
+  function recordArrival(s: State, message: WithEpoch<M>): State {
     if (!isTransfer(message) || s.epochState.epoch === undefined || compareTerms(message.epoch, s.epochState.epoch) !== 0) return s;
     const { hop, count } = message;
     return { ...s, location: { hop, count, at: selfOf(s), ended: false } };
   }
 
   /** Applies a step of the lock. Each transfer of the token adds one hop. */
-  function applyMove(s: State, [epochState, ...effects]: Move<Epochs<S, M>, Dated<M>, T>): Next {
+  function applyMove(s: State, [epochState, ...effects]: Move<Epochs<S, M>, WithEpoch<M>, T>): Next {
     let { location } = s;
     const stamped = effects.map((effect) => {
       if (!('to' in effect) || effect.message.kind !== transfer) return effect;
@@ -175,7 +175,7 @@ export function oneToken<S, M extends Message, T extends string>(
     const { leader, suspects } = context;
     if (reports === undefined || leader === undefined || s.epochState.others.some((id) => !suspects.has(id) && !reports.has(id))) return [s];
     const all = new Map(reports).set(selfOf(s), reportOf(s, s.searches));
-    const { kind, last, reporter, suspectedLoss } = findingOf(all, suspects, s.suspectedLoss);
+    const { kind, last, reporter, suspectedLoss } = evaluateReports(all, suspects, s.suspectedLoss);
     const open = kind === 'open';
     const concluded: Next = open ? [{ ...s, suspectedLoss }] : [{ ...s, reports: undefined, suspectedLoss: undefined }, { clear: 'mutex.locate' }];
     if (kind === 'lost' || last === undefined || reporter === undefined)
@@ -218,7 +218,7 @@ export function oneToken<S, M extends Message, T extends string>(
   }
 }
 
-const reportOf = <S, M>({ epochState: { epoch }, location: { hop, at, ended } }: HandOver<S, M>, number: number): Report => ({
+const reportOf = <S, M>({ epochState: { epoch }, location: { hop, at, ended } }: RegenerationState<S, M>, number: number): Report => ({
   kind: 'mutex.report',
   number,
   epoch: epoch ?? null,

@@ -6,7 +6,7 @@
 import { compareTerms, formatTerm, type NodeId } from '../../protocol.ts';
 import type { Report } from './messages.ts';
 
-export interface Finding {
+export interface TokenSearchResult {
   /** `open`: the token may be in transit, so the search must be repeated. */
   readonly kind: 'held' | 'lost' | 'open';
   /** The most recent report and its sender. Undefined if no node knows of any token. */
@@ -16,12 +16,16 @@ export interface Finding {
   readonly suspectedLoss: string | undefined;
 }
 
-export function findingOf(reports: ReadonlyMap<NodeId, Report>, suspects: ReadonlySet<NodeId>, suspectedLoss: string | undefined): Finding {
+export function evaluateReports(
+  reports: ReadonlyMap<NodeId, Report>,
+  suspects: ReadonlySet<NodeId>,
+  suspectedLoss: string | undefined,
+): TokenSearchResult {
   const known = [...reports].filter(([, { epoch }]) => epoch !== null);
   const [newest] = known.toSorted(([a, one], [b, other]) => compareReports(other, one) || rank(other, b) - rank(one, a));
   if (newest === undefined) return { kind: 'lost', last: undefined, reporter: undefined, suspectedLoss: undefined };
   const [reporter, last] = newest;
-  const result = (kind: Finding['kind'], next?: string): Finding => ({ kind, last, reporter, suspectedLoss: next });
+  const result = (kind: TokenSearchResult['kind'], next?: string): TokenSearchResult => ({ kind, last, reporter, suspectedLoss: next });
   if (last.at === reporter) return result('held');
   if (last.at !== null && suspects.has(last.at)) return result('lost');
   if (!last.ended) return result('open');

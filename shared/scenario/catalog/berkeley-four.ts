@@ -1,15 +1,15 @@
 /** The lab sheet's third program: a master and four named slaves, KMC, MIT, TAPMI and SOLS. */
 import { defaults } from '../../clocks/berkeley/berkeley.ts';
 import { noPeerAnswered } from '../../clocks/berkeley/vocabulary.ts';
-import { uniform } from '../../faults/delay.ts';
+import { uniformDelay } from '../../faults/delay.ts';
 import { nodeId } from '../../protocol.ts';
 import { milliseconds, ppm, seconds } from '../../time.ts';
 import type { Run, Scenario } from '../scenario.ts';
-import { apartAtFirst, happened, inStep } from './expectations.ts';
-import { berkeleySheet } from './lab-sheet.ts';
+import { countEvents, endsSynchronised, startsUnsynchronised } from './expectations.ts';
+import { formatBerkeleySheet } from './lab-sheet.ts';
 
 /** The number of rounds that failed because a busy machine delayed the round trip beyond the round's timeout. */
-const timedOutRounds = (run: Run): number => (2 * run.jitter > defaults.gather ? happened(run, 'berkeley.round-refused') : 0);
+const timedOutRounds = (run: Run): number => (2 * run.jitter > defaults.gather ? countEvents(run, 'berkeley.round-refused') : 0);
 
 export const berkeleyFour: Scenario = {
   name: 'berkeley-four',
@@ -23,25 +23,25 @@ export const berkeleyFour: Scenario = {
     { id: nodeId(5), name: 'master', role: 'member', offset: milliseconds(40), drift: ppm(20) },
   ],
   clock: 'berkeley',
-  delay: uniform(milliseconds(5), milliseconds(25)),
+  delay: uniformDelay(milliseconds(5), milliseconds(25)),
   loss: 0,
   // As on the lab sheet, each round polls all clients at once and uses nothing from earlier rounds.
   tuning: { berkeley: { discipline: 'offset' } },
   span: seconds(7),
   timeline: [],
   expectations: [
-    apartAtFirst,
+    startsUnsynchronised,
     {
       says: 'three rounds complete, except for rounds that time out on a busy machine',
-      met: (run) => happened(run, 'berkeley.round-finished') + timedOutRounds(run) >= 3,
+      met: (run) => countEvents(run, 'berkeley.round-finished') + timedOutRounds(run) >= 3,
     },
     {
       says: 'all four slaves are adjusted',
-      met: (run) => ['kmc', 'mit', 'tapmi', 'sols'].every((name) => happened(run, 'berkeley.adjusted', name) > 0),
+      met: (run) => ['kmc', 'mit', 'tapmi', 'sols'].every((name) => countEvents(run, 'berkeley.adjusted', name) > 0),
     },
-    inStep,
+    endsSynchronised,
   ],
-  labSheet: berkeleySheet,
+  labSheet: formatBerkeleySheet,
 };
 
 /** The lab sheet's second program: one client. */
@@ -50,7 +50,7 @@ export const berkeleyClient: Scenario = {
   name: 'berkeley-client',
   title: "Berkeley's algorithm with a single client: the master averages its clock with that of KMC.",
   nodes: berkeleyFour.nodes.filter(({ name }) => name === 'kmc' || name === 'master'),
-  expectations: [apartAtFirst, { says: 'kmc is adjusted', met: (run) => happened(run, 'berkeley.adjusted', 'kmc') > 0 }, inStep],
+  expectations: [startsUnsynchronised, { says: 'kmc is adjusted', met: (run) => countEvents(run, 'berkeley.adjusted', 'kmc') > 0 }, endsSynchronised],
 };
 
 const clients = ['kmc', 'mit', 'tapmi', 'sols'];
@@ -71,7 +71,7 @@ export const berkeleyJoining: Scenario = {
       says: 'each client that joins takes part in the next rounds',
       met: (run) => [1, 2, 3, 4].every((count) => repliesPerRound(run).includes(count)),
     },
-    inStep,
+    endsSynchronised,
   ],
 };
 

@@ -1,10 +1,10 @@
 /** The lab sheet's fourth program: two devices, MOBILE and LAPTOP, ask a time server for its time. */
-import { uniform } from '../../faults/delay.ts';
+import { uniformDelay } from '../../faults/delay.ts';
 import { nodeId } from '../../protocol.ts';
 import { milliseconds, ppm, seconds } from '../../time.ts';
 import type { Scenario } from '../scenario.ts';
-import { apartAtFirst, happened, inStep } from './expectations.ts';
-import { cristianSheet } from './lab-sheet.ts';
+import { countEvents, endsSynchronised, startsUnsynchronised } from './expectations.ts';
+import { formatCristianSheet } from './lab-sheet.ts';
 
 export const cristianDevices: Scenario = {
   name: 'cristian-devices',
@@ -16,16 +16,16 @@ export const cristianDevices: Scenario = {
     { id: nodeId(102), name: 'laptop', role: 'device', offset: milliseconds(-310), drift: ppm(-70) },
   ],
   clock: 'cristian',
-  delay: uniform(milliseconds(5), milliseconds(25)),
+  delay: uniformDelay(milliseconds(5), milliseconds(25)),
   loss: 0,
   span: seconds(6),
   timeline: [],
   expectations: [
-    apartAtFirst,
-    { says: 'each device accepts a reading', met: (run) => ['mobile', 'laptop'].every((name) => happened(run, 'cristian.read', name) > 0) },
-    inStep,
+    startsUnsynchronised,
+    { says: 'each device accepts a reading', met: (run) => ['mobile', 'laptop'].every((name) => countEvents(run, 'cristian.read', name) > 0) },
+    endsSynchronised,
   ],
-  labSheet: cristianSheet,
+  labSheet: formatCristianSheet,
 };
 
 /** The lab sheet's first program: one client. */
@@ -34,5 +34,9 @@ export const cristianClient: Scenario = {
   name: 'cristian-client',
   title: "Cristian's algorithm with a single client: MOBILE asks the master for its time.",
   nodes: cristianDevices.nodes.filter(({ name }) => name !== 'laptop'),
-  expectations: [apartAtFirst, { says: 'the client accepts a reading', met: (run) => happened(run, 'cristian.read', 'mobile') > 0 }, inStep],
+  expectations: [
+    startsUnsynchronised,
+    { says: 'the client accepts a reading', met: (run) => countEvents(run, 'cristian.read', 'mobile') > 0 },
+    endsSynchronised,
+  ],
 };

@@ -8,13 +8,13 @@ import { type Expectation, finalClocks, type Run } from '../scenario.ts';
  * Every clock ends within its error bound, and any two clocks differ by at most twice the largest bound. Corrections that are still being slewed
  * count as applied: after a delayed reading, the pending correction can exceed the bound that a later, better reading gives.
  */
-export const inStep: Expectation = {
+export const endsSynchronised: Expectation = {
   says: 'every clock ends within its error bound, and after slewing any two clocks differ by at most twice the largest bound',
   met: (run) => {
     const clocks = [...finalClocks(run).values()];
     const end = run.history.at(-1)?.trueUs ?? run.from;
     const errors = run.scenario.nodes
-      .flatMap(({ name }) => linesOf(run, name).slice(-1))
+      .flatMap(({ name }) => clockSegmentsOf(run, name).slice(-1))
       .map((segment) => errorAt(segment, end) + pendingAt(segment, end));
     const bounds = clocks.map((c) => c.boundUs);
     if (clocks.length !== run.scenario.nodes.length || bounds.some((b) => b === null)) return false;
@@ -24,7 +24,7 @@ export const inStep: Expectation = {
 };
 
 /** Checks that the clocks differed at the start. Otherwise `endsSynchronised` would prove nothing. */
-export const apartAtFirst: Expectation = {
+export const startsUnsynchronised: Expectation = {
   says: `the clocks begin more than ${formatBound(milliseconds(100)).slice(1)} apart`,
   met: ({ history }) => {
     const initialErrors = new Map(
@@ -38,13 +38,13 @@ export const apartAtFirst: Expectation = {
 };
 
 /** The number of events of a kind at the named node, or at all nodes. */
-export const happened = ({ history, scenario }: Run, kind: HistoryEvent['kind'], name?: string): number => {
+export const countEvents = ({ history, scenario }: Run, kind: HistoryEvent['kind'], name?: string): number => {
   const node = scenario.nodes.find((n) => n.name === name)?.id;
   return history.filter((e) => e.kind === kind && (name === undefined || e.node === node)).length;
 };
 
 /** The segments of a node's clock, in order. */
-export function linesOf({ history, scenario }: Run, name: string): readonly SegmentEvent[] {
+export function clockSegmentsOf({ history, scenario }: Run, name: string): readonly SegmentEvent[] {
   const node = scenario.nodes.find((n) => n.name === name)?.id;
   return history.filter(isSegmentEvent).filter((e) => e.node === node);
 }

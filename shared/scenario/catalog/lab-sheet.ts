@@ -16,7 +16,7 @@ function formatTimeOfDay(us: number, epoch: number): string {
  * All lines describe the same exchange, so the numbers add up. The synchronised time is the server time plus half the latency. The error is the
  * client's clock at that instant minus the synchronised time; a positive error means that the client was ahead.
  */
-export function cristianSheet({ history, epoch, scenario }: Run): readonly string[] {
+export function formatCristianSheet({ history, epoch, scenario }: Run): readonly string[] {
   const clients = scenario.nodes.filter(({ role }) => role === 'device');
   return clients.flatMap(({ id, name }) => {
     const read = history.findIndex((e) => e.kind === 'cristian.read' && e.node === id);
@@ -43,7 +43,7 @@ type Sampled = Extract<HistoryEvent, { kind: 'cristian.sampled' }>;
  * The output of the lab sheet's Berkeley server and clients: for each cycle, the clients that replied and their adjusted times. A client whose first
  * reply comes after the first cycle is shown as newly connected.
  */
-export function berkeleySheet(run: Run): readonly string[] {
+export function formatBerkeleySheet(run: Run): readonly string[] {
   const { history, epoch, scenario } = run;
   const names = namesOf(scenario);
   const leader = history.find((e) => e.kind === 'berkeley.round-started')?.node;

@@ -3,7 +3,7 @@
 import { seconds } from '../../time.ts';
 import type { Run, Scenario } from '../scenario.ts';
 import { berkeleyFour } from './berkeley-four.ts';
-import { apartAtFirst, happened, inStep } from './expectations.ts';
+import { countEvents, endsSynchronised, startsUnsynchronised } from './expectations.ts';
 
 const { labSheet, ...four } = berkeleyFour;
 
@@ -30,9 +30,12 @@ export const memberReturns: Scenario = {
     { at: seconds(9), verb: 'restart', node: 'mit' },
   ],
   expectations: [
-    apartAtFirst,
-    { says: 'mit starts twice', met: (run) => happened(run, 'node.started', 'mit') === 2 },
-    { says: 'rounds continue without mit', met: (run) => happened({ ...run, history: eventsWhileDown(run, 'mit') }, 'berkeley.round-finished') > 0 },
-    inStep,
+    startsUnsynchronised,
+    { says: 'mit starts twice', met: (run) => countEvents(run, 'node.started', 'mit') === 2 },
+    {
+      says: 'rounds continue without mit',
+      met: (run) => countEvents({ ...run, history: eventsWhileDown(run, 'mit') }, 'berkeley.round-finished') > 0,
+    },
+    endsSynchronised,
   ],
 };

@@ -1,10 +1,10 @@
 /** Turns the `expect` field of a scenario file into checks of a run. */
 import { Cluster } from '../../checkers/cluster.ts';
 import { invariants } from '../../checkers/invariants.ts';
-import type { Finding } from '../../checkers/verdict.ts';
+import type { VerdictKind } from '../../checkers/verdict.ts';
 import { didYouMean, listChoices, matchName } from '../../names.ts';
 import type { Expectation, Run, ScenarioNode } from '../scenario.ts';
-import type { Report } from './references.ts';
+import type { ReportMistake } from './references.ts';
 import { mismatch } from './values.ts';
 
 interface Expected {
@@ -25,8 +25,8 @@ export const expectationsOf = ({ leader, leaders, entries }: Expected): readonly
 ];
 
 /** Keys the expected verdicts by the exact name of their invariant. Reports each unknown invariant. */
-export function resolveVerdicts(verdicts: Readonly<Record<string, Finding>>, report: Report): Readonly<Record<string, Finding>> {
-  const resolved: Record<string, Finding> = {};
+export function resolveVerdicts(verdicts: Readonly<Record<string, VerdictKind>>, report: ReportMistake): Readonly<Record<string, VerdictKind>> {
+  const resolved: Record<string, VerdictKind> = {};
   for (const [text, verdict] of Object.entries(verdicts)) {
     const invariant = matchName(text, invariants);
     if (invariant === undefined) report(['expect', 'verdicts', text], mismatch(text, listChoices(invariants), didYouMean(text, invariants)));

@@ -1,6 +1,6 @@
 /** The schema of a scenario file. docs/reference/scenario.schema.json is generated from it, descriptions included. */
 import { z } from 'zod';
-import type { Finding } from '../../checkers/verdict.ts';
+import type { VerdictKind } from '../../checkers/verdict.ts';
 import { didYouMean, listChoices, matchName } from '../../names.ts';
 import { parseElectionStart, type Tuning } from '../../tuning.ts';
 import { choices } from '../../wire.ts';
@@ -102,7 +102,7 @@ const optionalFields = (shape: Readonly<Record<string, z.ZodType>>): z.ZodType<o
   mapping(Object.fromEntries(Object.entries(shape).map(([key, type]) => [key, type.optional()]))).optional();
 
 /** The settings of the clock algorithms. `time` is the type of a duration, which differs between a file and the variable TUNING. */
-export function clockRules(time: z.ZodType<number>, period: z.ZodType<number> = time.refine((us) => us > 0)) {
+export function clockSettingsSchemas(time: z.ZodType<number>, period: z.ZodType<number> = time.refine((us) => us > 0)) {
   const cristian = {
     ...{ period, settle: time, answerWithin: time, acceptWithin: time, leastDelay: time, voidAfter: time },
     ...{ samples: count, attempts: count, rho, estimator, discipline },
@@ -114,7 +114,7 @@ export function clockRules(time: z.ZodType<number>, period: z.ZodType<number> = 
   return { cristian: optionalFields(cristian), berkeley: optionalFields(berkeley) };
 }
 
-const findings = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'] as const satisfies readonly Finding[];
+const findings = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'] as const satisfies readonly VerdictKind[];
 const expectations = mapping({
   leader: nodeReference.optional().describe('The node that every running member follows at the end, or nobody.'),
   leaders: integer(0).optional().describe('The maximum number of simultaneous leaders.'),
@@ -137,7 +137,7 @@ const fields = {
   seed: integer(0, 0xffff_ffff).prefault(1).describe('The same seed gives the same run in the simulator.'),
   nodes: nodesField.prefault(5).describe('A number of members, a list of nodes, or a mapping from names to settings.'),
   clock: choice(choices.clock).prefault('berkeley').describe('The clock synchronisation algorithm.'),
-  tuning: mapping({ ...clockRules(signedDuration, positiveDuration), servers: choice(['leader', 'all']).optional() })
+  tuning: mapping({ ...clockSettingsSchemas(signedDuration, positiveDuration), servers: choice(['leader', 'all']).optional() })
     .optional()
     .describe('Settings of the clock algorithms.'),
   election: algorithmSection(choices.election, election).optional().describe('Without an election, the highest member leads for the whole run.'),
@@ -151,11 +151,11 @@ const fields = {
   expect: expectations.prefault({}).describe('What must be true for the run to pass.'),
 };
 
-export const file = mapping(fields);
-export type File = z.output<typeof file>;
+export const scenarioFileSchema = mapping(fields);
+export type ScenarioFile = z.output<typeof scenarioFileSchema>;
 
 /** Reads the valid fields of a file that has mistakes, so that they can still be checked against each other. Invalid fields are `undefined`. */
-export function validFields(value: Readonly<Record<string, unknown>>): Partial<File> {
+export function validFields(value: Readonly<Record<string, unknown>>): Partial<ScenarioFile> {
   const known = Object.entries(fields).map(([key, type]: [string, z.ZodType]) => {
     const typed = matchName(key, Object.keys(value));
     return [key, type.safeParse((typed && value[typed]) ?? undefined).data];

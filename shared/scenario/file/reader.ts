@@ -2,24 +2,24 @@
  * Reads a scenario from the value of a YAML or JSON file, and reports all its mistakes at once. docs/reference/scenarios.md describes the format.
  */
 import { elections } from '../../elections/index.ts';
-import { locksOn } from '../../locks/index.ts';
+import { locksWithTopology } from '../../locks/index.ts';
 import { listChoices, matchName } from '../../names.ts';
-import { mutexOf } from '../../tuning.ts';
+import { mutexConfigOf } from '../../tuning.ts';
 import { choices, isVariant, messageKinds, whichIsSafe } from '../../wire.ts';
-import type { Deed, Scenario, ScenarioNode } from '../scenario.ts';
+import type { Scenario, ScenarioNode, TimelineEntry } from '../scenario.ts';
 import { parseLinkLine, parseTimelineLine } from '../timeline.ts';
 import { expectationsOf, resolveVerdicts } from './expectations.ts';
-import { type File, file, fileVersion, validFields } from './fields.ts';
+import { fileVersion, type ScenarioFile, scenarioFileSchema, validFields } from './fields.ts';
 import { resolveNodes } from './nodes.ts';
-import { type Report, resolveLeader, resolveQuorums, resolveRing } from './references.ts';
+import { type ReportMistake, resolveLeader, resolveQuorums, resolveRing } from './references.ts';
 import { isMapping, type Mistake, mistakesOf, type Path, quote } from './values.ts';
 
-export type Read =
+export type ScenarioReadResult =
   | { readonly ok: true; readonly scenario: Scenario }
   /** `paths[i]` leads to the value that `errors[i]` is about. */
   | { readonly ok: false; readonly errors: readonly string[]; readonly paths: readonly Path[] };
 
-export function scenarioOf(value: unknown): Read {
+export function readScenario(value: unknown): ScenarioReadResult {
   const versionKey = isMapping(value) ? matchName('lockstep', Object.keys(value)) : undefined;
   if (!isMapping(value) || versionKey === undefined) {
     const found = isMapping(value) ? 'no key lockstep' : quote(value);
@@ -30,13 +30,13 @@ export function scenarioOf(value: unknown): Read {
     const message = `this scenario has format version ${version}, but this Lockstep reads version ${fileVersion}: update Lockstep`;
     return reject([{ path: ['lockstep'], message }]);
   }
-  const { data, error } = file.safeParse(value);
+  const { data, error } = scenarioFileSchema.safeParse(value);
   const mistakes = [...mistakesOf(error)];
   const fields = data ?? validFields(value);
   if (fields.nodes === undefined) return reject(mistakes);
   const { nodes, mistakes: nodeMistakes } = resolveNodes(fields.nodes);
   if (nodeMistakes.length > 0) return reject([...mistakes, ...nodeMistakes]);
-  const report: Report = (path, message) => void mistakes.push({ path, message });
+  const report: ReportMistake = (path, message) => void mistakes.push({ path, message });
   const links = readLinks(fields, nodes, report);
   const timeline = readTimeline(fields, nodes, data !== undefined, report);
   const election = readElection(fields, nodes, timeline, report);
@@ -66,7 +66,7 @@ export function scenarioOf(value: unknown): Read {
   return { ok: true, scenario };
 }
 
-function reject(mistakes: readonly Mistake[]): Read {
+function reject(mistakes: readonly Mistake[]): ScenarioReadResult {
   const errors = mistakes.map(({ path, message }) => {
     const field = path.filter((key) => typeof key === 'string' && /^[\w.-]{1,64}$/.test(key)).join('.');
     return field === '' ? message : `${field}: ${message}`;
@@ -74,9 +74,9 @@ function reject(mistakes: readonly Mistake[]): Read {
   return { ok: false, errors, paths: mistakes.map(({ path }) => path) };
 }
 
-type Fields = Partial<File>;
+type Fields = Partial<ScenarioFile>;
 
-const readLinks = ({ links = [], seed = 1 }: Fields, nodes: readonly ScenarioNode[], report: Report): NonNullable<Scenario['links']> =>
+const readLinks = ({ links = [], seed = 1 }: Fields, nodes: readonly ScenarioNode[], report: ReportMistake): NonNullable<Scenario['links']> =>
   links.flatMap((line, i) => {
     const parsed = parseLinkLine(line, { nodes, seed, messages: messageKinds });
     if (!parsed.ok) report(['links', i], `${quote(line)}: ${parsed.error}`);
@@ -84,13 +84,13 @@ const readLinks = ({ links = [], seed = 1 }: Fields, nodes: readonly ScenarioNod
   });
 
 /** `isComplete` is false if some field was rejected. A section may then seem absent although it is there. */
-function readTimeline(fields: Fields, nodes: readonly ScenarioNode[], isComplete: boolean, report: Report): readonly Deed[] {
+function readTimeline(fields: Fields, nodes: readonly ScenarioNode[], isComplete: boolean, report: ReportMistake): readonly TimelineEntry[] {
   const { timeline = [], seed = 1, span } = fields;
   const context = { nodes, seed, messages: messageKinds, ...(span !== undefined && { span }) };
   const parsed = timeline.map((line) => parseTimelineLine(line, context));
   const entries = parsed.flatMap((result) => (result.ok ? result.entries : []));
   const lockFrom = entries.reduce((min, entry) => (entry.verb === 'switch' && entry.choice.mutex ? Math.min(min, entry.at) : min), Infinity);
-  const conflictOf = (entry: Deed): string | undefined => {
+  const conflictOf = (entry: TimelineEntry): string | undefined => {
     if (span !== undefined && entry.at > span)
       return `this line runs ${entry.at / 1e6} s after the start, but the span is ${span / 1e6} s: use an earlier time or a longer span`;
     if (!isComplete) return undefined;
@@ -108,12 +108,17 @@ function readTimeline(fields: Fields, nodes: readonly ScenarioNode[], isComplete
 const ringAlgorithms: readonly string[] = choices.election.filter((name) => elections[name].forwards);
 
 /** The algorithm that the run starts with, and those that the timeline switches to. */
-const algorithmsOf = (first: string, part: 'election' | 'mutex', timeline: readonly Deed[]): readonly string[] => [
+const algorithmsOf = (first: string, part: 'election' | 'mutex', timeline: readonly TimelineEntry[]): readonly string[] => [
   first,
   ...timeline.flatMap((entry) => (entry.verb === 'switch' ? (entry.choice[part] ?? []) : [])),
 ];
 
-function readElection({ election }: Fields, nodes: readonly ScenarioNode[], timeline: readonly Deed[], report: Report): Scenario['election'] {
+function readElection(
+  { election }: Fields,
+  nodes: readonly ScenarioNode[],
+  timeline: readonly TimelineEntry[],
+  report: ReportMistake,
+): Scenario['election'] {
   if (!election) return undefined;
   const { ring, ...settings } = election;
   const { algorithm, mode } = settings;
@@ -124,11 +129,11 @@ function readElection({ election }: Fields, nodes: readonly ScenarioNode[], time
 }
 
 /** Members request the critical section automatically, as in a live cluster, unless the timeline has an `enter`. */
-function readMutex({ mutex }: Fields, nodes: readonly ScenarioNode[], timeline: readonly Deed[], report: Report): Scenario['mutex'] {
+function readMutex({ mutex }: Fields, nodes: readonly ScenarioNode[], timeline: readonly TimelineEntry[], report: ReportMistake): Scenario['mutex'] {
   if (!mutex) return undefined;
   const { think, hold, quorums, ...settings } = mutex;
-  const defaultThink = timeline.some(({ verb }) => verb === 'enter') ? 'off' : mutexOf({}).workload.think;
-  const usesQuorums = locksOn('quorums').some((name) => algorithmsOf(mutex.algorithm, 'mutex', timeline).includes(name));
+  const defaultThink = timeline.some(({ verb }) => verb === 'enter') ? 'off' : mutexConfigOf({}).workload.think;
+  const usesQuorums = locksWithTopology('quorums').some((name) => algorithmsOf(mutex.algorithm, 'mutex', timeline).includes(name));
   return {
     ...Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined)),
     ...(quorums && { quorums: resolveQuorums(quorums, nodes, usesQuorums, report) }),

@@ -7,7 +7,7 @@ import { findNode } from '../command-parser.ts';
 import type { ScenarioNode } from '../scenario.ts';
 import { mismatch, type Path } from './values.ts';
 
-export type Report = (path: Path, message: string) => void;
+export type ReportMistake = (path: Path, message: string) => void;
 
 const membersOf = (nodes: readonly ScenarioNode[]): readonly ScenarioNode[] => nodes.filter(({ role }) => role === 'member');
 
@@ -16,7 +16,7 @@ function listNodes(nodes: readonly ScenarioNode[]): string {
   return nodes.length > shown.length ? `${shown.join(', ')} and ${nodes.length - shown.length} more` : shown.join(', ');
 }
 
-function requireNode(text: string, nodes: readonly ScenarioNode[], path: Path, report: Report): ScenarioNode | undefined {
+function requireNode(text: string, nodes: readonly ScenarioNode[], path: Path, report: ReportMistake): ScenarioNode | undefined {
   const node = findNode(nodes, text);
   const names = nodes.map(({ name }) => name);
   if (node === undefined) report(path, mismatch(text, `one of these names or ids: ${listNodes(nodes)}`, didYouMean(text, names)));
@@ -24,12 +24,12 @@ function requireNode(text: string, nodes: readonly ScenarioNode[], path: Path, r
 }
 
 /** `null` stands for no leader. */
-export function resolveLeader(text: string, nodes: readonly ScenarioNode[], report: Report): ScenarioNode | null | undefined {
+export function resolveLeader(text: string, nodes: readonly ScenarioNode[], report: ReportMistake): ScenarioNode | null | undefined {
   const isNoLeader = findNode(nodes, text) === undefined && matchName(text, ['nobody', 'none']) !== undefined;
   return isNoLeader ? null : requireNode(text, nodes, ['expect', 'leader'], report);
 }
 
-export function resolveRing(ring: readonly string[], nodes: readonly ScenarioNode[], report: Report): readonly NodeId[] {
+export function resolveRing(ring: readonly string[], nodes: readonly ScenarioNode[], report: ReportMistake): readonly NodeId[] {
   const members = membersOf(nodes);
   const path = ['election', 'ring'];
   if (ring.length > 2 * members.length) {
@@ -54,7 +54,7 @@ export function resolveQuorums(
   quorums: 'grid' | 'plane' | readonly (readonly string[])[],
   nodes: readonly ScenarioNode[],
   isUsed: boolean,
-  report: Report,
+  report: ReportMistake,
 ): QuorumChoice {
   const members = membersOf(nodes);
   const path = ['mutex', 'quorums'];

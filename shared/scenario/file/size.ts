@@ -2,7 +2,7 @@
  * Estimates the size of a simulated run before it starts. The estimate is deliberately low, so that a run that fits is not rejected: it counts only
  * the clock rounds, heartbeats and critical sections of the nodes that stay up.
  */
-import { usualOf } from '../../faults/delay.ts';
+import { p90DelayOf } from '../../faults/delay.ts';
 import { configOf, type Scenario } from '../scenario.ts';
 
 export interface RunSize {
@@ -26,7 +26,7 @@ export function estimateRunSize(scenario: Scenario): RunSize {
   const highest = members.toSorted((a, b) => a.id - b.id).at(-1);
   const hasLeader = highest !== undefined && (election?.begins === 'by-itself' ? running > 0 : !down.has(highest.name));
   const { period, settle } = clock === 'berkeley' ? berkeley : cristian;
-  const oneWay = usualOf(delay) / 2;
+  const oneWay = p90DelayOf(delay) / 2;
   // An exchange is a request and a reply, each sent and received. A round that is shorter than its exchanges ends early.
   const exchanges = Math.max(
     1,

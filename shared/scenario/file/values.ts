@@ -3,7 +3,7 @@
  * allowed. The metadata of each type is its JSON Schema, which lists the usual spellings only.
  */
 import { z } from 'zod';
-import { constant, type Delay, delayExamples, longestOf, parseDelay } from '../../faults/delay.ts';
+import { constantDelay, type Delay, delayExamples, maxDelayOf, parseDelay } from '../../faults/delay.ts';
 import { didYouMean, foldName, listChoices, matchName } from '../../names.ts';
 import { type Duration, explainDuration, none, type Ppm, parseDuration, ppm, seconds } from '../../time.ts';
 
@@ -143,8 +143,8 @@ export const delay = scalar<Delay>(
   { type: 'string', examples: ['none', '10ms', 'constant:10ms', 'uniform:2ms:8ms'] },
   (text) => {
     const fixed = isOff(text) ? none : readDuration(text, 0);
-    const parsed = fixed === undefined ? parseDelay(text) : constant(fixed);
-    return parsed !== undefined && longestOf(parsed) <= maxDuration ? parsed : undefined;
+    const parsed = fixed === undefined ? parseDelay(text) : constantDelay(fixed);
+    return parsed !== undefined && maxDelayOf(parsed) <= maxDuration ? parsed : undefined;
   },
   (text) => text.split(':').map(durationHint).find(Boolean) ?? '',
 );

@@ -2,13 +2,13 @@
 import { request } from 'node:http';
 import { inflateRawSync } from 'node:zlib';
 import { WebSocket } from 'ws';
-import type { PageFrame, ServerFrame } from '../../../services/console/protocol/live-frames.ts';
+import type { ServerFrame, ViewerFrame } from '../../../services/console/protocol/live-frames.ts';
 
 export interface Page {
   readonly frames: ServerFrame[];
   readonly closed: Promise<number>;
   readonly socket: WebSocket;
-  say(frame: PageFrame | string): void;
+  say(frame: ViewerFrame | string): void;
   /** The first frame, past or to come, that is so. */
   hears(is: (frame: ServerFrame) => boolean): Promise<ServerFrame>;
 }

@@ -3,9 +3,9 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { type Cluster, fingerprint, type Peer, parseCluster } from '../../../services/common/cluster.ts';
-import { acceptor, SeenNonces, shake } from '../../../services/common/net/handshake.ts';
-import { type Collector, collect } from '../../../services/console/collector.ts';
-import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import { createAcceptor, runHandshake, SeenNonces } from '../../../services/common/net/handshake.ts';
+import { type Collector, startCollector } from '../../../services/console/collector.ts';
+import { Monitor } from '../../../services/console/monitor/control-room.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { ppm } from '../../../shared/time.ts';
 import { lineTo } from '../line.ts';
@@ -14,7 +14,7 @@ const key = Buffer.alloc(32, 1);
 
 let server: WebSocketServer;
 let cluster: Cluster;
-let room: ControlRoom;
+let room: Monitor;
 let collector: Collector;
 let incarnation: number;
 const warned: string[] = [];
@@ -33,9 +33,9 @@ beforeEach(async () => {
   const seen = new SeenNonces();
   server.on('connection', (socket) => {
     const identity = { key, cluster: fingerprint(cluster), id: 1, incarnation };
-    shake(
+    runHandshake(
       socket,
-      acceptor(identity, (from, role) => from === 100 && role === 'console', seen),
+      createAcceptor(identity, (from, role) => from === 100 && role === 'console', seen),
       ({ ok }) => {
         if (!ok) return;
         const line = { socket, heard: [] as (typeof lines)[number]['heard'] };
@@ -44,7 +44,7 @@ beforeEach(async () => {
       },
     );
   });
-  room = new ControlRoom(
+  room = new Monitor(
     cluster.map(({ id, name, role }: Peer) => ({ id, name, role })),
     'processes',
     { rho: ppm(200) },
@@ -58,7 +58,7 @@ afterEach(() => {
 });
 
 const begin = (withKey = key): void => {
-  collector = collect(cluster, withKey, room, {
+  collector = startCollector(cluster, withKey, room, {
     nowUs: () => performance.now() * 1_000,
     bootId: 'b',
     usesHostClocks: false,

@@ -3,20 +3,20 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { operator } from '../../../services/console/control/commands.ts';
-import { Hands } from '../../../services/console/control/hands.ts';
-import { outside } from '../../../services/console/control/outside.ts';
-import type { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import { createCommandRouter } from '../../../services/console/control/commands.ts';
+import { Agent } from '../../../services/console/control/hands.ts';
+import { createProcessControl } from '../../../services/console/control/outside.ts';
+import type { Monitor } from '../../../services/console/monitor/control-room.ts';
 import { type Access, loopbackHosts } from '../../../services/console/server/access.ts';
 import { createApp, createHttpPort } from '../../../services/console/server/http.ts';
 import { type Live, serveLive } from '../../../services/console/server/live.ts';
-import { openDoors } from '../../../services/console/server/sockets.ts';
+import { routeWebSockets } from '../../../services/console/server/sockets.ts';
 import { switchable } from '../../../shared/node/switching.ts';
 import { newRoom } from '../../unit/console/cast.ts';
 
 export interface Served {
   readonly port: number;
-  readonly room: ControlRoom;
+  readonly room: Monitor;
   readonly live: Live;
   readonly token: string;
   /** The host's wall clock minus true time. */
@@ -44,15 +44,15 @@ export async function serve({ viewerToken, page, pingMs = 1_000, access: other, 
   const access: Access = { hosts: new Set(loopbackHosts), origins: new Set(), basePath: '', operatorToken: token, viewerToken, ...other };
   const wall = { us: 0 };
   const act = () => Promise.resolve({ ok: true });
-  const hands = new Hands(access, pingMs);
-  const acts = outside(
+  const hands = new Agent(access, pingMs);
+  const acts = createProcessControl(
     room,
     () => 0,
     act,
     isLaunched ? act : undefined,
     () => hands.act,
   );
-  const operates = operator(
+  const operates = createCommandRouter(
     room,
     acts,
     act,
@@ -79,7 +79,7 @@ export async function serve({ viewerToken, page, pingMs = 1_000, access: other, 
     can: operates.executors,
     guests,
   });
-  openDoors(server, access, { '/live': live, '/hands': hands });
+  routeWebSockets(server, access, { '/live': live, '/hands': hands });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return {
     port: (server.address() as AddressInfo).port,

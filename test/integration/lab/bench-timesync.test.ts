@@ -1,11 +1,11 @@
 /** What the bench's clients of `timesync` find out, by a package that asks as that does: half of what one way takes longer. */
 import { expect, it } from 'vitest';
-import { type Package, timesync } from '../../../services/lab/bench/timesync.ts';
-import { constant } from '../../../shared/faults/delay.ts';
+import { startTimesync, type TimesyncPackage } from '../../../services/lab/bench/timesync.ts';
+import { constantDelay } from '../../../shared/faults/delay.ts';
 import { milliseconds } from '../../../shared/time.ts';
 
 /** A busy machine only lengthens round trips, so each client believes its shortest one. */
-const asking: Package = {
+const asking: TimesyncPackage = {
   create: ({ server, now }) => {
     let shortest = Number.POSITIVE_INFINITY;
     let answered: (told: { readonly result: number }) => void = () => undefined;
@@ -30,7 +30,7 @@ const asking: Package = {
 };
 
 it('is shaped as the links are, either way', async () => {
-  const measured = await timesync(asking, { out: constant(milliseconds(0)), back: constant(milliseconds(300)) }, 1);
+  const measured = await startTimesync(asking, { out: constantDelay(milliseconds(0)), back: constantDelay(milliseconds(300)) }, 1);
   try {
     await expect.poll(() => Math.max(...measured.errors().map((us) => Math.abs(us + 150_000)))).toBeLessThan(100_000);
   } finally {

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import type { StateView } from '../../../services/console/protocol/live-frames.ts';
-import { fetchState, Silence, sendCommand } from '../../../services/lab/client/console-client.ts';
+import { ConsoleTimeout, fetchState, sendCommand } from '../../../services/lab/client/console-client.ts';
 import { privateFolder } from '../../../services/lab/client/run-file.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -95,7 +95,7 @@ async function begun(args: readonly string[], env: Readonly<Record<string, strin
       const deadline = performance.now() + withinMs;
       for (;;) {
         // On a busy machine a console may say nothing for a while.
-        const seen = await state().catch((error: unknown) => (error instanceof Silence ? undefined : Promise.reject(error)));
+        const seen = await state().catch((error: unknown) => (error instanceof ConsoleTimeout ? undefined : Promise.reject(error)));
         if (seen !== undefined && is(seen)) return seen;
         if (performance.now() > deadline) throw new Error(`not so within ${withinMs} ms: ${JSON.stringify(seen)}`);
         await new Promise((resolve) => setTimeout(resolve, 20));

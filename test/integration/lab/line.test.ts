@@ -1,10 +1,10 @@
 /** The launcher's own line, over which processes are killed and started although the control room is gone. */
 import { connect } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import { openLine } from '../../../services/lab/launcher/line.ts';
+import { openControlServer } from '../../../services/lab/launcher/line.ts';
 
 it('is open to who holds the token, beside a hundred who say nothing', async () => {
-  const line = await openLine('token-token-token', async ({ verb, node }) => ({ ok: false, error: `${verb} ${node}` }));
+  const line = await openControlServer('token-token-token', async ({ verb, node }) => ({ ok: false, error: `${verb} ${node}` }));
   onTestFinished(() => line.close());
   const { hostname, port } = new URL(line.url);
   let closed = 0;

@@ -24,7 +24,7 @@ function record(words) {
 }
 
 vi.mock('../../../services/lab/client/find.ts', async () => {
-  const { misused } = await import('../../../services/lab/failure.ts');
+  const { usageFailure: misused } = await import('../../../services/lab/failure.ts');
   const nameOf = (asked) => {
     const node = findNode(nodes, asked);
     if (node === undefined) throw misused(`there is no node ${asked}`);

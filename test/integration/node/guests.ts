@@ -1,7 +1,7 @@
 /** Whoever connects to a node in a test: a peer that can do the handshake and then misbehave, and a console that listens. */
 import { WebSocket } from 'ws';
 import { consoleId, fingerprint, parseCluster } from '../../../services/common/cluster.ts';
-import { dialler, type Identity, type JoinedAs, type Outcome, shake } from '../../../services/common/net/handshake.ts';
+import { type ConnectionRole, createDialler, type HandshakeOutcome, type Identity, runHandshake } from '../../../services/common/net/handshake.ts';
 import type { HistoryEvent, MessageCount } from '../../../shared/history.ts';
 import { key, type Lab } from './lab.ts';
 
@@ -34,9 +34,14 @@ export const identityOf = (world: Lab, id: number, change: Partial<Identity> = {
   return { key, cluster: fingerprint(parsed.cluster), id, incarnation: Date.now() * 1_000, ...change };
 };
 
-export async function join(world: Lab, from: Identity, to: number, as: JoinedAs = 'peer'): Promise<Guest & { readonly outcome: Outcome }> {
+export async function join(
+  world: Lab,
+  from: Identity,
+  to: number,
+  as: ConnectionRole = 'peer',
+): Promise<Guest & { readonly outcome: HandshakeOutcome }> {
   const guest = await connect(world, to, as === 'peer' ? '/peer' : '/history');
-  const outcome = await new Promise<Outcome>((resolve) => shake(guest.socket, dialler(from, to, as), resolve));
+  const outcome = await new Promise<HandshakeOutcome>((resolve) => runHandshake(guest.socket, createDialler(from, to, as), resolve));
   return { ...guest, outcome };
 }
 

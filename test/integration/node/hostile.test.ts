@@ -1,7 +1,7 @@
 /** Whoever is hostile to a node is refused and counted, and the node keeps time all the while. */
 import { connect as connectTcp } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { Allowance } from '../../../services/node/mesh/flow.ts';
+import { TokenBucket } from '../../../services/node/mesh/flow.ts';
 import { ask } from '../console/browser-like.ts';
 import { connect, type Guest, identityOf, join } from './guests.ts';
 import { type Lab, lab, synchronized, until } from './lab.ts';
@@ -42,9 +42,9 @@ async function guest(): Promise<Guest> {
 
 /** Stops the clock of every rate limiter in this process until the test ends, so that a flood is a flood however slowly it arrives. */
 function freezeRateLimiters(): void {
-  const { tryTake: take } = Allowance.prototype;
+  const { tryTake: take } = TokenBucket.prototype;
   const frozenAt = new WeakMap();
-  const spy = vi.spyOn(Allowance.prototype, 'take').mockImplementation(function (now) {
+  const spy = vi.spyOn(TokenBucket.prototype, 'take').mockImplementation(function (now) {
     if (!frozenAt.has(this)) frozenAt.set(this, now);
     return take.call(this, frozenAt.get(this));
   });

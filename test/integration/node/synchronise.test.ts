@@ -1,6 +1,6 @@
 /** Nodes over real sockets keep time, claim nothing that is false, and tell their whole history to whoever watches. */
 import { afterEach, describe, expect, it } from 'vitest';
-import { ClockJudge } from '../../../shared/checkers/clock.ts';
+import { ClockChecker } from '../../../shared/checkers/clock.ts';
 import { ppm } from '../../../shared/time.ts';
 import { watch } from './guests.ts';
 import { type Lab, lab, synchronized, until } from './lab.ts';
@@ -27,7 +27,7 @@ describe('a cluster', () => {
     // Up to there everybody has told everything.
     const told = Math.min(...watching.map(({ upto }) => upto.at(-1)?.trueUs ?? 0));
     const events = watching.flatMap((w) => w.events.filter(({ trueUs }) => trueUs <= told)).toSorted((a, b) => a.trueUs - b.trueUs || a.seq - b.seq);
-    const judge = new ClockJudge({ rho: ppm(200) });
+    const judge = new ClockChecker({ rho: ppm(200) });
     for (const event of events) judge.observe(event);
     const verdicts = judge.verdicts();
     expect(verdicts.map(({ rule }) => rule)).toEqual(expect.arrayContaining(['clock.bound', 'clock.monotonic']));

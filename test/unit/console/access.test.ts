@@ -2,13 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import {
   type Access,
-  bearer,
-  knownHost,
+  bearerTokenOf,
+  hasAllowedOrigin,
+  isAllowedHost,
+  isSameOriginOrNoBrowser,
   loopbackHosts,
   mayCommand,
-  mayWatch,
-  ownOrigin,
-  ownPage,
+  mayView,
   pathOf,
 } from '../../../services/console/server/access.ts';
 
@@ -22,7 +22,7 @@ const access: Access = {
 
 describe('the name asked for', () => {
   it.each(['localhost', 'localhost:8080', 'LOCALHOST:8080', '127.0.0.1:9', '[::1]:8080', '[::1]', 'lab.example'])('%s is ours', (host) =>
-    expect(knownHost(access, { host })).toBe(true),
+    expect(isAllowedHost(access, { host })).toBe(true),
   );
   it.each([
     undefined,
@@ -34,14 +34,14 @@ describe('the name asked for', () => {
     'localhost@evil.example',
     '127.0.0.2',
     '::1',
-  ])('%s is not', (host) => expect(knownHost(access, { host })).toBe(false));
+  ])('%s is not', (host) => expect(isAllowedHost(access, { host })).toBe(false));
 });
 
 describe('the origin of a command', () => {
   const host = 'localhost:8080';
   it.each<Record<string, string>>([{}, { origin: 'http://localhost:8080' }, { origin: 'http://localhost:8080', 'sec-fetch-site': 'same-origin' }])(
     '%o is our own page or none',
-    (headers) => expect(ownOrigin(access, { host, ...headers })).toBe(true),
+    (headers) => expect(isSameOriginOrNoBrowser(access, { host, ...headers })).toBe(true),
   );
   it.each<Record<string, string>>([
     { origin: 'http://localhost:3000' },
@@ -52,17 +52,17 @@ describe('the origin of a command', () => {
     { 'sec-fetch-site': 'cross-site' },
     { 'sec-fetch-site': 'none' },
     { origin: 'http://localhost:8080', 'sec-fetch-site': 'cross-site' },
-  ])('%o is not', (headers) => expect(ownOrigin(access, { host, ...headers })).toBe(false));
+  ])('%o is not', (headers) => expect(isSameOriginOrNoBrowser(access, { host, ...headers })).toBe(false));
   it('must be there for a socket', () => {
-    expect(ownPage(access, { host })).toBe(false);
-    expect(ownPage(access, { host, origin: 'http://localhost:8080' })).toBe(true);
-    expect(ownPage(access, { origin: 'http://' })).toBe(false);
+    expect(hasAllowedOrigin(access, { host })).toBe(false);
+    expect(hasAllowedOrigin(access, { host, origin: 'http://localhost:8080' })).toBe(true);
+    expect(hasAllowedOrigin(access, { origin: 'http://' })).toBe(false);
   });
   it.each([
     ['lab.example:443', 'https://lab.example', 'a proxy names the default port, which browsers leave out'],
     ['lab.example:80', 'http://lab.example', 'the same without TLS'],
     ['127.0.0.1:8080', 'https://lab.example', 'a proxy asks us by our address'],
-  ])('of %s may be %s: %s', (host, origin) => expect(ownPage(access, { host, origin })).toBe(true));
+  ])('of %s may be %s: %s', (host, origin) => expect(hasAllowedOrigin(access, { host, origin })).toBe(true));
   it.each([
     ['lab.example:8080', 'http://lab.example'],
     ['127.0.0.1:8080', 'http://lab.example'],
@@ -71,7 +71,7 @@ describe('the origin of a command', () => {
     ['127.0.0.1:8080', 'https://evil.example@lab.example'],
     ['127.0.0.1:8080', 'https://evil.example/lab.example'],
     ['127.0.0.1:8080', 'http://127.0.0.1'],
-  ])('of %s may not be %s', (host, origin) => expect(ownPage(access, { host, origin })).toBe(false));
+  ])('of %s may not be %s', (host, origin) => expect(hasAllowedOrigin(access, { host, origin })).toBe(false));
 });
 
 it('a path is the same whether or not a proxy takes the first part of it away', () => {
@@ -92,13 +92,13 @@ describe('tokens', () => {
     for (const wrong of [undefined, '', 'operator', 'operator-operator-', 'Operator-operator']) expect(mayCommand(access, wrong)).toBe(false);
   });
   it('are asked of viewers only where there is one for them', () => {
-    expect(mayWatch(access, undefined)).toBe(true);
+    expect(mayView(access, undefined)).toBe(true);
     const closed = { ...access, viewerToken: 'viewer-viewer-viewer' };
-    expect([undefined, 'x', 'viewer-viewer-viewer', 'operator-operator'].map((token) => mayWatch(closed, token))).toEqual([false, false, true, true]);
+    expect([undefined, 'x', 'viewer-viewer-viewer', 'operator-operator'].map((token) => mayView(closed, token))).toEqual([false, false, true, true]);
     expect(mayCommand(closed, 'viewer-viewer-viewer')).toBe(false);
   });
   it('come in an Authorization header', () => {
-    expect(bearer({ authorization: 'Bearer abc-DEF_1' })).toBe('abc-DEF_1');
-    for (const authorization of ['abc', 'Basic abc', 'Bearer a b', 'Bearer ']) expect(bearer({ authorization })).toBeUndefined();
+    expect(bearerTokenOf({ authorization: 'Bearer abc-DEF_1' })).toBe('abc-DEF_1');
+    for (const authorization of ['abc', 'Basic abc', 'Bearer a b', 'Bearer ']) expect(bearerTokenOf({ authorization })).toBeUndefined();
   });
 });

@@ -3,19 +3,19 @@
  * and finds nobody guilty of having been heard late.
  */
 import { describe, expect, it } from 'vitest';
-import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
-import type { Watched } from '../../../services/console/monitor/watched.ts';
+import { Monitor } from '../../../services/console/monitor/control-room.ts';
+import type { NodeRecord } from '../../../services/console/monitor/watched.ts';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
-import { uniform } from '../../../shared/faults/delay.ts';
+import { uniformDelay } from '../../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
 import { lockNames } from '../../../shared/locks/index.ts';
 import { nodeId } from '../../../shared/protocol.ts';
-import type { Deed } from '../../../shared/scenario/scenario.ts';
-import { play } from '../../../shared/sim/play.ts';
+import type { TimelineEntry } from '../../../shared/scenario/scenario.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 import { milliseconds, ppm, seconds } from '../../../shared/time.ts';
-import { mutexOf } from '../../../shared/tuning.ts';
+import { mutexConfigOf } from '../../../shared/tuning.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const right = { offset: milliseconds(0), drift: ppm(0) };
@@ -24,11 +24,11 @@ const cluster = [
   { ...right, id: nodeId(103), name: 'ledger', role: 'ledger' as const },
 ];
 const lockOf = (algorithm: MutexAlgorithm) =>
-  mutexOf({ algorithm, ledger: nodeId(103), workload: { think: milliseconds(60), shortest: milliseconds(1), longest: milliseconds(5) } });
+  mutexConfigOf({ algorithm, ledger: nodeId(103), workload: { think: milliseconds(60), shortest: milliseconds(1), longest: milliseconds(5) } });
 
 /** What each node tells of its newest start, all of it or the last events only, as a real node keeps it. */
-function kept(algorithm: MutexAlgorithm, timeline: readonly Deed[], most: (name: string) => number) {
-  const { history: all } = play({
+function kept(algorithm: MutexAlgorithm, timeline: readonly TimelineEntry[], most: (name: string) => number) {
+  const { history: all } = runScenario({
     name: 'at-work',
     title: 'All want to enter, again and again.',
     seed: 7,
@@ -36,7 +36,7 @@ function kept(algorithm: MutexAlgorithm, timeline: readonly Deed[], most: (name:
     clock: 'berkeley',
     election: {},
     mutex: lockOf(algorithm),
-    delay: uniform(milliseconds(2), milliseconds(8)),
+    delay: uniformDelay(milliseconds(2), milliseconds(8)),
     loss: 0,
     span: seconds(9),
     timeline,
@@ -65,10 +65,9 @@ function calmAt(history: readonly HistoryEvent[]): number {
   return calm;
 }
 
-const fresh = (algorithm: MutexAlgorithm): ControlRoom =>
-  new ControlRoom(cluster, 'processes', { rho: ppm(200) }, electionDefaults, lockOf(algorithm));
+const fresh = (algorithm: MutexAlgorithm): Monitor => new Monitor(cluster, 'processes', { rho: ppm(200) }, electionDefaults, lockOf(algorithm));
 
-function speaking(room: ControlRoom, name: string): { tell(events: readonly HistoryEvent[]): void; upto(at: number): void; readonly node: Watched } {
+function speaking(room: Monitor, name: string): { tell(events: readonly HistoryEvent[]): void; upto(at: number): void; readonly node: NodeRecord } {
   const node = room.nodes.find((n) => n.name === name) ?? expect.fail(name);
   return {
     node,
@@ -82,7 +81,7 @@ function speaking(room: ControlRoom, name: string): { tell(events: readonly Hist
 }
 
 /** One node after the other tells what it keeps, and a picture is drawn after each. */
-function hear(algorithm: MutexAlgorithm, told: ReadonlyMap<string, readonly HistoryEvent[]>, end: number, order = [...told.keys()]): ControlRoom {
+function hear(algorithm: MutexAlgorithm, told: ReadonlyMap<string, readonly HistoryEvent[]>, end: number, order = [...told.keys()]): Monitor {
   const room = fresh(algorithm);
   const cast = order.map((name) => ({ name, ...speaking(room, name) }));
   cast.forEach(({ name, tell }, i) => {
@@ -98,10 +97,10 @@ function hear(algorithm: MutexAlgorithm, told: ReadonlyMap<string, readonly Hist
   return room;
 }
 
-const guilty = (room: ControlRoom) => room.snapshot.state.verdicts.filter(({ verdict }) => verdict === 'bug');
-const found = (room: ControlRoom, rule: string): string | undefined => room.snapshot.state.verdicts.find((v) => v.rule === rule)?.verdict;
+const guilty = (room: Monitor) => room.snapshot.state.verdicts.filter(({ verdict }) => verdict === 'bug');
+const found = (room: Monitor, rule: string): string | undefined => room.snapshot.state.verdicts.find((v) => v.rule === rule)?.verdict;
 
-const returns: readonly Deed[] = [
+const returns: readonly TimelineEntry[] = [
   { at: seconds(3), verb: 'kill', node: 'master' },
   { at: seconds(5), verb: 'restart', node: 'master' },
 ];

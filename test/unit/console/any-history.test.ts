@@ -1,7 +1,7 @@
 /** Nodes that tell anything that an event may say, in any order: whatever the rules make of it, the control room goes on. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import { Monitor } from '../../../services/console/monitor/control-room.ts';
 import { decodeNodeFrame } from '../../../services/console/protocol/node-frames.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
 import { mutexDefaults } from '../../../shared/locks/config.ts';
@@ -30,7 +30,7 @@ it('is survived', () => {
       fc.array(said, { minLength: 50, maxLength: 300 }),
       fc.constantFrom('central-lease', 'maekawa', 'raymond', 'lamport'),
       (course, algorithm) => {
-        const room = new ControlRoom(cluster, 'processes', { rho: ppm(200) }, electionDefaults, {
+        const room = new Monitor(cluster, 'processes', { rho: ppm(200) }, electionDefaults, {
           ...mutexDefaults,
           algorithm,
           fencing: true,

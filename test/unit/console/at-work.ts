@@ -1,11 +1,11 @@
 /** A simulated cluster whose nodes tell the control room what they do, as real ones would. */
 import { expect } from 'vitest';
-import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import { Monitor } from '../../../services/console/monitor/control-room.ts';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 import { defaults as berkeley } from '../../../shared/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../shared/clocks/cristian/cristian.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
-import { uniform } from '../../../shared/faults/delay.ts';
+import { uniformDelay } from '../../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { type MutexAlgorithm, mutexDefaults } from '../../../shared/locks/config.ts';
 import { node } from '../../../shared/node.ts';
@@ -18,12 +18,12 @@ const cast = [
   ...names.map((name, i) => ({ id: nodeId(i + 1), name, role: 'member' as const })),
   { id: nodeId(103), name: 'ledger', role: 'ledger' as const },
 ];
-const delay = uniform(milliseconds(2), milliseconds(8));
+const delay = uniformDelay(milliseconds(2), milliseconds(8));
 /** As in the control room itself. */
 const drowsyUs = 1_000_000;
 
 export class Watched {
-  readonly room: ControlRoom;
+  readonly room: Monitor;
   /** Of what anybody was found guilty while the control room was too busy. */
   readonly accused: string[] = [];
   readonly #sim: Simulator;
@@ -35,7 +35,7 @@ export class Watched {
     const workload = { think: milliseconds(150), shortest: milliseconds(5), longest: milliseconds(20) };
     const mutex = { ...mutexDefaults, algorithm, ledger: nodeId(103), workload };
     const protocol = (role: 'member' | 'ledger') => node({ role, election: electionDefaults, clock: 'berkeley', cristian, berkeley, mutex });
-    this.room = new ControlRoom(cast, 'processes', { rho: ppm(200) }, electionDefaults, { ...mutex, fencing: true });
+    this.room = new Monitor(cast, 'processes', { rho: ppm(200) }, electionDefaults, { ...mutex, fencing: true });
     this.#sim = new Simulator({
       seed: 5,
       rules: [{ does: 'delay', delay }],
@@ -146,7 +146,7 @@ export class Watched {
     return this;
   }
 
-  #hear(one: ControlRoom['nodes'][number], upto: number): void {
+  #hear(one: Monitor['nodes'][number], upto: number): void {
     const now = this.#sim.now();
     const { incarnation } = this.#sim.process(one.id);
     const events = this.#untold.filter((event) => event.node === one.id && event.trueUs <= upto);

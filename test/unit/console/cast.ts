@@ -1,9 +1,9 @@
 /** A small cluster for the tests of the control room, and how its nodes speak. */
 
-import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
-import type { Watched } from '../../../services/console/monitor/watched.ts';
+import { Monitor } from '../../../services/console/monitor/control-room.ts';
+import type { NodeRecord } from '../../../services/console/monitor/watched.ts';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
-import type { ClockLine } from '../../../shared/oracle.ts';
+import type { ClockSegment } from '../../../shared/oracle.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { ppm } from '../../../shared/time.ts';
 
@@ -14,13 +14,13 @@ export const cluster = [
   { id: nodeId(101), name: 'mobile', role: 'device' as const },
 ];
 
-export const newRoom = (rho = 200): ControlRoom => new ControlRoom(cluster, 'processes', { rho: ppm(rho) });
+export const newRoom = (rho = 200): Monitor => new Monitor(cluster, 'processes', { rho: ppm(rho) });
 
 /** Numbers without their brands. */
 type Loose<T> = { readonly [K in keyof T]?: T[K] extends number | undefined ? number : T[K] extends number | null ? number | null : T[K] };
 
 /** A follower of node 5 that claims its offset to be 0 within a millisecond. */
-const line = (change: Loose<ClockLine> = {}): Loose<ClockLine> => ({
+const line = (change: Loose<ClockSegment> = {}): Loose<ClockSegment> => ({
   trueUs: 0,
   errorUs: 0,
   ratePpm: 0,
@@ -39,16 +39,16 @@ const line = (change: Loose<ClockLine> = {}): Loose<ClockLine> => ({
 });
 
 export interface Speaker {
-  readonly node: Watched;
+  readonly node: NodeRecord;
   /** Says hello as this incarnation. */
   hello(incarnation?: number, bootId?: string): void;
   event(kind: string, fields: Readonly<Record<string, unknown>>, seq?: number): void;
-  bend(change: Loose<ClockLine>): void;
+  bend(change: Loose<ClockSegment>): void;
   upto(trueUs: number, nowUs?: number, messages?: Readonly<Record<string, number>>, awaits?: readonly number[]): void;
 }
 
 /** Speaks for one node of the room. */
-export function speaker(room: ControlRoom, name: string): Speaker {
+export function speaker(room: Monitor, name: string): Speaker {
   const node = room.nodes.find((n) => n.name === name);
   if (node === undefined) throw new Error(`no node ${name}`);
   let seq = 0;
@@ -88,7 +88,7 @@ export function speaker(room: ControlRoom, name: string): Speaker {
 }
 
 /** Every node up but those that come later, master leading with a perfect clock, the others with the errors given. */
-export function steady(room: ControlRoom, errors: Readonly<Record<string, number>>, ...later: readonly string[]): Readonly<Record<string, Speaker>> {
+export function steady(room: Monitor, errors: Readonly<Record<string, number>>, ...later: readonly string[]): Readonly<Record<string, Speaker>> {
   const speakers = Object.fromEntries(cluster.map(({ name }) => [name, speaker(room, name)]));
   for (const [name, s] of Object.entries(speakers)) {
     if (later.includes(name)) continue;

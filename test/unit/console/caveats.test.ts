@@ -1,6 +1,6 @@
 /** What is said above everything else: on which truth the numbers stand, and that versions are mixed. */
 import { describe, expect, it } from 'vitest';
-import { apartUs, caveatsOf } from '../../../services/console/protocol/caveats.ts';
+import { caveatsOf, maxHostSkewUs } from '../../../services/console/protocol/caveats.ts';
 import type { HostView } from '../../../services/console/protocol/live-frames.ts';
 
 const host = (maximumUs: number | null, source: HostView['source'] = 'chronyd'): HostView => ({
@@ -12,7 +12,7 @@ const host = (maximumUs: number | null, source: HostView['source'] = 'chronyd'):
 
 describe('what is said of the truth', () => {
   it('is nothing on one host', () => {
-    expect(apartUs([host(null, 'counter')])).toBe(0);
+    expect(maxHostSkewUs([host(null, 'counter')])).toBe(0);
     expect(caveatsOf({ hosts: [host(null, 'counter')], builds: [] })).toEqual([]);
   });
 
@@ -22,7 +22,7 @@ describe('what is said of the truth', () => {
     ['one that nobody keeps', [host(1_000), host(null, 'unknown')], Number.POSITIVE_INFINITY, 'true time is unknown'],
     ['counters that mean nothing elsewhere', [host(null, 'counter'), host(null, 'counter')], Number.POSITIVE_INFINITY, 'set TRUE_TIME=hosts'],
   ])('of %s', (_, hosts, apart, says) => {
-    expect(apartUs(hosts)).toBe(apart);
+    expect(maxHostSkewUs(hosts)).toBe(apart);
     expect(caveatsOf({ hosts, builds: [] })).toEqual([expect.stringContaining(says)]);
   });
 

@@ -1,17 +1,17 @@
 /** What an operator may ask for, who does it, and what is answered where nobody can. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { operator as operate, parseCommand } from '../../../services/console/control/commands.ts';
-import { type Act, outside, type Tell } from '../../../services/console/control/outside.ts';
-import { playable } from '../../../services/console/control/timelines.ts';
-import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import { createCommandRouter as operate, parseCommand } from '../../../services/console/control/commands.ts';
+import { createProcessControl, type RunProcessCommand, type SendCommand } from '../../../services/console/control/outside.ts';
+import { runnableScenarios } from '../../../services/console/control/timelines.ts';
+import { Monitor } from '../../../services/console/monitor/control-room.ts';
 import { ppm } from '../../../shared/time.ts';
 import { cluster, newRoom, steady } from './cast.ts';
 
-const nobody: Tell = () => Promise.resolve({ ok: false, error: 'is down' });
-const operator = (room: ControlRoom, act: Act | undefined, tell: Tell) =>
+const nobody: SendCommand = () => Promise.resolve({ ok: false, error: 'is down' });
+const operator = (room: Monitor, act: RunProcessCommand | undefined, tell: SendCommand) =>
   operate(
     room,
-    outside(
+    createProcessControl(
       room,
       () => 0,
       tell,
@@ -53,7 +53,7 @@ describe('an outside verb', () => {
     ['number', 5],
   ])('reaches the launcher with a node by %s', async (_, node) => {
     const acts: unknown[] = [];
-    const act: Act = (...args) => {
+    const act: RunProcessCommand = (...args) => {
       acts.push(args);
       return Promise.resolve({ ok: true });
     };
@@ -64,11 +64,11 @@ describe('an outside verb', () => {
 
   it('is done by a container to itself, as far as it can, and is a line to type beyond that', async () => {
     const told: unknown[] = [];
-    const tell: Tell = (node, verb, args) => {
+    const tell: SendCommand = (node, verb, args) => {
       told.push([node.name, verb, ...args]);
       return Promise.resolve({ ok: node.name !== 'mit', error: 'mit is down' });
     };
-    const { execute: perform, executors: ways } = operator(new ControlRoom(cluster, 'docker', { rho: ppm(200) }), undefined, tell);
+    const { execute: perform, executors: ways } = operator(new Monitor(cluster, 'docker', { rho: ppm(200) }), undefined, tell);
     expect(ways()).toMatchObject({ kill: 'inside', restart: 'inside', pause: 'inside', resume: 'line', elect: 'inside', heal: 'inside' });
     expect(await perform(command('resume', 'kmc'))).toMatchObject({ ok: false, error: 'run: docker compose unpause kmc' });
     expect(await perform(command('restart', 'mit'))).toMatchObject({ ok: false, error: 'run: docker compose restart mit' });
@@ -153,7 +153,7 @@ it('a command for another term than the one that lasts is not carried out', asyn
 
 it('an inside verb is told to the node, without its name', async () => {
   const told: unknown[] = [];
-  const tell: Tell = (node, verb, args) => {
+  const tell: SendCommand = (node, verb, args) => {
     told.push([node.name, verb, args]);
     return Promise.resolve({ ok: true });
   };
@@ -209,7 +209,7 @@ describe('a timeline', () => {
   function begin() {
     const room = newRoom();
     const told: string[] = [];
-    const tell: Tell = (node, verb, args) => {
+    const tell: SendCommand = (node, verb, args) => {
       told.push([verb, node.name, ...args].join(' '));
       return Promise.resolve({ ok: true });
     };
@@ -252,7 +252,7 @@ describe('a timeline', () => {
       error: expect.stringContaining('whose nodes are here'),
     });
     const lab = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop', 'ledger'].map((name) => ({ name }));
-    expect(playable(lab).map(({ name }) => name)).toContain('coordinator-killed');
+    expect(runnableScenarios(lab).map(({ name }) => name)).toContain('coordinator-killed');
   });
 });
 
@@ -266,7 +266,7 @@ describe('scramble', () => {
       node.upto(200_000);
     }
     room.tick(200_000);
-    const tell = vi.fn<Tell>(({ name }) => Promise.resolve(name === failing ? { ok: false, error: `${name} does not answer` } : { ok: true }));
+    const tell = vi.fn<SendCommand>(({ name }) => Promise.resolve(name === failing ? { ok: false, error: `${name} does not answer` } : { ok: true }));
     return {
       perform: operator(room, undefined, tell).execute,
       told: () => tell.mock.calls.map(([{ name }, verb, args]) => [verb, name, ...args].join(' ')),
@@ -317,7 +317,7 @@ it.each([
   [['elect', '--from', 'MIT'], 'mit elect'],
   [['switch', 'master', '--mutex', 'Ricart_Agrawala'], 'master switch mutex=ricart-agrawala'],
 ])('the API reads %j as a timeline does', async ([verb = '', ...args], expected) => {
-  const tell = vi.fn<Tell>(() => Promise.resolve({ ok: true }));
+  const tell = vi.fn<SendCommand>(() => Promise.resolve({ ok: true }));
   expect(await operator(newRoom(), undefined, tell).execute(command(verb, ...args))).toEqual({ ok: true, understood: true });
   expect(tell.mock.calls.map(([{ name }, told, values]) => [name, told, ...values].join(' '))).toEqual([expected]);
 });

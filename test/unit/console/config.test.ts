@@ -6,7 +6,7 @@ import { afterAll, expect, it } from 'vitest';
 import { readConfig } from '../../../services/console/config.ts';
 import { writeHistory } from '../../../shared/formats/history.ts';
 import { replayOf } from '../../../shared/replay/replay.ts';
-import { assumedBy } from '../../../shared/scenario/scenario.ts';
+import { clockAssumptionsOf } from '../../../shared/scenario/scenario.ts';
 import { historyIn } from '../../released-history.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
@@ -95,7 +95,7 @@ it.each([
   const config = configWith({ SETTLE_MS: '3000', WAIT_FOR_PROMETHEUS });
   expect(config.recorded).toMatchObject({ berkeley: { settle: 3e6 }, cristian: { settle: 3e6 } });
   expect(config.clocks.progress).toMatchObject({ settle });
-  expect(assumedBy(replayed(config)).progress).toMatchObject({ settle });
+  expect(clockAssumptionsOf(replayed(config)).progress).toMatchObject({ settle });
 });
 
 it.each([

@@ -1,17 +1,17 @@
 /** What the live judge finds of elections, of nodes that are killed and of nodes that are silent for a while. */
 import { describe, expect, it } from 'vitest';
-import type { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import type { Monitor } from '../../../services/console/monitor/control-room.ts';
 import type { VerdictView } from '../../../services/console/protocol/live-frames.ts';
 import { newRoom, type Speaker, speaker } from './cast.ts';
 
 const names = ['kmc', 'mit', 'master'] as const;
 type Cast = Readonly<Record<(typeof names)[number], Speaker>>;
 
-const found = (room: ControlRoom, rule: string): VerdictView | undefined => room.snapshot.state.verdicts.find((v) => v.rule === rule);
+const found = (room: Monitor, rule: string): VerdictView | undefined => room.snapshot.state.verdicts.find((v) => v.rule === rule);
 const termOf = (node: number, number = 1) => ({ number, node, incarnation: 1 });
 
 /** All members follow master from 50 ms on. */
-function following(room: ControlRoom): Cast {
+function following(room: Monitor): Cast {
   const cast = Object.fromEntries(names.map((name) => [name, speaker(room, name)])) as unknown as Cast;
   for (const s of Object.values(cast)) {
     s.hello();
@@ -23,7 +23,7 @@ function following(room: ControlRoom): Cast {
   return cast;
 }
 
-function pass(room: ControlRoom, speakers: readonly Speaker[], at: number): void {
+function pass(room: Monitor, speakers: readonly Speaker[], at: number): void {
   for (const s of speakers) s.upto(at);
   room.tick(at);
 }
@@ -89,7 +89,7 @@ describe('a cluster that agrees', () => {
 });
 
 describe('the last election', () => {
-  const last = (room: ControlRoom) => room.snapshot.state.elections.last;
+  const last = (room: Monitor) => room.snapshot.state.elections.last;
   const frame = (kind: string, number: number) => (kind === 'bully.coordinator' ? { kind, term: termOf(2, number) } : { kind, number });
 
   /** From one to the other, and there a millisecond later. */

@@ -1,10 +1,10 @@
 /** A lasting suspicion of a running member is a bug only if nothing kept its heartbeats from arriving. */
 import { expect, it } from 'vitest';
-import type { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import type { Monitor } from '../../../services/console/monitor/control-room.ts';
 import { newRoom, speaker } from './cast.ts';
 
 /** kmc and master suspect mit from 5 s on. `disturb` runs at 4 s. */
-function verdictAfter(disturb: (mit: ReturnType<typeof speaker>, room: ControlRoom) => unknown, isPaused = false, room = newRoom()) {
+function verdictAfter(disturb: (mit: ReturnType<typeof speaker>, room: Monitor) => unknown, isPaused = false, room = newRoom()) {
   const [kmc, mit, master] = [speaker(room, 'kmc'), speaker(room, 'mit'), speaker(room, 'master')];
   for (const member of [kmc, mit, master]) {
     member.hello();

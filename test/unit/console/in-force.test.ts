@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { InForce } from '../../../services/console/monitor/in-force.ts';
+import { ActiveFaults } from '../../../services/console/monitor/in-force.ts';
 
 describe('a node that was paused', () => {
-  const paused = (): InForce => {
-    const faults = new InForce();
+  const paused = (): ActiveFaults => {
+    const faults = new ActiveFaults();
     faults.at(10_000_000);
     faults.begin({ verb: 'pause', args: ['kmc'], untilUs: null });
     return faults;

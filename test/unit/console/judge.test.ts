@@ -1,13 +1,13 @@
 /** What the live judge finds, and when it says that it cannot know. */
 import { describe, expect, it } from 'vitest';
-import type { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import type { Monitor } from '../../../services/console/monitor/control-room.ts';
 import type { VerdictView } from '../../../services/console/protocol/live-frames.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { newRoom, type Speaker, steady } from './cast.ts';
 
-const verdict = (room: ControlRoom, rule: string): VerdictView | undefined => room.snapshot.state.verdicts.find((v) => v.rule === rule);
+const verdict = (room: Monitor, rule: string): VerdictView | undefined => room.snapshot.state.verdicts.find((v) => v.rule === rule);
 
-function all(speakers: Readonly<Record<string, Speaker>>, room: ControlRoom, at: number): void {
+function all(speakers: Readonly<Record<string, Speaker>>, room: Monitor, at: number): void {
   for (const { node, upto } of Object.values(speakers)) if (node.connected) upto(at);
   room.tick(at);
 }
@@ -82,7 +82,7 @@ describe('clock.bound', () => {
 
 describe('clock.bound of a node that told nothing for a while', () => {
   /** Everyone but `silent` tells each second up to five, while the leader slews back for four seconds, and then forth. */
-  function silence(room: ControlRoom, cast: Readonly<Record<string, Speaker>>, silent: Speaker | undefined): void {
+  function silence(room: Monitor, cast: Readonly<Record<string, Speaker>>, silent: Speaker | undefined): void {
     for (let at = 1_000_000; at <= 5_500_000; at += 500_000) {
       if (at === 1_000_000) cast.master?.bend({ trueUs: at, ratePpm: -500, boundUs: 0 });
       if (at === 5_000_000) cast.master?.bend({ trueUs: at, ratePpm: 500, errorUs: -2_000, boundUs: 0 });

@@ -1,7 +1,7 @@
 /** What is done to the links of a whole cluster reaches every node, also those that were away meanwhile. */
 import { expect, it } from 'vitest';
 import { LinkFaults } from '../../../services/console/control/link-faults.ts';
-import type { Tell } from '../../../services/console/control/outside.ts';
+import type { SendCommand } from '../../../services/console/control/outside.ts';
 import { newRoom } from './cast.ts';
 
 const room = newRoom();
@@ -11,7 +11,7 @@ function begin(): { readonly links: LinkFaults; readonly said: string[]; readonl
   let now = 0;
   const said: string[] = [];
   const away = new Set<string>();
-  const tell: Tell = (node, verb, args) => {
+  const tell: SendCommand = (node, verb, args) => {
     if (away.has(node.name)) return Promise.resolve({ ok: false, error: 'is down' });
     if (node === mit) said.push([verb, ...args].join(' '));
     return Promise.resolve({ ok: true });

@@ -2,7 +2,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import { Monitor } from '../../../services/console/monitor/control-room.ts';
 import { HistoryRing } from '../../../services/console/monitor/history-ring.ts';
 import { decodeNodeFrame } from '../../../services/console/protocol/node-frames.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
@@ -21,7 +21,7 @@ const heapMiB = (): number => {
 const eachSecond = 50;
 
 /** As the real one, with less room, so that it is full sooner. */
-class SmallRoom extends ControlRoom {
+class SmallRoom extends Monitor {
   override readonly history = new HistoryRing(2 * 1024 * 1024);
 }
 

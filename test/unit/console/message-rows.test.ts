@@ -1,7 +1,7 @@
 /** Single messages in short: what each row says, when it is said, and what is left out where there are too many. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { MessageRows } from '../../../services/console/monitor/message-rows.ts';
-import { columns, fates } from '../../../services/console/protocol/fates.ts';
+import { messageColumns, messageRowOutcomes } from '../../../services/console/protocol/fates.ts';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 
 let rows: MessageRows;
@@ -38,9 +38,9 @@ const received = (from: number, to: number, trueUs: number, sentLamport: number,
 function told(sinceUs = 0): readonly Readonly<Record<string, unknown>>[] {
   const frame = rows.after(sinceUs);
   if (frame === undefined) return [];
-  return Array.from({ length: frame.rows.length / columns.length }, (_, i) => {
-    const row = Object.fromEntries(columns.map((column, k) => [column, frame.rows[i * columns.length + k] as number]));
-    return { ...row, kind: frame.kinds[row.kind ?? -1], fate: fates[row.fate ?? -1] };
+  return Array.from({ length: frame.rows.length / messageColumns.length }, (_, i) => {
+    const row = Object.fromEntries(messageColumns.map((column, k) => [column, frame.rows[i * messageColumns.length + k] as number]));
+    return { ...row, kind: frame.kinds[row.kind ?? -1], fate: messageRowOutcomes[row.fate ?? -1] };
   });
 }
 

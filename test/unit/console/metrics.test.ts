@@ -1,13 +1,13 @@
 /** What the console exports is what its page shows: the same picture, the same verdicts, at the same instant. */
 import { describe, expect, it } from 'vitest';
-import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import { Monitor } from '../../../services/console/monitor/control-room.ts';
 import { consoleMetrics } from '../../../services/console/server/metrics.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
 import { ppm } from '../../../shared/time.ts';
 import { cluster, steady } from './cast.ts';
 
 function exported() {
-  const room = new ControlRoom(cluster, 'processes', { rho: ppm(200) }, electionDefaults);
+  const room = new Monitor(cluster, 'processes', { rho: ppm(200) }, electionDefaults);
   const scrape = consoleMetrics(room, { viewers: () => 2, dropped: () => 7 }, { version: '1', url: 'http://localhost:8080' });
   const value = async (series: string) =>
     (await scrape.text())

@@ -1,24 +1,24 @@
 /** What the console keeps for pages that are opened later. */
 import { describe, expect, it } from 'vitest';
-import type { ControlRoom } from '../../../services/console/monitor/control-room.ts';
-import { Past } from '../../../services/console/monitor/past.ts';
-import type { Picture } from '../../../services/console/monitor/picture.ts';
+import type { Monitor } from '../../../services/console/monitor/control-room.ts';
+import { RecentCurves } from '../../../services/console/monitor/past.ts';
+import type { Snapshot } from '../../../services/console/monitor/picture.ts';
 import type { NodeView } from '../../../services/console/protocol/live-frames.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import { newRoom, type Speaker, steady } from './cast.ts';
 
-function reach(room: ControlRoom, cast: Readonly<Record<string, Speaker>>, at: number): void {
+function reach(room: Monitor, cast: Readonly<Record<string, Speaker>>, at: number): void {
   for (const { upto } of Object.values(cast)) upto(at);
   room.tick(at);
 }
 
 /** A picture of `nodes` clocks, all of which are `at` ahead. */
-const drawn = (at: number, nodes: number): Picture => ({
+const drawn = (at: number, nodes: number): Snapshot => ({
   atUs: at as TrueTime,
   up: new Set(),
   state: {
     nodes: Array.from({ length: nodes }, () => ({ up: true, clock: { errorUs: at, offsetUs: 5, trueOffsetUs: 2, boundUs: 9 } }) as NodeView),
-  } as unknown as Picture['state'],
+  } as unknown as Snapshot['state'],
 });
 
 describe('the past of a room', () => {
@@ -63,7 +63,7 @@ describe('the past of a room', () => {
 
 describe('a long past', () => {
   it('is a minute long', () => {
-    const past = new Past();
+    const past = new RecentCurves();
     for (let at = 100_000; at <= 90_000_000; at += 100_000) past.addSnapshot(drawn(at, 1));
     const { atUs, nodes } = past.frame();
     expect([atUs[0], atUs.at(-1), atUs.length]).toEqual([30_000_000, 90_000_000, 601]);
@@ -71,7 +71,7 @@ describe('a long past', () => {
   });
 
   it('is forgotten where nothing was drawn for a minute', () => {
-    const past = new Past();
+    const past = new RecentCurves();
     for (const at of [1, 2, 100_000_000]) past.addSnapshot(drawn(at, 1));
     expect(past.frame().atUs).toEqual([100_000_000]);
   });
@@ -81,7 +81,7 @@ describe('a long past', () => {
     [16, 2],
     [100, 7],
   ])('of %i nodes is sent with every moment of %i, the newest among them, and is far below what may be sent', (nodes, every) => {
-    const past = new Past();
+    const past = new RecentCurves();
     for (let at = 1_000_000_000_000; at < 1_000_060_000_000; at += 100_000) past.addSnapshot(drawn(at, nodes));
     past.addSnapshot(drawn(1_000_060_000_000, nodes));
     const { atUs } = past.frame();

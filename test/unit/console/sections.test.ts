@@ -1,6 +1,6 @@
 /** Who is inside the critical section at the instant of a picture, for whom the others wait, and what the ledger holds. */
 import { describe, expect, it } from 'vitest';
-import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import { Monitor } from '../../../services/console/monitor/control-room.ts';
 import { mutexDefaults } from '../../../shared/locks/config.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { ppm } from '../../../shared/time.ts';
@@ -11,7 +11,7 @@ const names = [...cluster.map(({ name }) => name), 'ledger'];
 
 function begin() {
   const withLedger = [...cluster, { id: nodeId(103), name: 'ledger', role: 'ledger' as const }];
-  const room = new ControlRoom(withLedger, 'processes', { rho: ppm(200) }, undefined, { ...mutexDefaults, fencing: true });
+  const room = new Monitor(withLedger, 'processes', { rho: ppm(200) }, undefined, { ...mutexDefaults, fencing: true });
   const speakers = Object.fromEntries(names.map((name) => [name, speaker(room, name)]));
   for (const [name, s] of Object.entries(speakers)) {
     s.hello();

@@ -1,12 +1,12 @@
 /** The switches that a console reports for saved histories. */
 import { expect, it } from 'vitest';
-import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
+import { Monitor } from '../../../services/console/monitor/control-room.ts';
 import { cluster, speaker } from './cast.ts';
 
 const choice = { election: 'ring', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'raymond' };
 
 function consoleThatStartsAfter(number) {
-  const room = new ControlRoom(cluster, 'processes', { rho: 200 }, undefined, undefined, { origin: { release: '0.2.0', config: {} } });
+  const room = new Monitor(cluster, 'processes', { rho: 200 }, undefined, undefined, { origin: { release: '0.2.0', config: {} } });
   const hello = {
     type: 'hello',
     bootId: 'a',

@@ -4,8 +4,8 @@
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ControlRoom } from '../../../services/console/monitor/control-room.ts';
-import { decodeNodeFrame, type Speaker } from '../../../services/console/protocol/node-frames.ts';
+import { Monitor } from '../../../services/console/monitor/control-room.ts';
+import { decodeNodeFrame, type FrameSender } from '../../../services/console/protocol/node-frames.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
 import { mutexDefaults } from '../../../shared/locks/config.ts';
 import { nodeId } from '../../../shared/protocol.ts';
@@ -15,7 +15,7 @@ import { arbitrary } from '../../fuzz/arbitrary.ts';
 import { places, put } from '../../fuzz/places.ts';
 import { cluster, steady } from './cast.ts';
 
-const kmc: Speaker = {
+const kmc: FrameSender = {
   node: 1,
   cluster: new Map(cluster.map(({ id, role }) => [id, role])),
   wallUs: Date.UTC(2026, 0) * 1_000,
@@ -26,7 +26,7 @@ const kmc: Speaker = {
 const others: readonly unknown[] = [undefined, null, 'x', -1.5, {}, [], true, Number.MAX_SAFE_INTEGER];
 
 const room = () =>
-  new ControlRoom(cluster, 'processes', { rho: ppm(200) }, electionDefaults, {
+  new Monitor(cluster, 'processes', { rho: ppm(200) }, electionDefaults, {
     ...mutexDefaults,
     algorithm: 'central',
     ledger: nodeId(101),
@@ -83,8 +83,8 @@ it('is no matter of who speaks: a node tells what others said to it', () => {
 
 describe('true time', () => {
   const event = { ...whole('node.stopped'), seq: 1, trueUs: 5_000_000 };
-  const events = (speaker: Partial<Speaker>) => decodeNodeFrame(JSON.stringify({ type: 'events', events: [event] }), { ...kmc, ...speaker });
-  const upto = (speaker: Partial<Speaker>) =>
+  const events = (speaker: Partial<FrameSender>) => decodeNodeFrame(JSON.stringify({ type: 'events', events: [event] }), { ...kmc, ...speaker });
+  const upto = (speaker: Partial<FrameSender>) =>
     decodeNodeFrame(JSON.stringify({ type: 'upto', trueUs: 5_000_000, messages: {} }), { ...kmc, ...speaker });
 
   it('of another host is told as the own clock shows it', () => {

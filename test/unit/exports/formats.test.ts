@@ -7,11 +7,11 @@ import { maxMermaidLength } from '../../../shared/exports/mermaid.ts';
 import { lightPalette } from '../../../shared/exports/palette.ts';
 import { plotWidth } from '../../../shared/exports/svg.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
-import { play } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 
 function excerptOf(name) {
   const scenario = scenarios.find((one) => one.name === name);
-  const { history: events, from } = play(scenario);
+  const { history: events, from } = runScenario(scenario);
   return { events, nodes: scenario.nodes, fromUs: from, untilUs: from + scenario.span };
 }
 const paused = excerptOf('holder-paused');

@@ -2,14 +2,14 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { exportFormats } from '../../../shared/exports/formats.ts';
-import { report } from '../../../shared/report/report.ts';
+import { formatRunReport } from '../../../shared/report/report.ts';
 import { printable } from '../../../shared/report/transcript.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
-import { judge } from '../../../shared/scenario/scenario.ts';
-import { play } from '../../../shared/sim/play.ts';
+import { checkRun } from '../../../shared/scenario/scenario.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 
-const run = play(scenarios.find(({ name }) => name === 'lab-sheet-average'));
-const judgement = judge(run);
+const run = runScenario(scenarios.find(({ name }) => name === 'lab-sheet-average'));
+const judgement = checkRun(run);
 const count = run.scenario.nodes.length;
 const plainNames = run.scenario.nodes.map(({ name }) => name);
 
@@ -116,7 +116,7 @@ it('the report has the same number of lines for any names and titles, and no con
     const { events: history, nodes } = renamed(names);
     const scenario = { ...run.scenario, nodes, name: names[0], title: names[1], labSheet: undefined };
     const verdicts = judgement.verdicts.map((verdict) => ({ ...verdict, detail: names.join() }));
-    return report({ ...run, scenario, history }, { ...judgement, verdicts }, { withTranscript: true });
+    return formatRunReport({ ...run, scenario, history }, { ...judgement, verdicts }, { withTranscript: true });
   };
   const { length } = reportOf(plainNames);
   forAllNames((names) => {

@@ -2,11 +2,11 @@
 import { expect, it } from 'vitest';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { digestOf, proseFields } from '../../../shared/sim/digest.ts';
-import { play } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 import { text } from '../../../shared/wire/event-schema.ts';
 import { events } from '../../../shared/wire/events.ts';
 
-const history = play(scenarios.find(({ name }) => name === 'coordinator-killed')).history;
+const history = runScenario(scenarios.find(({ name }) => name === 'coordinator-killed')).history;
 const digest = digestOf(history);
 
 it('leaves out every field of free text, except the name and role of a node', () => {

@@ -3,18 +3,18 @@ import { describe, expect, it } from 'vitest';
 import { writeHistory } from '../../../shared/formats/history.ts';
 import { readHistory } from '../../../shared/formats/history-reader.ts';
 import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
-import { judgeReplay, replayOf } from '../../../shared/replay/replay.ts';
+import { checkReplay, replayOf } from '../../../shared/replay/replay.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
-import { scenarioOf } from '../../../shared/scenario/file/reader.ts';
-import { judge } from '../../../shared/scenario/scenario.ts';
-import { play } from '../../../shared/sim/play.ts';
+import { readScenario } from '../../../shared/scenario/file/reader.ts';
+import { checkRun } from '../../../shared/scenario/scenario.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 import { historyIn } from '../../released-history.ts';
 
-const named = (name) => play(scenarios.find((scenario) => scenario.name === name));
-const recordOf = (run) => scenarioRunRecord(run, judge(run), { release: '0.2.0', runtime: 'simulator', seed: 1 });
+const named = (name) => runScenario(scenarios.find((scenario) => scenario.name === name));
+const recordOf = (run) => scenarioRunRecord(run, checkRun(run), { release: '0.2.0', runtime: 'simulator', seed: 1 });
 const textOf = (lines) => lines.map((line) => `${JSON.stringify(line)}\n`).join('');
 const errorOf = (text) => readHistory(text, 'h.jsonl').error;
-const verdictsOf = (text) => Object.fromEntries(judgeReplay(replayOf(historyIn(text))).verdicts.map(({ rule, verdict }) => [rule, verdict]));
+const verdictsOf = (text) => Object.fromEntries(checkReplay(replayOf(historyIn(text))).verdicts.map(({ rule, verdict }) => [rule, verdict]));
 
 // JSON has no negative zero.
 const played = named('lab-sheet-average');
@@ -46,13 +46,13 @@ describe('version 3', () => {
     ['a drift beyond what the wire allows', { nodes: { a: { drift: '2000000ppm' }, b: null } }],
     ['a negative duration', { tuning: { berkeley: { gamma: '-1ms' } } }],
   ])('opens if its scenario has %s', (_, fields) => {
-    const odd = play(scenarioOf({ lockstep: 1, name: 'odd', span: '1s', ...fields }).scenario);
+    const odd = runScenario(readScenario({ lockstep: 1, name: 'odd', span: '1s', ...fields }).scenario);
     expect(historyIn(writeHistory({ version: 3, run: recordOf(odd) }, odd.history)).events).toHaveLength(odd.history.length);
   });
 
   it('can have more nodes than the wire allows', () => {
     const nodes = Object.fromEntries(Array.from({ length: 66 }, (_, i) => [`n${i}`, null]));
-    const large = play(scenarioOf({ lockstep: 1, name: 'large', nodes, span: '1s' }).scenario);
+    const large = runScenario(readScenario({ lockstep: 1, name: 'large', nodes, span: '1s' }).scenario);
     expect(large.history.find(({ kind }) => kind === 'berkeley.round-finished').averaged).toHaveLength(66);
     expect(historyIn(writeHistory({ version: 3, run: recordOf(large) }, large.history)).events).toHaveLength(large.history.length);
   });
@@ -127,13 +127,13 @@ describe('version 1', () => {
 });
 
 it('a file that was cut while a node waits is checked up to its last event', () => {
-  const turns = play(
-    scenarioOf({ lockstep: 1, name: 'long', nodes: 2, election: 'bully', mutex: 'lamport', span: '20s', expect: { entries: 5 } }).scenario,
+  const turns = runScenario(
+    readScenario({ lockstep: 1, name: 'long', nodes: 2, election: 'bully', mutex: 'lamport', span: '20s', expect: { entries: 5 } }).scenario,
   );
   const lines = writeHistory({ version: 3, run: recordOf(turns) }, turns.history).split('\n');
   const file = historyIn(lines.slice(0, turns.history.findIndex(({ kind }) => kind === 'mutex.requested') + 1).join('\n'));
   expect(file.run.caveats).toEqual([`the file has ${file.events.length} events, but was written with ${turns.history.length}`]);
-  expect(judgeReplay(replayOf(file))).toMatchObject({ held: true, expectations: [] });
+  expect(checkReplay(replayOf(file))).toMatchObject({ held: true, expectations: [] });
 });
 
 describe('a real bug', () => {

@@ -2,7 +2,7 @@
 import { truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { packed, readSavedRun, unpacked, writeSavedRun } from '../../../services/web/simulation/experiment/address.ts';
+import { decodeSharedRun, encodeSharedRun, readSavedRun, writeSavedRun } from '../../../services/web/simulation/experiment/address.ts';
 import { Recording } from '../../../services/web/simulation/worker/recording.ts';
 import { exportFormats } from '../../../shared/exports/formats.ts';
 import { readHistory } from '../../../shared/formats/history-reader.ts';
@@ -61,7 +61,7 @@ describe('a saved run and a shared URL', () => {
   const withNodes = (count) => ({ scenario: { nodes: Array(count).fill(['a', 'member', 0, 0]) }, edits: [] });
 
   it.each([withEdits(limits.maxRunEdits), withNodes(limits.maxRunNodes)])('open at a limit (%#)', async (shared) => {
-    expect(await unpacked(await packed(shared))).toEqual({ ok: true, shared });
+    expect(await decodeSharedRun(await encodeSharedRun(shared))).toEqual({ ok: true, shared });
     expect(readSavedRun(writeSavedRun(shared), 'run.json')).toEqual({ ok: true, shared });
   });
 
@@ -71,7 +71,7 @@ describe('a saved run and a shared URL', () => {
     ['longer than 1,048,576 characters', { scenario: 'a'.repeat(limits.maxRunLength), edits: [] }],
     ['nested more than 64 levels', { scenario: JSON.parse(`${'{"a":'.repeat(64)}1${'}'.repeat(64)}`), edits: [] }],
   ])('are refused with: %s', async (error, shared) => {
-    expect((await unpacked(await packed(shared))).error).toContain(error);
+    expect((await decodeSharedRun(await encodeSharedRun(shared))).error).toContain(error);
     expect(readSavedRun(writeSavedRun(shared), 'run.json').error).toContain(error);
   });
 

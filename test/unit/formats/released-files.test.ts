@@ -2,9 +2,9 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { compareWithRecorded, readSavedRun, unpacked } from '../../../services/web/simulation/experiment/address.ts';
-import { prepared } from '../../../services/web/simulation/experiment/experiment.ts';
-import { parsePlace } from '../../../services/web/state/place.ts';
+import { compareWithRecorded, decodeSharedRun, readSavedRun } from '../../../services/web/simulation/experiment/address.ts';
+import { prepareExperiment } from '../../../services/web/simulation/experiment/experiment.ts';
+import { parseUrlState } from '../../../services/web/state/place.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { expectOpensWhole, historyIn } from '../../released-history.ts';
 import { lockstep } from '../../run-command.ts';
@@ -43,9 +43,9 @@ it.each(found('*/scenario-*'))('a released scenario file meets its own expectati
 
 describe('a run shared by 0.1.0', () => {
   it('opens from its URL, and says which version recorded it', async () => {
-    const { shared } = await unpacked(parsePlace(textOf('86be207/share-address.txt').trim()).run);
+    const { shared } = await decodeSharedRun(parseUrlState(textOf('86be207/share-address.txt').trim()).run);
     expect(shared).toEqual({ scenario: { nodes: 3, spanS: 4 }, edits: ['2s kill tapmi'], recorded: { release: '0.1.0' } });
-    expect(prepared(shared, scenarios).ok).toBe(true);
+    expect(prepareExperiment(shared, scenarios).ok).toBe(true);
     expect(compareWithRecorded(shared.recorded, '12345678')).toEqual({ text: 'recorded with 0.1.0, played with this version', isWarning: false });
   });
 
@@ -54,7 +54,7 @@ describe('a run shared by 0.1.0', () => {
     const { scenario, edits } = JSON.parse(text);
     const { shared } = readSavedRun(text, 'run.json');
     expect(shared).toEqual({ scenario, edits, recorded: { release: '0.1.0' } });
-    expect(prepared(shared, scenarios).edits).toHaveLength(edits.length);
+    expect(prepareExperiment(shared, scenarios).edits).toHaveLength(edits.length);
   });
 
   // A URL leaves out what is the default, so defaults are part of the format. Each line has a URL and what 0.1.0 made of it.
@@ -63,8 +63,8 @@ describe('a run shared by 0.1.0', () => {
     .split('\n')
     .map((line) => JSON.parse(line));
   it.each(urls)('has the same scenario, seed and edits: $name', async ({ url, ...expected }) => {
-    const { shared } = await unpacked(url);
-    const { scenario, errors } = prepared(shared, scenarios);
+    const { shared } = await decodeSharedRun(url);
+    const { scenario, errors } = prepareExperiment(shared, scenarios);
     expect(errors).toBeUndefined();
     expect({
       name: scenario.name,

@@ -1,6 +1,6 @@
 /** What `lab bench clock` makes of the lines that clocks leave, worked out by hand. */
 import { expect, it } from 'vitest';
-import { judged } from '../../../services/lab/bench/clock.ts';
+import { measureAccuracy } from '../../../services/lab/bench/clock.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 
@@ -20,6 +20,6 @@ it('is how far followers were from their leader at regular instants, and which o
     line(5, 2, 1_000, { offsetUs: 0, boundUs: 150 }),
   ];
   const asked = [1, 2, 3, 4].map((s) => ({ kind: 'message.sent', node: 1, to: 5, trueUs: at(s), message: { kind: 'cristian.request' } }));
-  const told = judged([...history, ...(asked as unknown as HistoryEvent[])], at(0), at(10));
+  const told = measureAccuracy([...history, ...(asked as unknown as HistoryEvent[])], at(0), at(10));
   expect(told).toEqual({ meanUs: 125, p95Us: 300, boundUs: 150, steadyUs: null, contained: 0.75, exchangesPerSecond: 0.4 });
 });

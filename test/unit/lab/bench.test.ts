@@ -1,10 +1,10 @@
 /** What `lab bench` makes of what it saw: when all follow a new leader, and the figures of all trials. */
 
 import { describe, expect, it } from 'vitest';
-import { accords, successor } from '../../../services/lab/bench/agreement.ts';
-import { parseStatus, sighted } from '../../../services/lab/bench/etcd-status.ts';
-import { compared, figures, tableOf } from '../../../services/lab/bench/figures.ts';
-import { measure } from '../../../services/lab/bench/mutex.ts';
+import { agreementChanges, findSuccessor } from '../../../services/lab/bench/agreement.ts';
+import { parseStatus, updateLeaderReport } from '../../../services/lab/bench/etcd-status.ts';
+import { compareWithEtcd, formatFailoverTable, summariseTimes } from '../../../services/lab/bench/figures.ts';
+import { summariseSections } from '../../../services/lab/bench/mutex.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Incarnation, NodeId, Term } from '../../../shared/protocol.ts';
 
@@ -21,32 +21,32 @@ describe('a cluster is of one mind', () => {
   const start = [elected(10, 3, first), elected(12, 1, first), elected(11, 2, first)];
 
   it('from the moment at which the last of them follows, whatever the order in which that was heard', () => {
-    expect(accords(start, members(1, 2, 3))).toEqual([{ at: 12, term: first }]);
+    expect(agreementChanges(start, members(1, 2, 3))).toEqual([{ at: 12, term: first }]);
   });
 
   it('until one follows another, or leads no more', () => {
-    const ends = (event: HistoryEvent) => accords([...start, event], members(1, 2, 3)).at(-1);
+    const ends = (event: HistoryEvent) => agreementChanges([...start, event], members(1, 2, 3)).at(-1);
     expect(ends(elected(20, 2, second))).toEqual({ at: 20, term: undefined });
     expect(ends(stepped(20, 3, first))).toEqual({ at: 20, term: undefined });
   });
 
   it('without those who are not asked', () => {
     const events = [...start, elected(20, 2, second), elected(25, 1, second)];
-    expect(accords(events, members(1, 2, 3)).at(-1)?.term).toBeUndefined();
-    expect(successor(events, members(1, 2), first)).toEqual({ at: 25, term: second });
+    expect(agreementChanges(events, members(1, 2, 3)).at(-1)?.term).toBeUndefined();
+    expect(findSuccessor(events, members(1, 2), first)).toEqual({ at: 25, term: second });
   });
 
   it('about a successor only in a later term, and only about one of them', () => {
-    expect(successor(start, members(1, 2, 3), first)).toBeUndefined();
+    expect(findSuccessor(start, members(1, 2, 3), first)).toBeUndefined();
     const again = term(2, 3);
-    expect(successor([...start, elected(20, 1, again), elected(21, 2, again)], members(1, 2), first)).toBeUndefined();
+    expect(findSuccessor([...start, elected(20, 1, again), elected(21, 2, again)], members(1, 2), first)).toBeUndefined();
   });
 
   it('about the first successor, though others may follow', () => {
     const third = term(3, 3);
     const events = [...start, elected(20, 2, second), elected(25, 1, second), elected(30, 1, third), elected(31, 2, third), elected(32, 3, third)];
-    expect(successor(events, members(1, 2), first)?.at).toBe(25);
-    expect(successor(events, members(1, 2, 3), second)).toEqual({ at: 32, term: third });
+    expect(findSuccessor(events, members(1, 2), first)?.at).toBe(25);
+    expect(findSuccessor(events, members(1, 2, 3), second)).toEqual({ at: 32, term: third });
   });
 });
 
@@ -58,7 +58,7 @@ describe('a member of etcd', () => {
       { leader: undefined, asked: 10, heard: 12 },
       { leader: 'b', asked: 15, heard: 19 },
       { leader: 'b', asked: 20, heard: 21 },
-    ].reduce(sighted, undefined as ReturnType<typeof sighted> | undefined);
+    ].reduce(updateLeaderReport, undefined as ReturnType<typeof updateLeaderReport> | undefined);
     expect(seen).toEqual({ leader: 'b', after: 10, heard: 19, asked: 20 });
   });
 
@@ -78,9 +78,9 @@ describe('figures', () => {
   const other = { system: 'etcd', mode: null, settings: 'default' } as const;
 
   it('are the least, the middle and the most', () => {
-    expect(figures([30, 10, 20])).toEqual({ minMs: 10, medianMs: 20, maxMs: 30 });
-    expect(figures([9, 100, 20, 10])).toEqual({ minMs: 9, medianMs: 15, maxMs: 100 });
-    expect(figures([7])).toEqual({ minMs: 7, medianMs: 7, maxMs: 7 });
+    expect(summariseTimes([30, 10, 20])).toEqual({ minMs: 10, medianMs: 20, maxMs: 30 });
+    expect(summariseTimes([9, 100, 20, 10])).toEqual({ minMs: 9, medianMs: 15, maxMs: 100 });
+    expect(summariseTimes([7])).toEqual({ minMs: 7, medianMs: 7, maxMs: 7 });
   });
 
   it('are compared with those of etcd for the same fault', () => {
@@ -90,16 +90,16 @@ describe('figures', () => {
       { ...other, fault: 'kill', trials: trials(1_000) },
       { ...other, fault: 'pause', trials: trials(1_800) },
     ] as const;
-    expect(compared(cases).map(({ ofEtcd }) => ofEtcd)).toEqual([0.2, 0.5, null, null]);
-    expect(compared(cases.slice(0, 2)).map(({ ofEtcd }) => ofEtcd)).toEqual([null, null]);
+    expect(compareWithEtcd(cases).map(({ ofEtcd }) => ofEtcd)).toEqual([0.2, 0.5, null, null]);
+    expect(compareWithEtcd(cases.slice(0, 2)).map(({ ofEtcd }) => ofEtcd)).toEqual([null, null]);
   });
 
   it('stand in one table, numbers under each other', () => {
-    const cases = compared([
+    const cases = compareWithEtcd([
       { ...ours, fault: 'kill', trials: trials(98.6) },
       { ...other, fault: 'kill', trials: trials(1_232) },
     ]);
-    expect(tableOf(cases)).toEqual([
+    expect(formatFailoverTable(cases)).toEqual([
       '  system    mode  settings  leader is      min   median      max  of etcd',
       '  lockstep  safe  default   killed       99 ms    99 ms    99 ms     0.08',
       '  etcd      -     default   killed     1232 ms  1232 ms  1232 ms        -',
@@ -113,7 +113,7 @@ describe('critical sections', () => {
   it('are counted without the first tenth, and a handover is from one to another', () => {
     // Ten sections, 10 ms apart, each 4 ms long; the last two are of one member.
     const stays = Array.from({ length: 10 }, (_, i) => stay(i === 9 ? 'b' : i % 2 === 0 ? 'b' : 'a', i * 10_000, i * 10_000 + 4_000));
-    const { entries, perSecond, handover } = measure('central', [...stays].reverse());
+    const { entries, perSecond, handover } = summariseSections('central', [...stays].reverse());
     expect(entries).toBe(9);
     expect(perSecond).toBeCloseTo(100);
     expect(handover).toEqual({ medianMs: 6, p99Ms: 6 });

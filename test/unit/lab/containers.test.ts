@@ -3,7 +3,7 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { actOn, type Container } from '../../../services/lab/client/containers.ts';
+import { type Container, controlContainer } from '../../../services/lab/client/containers.ts';
 
 const kmc: Container = { id: 'c0ffee', project: 'lockstep', folder: '/', service: 'kmc', image: 'lockstep/node:dev', env: {}, port: undefined };
 
@@ -22,12 +22,12 @@ function engine(script: string): void {
 
 it.skipIf(process.platform === 'win32')('resumes one that the engine has paused, or that its control room has', async () => {
   engine('test "$1" = unpause');
-  expect(await actOn(kmc, 'resume')).toEqual({ ok: true });
+  expect(await controlContainer(kmc, 'resume')).toEqual({ ok: true });
   engine('test "$1" = exec');
-  expect(await actOn(kmc, 'resume')).toEqual({ ok: true });
+  expect(await controlContainer(kmc, 'resume')).toEqual({ ok: true });
 });
 
 it.skipIf(process.platform === 'win32')('says that one is not paused, rather than how `kill` is to be used', async () => {
   engine('if [ "$1" = unpause ]; then echo "Container $2 is not paused"; else echo "kill -l [exitstatus]"; fi >&2; exit 1');
-  expect(await actOn(kmc, 'resume')).toEqual({ ok: false, error: 'Container kmc is not paused' });
+  expect(await controlContainer(kmc, 'resume')).toEqual({ ok: false, error: 'Container kmc is not paused' });
 });

@@ -4,14 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runLab } from '../../../services/lab/program.ts';
-import { shiviz } from '../../../shared/exports/shiviz.ts';
+import { formatShivizLog } from '../../../shared/exports/shiviz.ts';
 import { readHistory } from '../../../shared/formats/history-reader.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { namesOf } from '../../../shared/scenario/scenario.ts';
-import { play } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 
 const scenario = scenarios.find(({ name }) => name === 'lab-sheet-average') ?? expect.fail();
-const { history } = play(scenario);
+const { history } = runScenario(scenario);
 const written = history.map((event) => `${JSON.stringify(event)}\n`).join('');
 
 let folder: string;
@@ -34,7 +34,7 @@ async function exported(form: string, from = 'history.jsonl', ...flags: string[]
 describe('a history in a file', () => {
   it('becomes a log for ShiViz, with the names that it tells itself', async () => {
     const { code, text } = await exported('--shiviz');
-    expect([code, text()]).toEqual([undefined, `${shiviz(history, namesOf(scenario)).join('\n')}\n`]);
+    expect([code, text()]).toEqual([undefined, `${formatShivizLog(history, namesOf(scenario)).join('\n')}\n`]);
   });
 
   it.each(['--shiviz', '--tsviz', '--csv', '--mermaid', '--svg'])('gives the same %s if its lines are in another order', async (format) => {

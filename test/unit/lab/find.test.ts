@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { bootId } from '../../../services/common/clock.ts';
 import type { NodeView } from '../../../services/console/protocol/live-frames.ts';
-import { type Container, containersIn } from '../../../services/lab/client/containers.ts';
-import { type Candidates, chosen, type Wanted } from '../../../services/lab/client/find.ts';
+import { type Container, parseContainers } from '../../../services/lab/client/containers.ts';
+import { type Candidates, type ClusterSelector, selectCluster } from '../../../services/lab/client/find.ts';
 import { findRuns, type RunFile, writeRunFile } from '../../../services/lab/client/run-file.ts';
-import { nodeNamed } from '../../../services/lab/commands/live.ts';
+import { requireNodeView } from '../../../services/lab/commands/live.ts';
 
 const run = (checkout: string, port: number): RunFile => ({
   pid: process.pid,
@@ -31,7 +31,7 @@ const project = (name: string, folder: string, port: number): readonly Container
     port: service === 'console' ? port : undefined,
   }));
 const found = (runs: readonly RunFile[], containers: readonly Container[] = []): Candidates => ({ runs, containers: () => containers });
-const name = (candidates: Candidates, wanted: Wanted = {}): string => chosen(wanted, candidates, '/mine').name;
+const name = (candidates: Candidates, wanted: ClusterSelector = {}): string => selectCluster(wanted, candidates, '/mine').name;
 
 describe('a verb is about', () => {
   it('the cluster of this folder, whatever else runs', () => {
@@ -64,7 +64,7 @@ describe('a verb is about', () => {
     onTestFinished(() => rmSync(folder, { recursive: true }));
     mkdirSync(join(folder, 'real'));
     symlinkSync(join(folder, 'real'), join(folder, 'link'));
-    expect(chosen({}, found([run(join(folder, 'link'), 8080)]), join(folder, 'real')).name).toBe('http://127.0.0.1:8080');
+    expect(selectCluster({}, found([run(join(folder, 'link'), 8080)]), join(folder, 'real')).name).toBe('http://127.0.0.1:8080');
   });
 });
 
@@ -72,14 +72,14 @@ it.each([
   ['processes', found([{ ...run('/mine', 8080), nodes: [{ id: 2, name: 'mit' }] }])],
   ['containers', found([], project('lockstep', '/mine', 8080))],
 ])('a node is meant by its name in any case, or by its id: %s', (_, candidates) => {
-  const { nameOf } = chosen({}, candidates, '/mine');
+  const { nameOf } = selectCluster({}, candidates, '/mine');
   expect(['mit', 'MIT', '2', 'console'].map(nameOf)).toEqual(['mit', 'mit', 'mit', 'console']);
   expect(() => nameOf('mitt')).toThrow(/^there is no node mitt: use one of .*mit/);
-  expect(nodeNamed({ nodes: [{ id: 2, name: 'mit', role: 'member' } as NodeView] }, 'MIT').id).toBe(2);
+  expect(requireNodeView({ nodes: [{ id: 2, name: 'mit', role: 'member' } as NodeView] }, 'MIT').id).toBe(2);
 });
 
 it('a control room that has ended is asked nothing, since a stranger may listen there now', () => {
-  const { console } = chosen({}, found([{ ...run('/mine', 8080), consolePid: undefined }]), '/mine');
+  const { console } = selectCluster({}, found([{ ...run('/mine', 8080), consolePid: undefined }]), '/mine');
   expect(console.ended).toBe(true);
 });
 
@@ -98,7 +98,7 @@ it('containers are known by what Docker tells of them, also where they do not ru
     NetworkSettings: { Ports },
   });
   const bound = { '8080/tcp': [{ HostIp: '127.0.0.1', HostPort: '18080' }] };
-  const read = containersIn(JSON.stringify([inspected({ ...bound, '4100/tcp': null }, {}), inspected({}, bound)]));
+  const read = parseContainers(JSON.stringify([inspected({ ...bound, '4100/tcp': null }, {}), inspected({}, bound)]));
   const console = {
     id: 'f4ad4e26fbc8',
     project: 'lockstep',

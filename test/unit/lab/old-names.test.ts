@@ -2,7 +2,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { variables } from '../../../services/common/config/variables.ts';
 import { runLab } from '../../../services/lab/program.ts';
-import { scenarioOf } from '../../../shared/scenario/file/reader.ts';
+import { readScenario } from '../../../shared/scenario/file/reader.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -40,5 +40,5 @@ it.each([
   ['WHEN_TOLD', 'when-told'],
 ])('reads the election start %s as the stored value %s', (begins, stored) => {
   expect(variables.ELECTION_BEGINS.type.parse(begins)).toBe(stored);
-  expect(scenarioOf({ lockstep: 1, name: 'a', election: { begins } })).toMatchObject({ scenario: { election: { begins: stored } } });
+  expect(readScenario({ lockstep: 1, name: 'a', election: { begins } })).toMatchObject({ scenario: { election: { begins: stored } } });
 });

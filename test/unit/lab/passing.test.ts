@@ -1,6 +1,6 @@
 /** Timed `kill`, `wipe` and `pause`: each is undone when its time is over, and the last of several ends them. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { passing } from '../../../services/lab/client/passing.ts';
+import { createTimedFaults } from '../../../services/lab/client/passing.ts';
 import { seconds } from '../../../shared/time.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -37,7 +37,7 @@ it.each(pairs.flatMap((pair) => [[...pair, 2, 10] as const, [...pair, 10, 2] as 
   '%s and %s leave the node %s until the later end, of %i s and %i s',
   async (first, second, state, a, b) => {
     const node = fakeNode();
-    const { control: act } = passing(node.act);
+    const { control: act } = createTimedFaults(node.act);
     expect([await act(first, 'kmc', seconds(a)), await act(second, 'kmc', seconds(b))]).toEqual([{ ok: true }, { ok: true }]);
     expect([await node.stateAfter(9), await node.stateAfter(1)]).toEqual([state, 'running']);
     expect(node.wipes).toBe(Number([first, second].includes('wipe')));
@@ -46,7 +46,7 @@ it.each(pairs.flatMap((pair) => [[...pair, 2, 10] as const, [...pair, 10, 2] as 
 
 it('a timed pause does not end an endless one', async () => {
   const node = fakeNode();
-  const { control: act, undoAll: over } = passing(node.act);
+  const { control: act, undoAll: over } = createTimedFaults(node.act);
   await act('pause', 'kmc');
   await act('pause', 'kmc', seconds(1));
   expect(await node.stateAfter(5)).toBe('paused');
@@ -55,7 +55,7 @@ it('a timed pause does not end an endless one', async () => {
 
 it('the end of a pause does not touch a node that was killed meanwhile', async () => {
   const node = fakeNode();
-  const { control: act } = passing(node.act);
+  const { control: act } = createTimedFaults(node.act);
   await act('pause', 'kmc', seconds(1));
   await act('kill', 'kmc', seconds(5));
   expect([await node.stateAfter(4), await node.stateAfter(1)]).toEqual(['down', 'running']);
@@ -63,7 +63,7 @@ it('the end of a pause does not touch a node that was killed meanwhile', async (
 
 it('over ends its own faults early, once, and not a longer one of another program', async () => {
   const [node, store] = [fakeNode(), new Map()];
-  const [short, long] = [passing(node.act, store), passing(node.act, store)];
+  const [short, long] = [createTimedFaults(node.act, store), createTimedFaults(node.act, store)];
   await short.control('kill', 'kmc', seconds(2));
   await long.control('kill', 'kmc', seconds(10));
   expect([await short.undoAll(), node.state]).toEqual([[{ ok: true, remains: true }], 'down']);
@@ -74,6 +74,6 @@ it('over ends its own faults early, once, and not a longer one of another progra
 it('a refused fault is not undone', async () => {
   const node = fakeNode();
   node.state = 'down';
-  expect(await passing(node.act).control('kill', 'kmc', seconds(1))).toEqual({ ok: false, error: 'kmc is down' });
+  expect(await createTimedFaults(node.act).control('kill', 'kmc', seconds(1))).toEqual({ ok: false, error: 'kmc is down' });
   expect(await node.stateAfter(5)).toBe('down');
 });

@@ -2,7 +2,7 @@
 import { createSocket } from 'node:dgram';
 import { createServer } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { choosePorts, type Ports, portIn, troubleWith } from '../../../services/lab/launcher/ports.ts';
+import { choosePorts, findPortProblems, type Ports, readPortVariable } from '../../../services/lab/launcher/ports.ts';
 
 const nodes = [
   { id: 1, name: 'kmc' },
@@ -18,11 +18,11 @@ async function taken(port: number): Promise<void> {
 describe('a port that cannot be had is named, with the reason and a value that works', () => {
   /** What is advised must do. */
   async function follow(ports: Ports, says: RegExp): Promise<void> {
-    const [trouble = ''] = await troubleWith(nodes, ports);
+    const [trouble = ''] = await findPortProblems(nodes, ports);
     expect(trouble).toMatch(says);
     const [, variable, value] = /set (\w+)=(\d+)$/.exec(trouble) ?? [];
     const advised = variable === 'CONSOLE_PORT' ? { ...ports, console: Number(value) } : { ...ports, base: Number(value) };
-    expect(await troubleWith(nodes, advised)).toEqual([]);
+    expect(await findPortProblems(nodes, advised)).toEqual([]);
   }
 
   it('since another program listens there, by TCP', async () => {
@@ -47,7 +47,7 @@ describe('a port that cannot be had is named, with the reason and a value that w
   });
 
   it('since there are no ports so high', async () => {
-    expect(await troubleWith(nodes, { base: 65_500, console: 0 })).toEqual([
+    expect(await findPortProblems(nodes, { base: 65_500, console: 0 })).toEqual([
       "LOCKSTEP_PORT_BASE=65500 is too high, since the console's metrics would listen on 65600: set it to at most 65435",
     ]);
   });
@@ -59,8 +59,10 @@ describe('a variable that names a port', () => {
     ['', undefined],
     ['0', 0],
     ['8090\r', 8_090],
-  ])('is read: %j', (CONSOLE_PORT, port) => expect(portIn({ CONSOLE_PORT }, 'CONSOLE_PORT')).toBe(port));
+  ])('is read: %j', (CONSOLE_PORT, port) => expect(readPortVariable({ CONSOLE_PORT }, 'CONSOLE_PORT')).toBe(port));
   it.each(['abc', '-1', '65536', '80.5'])('is refused: %s', (CONSOLE_PORT) =>
-    expect(() => portIn({ CONSOLE_PORT }, 'CONSOLE_PORT')).toThrow(`CONSOLE_PORT=${CONSOLE_PORT} is refused: allowed is a port, 0 to 65535`),
+    expect(() => readPortVariable({ CONSOLE_PORT }, 'CONSOLE_PORT')).toThrow(
+      `CONSOLE_PORT=${CONSOLE_PORT} is refused: allowed is a port, 0 to 65535`,
+    ),
   );
 });

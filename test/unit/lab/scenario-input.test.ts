@@ -3,9 +3,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readScenarioFile } from '../../../services/lab/runner/scenario-source.ts';
-import { playWithinLimits } from '../../../services/lab/runner/simulated.ts';
-import { judge } from '../../../shared/scenario/scenario.ts';
-import { fileOf } from '../../../shared/scenario/text.ts';
+import { simulateWithinLimits } from '../../../services/lab/runner/simulated.ts';
+import { checkRun } from '../../../shared/scenario/scenario.ts';
+import { toScenarioFile } from '../../../shared/scenario/text.ts';
 import { lockstep, temporaryFolder } from '../../run-command.ts';
 
 function write(content) {
@@ -15,7 +15,7 @@ function write(content) {
 }
 const header = 'lockstep: 1\nname: mine\n';
 const read = (body) => readScenarioFile(write(header + body));
-const play = (body) => playWithinLimits(read(body), 1);
+const play = (body) => simulateWithinLimits(read(body), 1);
 
 it.each([
   ['Mutex: Ricart_Agrawala', 'mutex: ricart-agrawala'],
@@ -28,7 +28,7 @@ it.each([
   ['nodes: [kmc, mit]', 'nodes: 2'],
   ['nodes: [0, 7]', 'nodes: { p0: { id: 0 }, p7: { id: 7 } }'],
   ['timeline: [3s KILL Master]', 'timeline: [3s kill master]'],
-])('reads %j as %j', (typed, usual) => expect(fileOf(read(typed))).toEqual(fileOf(read(usual))));
+])('reads %j as %j', (typed, usual) => expect(toScenarioFile(read(typed))).toEqual(toScenarioFile(read(usual))));
 
 it('reads a file that was copied with its Markdown code fence, and keeps its line numbers', () => {
   const fenced = (body) => readScenarioFile(write(`\`\`\`yaml\n${header}${body}\n\`\`\`\n`));
@@ -46,7 +46,7 @@ it.each([
 
 describe('a textbook input', () => {
   it('elects the node with id 0, and expects a leader by its id', () =>
-    expect(judge(play('nodes: [0, 9]\nelection: bully\nspan: 9s\ntimeline: [3s kill 9]\nexpect: { leader: 0 }')).held).toBe(true));
+    expect(checkRun(play('nodes: [0, 9]\nelection: bully\nspan: 9s\ntimeline: [3s kill 9]\nexpect: { leader: 0 }')).held).toBe(true));
 
   it.each([
     [', ring: [E, d, c, b, a]', 15],

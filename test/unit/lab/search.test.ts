@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { runLab } from '../../../services/lab/program.ts';
-import { prepared } from '../../../services/web/simulation/experiment/experiment.ts';
+import { prepareExperiment } from '../../../services/web/simulation/experiment/experiment.ts';
 import { search } from '../../../services/web/simulation/experiment/search.ts';
 import { SimulatedCluster } from '../../../services/web/simulation/worker/cluster.ts';
-import { searchable } from '../../../shared/model-check/locks.ts';
-import { judge } from '../../../shared/scenario/scenario.ts';
+import { canModelCheck } from '../../../shared/model-check/locks.ts';
+import { checkRun } from '../../../shared/scenario/scenario.ts';
 import { choices } from '../../../shared/wire.ts';
 
 afterEach(() => {
@@ -69,7 +69,7 @@ it.each([
 const subjects = [
   ...[...choices.election, 'bully --mode safe'].flatMap((name) => ['--timers 1', '--losses 1', '--crashes 1'].map((fault) => `${name} ${fault}`)),
   ...choices.mutex
-    .filter(searchable)
+    .filter(canModelCheck)
     .flatMap((name) => ['--timers 1', '--losses 1', '--crashes 1', '--reorder', '--entries 2'].map((fault) => `${name} --nodes 2 ${fault}`)),
 ];
 
@@ -81,8 +81,8 @@ it.each(subjects)('search %s never writes a scenario that plays another run', as
 
 it.each(['bully', 'timed', 'maekawa'] as const)('and so does what the page offers to play of %s', (name) => {
   const { violation, run } = search({ name, mode: 'classic', nodes: 3, timers: 1, yields: false });
-  const found = prepared(run ?? expect.fail('there is nothing to play'), []);
+  const found = prepareExperiment(run ?? expect.fail('there is nothing to play'), []);
   const cluster = new SimulatedCluster(found.ok ? found : expect.fail(found.errors.join()));
   while (!cluster.isOver) cluster.tick();
-  expect(judge(cluster.run).verdicts.find(({ rule }) => rule === violation?.rule)?.verdict).toBe('expected-violation');
+  expect(checkRun(cluster.run).verdicts.find(({ rule }) => rule === violation?.rule)?.verdict).toBe('expected-violation');
 });

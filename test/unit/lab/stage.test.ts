@@ -6,12 +6,12 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { type Cluster, parseCluster } from '../../../services/common/cluster.ts';
 import { readConfig } from '../../../services/common/config/node-config.ts';
 import { parseNodeCommand } from '../../../services/common/control/commands.ts';
-import { outsideVerbs } from '../../../services/console/control/outside.ts';
-import { nodesEnvironment, untold } from '../../../services/lab/runner/environment.ts';
-import { renamed, rulesOfDeed } from '../../../shared/faults/deeds.ts';
+import { processCommands } from '../../../services/console/control/outside.ts';
+import { nodesEnvironment, simulatorOnlySettings } from '../../../services/lab/runner/environment.ts';
+import { mapFaultNodes, rulesOfFault } from '../../../shared/faults/deeds.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
-import { configOf, rulesOf } from '../../../shared/scenario/scenario.ts';
+import { baseLinkRulesOf, configOf } from '../../../shared/scenario/scenario.ts';
 import { commandOf } from '../../../shared/scenario/text.ts';
 import { milliseconds } from '../../../shared/time.ts';
 
@@ -30,7 +30,7 @@ describe.each(scenarios)('$name', (scenario) => {
   const idOf = (name: string): NodeId => cluster.find((peer) => peer.name === name)?.id ?? expect.fail(name);
 
   it('is told to real nodes whole', () => {
-    expect(untold(scenario)).toEqual([]);
+    expect(simulatorOnlySettings(scenario)).toEqual([]);
     for (const { id, role } of scenario.nodes) {
       const own = { CLUSTER: text, NODE_ID: `${id}`, KEY_FILE: key, STATE_DIR: folder, ...nodesEnvironment(scenario, 7, milliseconds(500)) };
       const read = readConfig(own);
@@ -40,15 +40,15 @@ describe.each(scenarios)('$name', (scenario) => {
       expect(node).toEqual(simulated);
       // Without elections the highest leads for ever, which real nodes look at as well.
       expect(election).toEqual(held ?? expect.objectContaining({ begins: 'when-told' }));
-      const links = (scenario.links ?? []).flatMap((deed) => rulesOfDeed(renamed(deed, idOf)));
-      expect(read.config.rules).toEqual([...links, ...rulesOf(scenario)]);
+      const links = (scenario.links ?? []).flatMap((deed) => rulesOfFault(mapFaultNodes(deed, idOf)));
+      expect(read.config.rules).toEqual([...links, ...baseLinkRulesOf(scenario)]);
     }
   });
 
   it('has deeds that can be done to them', () => {
     for (const deed of scenario.timeline) {
       const { verb, args } = commandOf(deed);
-      if ((outsideVerbs as readonly string[]).includes(verb)) continue;
+      if ((processCommands as readonly string[]).includes(verb)) continue;
       const order = parseNodeCommand(verb, 'node' in deed ? args.slice(1) : args, cluster);
       expect(order).toMatchObject({ ok: true });
     }

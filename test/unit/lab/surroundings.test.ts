@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { findRuns, privateFolder } from '../../../services/lab/client/run-file.ts';
-import { failureIn } from '../../../services/lab/launcher/page-build.ts';
+import { summariseBuildError } from '../../../services/lab/launcher/page-build.ts';
 import { openOutput } from '../../../services/lab/output.ts';
 import { runLab } from '../../../services/lab/program.ts';
-import { foregroundIn, isInteractive } from '../../../services/lab/terminal/terminal.ts';
+import { isForegroundStat, isInteractive } from '../../../services/lab/terminal/terminal.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -98,7 +98,7 @@ it.each([
   ['7 (node) S 1 90 90 34816 90 4194304', true],
   ['7 (a (b) c) S 1 90 80 34816 80 4194304', false],
   ['7 (node) S 1 90 90 0 -1 4194304', false],
-])('a process knows whether it is in the foreground of its terminal: %s', (stat, is) => expect(foregroundIn(stat)).toBe(is));
+])('a process knows whether it is in the foreground of its terminal: %s', (stat, is) => expect(isForegroundStat(stat)).toBe(is));
 
 it.each([
   ['a terminal in the foreground', true, 'xterm', true, true],
@@ -113,5 +113,5 @@ describe('a page that cannot be built is told of in one sentence', () => {
     [`file:///x/binding.mjs:599\n\t\tconst error = new Error("Cannot find native binding.");\n${stack}`, /run npm ci without --omit=optional$/],
     [`error during build:\nError: EACCES: permission denied, mkdir '/x/dist'${stack}`, /^\/x\/dist cannot be written$/],
     [`error during build:\nError: Unexpected token${stack}`, /^Unexpected token$/],
-  ])('%j', (said, sentence) => expect(failureIn(said)).toMatch(sentence));
+  ])('%j', (said, sentence) => expect(summariseBuildError(said)).toMatch(sentence));
 });

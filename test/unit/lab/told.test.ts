@@ -2,11 +2,11 @@
 import type { WriteStream } from 'node:tty';
 import { describe, expect, it } from 'vitest';
 import type { StateView } from '../../../services/console/protocol/live-frames.ts';
-import { controlRoomUrl, leaderLine, placesLines, readyLine } from '../../../services/console/report.ts';
+import { formatLeaderLine, formatReadyLine, formatUrlLines, webUiUrl } from '../../../services/console/report.ts';
 import { checkMemory } from '../../../services/lab/commands/cluster/doctor.ts';
 import { changesOf } from '../../../services/lab/terminal/changes.ts';
-import { fitted, screen } from '../../../services/lab/terminal/screen.ts';
-import { plain, tableOf } from '../../../services/lab/terminal/table.ts';
+import { createScreen, truncateLine } from '../../../services/lab/terminal/screen.ts';
+import { formatStatusTable, plain } from '../../../services/lab/terminal/table.ts';
 
 type Node = StateView['nodes'][number];
 
@@ -59,7 +59,7 @@ const state = (change: Partial<StateView> = {}): StateView => ({
 });
 
 it('the table has a line per node, its leader marked, and a dash for what is not claimed', () => {
-  expect(tableOf(state({ nodes: [node('kmc', down), node('master')] }), plain)).toEqual([
+  expect(formatStatusTable(state({ nodes: [node('kmc', down), node('master')] }), plain)).toEqual([
     '  leader master (term 1)   spread 2.500ms',
     '',
     '  node    status           error    offset     bound    drift',
@@ -104,12 +104,12 @@ describe('what changed', () => {
 
 describe('the report of a start', () => {
   it('has the token in the fragment of the address', () => {
-    expect(controlRoomUrl({ consoleUrl: 'http://localhost:8080/', token: 'abc' })).toBe('http://localhost:8080/#token=abc');
+    expect(webUiUrl({ consoleUrl: 'http://localhost:8080/', token: 'abc' })).toBe('http://localhost:8080/#token=abc');
   });
   it('names the places there are, and no others', () => {
-    expect(placesLines({ consoleUrl: 'http://localhost:8080', token: 'abc' })).toEqual(['  Control room  http://localhost:8080/#token=abc']);
+    expect(formatUrlLines({ consoleUrl: 'http://localhost:8080', token: 'abc' })).toEqual(['  Control room  http://localhost:8080/#token=abc']);
     expect(
-      placesLines({
+      formatUrlLines({
         consoleUrl: 'http://localhost:8080',
         token: 'abc',
         grafanaUrl: 'http://localhost:3000',
@@ -119,7 +119,7 @@ describe('the report of a start', () => {
   });
   it('tells how long it took, who leads and how far the clocks are apart', () => {
     expect(
-      readyLine(
+      formatReadyLine(
         [
           ['console', 412],
           ['kmc', 1_640],
@@ -127,11 +127,11 @@ describe('the report of a start', () => {
         2_049,
       ),
     ).toBe('  Ready in 2.0 s: console 0.4 s, kmc 1.6 s');
-    expect(leaderLine(state(), 412_345, 'npx lockstep kill master')).toBe(
+    expect(formatLeaderLine(state(), 412_345, 'npx lockstep kill master')).toBe(
       '  Leader master (term 1)   spread 412 ms -> watch it fall     Try:  npx lockstep kill master',
     );
-    expect(leaderLine(state(), 2_345, 'x')).toBe('  Leader master (term 1)   spread 2.3 ms     Try:  x');
-    expect(leaderLine({ leader: null, term: null }, null, 'x')).toContain('Nobody leads yet   spread not known yet');
+    expect(formatLeaderLine(state(), 2_345, 'x')).toBe('  Leader master (term 1)   spread 2.3 ms     Try:  x');
+    expect(formatLeaderLine({ leader: null, term: null }, null, 'x')).toContain('Nobody leads yet   spread not known yet');
   });
 });
 
@@ -142,7 +142,7 @@ describe('a screen', () => {
     const stream = { rows, write: (text: string) => written.push(text) > 0, on: (_: string, hear: () => void) => heard.push(hear) };
     // The escape character itself may not stand in an expression.
     const ups = () => written.map((text) => /\[(\d+)A/.exec(text)?.[1]);
-    return { window: screen(stream as unknown as WriteStream), written, ups, resize: () => heard.map((hear) => hear()) };
+    return { window: createScreen(stream as unknown as WriteStream), written, ups, resize: () => heard.map((hear) => hear()) };
   };
 
   it('goes back over what it drew, and no further', () => {
@@ -163,8 +163,8 @@ describe('a screen', () => {
 
   it('ends a line at the edge, and its colours with it', () => {
     const [red, plainly] = ['31', '39'].map((code) => `${String.fromCharCode(27)}[${code}m`);
-    expect(fitted(`ab${red}cdef${plainly}gh`, 4)).toBe(`ab${red}cd${plainly}`);
-    expect(fitted('abc', 4)).toBe('abc');
+    expect(truncateLine(`ab${red}cdef${plainly}gh`, 4)).toBe(`ab${red}cd${plainly}`);
+    expect(truncateLine('abc', 4)).toBe('abc');
   });
 
   it('begins anew when the window gets another size', () => {
@@ -184,7 +184,7 @@ describe('a table in a small window', () => {
   const eight = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop', 'ledger'].map((name) => node(name));
 
   it('fits, with the leader and what fails first, and counts the rules that hold', () => {
-    const lines = tableOf(state({ nodes: eight, verdicts }), plain, 20);
+    const lines = formatStatusTable(state({ nodes: eight, verdicts }), plain, 20);
     expect(lines.length).toBeLessThanOrEqual(20);
     expect(lines.slice(0, 2)).toEqual(['  leader master (term 1)   spread 2.500ms', '  clock.bound bug: see']);
     expect(lines).toContain('  16 rules hold');
@@ -194,7 +194,7 @@ describe('a table in a small window', () => {
   it.each([8, 10, 14, 18])('of %i rows too, however many nodes and findings there are', (rows) => {
     const many = Array.from({ length: 23 }, (_, i) => node(`p${i}`, i === 20 ? down : {}));
     const failing = verdicts.map((verdict) => ({ ...verdict, verdict: 'at-risk' as const }));
-    const lines = tableOf(state({ nodes: [...many, node('master')], verdicts: failing }), plain, rows);
+    const lines = formatStatusTable(state({ nodes: [...many, node('master')], verdicts: failing }), plain, rows);
     expect(lines.length).toBeLessThanOrEqual(rows);
     expect(lines.join('\n')).toContain('more nodes');
     if (rows >= 10) expect(lines.join('\n')).toContain('* master');
@@ -223,7 +223,7 @@ it('the table tells what the last election cost, once there was one', () => {
     expected: { least: 15, most: 15 },
     verdict: { rule: 'election.counts', verdict: 'holds' as const, detail: '15 delivered, expected 15' },
   };
-  expect(tableOf(state({ elections: { last } }), plain)).toContain(
+  expect(formatStatusTable(state({ elections: { last } }), plain)).toContain(
     '  last election: kmc called, sols leads (term 2), holds: 15 delivered, expected 15',
   );
 });

@@ -1,7 +1,7 @@
 /** How the command line answers to those who get it wrong, and to those who ask for help. */
 import { Command } from 'commander';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { verbSources } from '../../../services/lab/commands/index.ts';
+import { commandSources } from '../../../services/lab/commands/index.ts';
 import { runLab } from '../../../services/lab/program.ts';
 
 async function lab(args: readonly string[]): Promise<{ readonly code: number | undefined; readonly out: string; readonly err: string }> {
@@ -69,7 +69,7 @@ describe('wrong usage has exit code 2, and is told what is right', () => {
   });
 });
 
-it.each(verbSources)('$verbs are looked for where they are described', async ({ commands: verbs, register }) => {
+it.each(commandSources)('$verbs are looked for where they are described', async ({ commands: verbs, register }) => {
   const program = new Command();
   (await register())(program);
   expect(program.commands.map((command) => command.name())).toEqual(verbs);

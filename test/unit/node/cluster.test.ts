@@ -1,6 +1,6 @@
 /** CLUSTER, entry by entry: what is read from it, and that every mistake in it is told at once. */
 import { describe, expect, it } from 'vitest';
-import { fingerprint, linked, membersOf, type Peer, parseCluster } from '../../../services/common/cluster.ts';
+import { fingerprint, membersOf, needsConnection, type Peer, parseCluster } from '../../../services/common/cluster.ts';
 
 const good = '1=kmc@kmc:4100,2=mit@127.0.0.1:4102, 101=mobile:device@[::1]:4100,103=ledger:ledger@ledger:4100';
 const cluster = (text: string): readonly Peer[] => {
@@ -74,7 +74,7 @@ describe('who is linked', () => {
     [ledger, mit, true],
     [ledger, mobile, false],
     [kmc, kmc, false],
-  ])('%o and %o: %s', (a, b, expected) => expect(linked(a, b)).toBe(expected));
+  ])('%o and %o: %s', (a, b, expected) => expect(needsConnection(a, b)).toBe(expected));
 });
 
 describe('the fingerprint', () => {

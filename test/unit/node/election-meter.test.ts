@@ -1,13 +1,13 @@
 /** What a node's own events come to as metrics of elections. */
 import { expect, it } from 'vitest';
-import { meters } from '../../../services/common/metrics.ts';
+import { createMeters } from '../../../services/common/metrics.ts';
 import { ElectionMeter } from '../../../services/node/metrics/election-meter.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 
 const at = (trueUs: number, kind: string, more: object = {}) => ({ node: 2, trueUs, kind, ...more }) as unknown as HistoryEvent;
 
 function measured(exporter: 'member' | 'device' = 'member') {
-  const m = meters(exporter, { peers: [], members: [], rules: [], kinds: [], clock: [], election: ['ring'], mutex: [] });
+  const m = createMeters(exporter, { peers: [], members: [], rules: [], kinds: [], clock: [], election: ['ring'], mutex: [] });
   return { m, meter: new ElectionMeter(['ring'], 'classic', m) };
 }
 

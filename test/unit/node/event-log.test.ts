@@ -2,10 +2,10 @@
 import pino from 'pino';
 import { describe, expect, it } from 'vitest';
 import { eventLogger } from '../../../services/node/log/event-log.ts';
-import { ledBy, unheard } from '../../../shared/clocks/sync-state.ts';
+import { initialSyncState, withLeader } from '../../../shared/clocks/sync-state.ts';
 import { electionNames, isElectionKind } from '../../../shared/elections/index.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
-import { play } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const nameOf = (id) => names[id - 1] ?? 'other';
@@ -33,7 +33,7 @@ it.each([
   [{ kind: 'message.dropped', to: 2, message: { kind: 'berkeley.poll' }, why: 'lost' }, 'debug message.dropped'],
   [{ kind: 'clock.status', status: 'disrupted', why: 'drift 900 ppm' }, 'info clock is disrupted: drift 900 ppm'],
   [
-    { kind: 'clock.status', status: 'free-running', why: ledBy(unheard, 5 as never, term as never, 1 as never).why },
+    { kind: 'clock.status', status: 'free-running', why: withLeader(initialSyncState, 5 as never, term as never, 1 as never).why },
     'debug clock is free-running: the leader has changed or restarted',
   ],
   [{ kind: 'berkeley.round-refused', round: 3, reason: 'no majority' }, 'warn Berkeley round 3 corrected no clock: no majority'],
@@ -117,7 +117,7 @@ describe('election messages', () => {
 
   const base = scenarios.find(({ name }) => name === 'split-classic');
   it.each(electionNames)('of a simulated %s election are all logged, and no reason names a node by id', async (algorithm) => {
-    const { history } = play({ ...base, election: { ...base?.election, algorithm } } as never);
+    const { history } = runScenario({ ...base, election: { ...base?.election, algorithm } } as never);
     const messages = history.flatMap((event) => (event.kind === 'message.sent' && isElectionKind(event.message.kind) ? [event] : []));
     const lines = await logOf(history);
     const logged = lines

@@ -1,14 +1,14 @@
 /** How a flood is kept away: so many frames a second from one socket, so many in one turn of the event loop. */
 import { describe, expect, it } from 'vitest';
-import { Allowance, Inbox } from '../../../services/node/mesh/flow.ts';
+import { Inbox, TokenBucket } from '../../../services/node/mesh/flow.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 
-const taken = (allowance: Allowance, at: number, tries: number): number =>
+const taken = (allowance: TokenBucket, at: number, tries: number): number =>
   Array.from({ length: tries }, () => allowance.tryTake(at as TrueTime)).filter(Boolean).length;
 
 describe('the allowance of a socket', () => {
   it('is a burst of a thousand, then five hundred a second, and never more than a burst', () => {
-    const allowance = new Allowance(0 as TrueTime);
+    const allowance = new TokenBucket(0 as TrueTime);
     expect(taken(allowance, 0, 1_500)).toBe(1_000);
     expect(taken(allowance, 1_000_000, 1_500)).toBe(500);
     expect(taken(allowance, 100_000_000, 1_500)).toBe(1_000);

@@ -1,9 +1,9 @@
 /** What is read off a node at one instant: each number under its own name, in seconds, and nothing made up where nothing is claimed. */
 import { expect, it } from 'vitest';
-import { setClock } from '../../../services/node/metrics/gauges.ts';
-import type { Glance } from '../../../services/node/runtime.ts';
+import { setClockGauges } from '../../../services/node/metrics/gauges.ts';
+import type { LocalSnapshot } from '../../../services/node/runtime.ts';
 import type { DriftSample } from '../../../shared/clocks/estimation/drift.ts';
-import { type SyncState, unheard } from '../../../shared/clocks/sync-state.ts';
+import { initialSyncState, type SyncState } from '../../../shared/clocks/sync-state.ts';
 import type { MetricName } from '../../../shared/metrics.ts';
 import { incarnation, nodeId } from '../../../shared/protocol.ts';
 import { microseconds, ppm, type RawTime, seconds } from '../../../shared/time.ts';
@@ -13,8 +13,8 @@ function gauges({ line = {}, clock = {}, sync = {} }: { readonly line?: object; 
   const set = (metric: MetricName, labels: Readonly<Record<string, string>>, value: number): void => {
     told[[metric.replace('lockstep_', ''), ...Object.values(labels)].join(' ')] = value;
   };
-  const glance = { line, clock, state: { role: 'device', clock: { state: { sync: { ...unheard, ...sync } } } } };
-  setClock({ set } as unknown as Parameters<typeof setClock>[0], glance as unknown as Glance);
+  const glance = { line, clock, state: { role: 'device', clock: { state: { sync: { ...initialSyncState, ...sync } } } } };
+  setClockGauges({ set } as unknown as Parameters<typeof setClockGauges>[0], glance as unknown as LocalSnapshot);
   return told;
 }
 

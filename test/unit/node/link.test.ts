@@ -1,7 +1,7 @@
 /** One link: what it answers, when it gives up, and that it queues no more than it may. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { trueNow } from '../../../services/common/clock.ts';
-import { Allowance, Inbox } from '../../../services/node/mesh/flow.ts';
+import { Inbox, TokenBucket } from '../../../services/node/mesh/flow.ts';
 import { Link } from '../../../services/node/mesh/link.ts';
 import { FakeSocket } from './socket.ts';
 
@@ -17,7 +17,7 @@ beforeEach(() => {
   link = new Link(
     socket.socket,
     { peer: 2, incarnation: 1, version: 1, isNewer: false },
-    { inbox: new Inbox(), rateLimit: new Allowance(trueNow()), pingMs: 500 },
+    { inbox: new Inbox(), rateLimit: new TokenBucket(trueNow()), pingMs: 500 },
     {
       onFrame: (frame) => heard.push(frame.type),
       onIgnoredFields: (fields) => heard.push(`${fields} left out`),

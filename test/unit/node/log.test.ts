@@ -1,9 +1,9 @@
 /** The text format, untrusted text, and rate-limited messages. */
 import { describe, expect, it } from 'vitest';
-import { seldom } from '../../../services/common/log.ts';
-import { inMilliseconds, plain, toText } from '../../../services/common/log-text.ts';
+import { createLogThrottle } from '../../../services/common/log.ts';
+import { formatLogLine, formatMilliseconds, sanitise } from '../../../services/common/log-text.ts';
 
-const text = (fields) => toText(JSON.stringify({ level: 'info', time: '2030-01-02T03:04:05.678Z', node: 'kmc', msg: 'stopped', ...fields }));
+const text = (fields) => formatLogLine(JSON.stringify({ level: 'info', time: '2030-01-02T03:04:05.678Z', node: 'kmc', msg: 'stopped', ...fields }));
 
 describe('a text line', () => {
   it.each([
@@ -20,20 +20,20 @@ describe('a text line', () => {
 });
 
 it('writes durations in milliseconds, without a sign', () => {
-  expect([310, -42_460, 980_400].map(inMilliseconds)).toEqual(['0.31 ms', '42.5 ms', '980 ms']);
+  expect([310, -42_460, 980_400].map(formatMilliseconds)).toEqual(['0.31 ms', '42.5 ms', '980 ms']);
 });
 
 describe('foreign text in a log', () => {
   it('does nothing to a terminal, and is short', () => {
-    expect(plain('a\u001b[31mb\u202ec\n')).toBe('a?[31mb?c?');
-    expect(plain('x'.repeat(1_000))).toHaveLength(256);
+    expect(sanitise('a\u001b[31mb\u202ec\n')).toBe('a?[31mb?c?');
+    expect(sanitise('x'.repeat(1_000))).toHaveLength(256);
   });
 });
 
 it('what strangers cause is said at once, and then once in a while, with how often it was', () => {
   let now = 0;
   const said: unknown[] = [];
-  const sparing = seldom(() => now);
+  const sparing = createLogThrottle(() => now);
   for (; now < 25_000; now += 10) sparing('replay', (since) => said.push(since));
   sparing('timeout', (since) => said.push(since));
   expect(said).toEqual([{}, { times: 1_000 }, { times: 1_000 }, {}]);

@@ -1,9 +1,9 @@
 /** What a node is measured by follows what it runs, whom it suspects, and what is done to it. */
 import { expect, it } from 'vitest';
-import { metering } from '../../../services/node/metrics/metering.ts';
-import type { Glance } from '../../../services/node/runtime.ts';
-import { afflicted, oscillator, wander } from '../../../shared/clocks/oscillator.ts';
-import { type SyncState, unheard } from '../../../shared/clocks/sync-state.ts';
+import { createNodeMetrics } from '../../../services/node/metrics/metering.ts';
+import type { LocalSnapshot } from '../../../services/node/runtime.ts';
+import { applyClockFault, createOscillator, wander } from '../../../shared/clocks/oscillator.ts';
+import { initialSyncState, type SyncState } from '../../../shared/clocks/sync-state.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { mutexDefaults } from '../../../shared/locks/config.ts';
@@ -16,15 +16,15 @@ const self = peer(1, 'kmc');
 const peers = [peer(2, 'mit'), peer(101, 'mobile', 'device'), peer(103, 'ledger', 'ledger')];
 const nameOf = (id: number): string => peers.find((each) => each.id === id)?.name ?? `${id}`;
 const links = { isUp: () => true, queued: () => 0 };
-const sync: SyncState = unheard;
-const glance = { line: {}, clock: {}, reading: {}, state: { role: 'device', clock: { state: { sync } } } } as unknown as Glance;
+const sync: SyncState = initialSyncState;
+const glance = { line: {}, clock: {}, reading: {}, state: { role: 'device', clock: { state: { sync } } } } as unknown as LocalSnapshot;
 const at = (kind: string, more: object = {}) => ({ node: 1, trueUs: 1_000, kind, ...more }) as unknown as HistoryEvent;
 
 const drift = ppm(80);
 const start = 0 as TrueTime;
 
 function measured(wanders = ppm(0)) {
-  let raw = oscillator(start, microseconds(0), drift, wanders === 0 ? undefined : wander(wanders, stream(1, 'wander')));
+  let raw = createOscillator(start, microseconds(0), drift, wanders === 0 ? undefined : wander(wanders, stream(1, 'wander')));
   const node = { role: 'member', clock: 'berkeley', election: electionDefaults, mutex: { ...mutexDefaults, algorithm: 'maekawa' } } as const;
   const config = {
     self,
@@ -32,11 +32,14 @@ function measured(wanders = ppm(0)) {
     oscillator: { offset: microseconds(0), drift, wander: wanders },
     rules: [{ does: 'lose', probability: 0.1 }],
   } as const;
-  const metered = metering({ config, peers, version: '1', oscillator: () => raw, nameOf } as unknown as Parameters<typeof metering>[0], 0);
+  const metered = createNodeMetrics(
+    { config, peers, version: '1', oscillator: () => raw, nameOf } as unknown as Parameters<typeof createNodeMetrics>[0],
+    0,
+  );
   return {
     observe: (event: HistoryEvent) => metered.observe(event, 0),
-    disturb: (fault: Parameters<typeof afflicted>[2]) => {
-      raw = afflicted(raw, start, fault);
+    disturb: (fault: Parameters<typeof applyClockFault>[2]) => {
+      raw = applyClockFault(raw, start, fault);
     },
     text: () => metered.text(glance, links),
   };
@@ -98,8 +101,8 @@ it('counts what is done to its clock by command apart from the corrections that 
 it('shows of a device that asks several servers what it read of each', async () => {
   const node = { role: 'device', clock: 'berkeley', servers: 'all' };
   const config = { self: peer(101, 'mobile', 'device'), node, oscillator: { drift, wander: 0 }, rules: [] };
-  const device = metering(
-    { config, peers, version: '1', oscillator: () => oscillator(start, microseconds(0), drift), nameOf: () => 'mit' } as never,
+  const device = createNodeMetrics(
+    { config, peers, version: '1', oscillator: () => createOscillator(start, microseconds(0), drift), nameOf: () => 'mit' } as never,
     0,
   );
   device.observe(at('marzullo.sampled', { of: 2, offset: -500, error: 4_501, roundTrip: 9_000 }), 0);

@@ -1,10 +1,10 @@
 /** The registry, and what events and scrapes make of it: every series from the start, and no label from the wire. */
 import { describe, expect, it } from 'vitest';
-import { meters } from '../../../services/common/metrics.ts';
+import { createMeters } from '../../../services/common/metrics.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { lockNames } from '../../../shared/locks/index.ts';
 import { labelsOf } from '../../../shared/metrics/kinds.ts';
-import { samples } from '../../../shared/metrics/samples.ts';
+import { metricSamplesOf } from '../../../shared/metrics/samples.ts';
 import { type Exporter, metrics } from '../../../shared/metrics.ts';
 
 const event = (fields: object): HistoryEvent =>
@@ -13,7 +13,7 @@ const nameOf = (id: number): string => ['', 'kmc', 'mit'][id] ?? 'nobody';
 const running = { clock: 'berkeley', election: { algorithm: 'bully', mode: 'classic' }, mutex: 'maekawa' } as const;
 const own = { ...labelsOf('member', running), peers: ['kmc', 'mit'], members: ['kmc'], rules: ['clock.bound'] };
 const series = async (exporter: Exporter): Promise<readonly string[]> =>
-  (await meters(exporter, own).text()).split('\n').filter((l) => /^lockstep_/.test(l));
+  (await createMeters(exporter, own).text()).split('\n').filter((l) => /^lockstep_/.test(l));
 
 describe('the registry', () => {
   it.each(Object.entries(metrics))('%s is named and described by the rules', (name, { kind, help }) => {
@@ -55,7 +55,7 @@ describe('what is exported', () => {
   it.each(lockNames)('stays below 320 series for a member of ten, with two devices, a ledger, votes and %s', async (mutex) => {
     const members = Array.from({ length: 9 }, (_, i) => `p${i}`);
     const peers = [...members, 'mobile', 'laptop', 'ledger'];
-    const m = meters('member', {
+    const m = createMeters('member', {
       peers,
       members,
       rules: [],
@@ -69,7 +69,7 @@ describe('what is exported', () => {
 
   it('does not grow by what a frame says', async () => {
     const before = (await series('member')).length;
-    const m = meters('member', own);
+    const m = createMeters('member', own);
     for (const label of ['p1', '', '__proto__', 'x'.repeat(1_000)]) {
       m.add({ metric: 'lockstep_messages_total', labels: { kind: label, outcome: 'delivered' }, value: 1 });
       m.add({ metric: 'lockstep_link_delay_seconds', labels: { peer: label }, value: 1 });
@@ -79,7 +79,7 @@ describe('what is exported', () => {
   });
 
   it('follows what is switched on: the new kinds at nought, the old ones gone, and on from where they were when they come back', async () => {
-    const m = meters('member', own);
+    const m = createMeters('member', own);
     const entered = { metric: 'lockstep_mutex_entries_total', labels: { algorithm: 'maekawa' }, value: 2 } as const;
     m.add(entered);
     m.setLabels(labelsOf('member', { ...running, mutex: 'raymond' }));
@@ -93,7 +93,7 @@ describe('what is exported', () => {
   });
 
   it('counts and observes samples, and sets gauges', async () => {
-    const m = meters('member', own);
+    const m = createMeters('member', own);
     m.add({ metric: 'lockstep_stalls_total', labels: {}, value: 2 });
     m.add({ metric: 'lockstep_link_delay_seconds', labels: { peer: 'kmc' }, value: 0.005 });
     m.set('lockstep_clock_offset_bound_seconds', {}, Number.POSITIVE_INFINITY);
@@ -151,18 +151,20 @@ describe('an event', () => {
     [{ kind: 'ledger.refused' }, ['lockstep_ledger_writes_total/refused 1']],
     [{ kind: 'clock.line' }, []],
   ])('%o becomes %j', (fields, expected) => {
-    const told = samples(event(fields), nameOf).map(({ metric, labels, value }) => `${[metric, ...Object.values(labels)].join('/')} ${value}`);
+    const told = metricSamplesOf(event(fields), nameOf).map(
+      ({ metric, labels, value }) => `${[metric, ...Object.values(labels)].join('/')} ${value}`,
+    );
     expect(told).toEqual(expected);
   });
 
   it('names only labels that its metric has', async () => {
-    const m = meters('member', own);
+    const m = createMeters('member', own);
     const kinds = [
       { kind: 'cristian.read', of: 2, by: 1, how: 'slew' },
       { kind: 'berkeley.round-finished', round: 1, average: 0, agreeing: 1, heard: 2 },
       { kind: 'message.received', from: 1, delayUs: 4_000 },
     ];
-    for (const fields of kinds) for (const sample of samples(event(fields), nameOf)) m.add(sample);
+    for (const fields of kinds) for (const sample of metricSamplesOf(event(fields), nameOf)) m.add(sample);
     expect(await m.text()).toContain('lockstep_sync_samples_discarded_total{reason="outlier"} 1');
   });
 });

@@ -1,12 +1,12 @@
 /** What a node's own events come to as metrics of the critical section. */
 import { expect, it } from 'vitest';
-import { meters } from '../../../services/common/metrics.ts';
+import { createMeters } from '../../../services/common/metrics.ts';
 import { MutexMeter } from '../../../services/node/metrics/mutex-meter.ts';
 import { labelsOf } from '../../../shared/metrics/kinds.ts';
 
 it('tells where the node stands, and counts entries under the algorithm that runs', async () => {
   const labels = labelsOf('member', { clock: 'berkeley', mutex: 'lamport' });
-  const m = meters('member', { ...labels, peers: [], members: [], rules: [] });
+  const m = createMeters('member', { ...labels, peers: [], members: [], rules: [] });
   const meter = new MutexMeter(['lamport'], m);
   const states = async () => [...(await m.text()).matchAll(/lockstep_mutex_state\{state="(\w+)"\} 1/g)].map(([, state]) => state);
   expect(await states()).toEqual(['idle']);
@@ -28,7 +28,7 @@ it('tells where the node stands, and counts entries under the algorithm that run
 });
 
 it('goes on waiting under a lock that was not changed, whatever else was, and asks anew under one that was', async () => {
-  const m = meters('member', { ...labelsOf('member', { clock: 'berkeley', mutex: 'lamport' }), peers: [], members: [], rules: [] });
+  const m = createMeters('member', { ...labelsOf('member', { clock: 'berkeley', mutex: 'lamport' }), peers: [], members: [], rules: [] });
   const meter = new MutexMeter(['lamport'], m);
   const states = async () => [...(await m.text()).matchAll(/lockstep_mutex_state\{state="(\w+)"\} 1/g)].map(([, state]) => state);
   meter.observe({ kind: 'mutex.requested' });

@@ -1,10 +1,10 @@
 /** What NTP clients are told, byte by byte as RFC 5905 lays it out, and what of a node's sync state goes into it. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { allowed } from '../../../services/common/wall-anchor.ts';
-import { claimOf } from '../../../services/node/ntp/ntp.ts';
-import { encodeReply, packetBytes, parseRequest, type Reply, shortFormat, timestamp } from '../../../services/node/ntp/ntp-packet.ts';
-import { type SyncState, unheard } from '../../../shared/clocks/sync-state.ts';
+import { clampAnchor } from '../../../services/common/wall-anchor.ts';
+import { serverStateOf } from '../../../services/node/ntp/ntp.ts';
+import { encodeReply, packetBytes, parseRequest, type Reply, toNtpTimestamp, toShortFormat } from '../../../services/node/ntp/ntp-packet.ts';
+import { initialSyncState, type SyncState } from '../../../shared/clocks/sync-state.ts';
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 const midnight = (year: number, month: number, day: number): number => Date.UTC(year, month - 1, day) * 1_000;
@@ -18,13 +18,13 @@ describe('a timestamp', () => {
     ['the first day of UTC', midnight(1972, 1, 1), 2_272_060_800],
     ['the last day of the century', midnight(1999, 12, 31), 3_155_587_200],
     ['a day of era 1', midnight(2036, 2, 8), 63_104],
-  ])('has the seconds of %s', (_, at, seconds) => expect(timestamp(at)).toBe(BigInt(seconds) << 32n));
+  ])('has the seconds of %s', (_, at, seconds) => expect(toNtpTimestamp(at)).toBe(BigInt(seconds) << 32n));
 
   it('rolls over in the second in which era 1 begins', () => {
     const begins = Date.UTC(2036, 1, 7, 6, 28, 16) * 1_000;
-    expect(timestamp(begins - 1)).toBe(0xffff_ffff_ffff_ef39n);
-    expect(timestamp(begins)).toBe(0n);
-    expect(timestamp(begins + 1)).toBe(0x0000_0000_0000_10c7n);
+    expect(toNtpTimestamp(begins - 1)).toBe(0xffff_ffff_ffff_ef39n);
+    expect(toNtpTimestamp(begins)).toBe(0n);
+    expect(toNtpTimestamp(begins + 1)).toBe(0x0000_0000_0000_10c7n);
   });
 
   it.each([
@@ -37,13 +37,13 @@ describe('a timestamp', () => {
     [250_001, 0x4000_10c7n],
     [999_999, 0xffff_ef39n], // 4294963001.033 rounded down, and never to the next second
   ])('has %i microseconds rounded to the nearest fraction', (fraction, ticks) => {
-    expect(timestamp(midnight(2026, 1, 1) + fraction) & 0xffff_ffffn).toBe(ticks);
+    expect(toNtpTimestamp(midnight(2026, 1, 1) + fraction) & 0xffff_ffffn).toBe(ticks);
   });
 
   it('comes back as the microsecond that it was, in either era', () => {
     fc.assert(
       fc.property(fc.integer({ min: midnight(1970, 1, 1), max: midnight(2100, 1, 1) }), (at) => {
-        const sinceEra0 = timestamp(at) + (at < Date.UTC(2036, 1, 7, 6, 28, 16) * 1_000 ? 0n : 1n << 64n);
+        const sinceEra0 = toNtpTimestamp(at) + (at < Date.UTC(2036, 1, 7, 6, 28, 16) * 1_000 ? 0n : 1n << 64n);
         expect(Number((sinceEra0 * 1_000_000n + (1n << 31n)) >> 32n) - 2_208_988_800e6).toBe(at);
       }),
     );
@@ -60,7 +60,7 @@ it.each([
   [1_500_001, 0x1_8001],
   [65_535_999_999, 0xffff_ffff],
   [1e12, 0xffff_ffff],
-])('a short format says %i microseconds or a little more', (length, ticks) => expect(shortFormat(length)).toBe(ticks));
+])('a short format says %i microseconds or a little more', (length, ticks) => expect(toShortFormat(length)).toBe(ticks));
 
 /** A client of version 4 that asks every 64 s, and says that it asked at the end of the header. */
 const asked = (change: Readonly<Record<number, number>> = {}, length = packetBytes): Uint8Array => {
@@ -145,14 +145,14 @@ describe('an answer', () => {
 
 describe('what is claimed', () => {
   const following: SyncState = {
-    ...unheard,
+    ...initialSyncState,
     status: 'synchronized',
     leader: us(300),
     errorBound: { leaderPending: us(0), error: us(2_000), asOf: us(0), growth: us(900) },
   };
   const claim = (sync: Partial<SyncState>, offsetUs: number | null, boundUs: number | null): object => {
     const state = { clock: { state: { sync: { ...following, ...sync } } } };
-    const { reference, ...rest } = claimOf({
+    const { reference, ...rest } = serverStateOf({
       clock: { errorUs: us(7), trueOffsetUs: null, offsetUs: us(offsetUs as number), boundUs: us(boundUs as number) },
       state: state as never,
     });
@@ -188,12 +188,12 @@ describe('what is claimed', () => {
 
 describe('the wall clock', () => {
   it('lies where every reading allows it, from a reading to the next tick', () => {
-    expect(allowed(Number.NEGATIVE_INFINITY, 5_000)).toBe(5_000);
-    expect([4_400, 5_000, 5_300, 4_301].reduce(allowed, Number.NEGATIVE_INFINITY)).toBe(5_300);
+    expect(clampAnchor(Number.NEGATIVE_INFINITY, 5_000)).toBe(5_000);
+    expect([4_400, 5_000, 5_300, 4_301].reduce(clampAnchor, Number.NEGATIVE_INFINITY)).toBe(5_300);
   });
 
   it('follows a host whose clock is set, either way', () => {
-    expect(allowed(5_300, 9_000)).toBe(9_000);
-    expect(allowed(5_300, 1_000)).toBe(1_999);
+    expect(clampAnchor(5_300, 9_000)).toBe(9_000);
+    expect(clampAnchor(5_300, 1_000)).toBe(1_999);
   });
 });

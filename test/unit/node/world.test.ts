@@ -2,20 +2,20 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { trueNow } from '../../../services/common/clock.ts';
 import { parseCluster } from '../../../services/common/cluster.ts';
-import { NodeWorld } from '../../../services/node/runtime.ts';
-import { oscillator } from '../../../shared/clocks/oscillator.ts';
+import { NodeRuntime } from '../../../services/node/runtime.ts';
+import { createOscillator } from '../../../shared/clocks/oscillator.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
-import { constant } from '../../../shared/faults/delay.ts';
+import { constantDelay } from '../../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
-import { Counts } from '../../../shared/host/counts.ts';
+import { MessageCounter } from '../../../shared/host/counts.ts';
 import { VirtualClock } from '../../../shared/host/virtual-clock.ts';
 import { node } from '../../../shared/node.ts';
 import { incarnation, type NodeId, nodeId, type PersistentState } from '../../../shared/protocol.ts';
 import { microseconds, milliseconds, ppm, seconds } from '../../../shared/time.ts';
 import { nodeConfig } from '../../../shared/tuning.ts';
 
-let world: NodeWorld;
-let counts: Counts;
+let world: NodeRuntime;
+let counts: MessageCounter;
 let events: HistoryEvent[];
 let kept: PersistentState[];
 /** Whom the lines name as the leader that are told to everybody. */
@@ -28,7 +28,7 @@ let sent: { readonly to: number; readonly kind: string; readonly held: number }[
 beforeEach(() => {
   [events, kept, sent, told] = [[], [], [], []];
   [up, takes] = [new Set([2, 3]), new Set([2, 3])];
-  counts = new Counts([], () => undefined);
+  counts = new MessageCounter([], () => undefined);
 });
 afterEach(() => world.stop());
 
@@ -37,13 +37,13 @@ function begin(): void {
   const cluster = parseCluster('1=n1@h:1,2=n2@h:2,3=n3@h:3');
   if (!cluster.ok) throw new Error(cluster.errors.join());
   const config = nodeConfig('member', 'berkeley');
-  world = new NodeWorld({
+  world = new NodeRuntime({
     self: cluster.cluster[0] ?? expect.fail(),
     member: { self: nodeId(1), incarnation: incarnation(7), members: [1, 2, 3].map(nodeId) },
     protocol: node({ ...config, election: { ...electionDefaults, algorithm: 'ring', listen: seconds(100), answerWithin: seconds(100) } }),
-    clock: new VirtualClock(oscillator(trueNow(), microseconds(0), ppm(0))),
+    clock: new VirtualClock(createOscillator(trueNow(), microseconds(0), ppm(0))),
     drift: ppm(0),
-    rules: [{ does: 'delay', delay: constant(milliseconds(20)) }],
+    rules: [{ does: 'delay', delay: constantDelay(milliseconds(20)) }],
     seed: 1,
     mesh: {
       send(to: NodeId, text: string) {

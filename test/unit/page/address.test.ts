@@ -2,15 +2,15 @@ import { expect, it } from 'vitest';
 import { version } from '../../../services/common/package.ts';
 import {
   compareWithRecorded,
-  longestAddress,
-  packed,
+  decodeSharedRun,
+  encodeSharedRun,
+  maxUrlLength,
   provenanceOf,
   readSavedRun,
-  type Shared,
-  unpacked,
+  type SharedRun,
   writeSavedRun,
 } from '../../../services/web/simulation/experiment/address.ts';
-import { cruelties } from '../../../services/web/simulation/experiment/presets.ts';
+import { faultLevels } from '../../../services/web/simulation/experiment/presets.ts';
 import { between, pick, stream } from '../../../shared/random.ts';
 import { release } from '../../../shared/release.ts';
 
@@ -24,35 +24,35 @@ const deeds = [
 ];
 
 /** A viewer who does something again and again. */
-function session(seed: number, length: number): Shared {
+function session(seed: number, length: number): SharedRun {
   const random = stream(seed, 'session');
   const edits = Array.from({ length }, () => `${Math.round(between(random, 0, 60e6))}us ${pick(random, deeds)(pick(random, names))}`);
-  return { ...cruelties.Calm, seed, instead: { mutex: 'raymond', mode: 'safe' }, edits, recorded: provenanceOf('0badcafe') };
+  return { ...faultLevels.Calm, seed, instead: { mutex: 'raymond', mode: 'safe' }, edits, recorded: provenanceOf('0badcafe') };
 }
 
 it('brings a hundred sessions back as they were', async () => {
   for (let seed = 0; seed < 100; seed += 1) {
     const shared = session(seed, seed % 41);
-    expect(await unpacked(await packed(shared))).toEqual({ ok: true, shared });
+    expect(await decodeSharedRun(await encodeSharedRun(shared))).toEqual({ ok: true, shared });
     expect(readSavedRun(writeSavedRun(shared), 'run.json')).toEqual({ ok: true, shared });
   }
 });
 
 it('has room for forty deeds in an address that every messenger takes', async () => {
-  const texts = await Promise.all(Array.from({ length: 20 }, (_, seed) => packed(session(seed, 40))));
-  expect(Math.max(...texts.map(({ length }) => length))).toBeLessThan(longestAddress);
+  const texts = await Promise.all(Array.from({ length: 20 }, (_, seed) => encodeSharedRun(session(seed, 40))));
+  expect(Math.max(...texts.map(({ length }) => length))).toBeLessThan(maxUrlLength);
   expect(texts.every((text) => /^2\.[\w-]+$/.test(text))).toBe(true);
 });
 
 it('takes nothing else for a run', async () => {
-  const text = await packed(cruelties.Cruel);
-  for (const wrong of ['', '2.abc', '1.', text.slice(0, -4), `1.${btoa('{}')}`]) expect((await unpacked(wrong)).error).toContain('cut off');
+  const text = await encodeSharedRun(faultLevels.Cruel);
+  for (const wrong of ['', '2.abc', '1.', text.slice(0, -4), `1.${btoa('{}')}`]) expect((await decodeSharedRun(wrong)).error).toContain('cut off');
   expect(readSavedRun('{"scenario":"split-classic"}', 'run.json')).toBeUndefined();
 });
 
 it('says that a run of a later version needs a later Lockstep', async () => {
   const error = 'this run has format version 3, but this Lockstep reads versions 1 to 2. Update Lockstep to open it.';
-  expect(await unpacked('3.abc')).toEqual({ ok: false, error: `Cannot open this URL: ${error}` });
+  expect(await decodeSharedRun('3.abc')).toEqual({ ok: false, error: `Cannot open this URL: ${error}` });
   expect(readSavedRun('{"format":"lockstep-run","version":3}', 'run.json')).toEqual({ ok: false, error: `run.json: ${error}` });
 });
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { alike } from '../../../services/web/simulation/experiment/alike.ts';
-import { prepared } from '../../../services/web/simulation/experiment/experiment.ts';
+import { experimentFromLiveCluster } from '../../../services/web/simulation/experiment/alike.ts';
+import { prepareExperiment } from '../../../services/web/simulation/experiment/experiment.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { hello, stateView } from './frames.ts';
 
@@ -12,9 +12,9 @@ it('makes of a live cluster one that can be simulated', () => {
       { id: 2, verb: 'nemesis', args: ['7'], sinceUs: 0, untilUs: null, undo: { verb: 'calm', args: [] } },
     ],
   });
-  const experiment = alike(hello, live);
+  const experiment = experimentFromLiveCluster(hello, live);
   expect(experiment.edits).toEqual(['3s partition kmc/mit']);
-  const found = prepared(experiment, scenarios);
+  const found = prepareExperiment(experiment, scenarios);
   expect(found.ok && [found.scenario.election?.algorithm, found.scenario.mutex?.algorithm, found.scenario.nodes.map(({ name }) => name)]).toEqual([
     'ring',
     'raymond',

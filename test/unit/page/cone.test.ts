@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 import { coneAround } from '../../../services/web/analysis/cone.ts';
 import type { Message } from '../../../services/web/history/messages.ts';
-import { anyCluster } from '../../../shared/sim/any-cluster.ts';
-import { coneByVectors, coneOf, counted, hosts } from '../../../shared/sim/causality.ts';
-import { play } from '../../../shared/sim/play.ts';
+import { randomCluster } from '../../../shared/sim/any-cluster.ts';
+import { computeVectors, coneByVectors, coneOf, createHostNamer } from '../../../shared/sim/causality.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 import { seconds } from '../../../shared/time.ts';
 
 let seq = 0;
@@ -68,7 +68,7 @@ it('follows heartbeats too, and marks where one takes it to another lane', () =>
 });
 
 it('holds with heartbeats all that it holds without, and never leads back in time', () => {
-  const { history } = play({ ...anyCluster(3, { maxFaults: 0, mutex: 'central' }), span: seconds(8) });
+  const { history } = runScenario({ ...randomCluster(3, { maxFaults: 0, mutex: 'central' }), span: seconds(8) });
   for (const chosen of history.filter((_, i) => i % 200 === 100)) {
     const [drawn, whole] = [coneOf(history, chosen, chosen), coneByVectors(history, chosen, chosen) ?? expect.fail()];
     expect([...drawn.past].filter((event) => !whole.past.has(event))).toEqual([]);
@@ -83,10 +83,10 @@ it('is not there for a message that is kept no more', () => {
 });
 
 it('is what vector clocks say, also where nodes start anew', () => {
-  const { history } = play({ ...anyCluster(3, { kinds: ['crash'], mutex: 'central' }), span: seconds(20) });
+  const { history } = runScenario({ ...randomCluster(3, { kinds: ['crash'], mutex: 'central' }), span: seconds(20) });
   expect(history.some(({ incarnation }) => incarnation > 1)).toBe(true);
-  const hostOf = hosts(history, new Map());
-  const vectors = counted(history, hostOf);
+  const hostOf = createHostNamer(history, new Map());
+  const vectors = computeVectors(history, hostOf);
   type Event = (typeof history)[number];
   const isBefore = (a: Event, b: Event): boolean => (vectors.get(b)?.[hostOf(a)] ?? 0) >= (vectors.get(a)?.[hostOf(a)] ?? 0);
   for (const chosen of history.filter((_, i) => i % 500 === 100)) {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { type Experiment, type Prepared, prepared } from '../../../services/web/simulation/experiment/experiment.ts';
-import { beginsUs, front, neededUs, slow } from '../../../services/web/simulation/experiment/front.ts';
+import { type Experiment, type PreparedExperiment, prepareExperiment } from '../../../services/web/simulation/experiment/experiment.ts';
+import { landingExperiment, landingSpeed, landingStartUs, requiredUntilUs } from '../../../services/web/simulation/experiment/front.ts';
 import { SimulatedCluster } from '../../../services/web/simulation/worker/cluster.ts';
-import { behindUs, Ready } from '../../../services/web/simulation/worker/ready.ts';
+import { StandbyRun, standbyLagUs } from '../../../services/web/simulation/worker/ready.ts';
 import { Recording } from '../../../services/web/simulation/worker/recording.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
@@ -12,7 +12,7 @@ import { historyIn } from '../../released-history.ts';
 const calm: Experiment = { scenario: { nodes: 3, thinkMs: 400, spanS: 6 }, edits: [] };
 
 function played(experiment: Experiment): SimulatedCluster {
-  const found = prepared(experiment, scenarios);
+  const found = prepareExperiment(experiment, scenarios);
   if (!found.ok) throw new Error(found.errors.join());
   const cluster = new SimulatedCluster(found);
   while (!cluster.isOver) cluster.tick();
@@ -61,21 +61,21 @@ describe('an experiment', () => {
   it.each(['3142ms kill tapmi', '3250ms pause kmc 1s', '3142ms partition kmc/mit,tapmi 1s', '3142ms switch mutex=raymond', '3500ms elect kmc'])(
     'is the same whether it goes on from where it was, or begins anew: %s',
     (line) => {
-      const ready = new Ready(calm, scenarios);
-      expect(ready.advance(3.3e6 - behindUs, () => true)).toBe(true);
+      const ready = new StandbyRun(calm, scenarios);
+      expect(ready.advance(3.3e6 - standbyLagUs, () => true)).toBe(true);
       const next = { ...calm, edits: [line] };
       const { cluster } = ready.continueWith(next) ?? {};
       while (cluster?.isOver === false) cluster.tick();
       expect(cluster && digestOf(cluster.history)).toBe(digestOf(played(next).history));
-      expect(new Ready(calm, scenarios).continueWith({ ...next, seed: 5 })).toBeUndefined();
+      expect(new StandbyRun(calm, scenarios).continueWith({ ...next, seed: 5 })).toBeUndefined();
     },
   );
 
   it('goes on from what was computed before it was asked for', () => {
-    const ready = new Ready(calm, scenarios);
+    const ready = new StandbyRun(calm, scenarios);
     ready.advance(1e6, () => true);
     const { cluster, frames = [] } = ready.continueWith(calm) ?? {};
-    const anew = new SimulatedCluster(prepared(calm, scenarios) as Prepared);
+    const anew = new SimulatedCluster(prepareExperiment(calm, scenarios) as PreparedExperiment);
     const told = [...frames];
     while (cluster?.isOver === false) told.push(...cluster.tick());
     const expected = [];
@@ -95,31 +95,31 @@ describe('an experiment', () => {
     [{ ...calm, edits: ['3s switch mutex=none'] }, 'switch needs what to run instead'],
     [{ ...calm, edits: ['soon kill kmc'] }, 'a line begins with when it happens'],
   ])('says what is wrong with %j', (experiment, why) => {
-    const found = prepared(experiment, scenarios);
+    const found = prepareExperiment(experiment, scenarios);
     expect(found.ok ? '' : found.errors.join()).toContain(why);
   });
 });
 
 describe('the front page', () => {
-  const cluster = new SimulatedCluster(prepared(front, []) as Prepared);
+  const cluster = new SimulatedCluster(prepareExperiment(landingExperiment, []) as PreparedExperiment);
   const frames: ReturnType<typeof cluster.tick>[number][] = [];
-  while (cluster.uptoUs < beginsUs + 30e6 * slow) frames.push(...cluster.tick());
+  while (cluster.uptoUs < landingStartUs + 30e6 * landingSpeed) frames.push(...cluster.tick());
 
   it('begins with a leader, and needs little of the run for that', () => {
-    const picture = frames.findLast((frame) => frame.type === 'tick' && frame.atUs <= beginsUs);
+    const picture = frames.findLast((frame) => frame.type === 'tick' && frame.atUs <= landingStartUs);
     expect(picture).toMatchObject({ state: { leader: 'master' } });
-    expect(neededUs(beginsUs, slow)).toBeLessThan(1.1e6);
+    expect(requiredUntilUs(landingStartUs, landingSpeed)).toBeLessThan(1.1e6);
   });
 
   it('shows a message at nearly every instant', () => {
-    let knownUs = beginsUs;
+    let knownUs = landingStartUs;
     let stillUs = 0;
     for (const { trueUs, delayUs } of received(cluster.history).toSorted((a, b) => a.trueUs - a.delayUs - (b.trueUs - b.delayUs))) {
       stillUs = Math.max(stillUs, trueUs - delayUs - knownUs);
       knownUs = Math.max(knownUs, trueUs);
     }
-    expect(knownUs).toBeGreaterThan(beginsUs + 29e6 * slow);
-    expect(stillUs / slow).toBeLessThan(200_000);
+    expect(knownUs).toBeGreaterThan(landingStartUs + 29e6 * landingSpeed);
+    expect(stillUs / landingSpeed).toBeLessThan(200_000);
   });
 });
 

@@ -4,9 +4,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../../../services/web/history/messages.ts';
 import { familyOf, shapeOf } from '../../../services/web/styles/message-style.ts';
-import { learn } from '../../../services/web/text/algorithms.ts';
+import { setCatalogue } from '../../../services/web/text/algorithms.ts';
 import { flightAt } from '../../../services/web/topology/flight.ts';
-import { along } from '../../../services/web/topology/layout.ts';
+import { pointAlong } from '../../../services/web/topology/layout.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 import { isHousekeeping } from '../../../shared/node/routing.ts';
 import { messageKinds } from '../../../shared/wire.ts';
@@ -25,7 +25,7 @@ describe('a message in slow motion', () => {
         (delayUs, part, speed) => {
           const flight = flightAt({ ...message, delayUs }, message.sentUs + delayUs * part, speed, false);
           expect(flight?.is).toBe('dot');
-          const drawn = along(from, to, flight?.progress ?? Number.NaN);
+          const drawn = pointAlong(from, to, flight?.progress ?? Number.NaN);
           expect(Math.hypot(drawn.x - (from.x + 760 * part), drawn.y - (from.y - 240 * part))).toBeLessThan(1);
         },
       ),
@@ -64,7 +64,7 @@ it('shows where a message ended that never arrived', () => {
 });
 
 it('knows a colour and a shape for every kind of message', () => {
-  learn(catalogue);
+  setCatalogue(catalogue);
   expect(messageKinds.filter((kind) => !isHousekeeping(kind) && familyOf(kind) === 'ledger').toSorted()).toEqual([
     'ledger.accepted',
     'ledger.refused',

@@ -1,7 +1,7 @@
 /** The pictures of how a clock follows another, from events and errors that are known. */
 import { describe, expect, it } from 'vitest';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
-import { allanOf, histogramOf, ratesOf, stripOf, uncorrected } from '../../../services/web/analysis/following.ts';
+import { allanDeviationOf, fitResidualsOf, histogramOf, ratesOf, uncorrectedErrors } from '../../../services/web/analysis/following.ts';
 
 const fitted = (node: number, of: number, at: number, over: object = {}): ConsoleEvent =>
   ({
@@ -11,7 +11,7 @@ const fitted = (node: number, of: number, at: number, over: object = {}): Consol
 
 describe('the strip of a clock', () => {
   it('is drawn around the newest line, which slopes as the other crystal gains', () => {
-    const strip = stripOf([fitted(1, 5, 1e6), fitted(1, 5, 3e6, { ahead: 1_200 }), fitted(2, 5, 4e6)], 1, 5);
+    const strip = fitResidualsOf([fitted(1, 5, 1e6), fitted(1, 5, 3e6, { ahead: 1_200 }), fitted(2, 5, 4e6)], 1, 5);
     expect(strip).toMatchObject({ marginUs: 50, used: 2, usedS: 2, ratePpm: 100 });
     // Two seconds ago the line lay 200 us lower.
     expect(strip?.above).toEqual([
@@ -21,8 +21,8 @@ describe('the strip of a clock', () => {
   });
 
   it('is the one that its leader has laid where peers are read by that, and slopes the other way', () => {
-    expect(stripOf([fitted(5, 1, 1e6)], 1, 5)?.ratePpm).toBe(-100);
-    expect(stripOf([fitted(5, 2, 1e6)], 1, 5)).toBeUndefined();
+    expect(fitResidualsOf([fitted(5, 1, 1e6)], 1, 5)?.ratePpm).toBe(-100);
+    expect(fitResidualsOf([fitted(5, 2, 1e6)], 1, 5)).toBeUndefined();
   });
 });
 
@@ -46,7 +46,7 @@ describe('the rates of a clock', () => {
   });
 });
 
-it('a clock that nobody corrects is off by what its rates add up to', () => expect(uncorrected([100, 100, -50], 0.5)).toEqual([50, 100, 75]));
+it('a clock that nobody corrects is off by what its rates add up to', () => expect(uncorrectedErrors([100, 100, -50], 0.5)).toEqual([50, 100, 75]));
 
 it('a histogram has nought in its middle, and all of the errors in it', () => {
   expect(histogramOf([-100, 0, 0, 50, 100], 5)).toEqual({ shares: [0.2, 0, 0.4, 0.2, 0.2], fromUs: -100, widthUs: 40 });
@@ -56,12 +56,12 @@ it('a histogram has nought in its middle, and all of the errors in it', () => {
 describe('the Allan deviation', () => {
   it('of a clock at a steady rate is nothing, however wrong that is', () => {
     const steady = Array.from({ length: 64 }, (_, i) => 3 * i);
-    expect(allanOf(steady, 0.5).map(({ tauS }) => tauS)).toEqual([0.5, 1, 2, 4, 8]);
-    expect(Math.max(...allanOf(steady, 0.5).map(({ ppm }) => ppm))).toBeCloseTo(0, 9);
+    expect(allanDeviationOf(steady, 0.5).map(({ tauS }) => tauS)).toEqual([0.5, 1, 2, 4, 8]);
+    expect(Math.max(...allanDeviationOf(steady, 0.5).map(({ ppm }) => ppm))).toBeCloseTo(0, 9);
   });
 
   it('is what the sum says: errors that alternate by 1 us each second differ by sqrt(8) ppm over a second', () => {
     const alternating = Array.from({ length: 64 }, (_, i) => (i % 2 === 0 ? 0.5 : -0.5));
-    expect(allanOf(alternating, 1)[0]?.ppm).toBeCloseTo(Math.sqrt(2), 6);
+    expect(allanDeviationOf(alternating, 1)[0]?.ppm).toBeCloseTo(Math.sqrt(2), 6);
   });
 });

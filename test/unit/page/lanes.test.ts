@@ -1,6 +1,6 @@
 /** What nodes are at, read off events and pictures: in whichever order they come, and also where a node says nothing more. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { standingOf } from '../../../services/web/analysis/standing.ts';
+import { activityOf } from '../../../services/web/analysis/standing.ts';
 import { type BarKind, Lanes } from '../../../services/web/history/lanes.ts';
 import { event, nodeView, stateView } from './frames.ts';
 
@@ -22,7 +22,7 @@ describe('the critical section', () => {
     at(250, 'mutex.exited');
     expect(bars('wanted')).toEqual([[100, 150, '']]);
     expect(bars('held')).toEqual([[150, 250, '2/3']]);
-    expect([120, 200, 260].map((us) => standingOf(lanes, 1, us).is)).toEqual(['wanting', 'inside', 'idle']);
+    expect([120, 200, 260].map((us) => activityOf(lanes, 1, us).is)).toEqual(['wanting', 'inside', 'idle']);
   });
 
   it('is held by nobody of whom a page that has just come hears only that it once entered', () => {
@@ -33,17 +33,17 @@ describe('the critical section', () => {
     expect([120, 5_000].map((us) => lanes.at(1, 'held', us) !== undefined)).toEqual([true, false]);
     expect(lanes.between(1, 'held', 0, 5_000)).toMatchObject([{ fromUs: 100, toUs: 140 }]);
     lanes.addEvent({ ...event(9, 'clock.status'), trueUs: 4_900 });
-    expect(standingOf(lanes, 1, 5_000).is).toBe('inside');
+    expect(activityOf(lanes, 1, 5_000).is).toBe('inside');
   });
 
   it('is held again by whoever stood still meanwhile, and by no process that was started anew', () => {
     at(100, 'mutex.entered', { token: null });
     at(400, 'node.silent');
     at(900, 'heartbeat.stalled', { gap: 500 });
-    expect([300, 500, 950].map((us) => standingOf(lanes, 1, us).is)).toEqual(['inside', 'down', 'inside']);
+    expect([300, 500, 950].map((us) => activityOf(lanes, 1, us).is)).toEqual(['inside', 'down', 'inside']);
     at(1_000, 'node.silent');
     lanes.addEvent({ ...event(1, 'clock.status'), trueUs: 1_200, incarnation: 2_000 });
-    expect(standingOf(lanes, 1, 1_300).is).toBe('idle');
+    expect(activityOf(lanes, 1, 1_300).is).toBe('idle');
   });
 
   it('ends with the process, where it was last heard of', () => {
@@ -51,7 +51,7 @@ describe('the critical section', () => {
     lanes.addSnapshot(stateView({ nodes: [nodeView('kmc', {}, { up: false })] }), 900, 0);
     at(400, 'node.silent');
     expect(bars('held')).toEqual([[100, 400, '']]);
-    expect(standingOf(lanes, 1, 500).is).toBe('down');
+    expect(activityOf(lanes, 1, 500).is).toBe('down');
   });
 });
 
@@ -62,7 +62,7 @@ describe('a leader', () => {
     at(900, 'election.elected', { leader: 2, term: { ...term, number: 3 } });
     expect(bars('election')).toEqual([[100, 130, '']]);
     expect(bars('leads')).toEqual([[130, 900, 'term 2']]);
-    expect([110, 500, 950].map((us) => standingOf(lanes, 1, us))).toEqual([
+    expect([110, 500, 950].map((us) => activityOf(lanes, 1, us))).toEqual([
       { is: 'electing', leads: false },
       { is: 'leading', leads: true },
       { is: 'idle', leads: false },
@@ -91,7 +91,7 @@ it('shows a process that was started anew as two, with a gap between them', () =
     [100, 300, 'started'],
     [700, forever, 'started'],
   ]);
-  expect([250, 500, 800].map((us) => standingOf(lanes, 1, us).is)).toEqual(['wanting', 'down', 'idle']);
+  expect([250, 500, 800].map((us) => activityOf(lanes, 1, us).is)).toEqual(['wanting', 'down', 'idle']);
 });
 
 it('has a fault begin when it did, and not when the page was told', () => {

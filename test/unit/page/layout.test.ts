@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { arrange, type Placeable } from '../../../services/web/topology/layout.ts';
+import { computeLayout, type LayoutNode } from '../../../services/web/topology/layout.ts';
 
-const cluster = (members: number): readonly Placeable[] => [
+const cluster = (members: number): readonly LayoutNode[] => [
   ...Array.from({ length: members }, (_, i) => ({ id: i + 1, name: `p${i + 1}`, role: 'member' as const })),
   { id: 101, name: 'mobile', role: 'device' },
   { id: 102, name: 'laptop', role: 'device' },
@@ -16,7 +16,7 @@ describe.each([
   [390, 320],
 ])('a stage of %i by %i pixels', (width, height) => {
   it.each([1, 2, 3, 5, 8, 10])('has room for each of %i members, its name and its crown', (members) => {
-    const { positions: places, radius } = arrange(cluster(members), width, height);
+    const { positions: places, radius } = computeLayout(cluster(members), width, height);
     expect(places.size).toBe(members + 3);
     for (const { x, y } of places.values()) {
       expect(x - radius).toBeGreaterThanOrEqual(0);
@@ -30,7 +30,7 @@ describe.each([
   });
 
   it.each([1, 2, 3, 4, 5, 6, 7, 8, 10])('has no face of %i members stand on what is written beneath another', (members) => {
-    const { positions: places, radius } = arrange(cluster(members), width, height);
+    const { positions: places, radius } = computeLayout(cluster(members), width, height);
     const all = [...places.values()].toSorted((a, b) => a.y - b.y);
     for (const [i, upper] of all.entries())
       for (const lower of all.slice(i + 1))
@@ -46,7 +46,7 @@ describe.each([
 ])('a stage of %i by %i pixels', (width, height, text) => {
   it.each([2, 3, 4, 5, 6])('has nothing between two nodes pass through a third, with %i members', (members) => {
     const nodes = cluster(members);
-    const { positions: places, radius } = arrange(nodes, width, height, text);
+    const { positions: places, radius } = computeLayout(nodes, width, height, text);
     // Large enough for its hands to be read.
     expect(radius).toBeGreaterThan(height * 0.07);
     const at = (id: number) => places.get(id) ?? { x: 0, y: 0 };
@@ -73,7 +73,7 @@ describe.each([
   [1404, 560],
 ])('a stage of %i by %i pixels', (width, height) => {
   it.each([7, 8, 9, 10, 11, 12])('has nobody of %i members stand on what is written of another', (members) => {
-    const { positions: places, radius } = arrange(cluster(members), width, height);
+    const { positions: places, radius } = computeLayout(cluster(members), width, height);
     const all = [...places].flatMap(([id, place]) => (id <= members ? [place] : [])).toSorted((a, b) => a.y - b.y);
     // A word of it, in pixels.
     const half = 35;
@@ -87,7 +87,7 @@ describe.each([
 });
 
 it('has members stand clockwise by id, from the top', () => {
-  const { positions: places } = arrange(cluster(4), 800, 400);
+  const { positions: places } = computeLayout(cluster(4), 800, 400);
   const [top, right, bottom, left] = [1, 2, 3, 4].map((id) => places.get(id));
   expect(top?.x).toBe(400);
   expect(right?.x).toBeGreaterThan(400);

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { keepLive, type Socket } from '../../../services/web/connection/live.ts';
+import { connectLive, type Socket } from '../../../services/web/connection/live.ts';
 import { createStore, type Store } from '../../../services/web/state/store.ts';
 import { backoffMs, browserBackoff } from '../../../shared/backoff.ts';
 import { event, hello, stateView, tick } from './frames.ts';
@@ -29,7 +29,7 @@ let nowMs: number;
 let timers: { readonly atMs: number; readonly run: () => void }[];
 
 function start(token?: string): Line {
-  keepLive(store, token, {
+  connectLive(store, token, {
     dial() {
       const line = new Line();
       lines.push(line);

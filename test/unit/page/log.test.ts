@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { type Entry, longest, note } from '../../../services/web/history/log.ts';
+import { appendToLog, type LogEntry, maxLogLength } from '../../../services/web/history/log.ts';
 
-const entry = (id: number, topic: string, routine = false): Omit<Entry, 'times'> => ({
+const entry = (id: number, topic: string, routine = false): Omit<LogEntry, 'times'> => ({
   id,
   atUs: id,
   topic,
@@ -9,7 +9,7 @@ const entry = (id: number, topic: string, routine = false): Omit<Entry, 'times'>
   tone: 'plain',
   ...(routine ? { routine: true as const } : {}),
 });
-const all = (...entries: ReturnType<typeof entry>[]): readonly Entry[] => entries.reduce<readonly Entry[]>((log, e) => note(log, e), []);
+const all = (...entries: ReturnType<typeof entry>[]): readonly LogEntry[] => entries.reduce<readonly LogEntry[]>((log, e) => appendToLog(log, e), []);
 
 describe('the log', () => {
   it('is newest first', () => expect(all(entry(1, 'a'), entry(2, 'b')).map((e) => e.id)).toEqual([2, 1]));
@@ -34,8 +34,8 @@ describe('the log', () => {
   it('never counts what is rare', () => expect(all(entry(1, 'down'), entry(2, 'down'))).toHaveLength(2));
 
   it('forgets the oldest', () => {
-    const log = all(...Array.from({ length: longest + 9 }, (_, i) => entry(i, 'a')));
-    expect(log).toHaveLength(longest);
-    expect(log[0]?.id).toBe(longest + 8);
+    const log = all(...Array.from({ length: maxLogLength + 9 }, (_, i) => entry(i, 'a')));
+    expect(log).toHaveLength(maxLogLength);
+    expect(log[0]?.id).toBe(maxLogLength + 8);
   });
 });

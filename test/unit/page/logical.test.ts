@@ -2,13 +2,13 @@
 
 import { describe, expect, it } from 'vitest';
 import { overlapsOf } from '../../../services/web/analysis/overlaps.ts';
-import { tokenWay } from '../../../services/web/analysis/token-path.ts';
+import { tokenPathOf } from '../../../services/web/analysis/token-path.ts';
 import { Messages } from '../../../services/web/history/messages.ts';
 import { logicalScene } from '../../../services/web/spacetime/logical.ts';
-import { learn } from '../../../services/web/text/algorithms.ts';
+import { setCatalogue } from '../../../services/web/text/algorithms.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 
-learn(catalogue);
+setCatalogue(catalogue);
 
 /** Rows as the control room writes them: from, to, when it was sent and how long it took; nought where it was lost. */
 function messages(kind: string, ...sent: readonly (readonly [from: number, to: number, sentUs: number, delayUs: number])[]): Messages {
@@ -41,8 +41,8 @@ describe('by Lamport time', () => {
 
 it('a token goes from hand to hand, and anew after a transfer that is not known', () => {
   const moves = messages('raymond.token', [1, 2, 1_000, 500], [2, 3, 2_000, 500], [5, 4, 3_000, 500], [4, 2, 4_000, 500], [2, 1, 5_000, 9_000]);
-  expect(tokenWay(moves, 2_600)).toEqual([1, 2, 3]);
-  expect(tokenWay(moves, 10_000)).toEqual([5, 4, 2]);
+  expect(tokenPathOf(moves, 2_600)).toEqual([1, 2, 3]);
+  expect(tokenPathOf(moves, 10_000)).toEqual([5, 4, 2]);
 });
 
 it('two that lead at once do so for as long as both do', () => {

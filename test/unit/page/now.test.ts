@@ -1,19 +1,19 @@
 /** The one sentence about the cluster: all is well only where nothing is wrong, and the gravest thing is said first. */
 import { expect, it } from 'vitest';
 import type { MutexView, StateView } from '../../../services/console/protocol/live-frames.ts';
-import { sentenceOf } from '../../../services/web/analysis/now.ts';
+import { statusLineOf } from '../../../services/web/analysis/now.ts';
 import { nodeView, stateView } from './frames.ts';
 
 const wants = (...waitingFor: readonly string[]): Partial<ReturnType<typeof nodeView>> => {
   const mutex: MutexView = { state: 'wanted', entries: 0, waitingFor, token: null };
   return { mutex };
 };
-const said = (state: Partial<StateView>, waitedUs = 0): string => sentenceOf(stateView(state), () => 0, waitedUs).text;
+const said = (state: Partial<StateView>, waitedUs = 0): string => statusLineOf(stateView(state), () => 0, waitedUs).text;
 const cut: StateView['faults'][number] = { id: 1, verb: 'partition', args: ['kmc/mit'], sinceUs: 0, untilUs: null, undo: { verb: 'heal', args: [] } };
 const circle = [nodeView('kmc', {}, wants('mit')), nodeView('mit', {}, wants('kmc'))];
 
 it('is that all is well where nothing is wrong', () => {
-  expect(sentenceOf(stateView(), () => undefined, 60_000_000)).toMatchObject({
+  expect(statusLineOf(stateView(), () => undefined, 60_000_000)).toMatchObject({
     text: expect.stringMatching(/^All is well: mit leads/),
     tone: 'good',
   });
@@ -26,7 +26,7 @@ it('is that some wait in a circle, once they have for a while', () => {
 
 it('is that somebody waits for long, also where that is no circle', () => {
   const nodes = [nodeView('kmc', {}, wants('mit')), nodeView('mit')];
-  expect(sentenceOf(stateView({ nodes }), (id) => (id === 1 ? 0 : undefined), 11_000_000).text).toMatch(
+  expect(statusLineOf(stateView({ nodes }), (id) => (id === 1 ? 0 : undefined), 11_000_000).text).toMatch(
     /^kmc has waited to enter for more than 10\ss\.$/,
   );
 });

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { deflateRawSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Socket } from '../../../services/web/connection/live.ts';
-import { packedLine } from '../../../services/web/connection/packed-line.ts';
+import { openCompressedSocket } from '../../../services/web/connection/packed-line.ts';
 
 class Given {
   static readonly OPEN = WebSocket.OPEN;
@@ -27,7 +27,7 @@ let heard: unknown[];
 let told: EventTarget;
 beforeEach(() => {
   vi.stubGlobal('WebSocket', Given);
-  line = packedLine(new URL('ws://127.0.0.1/live'));
+  line = openCompressedSocket(new URL('ws://127.0.0.1/live'));
   heard = [];
   told = new EventTarget();
   line.onmessage = ({ data }) => {
@@ -55,7 +55,7 @@ it('tells nobody of what is unpacked after the page has turned away', async () =
   Given.newest.hear('late');
   await Promise.resolve();
   line.onmessage = null;
-  const other = packedLine(new URL('ws://127.0.0.1/live'));
+  const other = openCompressedSocket(new URL('ws://127.0.0.1/live'));
   other.onmessage = () => told.dispatchEvent(new Event('told'));
   Given.newest.hear('a'.repeat(3_000_000));
   await once(told, 'told');

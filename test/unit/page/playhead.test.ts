@@ -1,12 +1,12 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { Playback } from '../../../services/web/playback/playback.ts';
-import { playheadOf, type Reach } from '../../../services/web/playback/playhead.ts';
+import { createSimulationPlayback, type RunProgress } from '../../../services/web/playback/playhead.ts';
 
-let reach: Reach;
+let reach: RunProgress;
 let playhead: Playback;
 beforeEach(() => {
   reach = { uptoUs: 10e6, isOver: false, seenUs: 0 };
-  playhead = playheadOf(reach);
+  playhead = createSimulationPlayback(reach);
   playhead.play(0, 1, 0);
   playhead.settle(0);
 });

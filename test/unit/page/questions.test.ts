@@ -3,11 +3,11 @@
 import { describe, expect, it } from 'vitest';
 import type { StateView } from '../../../services/console/protocol/live-frames.ts';
 import { type Question, questions } from '../../../services/web/analysis/questions.ts';
-import { learn } from '../../../services/web/text/algorithms.ts';
+import { setCatalogue } from '../../../services/web/text/algorithms.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 import { event, nodeView, stateView } from './frames.ts';
 
-learn(catalogue);
+setCatalogue(catalogue);
 
 const named = (title: string): Question => questions.find((question) => question.title === title) ?? expect.fail();
 const nameOf = (id: unknown): string => (id === 1 ? 'kmc' : 'mit');

@@ -3,11 +3,11 @@ import { expect, it } from 'vitest';
 import { writeHistorySpan } from '../../../shared/formats/history.ts';
 import { scenarioConfigOf } from '../../../shared/formats/run-record.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
-import { play } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 import { historyIn, playInPage } from '../../released-history.ts';
 
 it('keeps every switch from before its first event', () => {
-  const { scenario, history, from } = play(scenarios.find(({ name }) => name === 'berkeley-four'));
+  const { scenario, history, from } = runScenario(scenarios.find(({ name }) => name === 'berkeley-four'));
   const setup = { election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'offset', mutex: null };
   const switches = ['ring', 'chang-roberts', 'bully'].map((election, i) => ({ ...setup, election, trueUs: from + i, number: i + 1, generation: 1 }));
   const run = { release: '0.2.0', runtime: 'processes', config: scenarioConfigOf(scenario), switches, caveats: [] };

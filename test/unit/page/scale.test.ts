@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { angle, arc, extent, follow, niceRange, niceStep } from '../../../services/web/charts/scale.ts';
+import { adjustRange, arcPath, extent, gaugeAngle, niceRange, niceStep } from '../../../services/web/charts/scale.ts';
 
 describe('the gauge', () => {
   it('shows true time at the top, and the same error on either side alike', () => {
-    expect(angle(0)).toBe(0);
-    expect(angle(-7_000)).toBe(-angle(7_000));
+    expect(gaugeAngle(0)).toBe(0);
+    expect(gaugeAngle(-7_000)).toBe(-gaugeAngle(7_000));
   });
 
   it('rises all the way to a second, and stays there', () => {
-    const angles = [100, 1_000, 10_000, 100_000, 1_000_000].map(angle);
+    const angles = [100, 1_000, 10_000, 100_000, 1_000_000].map(gaugeAngle);
     expect(angles).toEqual([...angles].sort((a, b) => a - b));
-    expect(angle(1_000)).toBeGreaterThan(10);
-    expect(angle(1_000_000)).toBe(150);
-    expect(angle(60_000_000)).toBe(150);
+    expect(gaugeAngle(1_000)).toBeGreaterThan(10);
+    expect(gaugeAngle(1_000_000)).toBe(150);
+    expect(gaugeAngle(60_000_000)).toBe(150);
   });
 
   it('draws an arc clockwise, the long way round where it must', () => {
-    expect(arc(0, 90, 10)).toBe('M0.00 -10.00A10 10 0 0 1 10.00 -0.00');
-    expect(arc(-150, 150, 10)).toContain('A10 10 0 1 1');
+    expect(arcPath(0, 90, 10)).toBe('M0.00 -10.00A10 10 0 0 1 10.00 -0.00');
+    expect(arcPath(-150, 150, 10)).toContain('A10 10 0 1 1');
   });
 });
 
@@ -41,9 +41,9 @@ describe('the range of a chart', () => {
 
   it('stays while the values fit and fill it, and follows them when they do not', () => {
     const start = [-500, 500] as const;
-    expect(follow(start, [-450, 300], 4)).toBe(start);
-    expect(follow(start, [-450, 600], 4)[1]).toBeGreaterThan(600);
-    const [low, high] = follow(start, [40, 46], 4);
+    expect(adjustRange(start, [-450, 300], 4)).toBe(start);
+    expect(adjustRange(start, [-450, 600], 4)[1]).toBeGreaterThan(600);
+    const [low, high] = adjustRange(start, [40, 46], 4);
     expect(low).toBeGreaterThan(30);
     expect(high).toBeLessThan(60);
   });

@@ -3,11 +3,11 @@ import { expect, it } from 'vitest';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 import { Lanes } from '../../../services/web/history/lanes.ts';
 import { Messages } from '../../../services/web/history/messages.ts';
-import { Moments } from '../../../services/web/history/moments.ts';
+import { SnapshotHistory } from '../../../services/web/history/moments.ts';
 import { type Source, sceneOf } from '../../../services/web/spacetime/scene.ts';
 
 const rows = [1, 2, 3].map((id) => ({ id, name: `p${id}`, hue: id, y: 20 * id }));
-const empty = (): Source => ({ lanes: new Lanes(), messages: new Messages(), moments: new Moments(), wallUs: 0 });
+const empty = (): Source => ({ lanes: new Lanes(), messages: new Messages(), moments: new SnapshotHistory(), wallUs: 0 });
 /** A microsecond is a pixel. */
 const from = (fromUs: number, source: Source) => sceneOf({ fromUs, usPerPx: 1, width: 500 }, rows, source);
 

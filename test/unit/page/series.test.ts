@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { StateView } from '../../../services/console/protocol/live-frames.ts';
-import { Moments } from '../../../services/web/history/moments.ts';
+import { SnapshotHistory } from '../../../services/web/history/moments.ts';
 import { packed } from '../../../services/web/history/packed.ts';
 import { Series } from '../../../services/web/history/series.ts';
 
@@ -64,7 +64,7 @@ it('keeps as many as it is to, and less than a block more', () => {
 });
 
 it('keeps every picture of two minutes, and one a second of ten', () => {
-  const moments = new Moments();
+  const moments = new SnapshotHistory();
   for (let tenth = 0; tenth <= 9_000; tenth += 1) moments.push({ atUs: tenth * 1e5, state: { spreadUs: tenth } as StateView });
   expect([899.95, 780.55, 700.55, 300.55].map((s) => moments.at(s * 1e6)?.state.spreadUs)).toEqual([8_999, 7_805, 7_000, 3_000]);
   expect(moments.sinceUs).toBeGreaterThan(270e6);

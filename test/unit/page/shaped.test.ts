@@ -1,10 +1,10 @@
 /** Which links the stage draws as cut or worse, for deeds as they are written. */
 import { expect, it } from 'vitest';
-import { shapedLinks } from '../../../services/web/topology/shaped.ts';
+import { findFaultyLinks } from '../../../services/web/topology/shaped.ts';
 
 const nodes = ['kmc', 'mit', 'tapmi', 'sols'].map((name, i) => ({ id: i + 1, name, role: 'member' as const }));
 const shaped = (verb: string, ...args: string[]) =>
-  shapedLinks([{ verb, args }], nodes).map(({ pair, is, text }) => `${pair.join('-')} ${is} ${text}`.trim());
+  findFaultyLinks([{ verb, args }], nodes).map(({ pair, is, text }) => `${pair.join('-')} ${is} ${text}`.trim());
 
 it('cuts every link from one side to the other, and none within a side', () => {
   expect(shaped('partition', 'kmc,mit/tapmi')).toEqual(['1-3 cut', '2-3 cut']);
@@ -22,6 +22,6 @@ it('shows the cut where a link is both, and nothing for what is done to nodes', 
     { verb: 'lose', args: ['all', '0.2'] },
     { verb: 'partition', args: ['kmc/mit'] },
   ];
-  expect(shapedLinks(faults, nodes).find(({ pair }) => pair.join() === '1,2')?.is).toBe('cut');
+  expect(findFaultyLinks(faults, nodes).find(({ pair }) => pair.join() === '1,2')?.is).toBe('cut');
   expect(shaped('kill', 'kmc')).toEqual([]);
 });

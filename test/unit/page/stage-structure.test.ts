@@ -1,15 +1,15 @@
 /** What the stage draws of a lock's structure: who is asked, and along which edges. */
 
 import { describe, expect, it } from 'vitest';
-import { learn } from '../../../services/web/text/algorithms.ts';
-import { hullOf, outline } from '../../../services/web/topology/hull.ts';
+import { setCatalogue } from '../../../services/web/text/algorithms.ts';
+import { hullOf, hullPath } from '../../../services/web/topology/hull.ts';
 import { quorumOf, treeOf } from '../../../services/web/topology/structure.ts';
 import { mutexDefaults } from '../../../shared/locks/config.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { structureOf } from '../../../shared/view.ts';
 
-learn(catalogue);
+setCatalogue(catalogue);
 
 const members = [5, 3, 1, 2, 4].map(nodeId);
 const hello = { structure: structureOf(mutexDefaults, members) };
@@ -54,7 +54,7 @@ describe('a hull', () => {
   });
 
   it('is a line, or a point, where there are no more', () => {
-    expect(outline([{ x: 1, y: 2 }])).toBe('M1.0 2.0Z');
-    expect(outline([])).toBe('');
+    expect(hullPath([{ x: 1, y: 2 }])).toBe('M1.0 2.0Z');
+    expect(hullPath([])).toBe('');
   });
 });

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { window } from '../../../services/web/history/ring.ts';
+import { samplesSince } from '../../../services/web/history/ring.ts';
 import { createStore, type Store } from '../../../services/web/state/store.ts';
 import { event, hello, nodeView, stateView, tick } from './frames.ts';
 
@@ -16,7 +16,7 @@ const texts = (): readonly string[] => {
   catchUp();
   return store.log.value.map((e) => e.text.replaceAll('\u00a0', ' '));
 };
-const curve = (name: string, which: 'error' | 'deviation' | 'bound') => window(store.history().ring, 0, [store.column(name, which)]).curves[0];
+const curve = (name: string, which: 'error' | 'deviation' | 'bound') => samplesSince(store.history().ring, 0, [store.column(name, which)]).curves[0];
 
 describe('ticks', () => {
   it('all go into the curves, in milliseconds, and into the numbers four times a second', () => {
@@ -163,7 +163,7 @@ describe('a control room that was started anew', () => {
     store.apply(tick(2_000_000), 100);
     store.apply(events(event(1, 'node.started')), 100);
     store.apply(tick(2_300_000), 400);
-    expect(window(store.history().ring, 0, []).times).toEqual([2_000_000, 2_300_000]);
+    expect(samplesSince(store.history().ring, 0, []).times).toEqual([2_000_000, 2_300_000]);
     expect(texts()).toEqual(['kmc started']);
   });
 });
@@ -195,7 +195,7 @@ describe('the past that the control room sends', () => {
     store.apply(tick(800_000), 100);
     store.apply(hello, 0);
     store.apply(past, 400);
-    expect(window(store.history().ring, 0, []).times).toEqual([700_000, 800_000, 900_000, 1_000_000]);
+    expect(samplesSince(store.history().ring, 0, []).times).toEqual([700_000, 800_000, 900_000, 1_000_000]);
   });
 });
 

@@ -1,14 +1,14 @@
 /** Every kind of event has a reason, or none on purpose; and the papers named are those that the algorithms themselves name. */
 
 import { describe, expect, it } from 'vitest';
-import { reasons, why } from '../../../services/web/analysis/why.ts';
+import { explainEvent, reasons } from '../../../services/web/analysis/why.ts';
 import type { Message } from '../../../services/web/history/messages.ts';
-import { learn } from '../../../services/web/text/algorithms.ts';
+import { setCatalogue } from '../../../services/web/text/algorithms.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 import { events } from '../../../shared/wire/events.ts';
 import { event } from './frames.ts';
 
-learn(catalogue);
+setCatalogue(catalogue);
 
 const nameOf = (id: unknown): string => ['', 'kmc', 'mit', 'tapmi', 'sols', 'master'][Number(id)] ?? `${id}`;
 const setup = { number: 0, election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'raymond' } as const;
@@ -26,18 +26,21 @@ describe('a reason', () => {
   it('is the rule, the message that had just arrived, and the paper', () => {
     const cause: Message = { id: 1, kind: 'bully.election', from: 1, to: 4, sentUs: 0, delayUs: 3_100, outcome: 'received' };
     expect(
-      why(event(1, 'election.started', { node: 4, number: 2, why: 'somebody lower called' }), { nameOf, cause, setup })?.replaceAll('\u00a0', ' '),
+      explainEvent(event(1, 'election.started', { node: 4, number: 2, why: 'somebody lower called' }), { nameOf, cause, setup })?.replaceAll(
+        '\u00a0',
+        ' ',
+      ),
     ).toBe(
       'A process calls when it knows of no living leader, is told to, or is drawn in by the call of another. kmc’s bully.election had just arrived, after 3.10 ms. Garcia-Molina 1982.',
     );
   });
 
   it('names the paper of the lock that runs', () => {
-    expect(why(event(1, 'mutex.requested'), { nameOf, cause: undefined, setup })).toMatch(/Raymond 1989\.$/);
+    expect(explainEvent(event(1, 'mutex.requested'), { nameOf, cause: undefined, setup })).toMatch(/Raymond 1989\.$/);
   });
 
   it('is not given for what has none, nor for what another version tells', () => {
     for (const kind of ['message.sent', 'clock.line', 'paxos.promised', 'constructor'])
-      expect(why(event(1, kind), { nameOf, cause: undefined, setup })).toBeUndefined();
+      expect(explainEvent(event(1, kind), { nameOf, cause: undefined, setup })).toBeUndefined();
   });
 });

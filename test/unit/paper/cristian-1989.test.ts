@@ -4,7 +4,7 @@
  * w * sqrt(k / (2 (k+1)^2 (k+2))), with w = 20 ms.
  */
 import { describe, expect, it } from 'vitest';
-import { type Estimate, intersection, minRtt, roundTrip, type Sample } from '../../../shared/clocks/cristian/estimators.ts';
+import { type Estimate, estimateIntersection, estimateMinRtt, roundTrip, type Sample } from '../../../shared/clocks/cristian/estimators.ts';
 import { between, stream } from '../../../shared/random.ts';
 import { type ClockTime, milliseconds, ppm, type RawTime } from '../../../shared/time.ts';
 
@@ -38,9 +38,9 @@ describe.each([
 ])('of %d exchanges', (k, trip, bound, boundKnown, error, width, widthError) => {
   const samples = Array.from({ length: runs }, (_, run) => exchanges(run, k, 60, 0));
   const assuming = (leastDelay: number) => ({ rho: ppm(0), leastDelay: milliseconds(leastDelay) });
-  const smallest = samples.map((s) => minRtt(s, assuming(0)));
-  const smallestKnown = samples.map((s) => minRtt(s, assuming(5)));
-  const common = samples.map((s) => intersection(s, assuming(5)) ?? expect.unreachable('true samples agree'));
+  const smallest = samples.map((s) => estimateMinRtt(s, assuming(0)));
+  const smallestKnown = samples.map((s) => estimateMinRtt(s, assuming(5)));
+  const common = samples.map((s) => estimateIntersection(s, assuming(5)) ?? expect.unreachable('true samples agree'));
 
   it(`the smallest round trip is ${trip} ms, its bound ${bound} ms, or ${boundKnown} ms where the minimum delay is known`, () => {
     near(mean(samples.map((s) => Math.min(...s.map(roundTrip)))) / 1_000, trip, 0.01);
@@ -58,7 +58,7 @@ describe('the intersection of eight exchanges over two seconds, while the clocks
   const drift = 100;
   const samples = Array.from({ length: runs }, (_, run) => exchanges(run, 8, 250, drift));
   const contains = (e: Estimate | undefined): boolean => e !== undefined && Math.abs(wrong(e, drift)) <= e.error / 1_000 + 0.002;
-  const common = (rho: number) => samples.map((s) => intersection(s, { rho: ppm(rho), leastDelay: milliseconds(5) }));
+  const common = (rho: number) => samples.map((s) => estimateIntersection(s, { rho: ppm(rho), leastDelay: milliseconds(5) }));
 
   it('contains the truth every time, is sure to 2.32 ms and wrong by 1.42 ms, where it is widened by the drift', () => {
     const widened = common(50).filter((e) => e !== undefined);

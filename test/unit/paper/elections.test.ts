@@ -1,8 +1,8 @@
 /** The elections of the lab sheet and of the textbooks, message by message: what they cost, and who wins. */
 import { describe, expect, it } from 'vitest';
-import { delivered, theory } from '../../../shared/checkers/election/counts.ts';
+import { expectedCountsOf, totalDelivered } from '../../../shared/checkers/election/counts.ts';
 import type { Algorithm } from '../../../shared/elections/config.ts';
-import { constant } from '../../../shared/faults/delay.ts';
+import { constantDelay } from '../../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { type ElectionExperiment, measureElection } from '../../../shared/sim/measure-election.ts';
@@ -12,7 +12,16 @@ const ids = (n: number): readonly number[] => Array.from({ length: n }, (_, i) =
 
 const run = (algorithm: Algorithm, nodes: number, down: readonly number[], initiators: readonly number[], more: Partial<ElectionExperiment> = {}) => {
   const history: HistoryEvent[] = [];
-  const experiment = { algorithm, mode: 'classic', nodes, down, initiators, delay: constant(milliseconds(10)), loss: 0, span: undefined } as const;
+  const experiment = {
+    algorithm,
+    mode: 'classic',
+    nodes,
+    down,
+    initiators,
+    delay: constantDelay(milliseconds(10)),
+    loss: 0,
+    span: undefined,
+  } as const;
   const measured = measureElection({ ...experiment, runs: 1, seed: 1, ...more }, (event) => history.push(event));
   const counts = Object.fromEntries(Object.entries(measured.messages).map(([kind, c]) => [kind.slice(kind.indexOf('.') + 1), c]));
   return { ...measured, counts, history };
@@ -39,8 +48,15 @@ describe('Bully', () => {
   });
 
   it('is the closed form of ids from 0 to 9', () => {
-    const expected = theory({ algorithm: 'bully', mode: 'classic', ids: ids(10).map((i) => i - 1), down: [9], initiators: [5], equalDelays: true });
-    expect(delivered(expected)).toEqual({ least: 20, most: 20 });
+    const expected = expectedCountsOf({
+      algorithm: 'bully',
+      mode: 'classic',
+      ids: ids(10).map((i) => i - 1),
+      down: [9],
+      initiators: [5],
+      equalDelays: true,
+    });
+    expect(totalDelivered(expected)).toEqual({ least: 20, most: 20 });
   });
 
   it.each(ids(9).map((i) => i + 1))('%i alive below a crashed one: n^2 - 1 at worst and if all start, n - 1 at best', (n) => {

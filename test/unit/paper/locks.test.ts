@@ -1,8 +1,8 @@
 /** Locks, rule by rule, as their papers state them. */
 import { describe, expect, it } from 'vitest';
 import { lamport } from '../../../shared/locks/lamport/lamport.ts';
-import { type Context, nobody } from '../../../shared/locks/lock.ts';
-import { free, requested } from '../../../shared/locks/maekawa/arbiter.ts';
+import { type Context, noNodes } from '../../../shared/locks/lock.ts';
+import { handleRequest, idleArbiter } from '../../../shared/locks/maekawa/arbiter.ts';
 import { maekawa } from '../../../shared/locks/maekawa/maekawa.ts';
 import { ricartAgrawala } from '../../../shared/locks/ricart-agrawala/ricart-agrawala.ts';
 import { roucairolCarvalho } from '../../../shared/locks/roucairol-carvalho/roucairol-carvalho.ts';
@@ -16,7 +16,7 @@ const here = (phase: Context['phase']): Context => ({
   phase,
   request: 1,
   leader: undefined,
-  suspects: nobody,
+  suspects: noNodes,
   now: 0 as MonoTime,
   time: 5,
   late: false,
@@ -87,10 +87,10 @@ describe('the lock of Roucairol and Carvalho', () => {
 describe("Maekawa's arbiters", () => {
   const stamp = (time: number, node = two) => ({ time, node });
   it('ask their grant back once, where an earlier request comes', () => {
-    const [granted] = requested(free, stamp(5), true);
-    const [inquired, ...first] = requested(granted, stamp(4, three), true);
+    const [granted] = handleRequest(idleArbiter, stamp(5), true);
+    const [inquired, ...first] = handleRequest(granted, stamp(4, three), true);
     expect(first).toEqual([{ to: two, message: { kind: 'maekawa.inquire' } }]);
-    expect(requested(inquired, stamp(3, one), true).slice(1)).toEqual([{ to: three, message: { kind: 'maekawa.failed' } }]);
+    expect(handleRequest(inquired, stamp(3, one), true).slice(1)).toEqual([{ to: three, message: { kind: 'maekawa.failed' } }]);
   });
   it('get it back from a process that cannot enter yet', () => {
     const lock = maekawa((own, others) => [own, ...others], true);

@@ -1,12 +1,12 @@
 /** Marzullo's selection: the smallest interval that most sources share, on the vectors of the literature. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { select } from '../../../shared/clocks/marzullo/selection.ts';
+import { selectInterval } from '../../../shared/clocks/marzullo/selection.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { microseconds } from '../../../shared/time.ts';
 
 const chosen = (servers: number, ...intervals: readonly (readonly [number, number])[]) =>
-  select(
+  selectInterval(
     intervals.map(([low, high], i) => ({ of: nodeId(i + 1), low: microseconds(low), high: microseconds(high) })),
     servers,
   );

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Average, agree, averages, largestSubset, median } from '../../../shared/clocks/agreement.ts';
+import { type Average, averageOffsets, averages, largestSubset, median } from '../../../shared/clocks/agreement.ts';
 import { type Duration, microseconds, milliseconds } from '../../../shared/time.ts';
 
 const gamma = milliseconds(20);
 const ms = (...ns: readonly number[]): readonly Duration[] => ns.map(milliseconds);
 const found = (rule: Average, offsets: readonly Duration[]): string => {
-  const a = agree(rule, offsets, gamma);
+  const a = averageOffsets(rule, offsets, gamma);
   return a.kind === 'agreed' ? `${a.average} us of ${a.agreeing}` : a.reason;
 };
 
@@ -99,7 +99,7 @@ describe('every rule', () => {
   it('answers within the range of the clocks, in whole microseconds', () => {
     fc.assert(
       fc.property(rule, offsets, (by, all) => {
-        const a = agree(by, all, gamma);
+        const a = averageOffsets(by, all, gamma);
         if (a.kind === 'refused') return;
         expect(Number.isSafeInteger(a.average)).toBe(true);
         expect(a.average).toBeGreaterThanOrEqual(Math.min(...all));
@@ -112,8 +112,8 @@ describe('every rule', () => {
     fc.assert(
       fc.property(rule, offsets, fc.integer({ min: -1e6, max: 1e6 }), (by, all, shift) => {
         const [here, there] = [
-          agree(by, all, gamma),
-          agree(
+          averageOffsets(by, all, gamma),
+          averageOffsets(
             by,
             all.map((o) => microseconds(o + shift)),
             gamma,
@@ -130,7 +130,7 @@ describe('every rule', () => {
     const wild = fc.integer({ min: 100_000, max: 1e9 }).map(microseconds);
     fc.assert(
       fc.property(fc.constantFrom<Average>('gamma', 'median', 'trimmed'), correct, wild, fc.boolean(), (by, all, far, before) => {
-        const a = agree(by, [...all, before ? microseconds(-far) : far], gamma);
+        const a = averageOffsets(by, [...all, before ? microseconds(-far) : far], gamma);
         if (a.kind === 'refused') throw new Error(a.reason);
         expect(a.average).toBeGreaterThanOrEqual(Math.min(...all));
         expect(a.average).toBeLessThanOrEqual(Math.max(...all));

@@ -1,11 +1,11 @@
 /** Deeds on links: what they read as, what they do, and when they end. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { deedArguments, parseDeed } from '../../../shared/faults/deed-text.ts';
-import { type LinkDeed, type LinkVerb, renamed, rulesOfDeed } from '../../../shared/faults/deeds.ts';
-import { constant, type Delay } from '../../../shared/faults/delay.ts';
+import { formatLinkFaultArguments, parseLinkFaultArguments } from '../../../shared/faults/deed-text.ts';
+import { type LinkCommandName, type LinkFault, mapFaultNodes, rulesOfFault } from '../../../shared/faults/deeds.ts';
+import { constantDelay, type Delay } from '../../../shared/faults/delay.ts';
 import { Links } from '../../../shared/faults/links.ts';
-import { linkSentence } from '../../../shared/faults/sentences.ts';
+import { describeLinkFault } from '../../../shared/faults/sentences.ts';
 import { type NodeId, nodeId } from '../../../shared/protocol.ts';
 import { type Duration, milliseconds, seconds, type TrueTime } from '../../../shared/time.ts';
 
@@ -16,10 +16,10 @@ const known = {
 };
 const read = (line: string) => {
   const [verb, ...args] = line.split(' ');
-  return parseDeed(verb as LinkVerb, args, known);
+  return parseLinkFaultArguments(verb as LinkCommandName, args, known);
 };
-const ids = (deed: LinkDeed<string>): LinkDeed<NodeId> => renamed(deed, (name) => nodeId(names.indexOf(name) + 1));
-const deed = (line: string): LinkDeed<NodeId> => {
+const ids = (deed: LinkFault<string>): LinkFault<NodeId> => mapFaultNodes(deed, (name) => nodeId(names.indexOf(name) + 1));
+const deed = (line: string): LinkFault<NodeId> => {
   const parsed = read(line);
   return parsed.ok ? ids(parsed.fault) : expect.fail(parsed.error);
 };
@@ -70,7 +70,7 @@ describe('a deed', () => {
   it('is told in a sentence', () => {
     const told = (line: string) => {
       const parsed = read(line);
-      return parsed.ok ? linkSentence(parsed.fault) : parsed.error;
+      return parsed.ok ? describeLinkFault(parsed.fault) : parsed.error;
     };
     expect(['partition kmc,mit/sols 30s', 'partition kmc:mit', 'delay kmc:mit constant:5ms', 'lose all 0.25', 'heal'].map(told)).toEqual([
       'kmc and mit are cut off from sols, for 30 s',
@@ -87,7 +87,11 @@ describe('a deed', () => {
     const spell = fc
       .option(fc.integer({ min: 1, max: seconds(600) }), { nil: undefined })
       .map((us) => (us === undefined ? {} : { lasts: us as Duration }));
-    const delay = fc.constantFrom<Delay>(constant(milliseconds(3)), { distribution: 'normal', mean: milliseconds(2), deviation: milliseconds(1) });
+    const delay = fc.constantFrom<Delay>(constantDelay(milliseconds(3)), {
+      distribution: 'normal',
+      mean: milliseconds(2),
+      deviation: milliseconds(1),
+    });
     const links = fc.oneof(
       sides.map(([from, to]) => ({ from, to })),
       sides.map(([from, to]) => ({ from, to, both: true })),
@@ -102,7 +106,7 @@ describe('a deed', () => {
     );
     fc.assert(
       fc.property(any, (one) => {
-        expect(parseDeed(one.verb, deedArguments(one), known)).toEqual({ ok: true, deed: one });
+        expect(parseLinkFaultArguments(one.verb, formatLinkFaultArguments(one), known)).toEqual({ ok: true, deed: one });
       }),
     );
   });
@@ -139,8 +143,8 @@ describe('what was done to links', () => {
   });
 
   it('is the same where the way back is named for itself', () => {
-    const both = rulesOfDeed(deed('lose kmc/mit 0.5'));
-    const each = ['lose kmc:mit 0.5', 'lose mit:kmc 0.5'].flatMap((line) => rulesOfDeed(deed(line)));
+    const both = rulesOfFault(deed('lose kmc/mit 0.5'));
+    const each = ['lose kmc:mit 0.5', 'lose mit:kmc 0.5'].flatMap((line) => rulesOfFault(deed(line)));
     expect(both).toEqual(each);
   });
 });

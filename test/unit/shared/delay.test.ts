@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { constant, type Delay, draw, parseDelay, uniform } from '../../../shared/faults/delay.ts';
+import { constantDelay, type Delay, parseDelay, sampleDelay, uniformDelay } from '../../../shared/faults/delay.ts';
 import { stream } from '../../../shared/random.ts';
 import { microseconds, milliseconds } from '../../../shared/time.ts';
 
@@ -8,14 +8,14 @@ const ms = milliseconds;
 
 describe('a delay as text', () => {
   it.each<[string, Delay]>([
-    ['constant:10ms', constant(ms(10))],
-    ['constant:0ms', constant(ms(0))],
-    ['uniform:5ms:25ms', uniform(ms(5), ms(25))],
-    ['uniform:5ms:5ms', uniform(ms(5), ms(5))],
+    ['constant:10ms', constantDelay(ms(10))],
+    ['constant:0ms', constantDelay(ms(0))],
+    ['uniform:5ms:25ms', uniformDelay(ms(5), ms(25))],
+    ['uniform:5ms:5ms', uniformDelay(ms(5), ms(5))],
     ['normal:20ms:5ms', { distribution: 'normal', mean: ms(20), deviation: ms(5) }],
     ['exponential:10ms', { distribution: 'exponential', mean: ms(10) }],
     ['shifted:10ms:5ms', { distribution: 'shifted', least: ms(10), mean: ms(5) }],
-    ['uniform:250us:0.5s', uniform(microseconds(250), ms(500))],
+    ['uniform:250us:0.5s', uniformDelay(microseconds(250), ms(500))],
   ])('%s is read', (text, delay) => expect(parseDelay(text)).toEqual(delay));
 
   it.each([
@@ -45,7 +45,7 @@ describe('a drawn delay', () => {
   const n = 100_000;
   const moments = (delay: Delay) => {
     const random = stream(1, 'delay');
-    const xs = Array.from({ length: n }, () => draw(delay, random) / 1_000);
+    const xs = Array.from({ length: n }, () => sampleDelay(delay, random) / 1_000);
     const mean = xs.reduce((a, x) => a + x, 0) / n;
     return { mean, deviation: Math.sqrt(xs.reduce((a, x) => a + (x - mean) ** 2, 0) / n), least: Math.min(...xs.slice(0, 50_000)) };
   };
@@ -66,7 +66,7 @@ describe('a drawn delay', () => {
     const texts = ['constant:3us', 'uniform:0us:9us', 'normal:1ms:5ms', 'exponential:1ms'];
     fc.assert(
       fc.property(fc.constantFrom(...texts), (text) => {
-        const drawn = draw(parseDelay(text) as Delay, random);
+        const drawn = sampleDelay(parseDelay(text) as Delay, random);
         expect(Number.isSafeInteger(drawn)).toBe(true);
         expect(drawn).toBeGreaterThanOrEqual(0);
       }),
@@ -76,7 +76,7 @@ describe('a drawn delay', () => {
 
   it('stays within the ends of a uniform one', () => {
     const random = stream(3, 'delay');
-    const drawn = Array.from({ length: 10_000 }, () => draw(uniform(microseconds(3), microseconds(5)), random));
+    const drawn = Array.from({ length: 10_000 }, () => sampleDelay(uniformDelay(microseconds(3), microseconds(5)), random));
     expect(new Set(drawn)).toEqual(new Set([3, 4, 5]));
   });
 });

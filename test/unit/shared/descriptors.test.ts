@@ -1,8 +1,8 @@
 /** What descriptors say fits together. */
 import { expect, it } from 'vitest';
-import { clockRules } from '../../../shared/clocks/index.ts';
-import { clockShapes } from '../../../shared/clocks/messages.ts';
-import { beats } from '../../../shared/detector/messages.ts';
+import { clockAlgorithms } from '../../../shared/clocks/index.ts';
+import { clockSchemas } from '../../../shared/clocks/messages.ts';
+import { heartbeatShapes } from '../../../shared/detector/messages.ts';
 import { elections } from '../../../shared/elections/index.ts';
 import { electionShapes } from '../../../shared/elections/messages.ts';
 import { locks } from '../../../shared/locks/index.ts';
@@ -11,17 +11,17 @@ import { kindFor, type Purpose } from '../../../shared/model/descriptor.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 import { partOf } from '../../../shared/node/routing.ts';
 
-const all = [...Object.values({ ...clockRules, ...elections, ...locks }), ...Object.values(elections).flatMap(({ safe }) => safe ?? [])];
+const all = [...Object.values({ ...clockAlgorithms, ...elections, ...locks }), ...Object.values(elections).flatMap(({ safe }) => safe ?? [])];
 /** The fields that checkers read. */
 const borne: Readonly<Partial<Record<Purpose, readonly string[]>>> = { lease: ['count'], renewal: ['count'], token: ['epoch', 'hop'] };
-const fields = new Map(Object.entries({ ...clockShapes, ...electionShapes, ...lockMessages }).map(([kind, shape]) => [kind, Object.keys(shape)]));
+const fields = new Map(Object.entries({ ...clockSchemas, ...electionShapes, ...lockMessages }).map(([kind, shape]) => [kind, Object.keys(shape)]));
 
 it('lists exactly the message kinds that have a schema', () => {
   const listed = [...all.flatMap(({ purposes }) => Object.keys(purposes)), ...Object.values(locks).flatMap(({ upkeep = [] }) => upkeep)];
   expect(new Set(listed)).toEqual(new Set(fields.keys()));
 });
 
-it.each(Object.keys(beats))('routes %s to the failure detector', (kind) => {
+it.each(Object.keys(heartbeatShapes))('routes %s to the failure detector', (kind) => {
   expect(partOf(kind)).toBe('detector');
 });
 

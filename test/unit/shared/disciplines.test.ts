@@ -1,6 +1,6 @@
 /** Disciplines side by side, on the same exchanges: what each makes of delays that only ever add. */
 import { describe, expect, it } from 'vitest';
-import type { Fit } from '../../../shared/clocks/disciplines/descriptor.ts';
+import type { FitFunction } from '../../../shared/clocks/disciplines/descriptor.ts';
 import { disciplines } from '../../../shared/clocks/disciplines/index.ts';
 import { mutants as ofKalman } from '../../../shared/clocks/disciplines/kalman/mutants.ts';
 import { mutants as ofRegression } from '../../../shared/clocks/disciplines/regression/mutants.ts';
@@ -56,7 +56,7 @@ describe('the widest strip', () => {
 describe.each(names)('a bug that is planted into %s', (name) => {
   const runs = Array.from({ length: 20 }, (_, seed) => exchanges((random) => 500 - 200 * Math.log(1 - random()), seed));
   /** How far a clock that runs along the line is off at its next reading, two seconds later, in all runs together. */
-  const errorOf = (lineOf: Fit): number =>
+  const errorOf = (lineOf: FitFunction): number =>
     runs.map((run) => lineOf(run, ppm(0))).reduce((sum, { ahead, rate }) => sum + Math.abs(ahead + 2 * rate - 700_100), 0);
   const { fit } = disciplines[name];
   it.each({ strip: ofStrip, regression: ofRegression, kalman: ofKalman }[name])('doubles its error at least: $says', ({ plant }) =>

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { Driver, type World } from '../../../shared/host/driver.ts';
+import { Driver, type DriverContext } from '../../../shared/host/driver.ts';
 import type { Stamp } from '../../../shared/logical/stamp.ts';
 import { type ClockReadings, type Effect, incarnation, type Member, nodeId, type Protocol, type Reading } from '../../../shared/protocol.ts';
 import { type ClockTime, type MonoTime, milliseconds, ppm, type RawTime, seconds } from '../../../shared/time.ts';
@@ -42,7 +42,7 @@ describe('a driver', () => {
   let onSend: () => void;
   let driver: Driver<Puppet>;
 
-  const world: World<Puppet> = {
+  const world: DriverContext<Puppet> = {
     now: () => reading(7),
     send: (to, message, stamp) => {
       course.push(`send ${message.kind} to ${to}`);

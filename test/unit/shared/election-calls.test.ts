@@ -1,10 +1,10 @@
 /** When a process calls for an election, and when it lets that be. */
 import { describe, expect, it } from 'vitest';
-import { objectingTo } from '../../../shared/detector/events.ts';
+import { lowerLeaderReason } from '../../../shared/detector/events.ts';
 import { bully } from '../../../shared/elections/bully/bully.ts';
 import { type Algorithm, electionDefaults } from '../../../shared/elections/config.ts';
 import { type Election, election } from '../../../shared/elections/election.ts';
-import { called, delayOf } from '../../../shared/elections/may-call.ts';
+import { backoffDelay, recordElection } from '../../../shared/elections/may-call.ts';
 import { type MonoTime, milliseconds, seconds } from '../../../shared/time.ts';
 import { Bench, four, member, one, reading, term, three, two } from './given.ts';
 
@@ -36,7 +36,7 @@ describe('a call that was put off', () => {
   };
 
   it('is made where a lower process still leads', () => {
-    expect(putOff().ring('election.retry', 9_000_000).event('election.started')).toMatchObject({ why: objectingTo(two) });
+    expect(putOff().ring('election.retry', 9_000_000).event('election.started')).toMatchObject({ why: lowerLeaderReason(two) });
   });
   it('is let be where a higher one leads by then', () => {
     const objecting = putOff().hear(four, { kind: 'bully.coordinator', term: term(four, 1, 10) }, 700_000);
@@ -70,12 +70,12 @@ describe('calls that follow each other closely', () => {
   const at = (s: number) => ({ ...reading(s * 1e6), chance: 0 });
   const calls = (streak: number) => ({ streak, last: at(0).mono, putOff: undefined });
   it('are put off for twice as long each time, and never for longer than ten seconds', () => {
-    const delays = [0, 1, 2, 3, 4, 5].map((streak) => delayOf(calls(streak), seconds(1), at(1)));
+    const delays = [0, 1, 2, 3, 4, 5].map((streak) => backoffDelay(calls(streak), seconds(1), at(1)));
     expect(delays).toEqual([0, 0, 2, 4, 8, 10].map(seconds));
-    expect(delayOf(calls(5), seconds(1), at(10))).toBe(0);
+    expect(backoffDelay(calls(5), seconds(1), at(10))).toBe(0);
   });
   it('are counted until there was none for twenty seconds', () => {
-    expect([19, 20].map((s) => called(calls(3), at(s)).streak)).toEqual([4, 1]);
+    expect([19, 20].map((s) => recordElection(calls(3), at(s)).streak)).toEqual([4, 1]);
   });
 });
 

@@ -1,12 +1,12 @@
 /** The election of timed, one message at a time: who waits, who is accepted, and what comes too late. */
 import { expect, it } from 'vitest';
-import { leaderless } from '../../../shared/detector/leadership.ts';
+import { initialLeadership } from '../../../shared/detector/leadership.ts';
 import { timed } from '../../../shared/elections/timed/timed.ts';
 import { milliseconds } from '../../../shared/time.ts';
 import { member, one, term, three, two } from './given.ts';
 
 const page = timed({ answerWithin: milliseconds(100), yieldsFor: milliseconds(300), maxCandidacyDelay: (members) => milliseconds(200 * members) });
-const view = leaderless(member(one), undefined);
+const view = initialLeadership(member(one), undefined);
 const candidate = { ...page.initial, phase: 'candidate', number: 5 } as const;
 
 it('each waits for a time of its own before it stands, and stands above whatever it has heard of', () => {

@@ -6,13 +6,13 @@ import { bully9Crashed } from '../../../shared/scenario/catalog/election/lab-she
 import { splitClassic, splitSafe } from '../../../shared/scenario/catalog/election/split.ts';
 import { memberReturns } from '../../../shared/scenario/catalog/member-returns.ts';
 import type { Run, Scenario } from '../../../shared/scenario/scenario.ts';
-import { play } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 import { milliseconds, seconds } from '../../../shared/time.ts';
 
 /** Whether `scenario` finds what it `says` in its own course, and in another that is made of it. */
 function met(scenario: Scenario, says: string, falsified: (history: readonly HistoryEvent[]) => readonly HistoryEvent[]): readonly boolean[] {
   const expectation = scenario.expectations.find((e) => e.says === says) ?? expect.fail(`${scenario.name} expects no such thing`);
-  const run: Run = play(scenario);
+  const run: Run = runScenario(scenario);
   return [run, { ...run, history: falsified(run.history) }].map((each) => expectation.met(each));
 }
 
@@ -61,7 +61,7 @@ describe('being in step', () => {
 describe('rounds', () => {
   it('are three, of which only a busy machine answers some too late', () => {
     const rounds = berkeleyFour.expectations.find(({ says }) => says.startsWith('three rounds')) ?? expect.fail();
-    const run = play(berkeleyFour);
+    const run = runScenario(berkeleyFour);
     const finished = run.history.filter(({ kind }) => kind === 'berkeley.round-finished');
     const refused = run.history.map((e) => (finished.indexOf(e) > 1 ? ({ ...e, kind: 'berkeley.round-refused', reason: 'late' } as never) : e));
     const [lost, late] = [run.history.filter((e) => finished.indexOf(e) < 2), milliseconds(126)];

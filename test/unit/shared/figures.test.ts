@@ -1,17 +1,17 @@
 /** The figures by which runs are laid side by side. */
 import { expect, it } from 'vitest';
-import { constant } from '../../../shared/faults/delay.ts';
+import { constantDelay } from '../../../shared/faults/delay.ts';
 import { figuresOf } from '../../../shared/report/figures.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
-import { scenarioOf } from '../../../shared/scenario/file/reader.ts';
-import { judge } from '../../../shared/scenario/scenario.ts';
+import { readScenario } from '../../../shared/scenario/file/reader.ts';
+import { checkRun } from '../../../shared/scenario/scenario.ts';
 import { measureMutex } from '../../../shared/sim/measure-mutex.ts';
-import { play } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 import { milliseconds } from '../../../shared/time.ts';
 
 const played = (name: string) => {
-  const run = play(scenarios.find((scenario) => scenario.name === name) ?? expect.fail(name));
-  const { verdicts } = judge(run);
+  const run = runScenario(scenarios.find((scenario) => scenario.name === name) ?? expect.fail(name));
+  const { verdicts } = checkRun(run);
   return { verdicts, leaderships: figuresOf(run, { verdicts }).elections };
 };
 
@@ -24,9 +24,9 @@ it('count as many leaderships as the checkers', () => {
 });
 
 function figuresOfFile(fields: object) {
-  const read = scenarioOf({ lockstep: 1, name: 'stuck', nodes: 3, span: '30s', ...fields });
-  const run = play(read.ok ? read.scenario : expect.fail(read.errors.join()));
-  return figuresOf(run, judge(run));
+  const read = readScenario({ lockstep: 1, name: 'stuck', nodes: 3, span: '30s', ...fields });
+  const run = runScenario(read.ok ? read.scenario : expect.fail(read.errors.join()));
+  return figuresOf(run, checkRun(run));
 }
 
 it('count a pending request until the end of the run', () => {
@@ -45,7 +45,7 @@ it('count the time without a leader until the end of the run, not until the last
 
 it('count pending requests in a measurement too', () => {
   const lock = { algorithm: 'ricart-agrawala' } as const;
-  const { mutex } = measureMutex({ lock, nodes: 3, down: [2], entries: 5, delay: constant(milliseconds(5)), loss: 0, runs: 1, seed: 1 });
+  const { mutex } = measureMutex({ lock, nodes: 3, down: [2], entries: 5, delay: constantDelay(milliseconds(5)), loss: 0, runs: 1, seed: 1 });
   expect(mutex).toMatchObject({ entries: 0, waits: { pending: 2 } });
   expect(mutex.waits.p50Ms).toBeGreaterThanOrEqual(30_000);
 });

@@ -1,6 +1,6 @@
 /** What the steps of a protocol are given in these tests: who they are, what their instruments show, and a way to drive them. */
 import type { SyncState } from '../../../shared/clocks/sync-state.ts';
-import type { Effect, Input, Member, NodeId, Protocol, Reading, Term, Vocabulary } from '../../../shared/protocol.ts';
+import type { Effect, Input, Member, NodeId, Protocol, ProtocolTypes, Reading, Term } from '../../../shared/protocol.ts';
 import { incarnation, nodeId } from '../../../shared/protocol.ts';
 import { type ClockTime, type Duration, type MonoTime, microseconds, none, ppm, type RawTime } from '../../../shared/time.ts';
 
@@ -23,7 +23,7 @@ export const reading = (raw: number, applied = 0, pending = 0, slewing = 0): Rea
 });
 
 /** Drives a protocol, and lets its clock follow its corrections at once, as if every one were a step. */
-export class Bench<P extends Vocabulary> {
+export class Bench<P extends ProtocolTypes> {
   readonly #protocol: Protocol<P>;
   state: P['state'];
   effects: readonly Effect<P>[] = [];

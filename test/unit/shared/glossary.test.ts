@@ -1,7 +1,7 @@
 /** What people look up in ARCHITECTURE.md is complete: each assumption in the words of its list, each message, and the phases of each lock. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { clockRules } from '../../../shared/clocks/index.ts';
+import { clockAlgorithms } from '../../../shared/clocks/index.ts';
 import { lockNames } from '../../../shared/locks/index.ts';
 import { assumptions } from '../../../shared/model/assumptions.ts';
 import { messages } from '../../../shared/wire/messages.ts';
@@ -25,5 +25,5 @@ it('tells every message once', () => {
 
 it('tells the phases of every lock and of every clock rule', () => {
   expect(namesOf('Critical sections')).toEqual(expect.arrayContaining([...lockNames]));
-  expect(namesOf('How a clock follows another')).toEqual(Object.keys(clockRules));
+  expect(namesOf('How a clock follows another')).toEqual(Object.keys(clockAlgorithms));
 });

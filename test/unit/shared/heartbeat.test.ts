@@ -1,6 +1,6 @@
 /** The failure detector, one input at a time: whom it suspects, when, and what makes it think again. */
 import { describe, expect, it } from 'vitest';
-import { type Detector, detectorDefaults, failureDetector, gapOf, timeout, watchedBy } from '../../../shared/detector/heartbeat.ts';
+import { type Detector, detectorDefaults, detectorTimeout, detectStall, failureDetector, peerRecordOf } from '../../../shared/detector/heartbeat.ts';
 import { type Incarnation, type Input, incarnation, type NodeId, nodeId, type Reading, type Step } from '../../../shared/protocol.ts';
 import { type Duration, type MonoTime, milliseconds, ppm, type RawTime } from '../../../shared/time.ts';
 
@@ -46,13 +46,13 @@ describe('a detector', () => {
   });
 
   it('suspects whoever misses three beats in a row, half an interval after the third was due', () => {
-    expect(timeout(detectorDefaults)).toBe(milliseconds(875));
+    expect(detectorTimeout(detectorDefaults)).toBe(milliseconds(875));
     const early = going(regular, [now + 874, timer('heartbeat.check')]);
     expect(said(early)).toEqual([]);
     expect(next(early, 'heartbeat.check')).toBe(milliseconds(1));
     const due = going(regular, [now + 500, beat(three)], [now + 875, timer('heartbeat.check')]);
     expect(said(due)).toEqual([{ kind: 'heartbeat.suspected', peer: 2, silent: milliseconds(875), why: 'missed' }]);
-    expect(watchedBy(due.state, two)?.suspected).toBe(true);
+    expect(peerRecordOf(due.state, two)?.suspected).toBe(true);
     expect(next(due, 'heartbeat.check')).toBe(milliseconds(500));
   });
 
@@ -88,7 +88,7 @@ describe('a detector', () => {
     );
     expect(said(followed)).toEqual([{ kind: 'heartbeat.trusted', peer: 2, start: 7 }]);
     const silent = going(followed, [4_300, beat(two, incarnation(7))], [9_000, timer('heartbeat.check')], [9_100, timer('heartbeat.check')]);
-    expect(watchedBy(silent.state, two)?.suspected).toBe(true);
+    expect(peerRecordOf(silent.state, two)?.suspected).toBe(true);
   });
 
   it('believes a peer itself which start of it lives, where an announcement named a later one', () => {
@@ -104,7 +104,7 @@ describe('a detector', () => {
   it('hears nothing in a late beat of an earlier start', () => {
     const step = having([10, beat(two, incarnation(2))], [20, beat(two, incarnation(1))]);
     expect(said(step)).toEqual([]);
-    expect(watchedBy(step.state, two)?.incarnation).toBe(2);
+    expect(peerRecordOf(step.state, two)?.incarnation).toBe(2);
   });
 
   it('takes a closed connection as a hint, and no second time', () => {
@@ -153,15 +153,15 @@ describe('a detector', () => {
 describe('a process that stood still', () => {
   it('knows it by the interval between its own beats', () => {
     const { state } = having([250, timer('heartbeat.beat')]);
-    expect(gapOf(detectorDefaults, state, at(250 + 875))).toBeUndefined();
-    expect(gapOf(detectorDefaults, state, at(250 + 876))).toBe(milliseconds(876));
+    expect(detectStall(detectorDefaults, state, at(250 + 875))).toBeUndefined();
+    expect(detectStall(detectorDefaults, state, at(250 + 876))).toBe(milliseconds(876));
   });
 
   it('blames nobody for what it did not hear, is awake from then on, and hears before it says whom it follows', () => {
     const stalled = going(regular, [now + 9_000, { kind: 'stalled', gap: milliseconds(9_000) }]);
     expect(said(stalled)).toEqual([{ kind: 'heartbeat.stalled', gap: milliseconds(9_000) }]);
     expect(next(stalled, 'heartbeat.beat')).toBe(milliseconds(20));
-    expect(gapOf(detectorDefaults, stalled.state, at(now + 9_100))).toBeUndefined();
+    expect(detectStall(detectorDefaults, stalled.state, at(now + 9_100))).toBeUndefined();
     expect(said(going(stalled, [now + 9_874, timer('heartbeat.check')]))).toEqual([]);
     expect(said(going(stalled, [now + 9_875, timer('heartbeat.check')]))).toHaveLength(2);
   });

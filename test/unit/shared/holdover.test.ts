@@ -1,7 +1,7 @@
 /** How holdover weighs a measured line against what the clock knew before. */
 import { expect, it } from 'vitest';
 import { disciplines } from '../../../shared/clocks/disciplines/index.ts';
-import { begun } from '../../../shared/clocks/estimation/track.ts';
+import { emptyTrack } from '../../../shared/clocks/estimation/track.ts';
 import { medianEstimate, withHoldover } from '../../../shared/clocks/holdover.ts';
 
 /** The prediction is that the remote clock shows our own time. `count` exchanges, four a second, measure it `ahead` and gaining by `rate`. */
@@ -16,7 +16,7 @@ function combine(count, ahead, rate, before = 256) {
     group: { at: 0, ahead: 0, rate: 0 },
     evidence: { exchanges: before, spacing: 250_000, until: 0 },
   };
-  return withHoldover(disciplines.strip, line, { ...begun(0, 0), exchanges }, prediction);
+  return withHoldover(disciplines.strip, line, { ...emptyTrack(0, 0), exchanges }, prediction);
 }
 
 it('a few noisy exchanges hardly move a clock that was measured for a minute', () => {

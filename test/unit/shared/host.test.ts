@@ -1,13 +1,13 @@
 /** A host over ports that are lists: what belongs to which instant, and what a world may do that is late. */
 import { describe, expect, it } from 'vitest';
-import { oscillator, wander } from '../../../shared/clocks/oscillator.ts';
-import { type SyncState, unheard } from '../../../shared/clocks/sync-state.ts';
-import { constant } from '../../../shared/faults/delay.ts';
+import { createOscillator, wander } from '../../../shared/clocks/oscillator.ts';
+import { initialSyncState, type SyncState } from '../../../shared/clocks/sync-state.ts';
+import { constantDelay } from '../../../shared/faults/delay.ts';
 import { Links } from '../../../shared/faults/links.ts';
-import type { Rule } from '../../../shared/faults/rules.ts';
+import type { LinkRule } from '../../../shared/faults/rules.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
-import { Agenda } from '../../../shared/host/agenda.ts';
-import { Counts } from '../../../shared/host/counts.ts';
+import { TaskQueue } from '../../../shared/host/agenda.ts';
+import { MessageCounter } from '../../../shared/host/counts.ts';
 import { Host } from '../../../shared/host/host.ts';
 import type { Envelope } from '../../../shared/host/ports.ts';
 import { VirtualClock } from '../../../shared/host/virtual-clock.ts';
@@ -25,13 +25,13 @@ class Begun {
   readonly events: HistoryEvent[] = [];
   readonly heard: Reading[] = [];
   readonly transmitted: { readonly envelope: Envelope; readonly at: TrueTime }[] = [];
-  readonly counts = new Counts();
+  readonly counts = new MessageCounter();
   readonly host: Host;
-  readonly #agenda = new Agenda();
-  sync: SyncState = unheard;
+  readonly #agenda = new TaskQueue();
+  sync: SyncState = initialSyncState;
   now = at(1_000_000);
 
-  constructor(clock: VirtualClock, effects: (readonly Effect<Node>[])[] = [], rules: readonly Rule[] = []) {
+  constructor(clock: VirtualClock, effects: (readonly Effect<Node>[])[] = [], rules: readonly LinkRule[] = []) {
     const state = () => ({ role: 'device', clock: { state: { sync: this.sync } } }) as unknown as Node['state'];
     const protocol: Protocol<Node> = {
       start: () => ({ state: state(), effects: effects.shift() ?? [] }),
@@ -66,7 +66,7 @@ class Begun {
   }
 }
 
-const right = (): VirtualClock => new VirtualClock(oscillator(at(0), microseconds(0), ppm(0)));
+const right = (): VirtualClock => new VirtualClock(createOscillator(at(0), microseconds(0), ppm(0)));
 const slewing: Effect<Node> = { kind: 'adjust-clock', adjustment: { how: 'slew', by: microseconds(1_000), rate: ppm(50_000) } };
 
 describe('the line of a clock', () => {
@@ -87,7 +87,9 @@ describe('the line of a clock', () => {
   });
 
   it('bends with a wandering oscillator, and each begins where the last one ends', () => {
-    const { lines } = new Begun(new VirtualClock(oscillator(at(0), microseconds(500), ppm(30), wander(ppm(5), stream(1, 'w'))))).moveTo(10_500_000);
+    const { lines } = new Begun(new VirtualClock(createOscillator(at(0), microseconds(500), ppm(30), wander(ppm(5), stream(1, 'w'))))).moveTo(
+      10_500_000,
+    );
     expect(lines.map(({ trueUs }) => trueUs)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((s) => s * 1_000_000));
     for (const [n, line] of lines.entries()) {
       const before = lines[n - 1];
@@ -100,7 +102,7 @@ describe('the line of a clock', () => {
     const begun = new Begun(right());
     begun.host.deliver(beat);
     expect(begun.lines).toHaveLength(1);
-    begun.sync = { ...unheard, status: 'disrupted' };
+    begun.sync = { ...initialSyncState, status: 'disrupted' };
     begun.host.deliver(beat);
     expect(begun.lines.map(({ status }) => status)).toEqual(['unknown', 'disrupted']);
   });
@@ -143,7 +145,7 @@ describe('a message', () => {
   const sending: Effect<Node> = { kind: 'send', to: nodeId(2), message };
 
   it('is handed to the world for the instant at which the link lets it go', () => {
-    const begun = new Begun(right(), [[sending]], [{ does: 'delay', delay: constant(milliseconds(7)) }]);
+    const begun = new Begun(right(), [[sending]], [{ does: 'delay', delay: constantDelay(milliseconds(7)) }]);
     expect(begun.transmitted).toEqual([{ envelope: expect.objectContaining({ from: 1, to: 2, sent: 1_000_000, repeated: false }), at: 1_007_000 }]);
   });
 

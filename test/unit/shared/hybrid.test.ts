@@ -1,7 +1,7 @@
 /** The hybrid clock: every case of the paper's figure 5, and what the paper proves of all runs (theorems 1 to 3, corollary 1). */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compare, furthest, type HybridTime, origin, receive, tick } from '../../../shared/logical/hybrid.ts';
+import { compare, type HybridTime, maxHybridLead, origin, receive, tick } from '../../../shared/logical/hybrid.ts';
 import { type ClockTime, elapsed } from '../../../shared/time.ts';
 
 const at = (us: number): ClockTime => us as ClockTime;
@@ -33,8 +33,8 @@ describe('a receipt', () => {
   ])('%s', (_, own, received, physical, expected) => expect(receive(own, received, at(physical))).toEqual(expected));
 
   it('takes a time over that is as far ahead as clocks may be, and none beyond', () => {
-    expect(receive(time(10, 3), time(11 + furthest, 7), at(11))).toEqual(time(11 + furthest, 8));
-    expect(receive(time(10, 3), time(12 + furthest, 7), at(11))).toEqual(time(11, 0));
+    expect(receive(time(10, 3), time(11 + maxHybridLead, 7), at(11))).toEqual(time(11 + maxHybridLead, 8));
+    expect(receive(time(10, 3), time(12 + maxHybridLead, 7), at(11))).toEqual(time(11, 0));
     expect(receive(time(10, 3), time(Number.MAX_SAFE_INTEGER, 7), at(11))).toEqual(time(11, 0));
   });
 });

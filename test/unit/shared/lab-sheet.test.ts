@@ -1,11 +1,11 @@
 /** The section `As on the lab sheet`: its numbers are those of the run, and add up as the sheet says. */
 import { describe, expect, it } from 'vitest';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
-import { play } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 
 const sheetOf = (name: string, seed: number): readonly string[] => {
   const scenario = scenarios.find((s) => s.name === name) ?? expect.fail(`no scenario ${name}`);
-  return scenario.labSheet?.(play(scenario, seed)) ?? [];
+  return scenario.labSheet?.(runScenario(scenario, seed)) ?? [];
 };
 /** Microseconds of a line that ends in a time of day, or in seconds. */
 const inUs = (line = ''): number => {

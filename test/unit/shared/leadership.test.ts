@@ -1,52 +1,62 @@
 /** Who leads, as one process sees it: which claims it believes, and what a device is told. */
 import { describe, expect, it } from 'vitest';
-import { discovery, whoLeads } from '../../../shared/detector/discovery.ts';
-import { accept, claimed, heardOf, type Leadership, leaderless, leads, ownTerm, raised, stepDown } from '../../../shared/detector/leadership.ts';
+import { discovery, leaderMessageOf } from '../../../shared/detector/discovery.ts';
+import {
+  acceptLeader,
+  handleClaim,
+  initialLeadership,
+  isLeader,
+  type Leadership,
+  observeTerm,
+  ownTerm,
+  raiseHighest,
+  stepDown,
+} from '../../../shared/detector/leadership.ts';
 import { incarnation, type Member, nodeId, type Reading, type Term } from '../../../shared/protocol.ts';
 import type { RawTime } from '../../../shared/time.ts';
 
 const member: Member = { self: nodeId(3), incarnation: incarnation(9), members: [1, 2, 3, 4, 5].map(nodeId) };
 const term = (number: number, node: number, start = 1): Term => ({ number, node: nodeId(node), incarnation: incarnation(start) });
-const empty: Leadership = leaderless(member, { term: null });
+const empty: Leadership = initialLeadership(member, { term: null });
 const kinds = (effects: readonly { readonly kind: string; readonly event?: { readonly kind: string } }[]) =>
   effects.map((e) => e.event?.kind ?? e.kind);
 
 describe('a leadership', () => {
   it('begins with the term that an earlier start kept, and follows nobody', () => {
-    expect(leaderless(member, { term: term(4, 5) })).toMatchObject({ leader: undefined, term: undefined, seen: term(4, 5), highest: 4 });
-    expect(leaderless(member, undefined)).toMatchObject({ seen: undefined, highest: 0 });
+    expect(initialLeadership(member, { term: term(4, 5) })).toMatchObject({ leader: undefined, term: undefined, seen: term(4, 5), highest: 4 });
+    expect(initialLeadership(member, undefined)).toMatchObject({ seen: undefined, highest: 0 });
   });
 
   it('keeps a term before it says that it follows it', () => {
-    const { leadership, effects } = accept(empty, term(2, 4));
+    const { leadership, effects } = acceptLeader(empty, term(2, 4));
     expect(leadership).toMatchObject({ leader: 4, term: term(2, 4), seen: term(2, 4), highest: 2 });
     expect(kinds(effects)).toEqual(['persist', 'election.elected']);
   });
 
   it('says that it leads no more before it follows another', () => {
-    const leading = accept(empty, ownTerm(empty, 2)).leadership;
-    expect(leads(leading)).toBe(true);
-    expect(kinds(accept(leading, term(3, 4)).effects)).toEqual(['persist', 'election.stepped-down', 'election.elected']);
+    const leading = acceptLeader(empty, ownTerm(empty, 2)).leadership;
+    expect(isLeader(leading)).toBe(true);
+    expect(kinds(acceptLeader(leading, term(3, 4)).effects)).toEqual(['persist', 'election.stepped-down', 'election.elected']);
     expect(kinds(stepDown(leading, 'why').effects)).toEqual(['election.stepped-down']);
     expect(stepDown(empty, 'why').effects).toEqual([]);
   });
 
   it('refuses a claim older than the highest that it has heard of', () => {
-    const { leadership, effects, call } = claimed(heardOf(empty, term(3, 5)), term(3, 4), 'bully.coordinator');
+    const { leadership, effects, call } = handleClaim(observeTerm(empty, term(3, 5)), term(3, 4), 'bully.coordinator');
     expect([leadership.leader, kinds(effects), call]).toEqual([undefined, ['election.stale'], undefined]);
   });
 
   it('does nothing about a claim that it accepted already', () => {
-    const following = accept(empty, term(2, 4)).leadership;
-    expect(claimed(following, term(2, 4), 'heartbeat.beat')).toEqual({ leadership: following, effects: [] });
+    const following = acceptLeader(empty, term(2, 4)).leadership;
+    expect(handleClaim(following, term(2, 4), 'heartbeat.beat')).toEqual({ leadership: following, effects: [] });
   });
 
   it('calls for an election where a lower process claims to lead, and where an earlier start of itself was elected', () => {
-    expect(claimed(empty, term(2, 1), 'bully.coordinator')).toMatchObject({
+    expect(handleClaim(empty, term(2, 1), 'bully.coordinator')).toMatchObject({
       leadership: { leader: undefined, seen: term(2, 1) },
       call: '1 leads, which is lower',
     });
-    expect(claimed(empty, term(2, 3, 8), 'ring.coordinator')).toMatchObject({
+    expect(handleClaim(empty, term(2, 3, 8), 'ring.coordinator')).toMatchObject({
       leadership: { leader: undefined },
       call: 'an earlier start of it was elected',
     });
@@ -54,10 +64,10 @@ describe('a leadership', () => {
 
   it('leads only above whatever it has heard of', () => {
     expect(ownTerm(empty, 2)).toEqual(term(2, 3, 9));
-    expect(ownTerm(heardOf(empty, term(2, 2)), 2)).toEqual(term(2, 3, 9));
-    expect(ownTerm(heardOf(empty, term(2, 5)), 2)).toEqual(term(3, 3, 9));
-    expect(raised(empty, 7).highest).toBe(7);
-    expect(raised(raised(empty, 7), 3).highest).toBe(7);
+    expect(ownTerm(observeTerm(empty, term(2, 2)), 2)).toEqual(term(2, 3, 9));
+    expect(ownTerm(observeTerm(empty, term(2, 5)), 2)).toEqual(term(3, 3, 9));
+    expect(raiseHighest(empty, 7).highest).toBe(7);
+    expect(raiseHighest(raiseHighest(empty, 7), 3).highest).toBe(7);
   });
 });
 
@@ -117,8 +127,8 @@ describe('a device', () => {
   });
 
   it('is told only of a leader that is followed', () => {
-    const following = accept(empty, term(2, 4)).leadership;
-    expect(whoLeads(following)).toEqual({ kind: 'node.leader', term: term(2, 4) });
-    expect(whoLeads({ ...following, leader: undefined })).toEqual({ kind: 'node.leader', term: null });
+    const following = acceptLeader(empty, term(2, 4)).leadership;
+    expect(leaderMessageOf(following)).toEqual({ kind: 'node.leader', term: term(2, 4) });
+    expect(leaderMessageOf({ ...following, leader: undefined })).toEqual({ kind: 'node.leader', term: null });
   });
 });

@@ -1,8 +1,8 @@
 /** What links do to single messages and to runs of them: bursts, holds, broken connections, and this one message. */
 import { describe, expect, it } from 'vitest';
-import { parseDeed } from '../../../shared/faults/deed-text.ts';
-import { renamed } from '../../../shared/faults/deeds.ts';
-import { shapedBy } from '../../../shared/faults/link-event.ts';
+import { parseLinkFaultArguments } from '../../../shared/faults/deed-text.ts';
+import { mapFaultNodes } from '../../../shared/faults/deeds.ts';
+import { linkFaultRecordOf } from '../../../shared/faults/link-event.ts';
 import { Links } from '../../../shared/faults/links.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
@@ -10,8 +10,8 @@ import type { TrueTime } from '../../../shared/time.ts';
 const names = { node: (text: string) => (/^[1-4]$/.test(text) ? text : undefined) };
 const read = (line: string) => {
   const [verb, ...args] = line.split(' ');
-  const parsed = parseDeed(verb as 'lose', args, names);
-  return parsed.ok ? renamed(parsed.fault, (id) => nodeId(Number(id))) : expect.fail(parsed.error);
+  const parsed = parseLinkFaultArguments(verb as 'lose', args, names);
+  return parsed.ok ? mapFaultNodes(parsed.fault, (id) => nodeId(Number(id))) : expect.fail(parsed.error);
 };
 const suffering = (line: string, at = 0): Links => {
   const links = new Links(7, []);
@@ -77,5 +77,5 @@ describe('a node tells of itself', () => {
     ['lose 1:2 0.5', 2, undefined],
     ['delay all constant:5ms 3s message=bully.ok nth=2', 2, { verb: 'delay', to: [], how: 'constant:5000us bully.ok number 2', lasts: 3_000_000 }],
     ['heal', 4, { verb: 'heal', to: [], how: '', lasts: null }],
-  ])('%s, as node %i', (line, self, event) => expect(shapedBy(read(line), nodeId(self))).toEqual(event));
+  ])('%s, as node %i', (line, self, event) => expect(linkFaultRecordOf(read(line), nodeId(self))).toEqual(event));
 });

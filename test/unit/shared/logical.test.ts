@@ -18,9 +18,9 @@ describe('a vector clock', () => {
     expect(vector.receive({ [a]: 4, [b]: 1 }, { [a]: 2, [b]: 3, [c]: 1 }, a)).toEqual({ [a]: 5, [b]: 3, [c]: 1 });
   });
   it('takes a missing entry for zero', () => {
-    expect(vector.before({}, { [a]: 1 })).toBe(true);
-    expect(vector.before({ [a]: 0 }, {})).toBe(false);
-    expect(vector.before({ [a]: 1 }, { [b]: 1 })).toBe(false);
+    expect(vector.happenedBefore({}, { [a]: 1 })).toBe(true);
+    expect(vector.happenedBefore({ [a]: 0 }, {})).toBe(false);
+    expect(vector.happenedBefore({ [a]: 1 }, { [b]: 1 })).toBe(false);
   });
 });
 
@@ -69,7 +69,7 @@ describe('on every run', () => {
         for (const [i, a] of events.entries())
           for (const [j, b] of events.entries()) {
             const happenedBefore = past[j]?.has(i) ?? false;
-            expect(vector.before(a.vector, b.vector)).toBe(happenedBefore);
+            expect(vector.happenedBefore(a.vector, b.vector)).toBe(happenedBefore);
             if (happenedBefore) expect(a.lamport).toBeLessThan(b.lamport);
           }
       }),

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Reply } from '../../../shared/clocks/cristian/messages.ts';
 import { defaults, type Marzullo, marzullo } from '../../../shared/clocks/marzullo/marzullo.ts';
-import { select } from '../../../shared/clocks/marzullo/selection.ts';
+import { selectInterval } from '../../../shared/clocks/marzullo/selection.ts';
 import { incarnation } from '../../../shared/protocol.ts';
 import { type ClockTime, none, ppm, type RawTime } from '../../../shared/time.ts';
 import { Bench, five, four, member, one, term, two, us } from './given.ts';
@@ -68,7 +68,7 @@ it('reads a server against where its own corrections lead', () => {
 it('half of the servers are no majority, whether or not the others answered', () => {
   const around = (of: typeof two, middle: number) => ({ of, low: us(middle - 10), high: us(middle + 10) });
   const agreeing = [around(two, 0), around(four, 5)];
-  expect(select(agreeing, 4)).toEqual({ kind: 'refused', reason: 'no majority, only 2 of 4 agree' });
-  expect(select([...agreeing, around(five, 900), around(one, 500)], 4).kind).toBe('refused');
-  expect(select(agreeing, 3)).toMatchObject({ kind: 'agreed', low: -5, high: 10, truechimers: [two, four], falsetickers: [] });
+  expect(selectInterval(agreeing, 4)).toEqual({ kind: 'refused', reason: 'no majority, only 2 of 4 agree' });
+  expect(selectInterval([...agreeing, around(five, 900), around(one, 500)], 4).kind).toBe('refused');
+  expect(selectInterval(agreeing, 3)).toMatchObject({ kind: 'agreed', low: -5, high: 10, truechimers: [two, four], falsetickers: [] });
 });

@@ -1,15 +1,15 @@
 /** Deeds to nodes and their clocks: what they read as, what is refused, and what undoes them. */
 import { describe, expect, it } from 'vitest';
-import { endOf, type NodeDeed } from '../../../shared/faults/deeds.ts';
-import { isNodeVerb, nodeDeedText, parseNodeDeed } from '../../../shared/faults/node-deed-text.ts';
-import { nodeSentence } from '../../../shared/faults/sentences.ts';
+import { type NodeFault, undoActionOf } from '../../../shared/faults/deeds.ts';
+import { formatNodeFault, isNodeCommandName, parseNodeFaultArguments } from '../../../shared/faults/node-deed-text.ts';
+import { describeNodeFault } from '../../../shared/faults/sentences.ts';
 
 const known = (text: string) => ['kmc', 'mit', 'mobile'].find((name) => name === text);
 const read = (line: string) => {
   const [verb = '', node = '', ...args] = line.split(' ');
-  return isNodeVerb(verb) ? parseNodeDeed(verb, args, { node, known, seed: 5 }) : expect.fail(verb);
+  return isNodeCommandName(verb) ? parseNodeFaultArguments(verb, args, { node, known, seed: 5 }) : expect.fail(verb);
 };
-const deed = (line: string): NodeDeed<string> => {
+const deed = (line: string): NodeFault<string> => {
   const parsed = read(line);
   return parsed.ok ? parsed.fault : expect.fail(parsed.error);
 };
@@ -29,8 +29,8 @@ describe('a deed to a node', () => {
     ['freeze kmc 5s', 'its raw clock stands still, for 5 s', 'its raw clock runs again'],
     ['lie kmc 500ms mobile mit', 'tells mobile and mit a clock that is ahead by +500.000ms', undefined],
   ])('%s is told in a sentence, and undone by another deed', (line, says, undone) => {
-    const end = endOf(deed(line));
-    expect([nodeSentence(deed(line)), end && nodeSentence(end)]).toEqual([says, undone]);
+    const end = undoActionOf(deed(line));
+    expect([describeNodeFault(deed(line)), end && describeNodeFault(end)]).toEqual([says, undone]);
   });
 
   it.each([
@@ -58,7 +58,7 @@ describe('a deed to a node', () => {
     'flip kmc 3',
     'lie kmc 5ms mit',
   ])('%s reads the same once it is written', (line) => {
-    const [verb, ...args] = nodeDeedText(deed(line));
+    const [verb, ...args] = formatNodeFault(deed(line));
     expect(deed([verb, 'kmc', ...args].join(' '))).toEqual(deed(line));
   });
 });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { type ClockLine, clockAt, errorAt, holds, pendingAt } from '../../../shared/oracle.ts';
+import { type ClockSegment, clockAt, errorAt, isWithinBound, pendingAt } from '../../../shared/oracle.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { type Duration, microseconds, ppm, type TrueTime } from '../../../shared/time.ts';
 
 const at = (s: number): TrueTime => (s * 1e6) as TrueTime;
 const us = microseconds;
-const line = (over: Partial<ClockLine>): ClockLine => ({
+const line = (over: Partial<ClockSegment>): ClockSegment => ({
   trueUs: at(10),
   errorUs: us(500),
   ratePpm: ppm(0),
@@ -57,7 +57,7 @@ describe('the true offset', () => {
 
 describe('a claim', () => {
   const claim = (offset: number | null, truth: number | null, bound: number | null) =>
-    holds({ offsetUs: offset as Duration | null, trueOffsetUs: truth as Duration | null, boundUs: bound as Duration | null });
+    isWithinBound({ offsetUs: offset as Duration | null, trueOffsetUs: truth as Duration | null, boundUs: bound as Duration | null });
 
   it('holds where the offset is within the bound of the true one, on either side', () => {
     expect([claim(100, 150, 50), claim(100, 50, 50), claim(0, 0, 0)]).toEqual([true, true, true]);

@@ -1,16 +1,16 @@
 /** Every pair of overlapping faults, in both orders. */
 import { expect, it } from 'vitest';
 import { scheduleSteps } from '../../../services/lab/runner/schedule.ts';
-import { renamed } from '../../../shared/faults/deeds.ts';
+import { mapFaultNodes } from '../../../shared/faults/deeds.ts';
 import { Links } from '../../../shared/faults/links.ts';
 import { nodeId } from '../../../shared/protocol.ts';
-import { scenarioOf } from '../../../shared/scenario/file/reader.ts';
+import { readScenario } from '../../../shared/scenario/file/reader.ts';
 import type { Scenario } from '../../../shared/scenario/scenario.ts';
-import { play, staged } from '../../../shared/sim/play.ts';
+import { createScenarioSimulator, runScenario } from '../../../shared/sim/play.ts';
 import { milliseconds, type TrueTime } from '../../../shared/time.ts';
 
 function read(timeline: readonly string[]): Scenario {
-  const found = scenarioOf({ lockstep: 1, name: 'overlap', nodes: 2, span: '2s', timeline });
+  const found = readScenario({ lockstep: 1, name: 'overlap', nodes: 2, span: '2s', timeline });
   return found.ok ? found.scenario : expect.fail(found.errors.join('\n'));
 }
 const pairs = (faults: readonly string[]) => faults.flatMap((a) => faults.map((b) => [a, b] as const));
@@ -35,7 +35,7 @@ it.each(pairs(linkFaults))('%s and a shorter %s both apply, and the first outlas
   ] as const;
   for (const deed of read(faults.map(([line, from, until]) => `${from}us ${line} ${until - from}us`)).timeline)
     links.applyFault(
-      renamed(deed as never, (name) => nodeId(name === 'kmc' ? 1 : 2)),
+      mapFaultNodes(deed as never, (name) => nodeId(name === 'kmc' ? 1 : 2)),
       deed.at as number as TrueTime,
     );
   for (const now of [250_000, 500_000, 1_200_000]) {
@@ -50,7 +50,7 @@ it.each(pairs(linkFaults))('%s and a shorter %s both apply, and the first outlas
 });
 
 function stateAt(timeline: readonly string[], ms: number) {
-  const sim = staged(read(timeline), { seed: 1, observe: () => undefined });
+  const sim = createScenarioSimulator(read(timeline), { seed: 1, observe: () => undefined });
   sim.run(milliseconds(ms));
   const { up, paused, clock } = sim.process(nodeId(1));
   return { up, paused, frozen: clock.oscillator.frozen, wobble: clock.oscillator.variation?.kind, lies: sim.shared.links.lies.map(({ by }) => by) };
@@ -91,7 +91,7 @@ it('a live run gives a paused node its fault when it resumes, for the time that 
 });
 
 it('restart stops a running node and starts it again', () => {
-  const events = play(read(['1s restart kmc'])).history.filter(({ kind, trueUs }) => trueUs > 0 && /^node\.st/.test(kind));
+  const events = runScenario(read(['1s restart kmc'])).history.filter(({ kind, trueUs }) => trueUs > 0 && /^node\.st/.test(kind));
   expect(events).toMatchObject([
     { kind: 'node.stopped', how: 'left' },
     { kind: 'node.started', incarnation: 2 },

@@ -1,10 +1,10 @@
 /** Numbers that nobody counted to, and nodes that are not there: in every field of every kind of message, one at a time. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { anyone, id, own } from '../../../shared/model/schema.ts';
+import { anyNodeId, id, senderIncarnation } from '../../../shared/model/schema.ts';
 import { messages } from '../../../shared/wire/messages.ts';
-import { beyond } from '../../../shared/wire/plausible.ts';
-import { decode, type Frame, furthest, implausible, messageKinds, type Roles } from '../../../shared/wire.ts';
+import { findImplausibleNumber } from '../../../shared/wire/plausible.ts';
+import { decode, type Frame, findImplausibility, maxPlausibleNumber, messageKinds, type Roles } from '../../../shared/wire.ts';
 import { arbitrary } from '../../fuzz/arbitrary.ts';
 import { type Place, places, put } from '../../fuzz/places.ts';
 
@@ -31,7 +31,7 @@ const carrying = (message: unknown, stamp: object = {}): Frame =>
 /** What becomes of a frame that arrives as text. */
 function verdict(frame: Frame, wallUs = today, from = 2): string {
   const decoded = decode(JSON.stringify(frame));
-  return decoded.ok ? (implausible(decoded.frame, cluster, { id: from, incarnation: start }, wallUs) ?? 'taken') : decoded.reason;
+  return decoded.ok ? (findImplausibility(decoded.frame, cluster, { id: from, incarnation: start }, wallUs) ?? 'taken') : decoded.reason;
 }
 
 /** Who says messages of this kind. */
@@ -44,7 +44,7 @@ function whole(kind: (typeof messageKinds)[number]): { readonly message: object;
   const message = samples.toSorted((a, b) => places(schema, b).length - places(schema, a).length)[0] as object;
   const small = places(schema, message).reduce(
     (m, { path, schema: of, value }) =>
-      typeof value === 'number' && ![id, anyone, own].includes(of as never) && !(path.at(-1) === 'incarnation' && value === start)
+      typeof value === 'number' && ![id, anyNodeId, senderIncarnation].includes(of as never) && !(path.at(-1) === 'incarnation' && value === start)
         ? put(m, path, value < 0 ? -1 : 1)
         : m,
     message,
@@ -133,17 +133,17 @@ describe('the largest number that is taken', () => {
   const poll = (number: number) => carrying({ kind: 'bully.election', number });
 
   it('is as far below nought as above it', () => {
-    const asked = (inStep: number) => beyond({ by: [inStep] }, 1_000);
+    const asked = (inStep: number) => findImplausibleNumber({ by: [inStep] }, 1_000);
     expect([-1_001, -1_000, 1_000, 1_001].map(asked)).toEqual([-1_001, undefined, undefined, 1_001]);
   });
 
   it('has successors that are taken a moment later, by everybody, for as long as they are counted', () => {
-    for (let ms = 1; ms <= 1_000; ms += 1) expect(verdict(poll(furthest(today) + ms), today + ms * 1_000)).toBe('taken');
-    expect(verdict(poll(furthest(today) + 1), today)).toBe(`nobody has counted to ${furthest(today) + 1}`);
+    for (let ms = 1; ms <= 1_000; ms += 1) expect(verdict(poll(maxPlausibleNumber(today) + ms), today + ms * 1_000)).toBe('taken');
+    expect(verdict(poll(maxPlausibleNumber(today) + 1), today)).toBe(`nobody has counted to ${maxPlausibleNumber(today) + 1}`);
   });
 
   it('is above every start that is numbered by a wall clock, also where the own one was never set', () => {
-    expect(furthest(0)).toBeGreaterThan(today);
-    expect(furthest(today)).toBeLessThan(Number.MAX_SAFE_INTEGER / 3);
+    expect(maxPlausibleNumber(0)).toBeGreaterThan(today);
+    expect(maxPlausibleNumber(today)).toBeLessThan(Number.MAX_SAFE_INTEGER / 3);
   });
 });

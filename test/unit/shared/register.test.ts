@@ -1,7 +1,7 @@
 /** The register that critical sections write to: what it takes, what it refuses, and what it knows again after a crash. */
 import { describe, expect, it } from 'vitest';
 import type { FencingToken } from '../../../shared/protocol.ts';
-import { type Ledger, ledger, type Write } from '../../../shared/register/fenced-register.ts';
+import { type LedgerTypes, ledger, type Write } from '../../../shared/register/fenced-register.ts';
 import { Bench, member, one, reading, term, three, two } from './given.ts';
 
 const token = (count: number, number = 1): FencingToken => ({ term: term(three, 1, number), count });
@@ -16,9 +16,9 @@ const write = (part: Write['part'], value: number, rest: Partial<Write> = {}): W
   ...rest,
 });
 
-const fenced = (): Bench<Ledger> => new Bench(ledger({ fencing: true }), member(one));
+const fenced = (): Bench<LedgerTypes> => new Bench(ledger({ fencing: true }), member(one));
 /** What it answered the write with, or `nothing`. */
-const answer = (bench: Bench<Ledger>, from: typeof two, asked: Write): string => {
+const answer = (bench: Bench<LedgerTypes>, from: typeof two, asked: Write): string => {
   const [sent] = bench.hear(from, asked, 0).effects.flatMap((e) => (e.kind === 'send' ? [e.message] : []));
   return sent === undefined ? 'nothing' : 'value' in sent ? `${sent.kind} ${sent.value}` : sent.kind;
 };

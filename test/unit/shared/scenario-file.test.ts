@@ -1,52 +1,52 @@
 /** Scenarios that people write: what they may say, and that everything that is wrong with one is told at once. */
 import { describe, expect, it } from 'vitest';
-import { misfortunes, nemesis } from '../../../shared/faults/nemesis.ts';
+import { nemesisKinds, planNemesis } from '../../../shared/faults/nemesis.ts';
 import { lockNames } from '../../../shared/locks/index.ts';
 import { nodeId } from '../../../shared/protocol.ts';
-import { judgeReplay, replayOf } from '../../../shared/replay/replay.ts';
+import { checkReplay, replayOf } from '../../../shared/replay/replay.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
-import { scenarioOf } from '../../../shared/scenario/file/reader.ts';
-import { judge, type Scenario, spelledOut } from '../../../shared/scenario/scenario.ts';
-import { commandOf, fileOf } from '../../../shared/scenario/text.ts';
+import { readScenario } from '../../../shared/scenario/file/reader.ts';
+import { checkRun, type Scenario, withExpiries } from '../../../shared/scenario/scenario.ts';
+import { commandOf, toScenarioFile } from '../../../shared/scenario/text.ts';
 import { parseTimelineLine } from '../../../shared/scenario/timeline.ts';
-import { anyCluster } from '../../../shared/sim/any-cluster.ts';
+import { randomCluster } from '../../../shared/sim/any-cluster.ts';
 import { digestOf } from '../../../shared/sim/digest.ts';
-import { play } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 import { none, seconds } from '../../../shared/time.ts';
 
 const read = (value: object): Scenario => {
-  const found = scenarioOf({ lockstep: 1, name: 'mine', ...value });
+  const found = readScenario({ lockstep: 1, name: 'mine', ...value });
   return found.ok ? found.scenario : expect.fail(found.errors.join('\n'));
 };
 const refused = (value: unknown): readonly string[] => {
-  const found = scenarioOf(value);
+  const found = readScenario(value);
   return found.ok ? [] : found.errors;
 };
 
 const isEntry = ({ kind }: { readonly kind: string }): boolean => kind === 'mutex.entered';
 
 describe('a scenario in a file', () => {
-  it.each([...scenarios.filter(({ tuning }) => tuning === undefined), ...[1, 2, 3, 4, 5, 6].map((seed) => anyCluster(seed))])(
+  it.each([...scenarios.filter(({ tuning }) => tuning === undefined), ...[1, 2, 3, 4, 5, 6].map((seed) => randomCluster(seed))])(
     '$name says the same once it is written and read',
     (scenario) => {
-      const again = scenarioOf(JSON.parse(JSON.stringify(fileOf(scenario))));
+      const again = readScenario(JSON.parse(JSON.stringify(toScenarioFile(scenario))));
       const written = again.ok ? again.scenario : expect.fail(again.errors.join('\n'));
       const { nodes, clock, delay, loss, links, span, seed } = scenario;
       expect(written).toMatchObject({ nodes, clock, delay, loss, span, seed, ...(links && { links }) });
-      expect(fileOf(written)).toEqual(fileOf(scenario));
+      expect(toScenarioFile(written)).toEqual(toScenarioFile(scenario));
     },
   );
 
-  it.each([anyCluster(3), anyCluster(1, { slowdown: 2 })])('$name plays the same once it is written and read', (whole) => {
+  it.each([randomCluster(3), randomCluster(1, { slowdown: 2 })])('$name plays the same once it is written and read', (whole) => {
     const span = seconds(14);
     const scenario = { ...whole, span, timeline: whole.timeline.filter(({ at }) => at < span) };
-    const again = scenarioOf(JSON.parse(JSON.stringify(fileOf(scenario))));
+    const again = readScenario(JSON.parse(JSON.stringify(toScenarioFile(scenario))));
     const written = again.ok ? again.scenario : expect.fail(again.errors.join('\n'));
-    expect(digestOf(play(written).history)).toBe(digestOf(play(scenario).history));
+    expect(digestOf(runScenario(written).history)).toBe(digestOf(runScenario(scenario).history));
   });
 
   it('lets members enter by themselves, unless the timeline says who enters', () => {
-    const entries = (value: object): number => play(read({ nodes: 3, mutex: 'central', span: '9s', ...value })).history.filter(isEntry).length;
+    const entries = (value: object): number => runScenario(read({ nodes: 3, mutex: 'central', span: '9s', ...value })).history.filter(isEntry).length;
     expect(entries({})).toBeGreaterThan(3);
     expect(entries({ timeline: ['6s enter kmc'] })).toBe(1);
     expect(entries({ mutex: { algorithm: 'central', think: 'off' } })).toBe(0);
@@ -54,7 +54,7 @@ describe('a scenario in a file', () => {
 
   it.each(lockNames)('lets one enter by %s also where it says nothing of elections', (algorithm) => {
     const mine = read({ nodes: 3, mutex: { algorithm, think: 'off', hold: '20ms' }, span: '8s', timeline: ['3s enter kmc'] });
-    expect(play(mine).history.filter(isEntry)).toHaveLength(1);
+    expect(runScenario(mine).history.filter(isEntry)).toHaveLength(1);
   });
 
   it('is played, and judged by what it expects', () => {
@@ -66,13 +66,13 @@ describe('a scenario in a file', () => {
       timeline: ['3s kill tapmi', '6s enter kmc'],
       expect: { leader: 'mit', entries: 1 },
     });
-    expect(judge(play(mine))).toMatchObject({ held: true, expectations: [{ met: true }, { met: true }] });
-    expect(judge(play({ ...mine, timeline: [] })).expectations.map(({ met }) => met)).toEqual([false, false]);
+    expect(checkRun(runScenario(mine))).toMatchObject({ held: true, expectations: [{ met: true }, { met: true }] });
+    expect(checkRun(runScenario({ ...mine, timeline: [] })).expectations.map(({ met }) => met)).toEqual([false, false]);
   });
 
   it('says which verdicts are not as it expects', () => {
     const split = { nodes: 3, election: 'bully', span: '15s', timeline: ['3s partition kmc/mit,tapmi 9s'] };
-    const unexpected = (verdicts: object): readonly string[] => judge(play(read({ ...split, expect: { verdicts } }))).unexpected;
+    const unexpected = (verdicts: object): readonly string[] => checkRun(runScenario(read({ ...split, expect: { verdicts } }))).unexpected;
     expect(unexpected({})).toEqual(['election.one-leader was to end as holds, and is expected-violation']);
     expect(unexpected({ 'election.one-leader': 'expected-violation' })).toEqual([]);
     expect(unexpected({ 'election.one-leader': 'expected-violation', 'mutex.exclusion': 'bug' })).toEqual(['there is no verdict on mutex.exclusion']);
@@ -99,7 +99,7 @@ describe('a scenario in a file', () => {
 });
 
 describe('a nemesis', () => {
-  const plan = (seed: number) => nemesis({ seed, nodes: ['a', 'b', 'c'], from: none, until: seconds(120) });
+  const plan = (seed: number) => planNemesis({ seed, nodes: ['a', 'b', 'c'], from: none, until: seconds(120) });
 
   it('is the same for the same seed, and another for another', () => {
     expect(plan(5)).toEqual(plan(5));
@@ -117,15 +117,15 @@ describe('a nemesis', () => {
 
   it('is over when its time is, whatever it does', () => {
     const all = Array.from({ length: 60 }, (_, seed) => plan(seed)).flat();
-    expect(new Set(all.map(({ verb }) => verb)).size).toBeGreaterThan(misfortunes.length - 4);
+    expect(new Set(all.map(({ verb }) => verb)).size).toBeGreaterThan(nemesisKinds.length - 4);
     for (const deed of all)
       expect(deed.at + ('lasts' in deed ? (deed.lasts ?? Number.POSITIVE_INFINITY) : 0)).toBeLessThanOrEqual(seconds(120) + 1_000);
-    expect(Math.max(...spelledOut(all).map(({ at }) => at))).toBeLessThanOrEqual(seconds(120) + 1_000);
+    expect(Math.max(...withExpiries(all).map(({ at }) => at))).toBeLessThanOrEqual(seconds(120) + 1_000);
   });
 });
 
 it('a recorded history is judged as the run was', () => {
   const split = scenarios.find(({ name }) => name === 'split-classic') ?? expect.fail();
-  const run = play(split);
-  expect(judgeReplay(replayOf({ version: 2, events: run.history })).verdicts).toEqual(judge(run).verdicts);
+  const run = runScenario(split);
+  expect(checkReplay(replayOf({ version: 2, events: run.history })).verdicts).toEqual(checkRun(run).verdicts);
 });

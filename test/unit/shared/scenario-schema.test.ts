@@ -1,11 +1,11 @@
 /** The published JSON Schema and the reference page follow the real schema. `UPDATE_SCHEMA=1` writes the JSON Schema again. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { file } from '../../../shared/scenario/file/fields.ts';
+import { scenarioFileSchema } from '../../../shared/scenario/file/fields.ts';
 import { jsonSchemaOf } from '../../../shared/scenario/file/json-schema.ts';
 
 const reference = (name) => new URL(`../../../docs/reference/${name}`, import.meta.url);
-const schema = jsonSchemaOf(file);
+const schema = jsonSchemaOf(scenarioFileSchema);
 
 it('publishes the current JSON Schema', () => {
   if (process.env.UPDATE_SCHEMA) writeFileSync(reference('scenario.schema.json'), JSON.stringify(schema));

@@ -1,12 +1,12 @@
 /** What ShiViz takes: its own expression for a line, its rules for vectors, and the order of events that the lab's vectors tell. */
 import { describe, expect, it } from 'vitest';
-import { shiviz } from '../../../shared/exports/shiviz.ts';
+import { formatShivizLog } from '../../../shared/exports/shiviz.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import * as vector from '../../../shared/logical/vector.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { namesOf } from '../../../shared/scenario/scenario.ts';
-import { play } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 
 /** What ShiViz reads a file by whose first line is empty. */
 const usual = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
@@ -55,8 +55,8 @@ function faults(lines: readonly Line[]): readonly string[] {
 
 const exported = (name: string) => {
   const scenario = scenarios.find((s) => s.name === name) ?? expect.fail();
-  const { history } = play(scenario);
-  return { history, names: namesOf(scenario), log: shiviz(history, namesOf(scenario)) };
+  const { history } = runScenario(scenario);
+  return { history, names: namesOf(scenario), log: formatShivizLog(history, namesOf(scenario)) };
 };
 const withoutLines = (history: readonly HistoryEvent[]) => history.filter(({ kind }) => kind !== 'clock.line');
 
@@ -80,9 +80,9 @@ describe('the order of events', () => {
     expect(lines).toHaveLength(events.length);
     const ids = [...new Set(lines.map(({ host }) => host))];
     const vectors = lines.map(({ clock }) => Object.fromEntries(ids.map((host, i) => [i + 1, clock[host] ?? 0])) as vector.VectorTime);
-    const pairs = events.flatMap((a, i) => events.map((b, j) => [a, b, vector.before(vectors[i] ?? {}, vectors[j] ?? {})] as const));
+    const pairs = events.flatMap((a, i) => events.map((b, j) => [a, b, vector.happenedBefore(vectors[i] ?? {}, vectors[j] ?? {})] as const));
     expect(pairs.filter(([, , before]) => before).length).toBeGreaterThan(1_000);
-    expect(pairs.filter(([a, b, before]) => before !== vector.before(a.vector, b.vector))).toEqual([]);
+    expect(pairs.filter(([a, b, before]) => before !== vector.happenedBefore(a.vector, b.vector))).toEqual([]);
   });
 
   it('of a node that was killed and came back is that of two hosts', () => {
@@ -112,22 +112,22 @@ describe('the order of events', () => {
   const names = new Map([[nodeId(1), 'kmc']]);
 
   it('holds where the clock of the receiving machine is behind', () => {
-    expect(load(shiviz([received(7, 8, 5), sent(7, 9)], names))).toEqual([
+    expect(load(formatShivizLog([received(7, 8, 5), sent(7, 9)], names))).toEqual([
       { event: '<- kmc bully.election after 0.001ms', host: 'node-2', clock: { kmc: 1, 'node-2': 1 } },
       { event: '-> node 2 bully.election number=1', host: 'kmc', clock: { kmc: 1 } },
     ]);
   });
 
   it('finds the sending among those of two starts', () => {
-    const lines = load(shiviz([sent(7, 1), received(7, 8, 2), sent(7, 3, 2), received(7, 9, 4)], names));
+    const lines = load(formatShivizLog([sent(7, 1), received(7, 8, 2), sent(7, 3, 2), received(7, 9, 4)], names));
     expect(lines.map(({ clock }) => clock)).toEqual([{ kmc: 1 }, { kmc: 1, 'node-2': 1 }, { 'kmc#2': 1 }, { kmc: 1, 'kmc#2': 1, 'node-2': 2 }]);
   });
 
   it('knows nothing of a frame whose sending is not told any more', () => {
-    expect(load(shiviz([received(7, 8, 2)], names)).map(({ clock }) => clock)).toEqual([{ 'node-2': 1 }]);
+    expect(load(formatShivizLog([received(7, 8, 2)], names)).map(({ clock }) => clock)).toEqual([{ 'node-2': 1 }]);
   });
 
-  it('is that of no event where there is none', () => expect(load(shiviz([], names))).toEqual([]));
+  it('is that of no event where there is none', () => expect(load(formatShivizLog([], names))).toEqual([]));
 });
 
 describe('the rules of ShiViz, as they are checked here', () => {

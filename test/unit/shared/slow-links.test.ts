@@ -1,13 +1,13 @@
 /** Links by satellite: clocks wait for answers as long as these take, unless it is said how long. */
 import { expect, it } from 'vitest';
 import { protocolConfig } from '../../../services/common/config/protocol-config.ts';
-import { constant, uniform, usualOf } from '../../../shared/faults/delay.ts';
+import { constantDelay, p90DelayOf, uniformDelay } from '../../../shared/faults/delay.ts';
 import { errorAt } from '../../../shared/oracle.ts';
 import { nodeId } from '../../../shared/protocol.ts';
-import { configOf, judge, type Scenario } from '../../../shared/scenario/scenario.ts';
-import { play } from '../../../shared/sim/play.ts';
+import { checkRun, configOf, type Scenario } from '../../../shared/scenario/scenario.ts';
+import { runScenario } from '../../../shared/sim/play.ts';
 import { milliseconds, ppm, seconds, type TrueTime } from '../../../shared/time.ts';
-import { atPaceOf, delaysOf } from '../../../shared/tuning.ts';
+import { delaysOf, tuneForDelays } from '../../../shared/tuning.ts';
 
 const slow: Scenario = {
   name: 'slow',
@@ -20,7 +20,7 @@ const slow: Scenario = {
     { id: nodeId(101), name: 'phone', role: 'device', offset: seconds(1), drift: ppm(20) },
   ],
   clock: 'berkeley',
-  delay: uniform(milliseconds(240), milliseconds(260)),
+  delay: uniformDelay(milliseconds(240), milliseconds(260)),
   loss: 0,
   span: seconds(60),
   timeline: [],
@@ -32,20 +32,20 @@ it.each<[string, Partial<Scenario>]>([
   ['cristian', { clock: 'cristian' }],
   ['marzullo', { tuning: { servers: 'all' } }],
 ])('%s keeps clocks together over slow links', (_, rule) => {
-  const run = play({ ...slow, ...rule });
+  const run = runScenario({ ...slow, ...rule });
   const errors = slow.nodes.map(({ id }) => {
     const line = run.history.findLast((event) => event.kind === 'clock.line' && event.node === id);
     return line?.kind === 'clock.line' ? errorAt(line, (run.from + slow.span) as TrueTime) : Number.NaN;
   });
   expect(Math.max(...errors) - Math.min(...errors)).toBeLessThan(milliseconds(10));
-  expect(judge(run).verdicts.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
+  expect(checkRun(run).verdicts.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
 });
 
-const exception = { verb: 'delay', links: { from: ['kmc'] }, delay: constant(milliseconds(150)) } as const;
+const exception = { verb: 'delay', links: { from: ['kmc'] }, delay: constantDelay(milliseconds(150)) } as const;
 
 it('derives the same time-outs from `links` as from `delay`', () => {
   const cluster = { ...slow, election: {}, mutex: {} };
-  const byLinks = configOf({ ...cluster, delay: constant(milliseconds(1)), links: [exception] }, 'member');
+  const byLinks = configOf({ ...cluster, delay: constantDelay(milliseconds(1)), links: [exception] }, 'member');
   expect(byLinks).toEqual(configOf({ ...cluster, delay: exception.delay }, 'member'));
   expect(byLinks).toMatchObject({ berkeley: { gather: 375_000 }, election: { answerWithin: 375_000 }, mutex: { leaseMargin: 187_500 } });
 });
@@ -68,9 +68,9 @@ it('treats a delay of single messages as a fault, which time-outs do not follow'
 });
 
 it('nothing changes where links are fast, and what is said stays as it is', () => {
-  expect(usualOf(uniform(milliseconds(2), milliseconds(8)))).toBe(milliseconds(7.4));
-  expect(atPaceOf(uniform(milliseconds(2), milliseconds(8)), { servers: 'all' })).toEqual({ servers: 'all' });
-  expect(atPaceOf(constant(milliseconds(400)), { cristian: { answerWithin: milliseconds(50) } })).toMatchObject({
+  expect(p90DelayOf(uniformDelay(milliseconds(2), milliseconds(8)))).toBe(milliseconds(7.4));
+  expect(tuneForDelays(uniformDelay(milliseconds(2), milliseconds(8)), { servers: 'all' })).toEqual({ servers: 'all' });
+  expect(tuneForDelays(constantDelay(milliseconds(400)), { cristian: { answerWithin: milliseconds(50) } })).toMatchObject({
     cristian: { answerWithin: milliseconds(50), acceptWithin: seconds(1) },
     berkeley: { gather: seconds(1) },
   });

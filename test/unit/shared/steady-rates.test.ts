@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Exchange } from '../../../shared/clocks/estimation/exchange.ts';
-import { steadily, steadilyAged } from '../../../shared/clocks/estimation/steady-rates.ts';
-import { aged } from '../../../shared/clocks/estimation/sure.ts';
-import { begun, heard } from '../../../shared/clocks/estimation/track.ts';
+import { ageSteadyBounds, steadyOffsetBounds } from '../../../shared/clocks/estimation/steady-rates.ts';
+import { ageBounds } from '../../../shared/clocks/estimation/sure.ts';
+import { addExchange, emptyTrack } from '../../../shared/clocks/estimation/track.ts';
 import { type Duration, ppm, type RawTime } from '../../../shared/time.ts';
 
 const rho = ppm(200);
@@ -42,13 +42,13 @@ describe('what is known of another clock if crystals are steady', () => {
     fc.assert(
       fc.property(crystal, crystal, fc.array(fc.tuple(way, way), { minLength: 1, maxLength: 60 }), (ours, theirs, delays) => {
         const all = exchanges(ours, theirs, delays);
-        const sure = all.reduce((track, exchange) => heard(track, exchange, rho), begun(raw(0), ppm(0))).bounds;
-        const steady = steadily(all, rho);
+        const sure = all.reduce((track, exchange) => addExchange(track, exchange, rho), emptyTrack(raw(0), ppm(0))).bounds;
+        const steady = steadyOffsetBounds(all, rho);
         const last = (all.length - 1) * 1e6 + (delays.at(-1)?.[0] ?? 0) + (delays.at(-1)?.[1] ?? 0);
         for (const after of [0, 1e6, 10e6, 60e6]) {
           const at = last + after;
-          const then = aged(sure, raw(shown(ours, at)), rho);
-          const known = steady && steadilyAged(steady, then);
+          const then = ageBounds(sure, raw(shown(ours, at)), rho);
+          const known = steady && ageSteadyBounds(steady, then);
           const truth = shown(theirs, at) - shown(ours, at);
           if (known === undefined) expect.fail('steady crystals were taken for others');
           expect(known.low).toBeLessThanOrEqual(truth);
@@ -63,15 +63,15 @@ describe('what is known of another clock if crystals are steady', () => {
   const [still, quick] = [new Array<number>(seconds).fill(0), Array.from({ length: 40 }, () => [100, 100] as const)];
 
   it('widens by a fraction of what drift alone would allow for', () => {
-    const steady = steadily(exchanges(still, new Array<number>(seconds).fill(120), quick), rho);
+    const steady = steadyOffsetBounds(exchanges(still, new Array<number>(seconds).fill(120), quick), rho);
     expect([steady?.slowest, steady?.fastest].map((rate) => Math.abs((rate ?? 0) - 120) < 40)).toEqual([true, true]);
   });
 
   it('is nothing where a rate has jumped, and where exchanges are too old', () => {
     const jumped = still.map((_, second) => (second < 30 ? -150 : 150));
-    expect(steadily(exchanges(still, jumped, quick), rho)).toBeUndefined();
-    const steady = steadily(exchanges(still, still, quick), rho);
-    expect(steady && steadilyAged(steady, { at: raw(39e6 + 65e6), low: -1e9, high: 1e9 })).toBeUndefined();
-    expect(steadily([], rho)).toBeUndefined();
+    expect(steadyOffsetBounds(exchanges(still, jumped, quick), rho)).toBeUndefined();
+    const steady = steadyOffsetBounds(exchanges(still, still, quick), rho);
+    expect(steady && ageSteadyBounds(steady, { at: raw(39e6 + 65e6), low: -1e9, high: 1e9 })).toBeUndefined();
+    expect(steadyOffsetBounds([], rho)).toBeUndefined();
   });
 });

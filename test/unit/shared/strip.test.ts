@@ -1,7 +1,7 @@
 /** The widest strip: that its short ways give what the long ones do, and what it makes of clocks whose line is known. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { edge, hull, type Point, peak } from '../../../shared/clocks/disciplines/edges.ts';
+import { findMaximum, lowerEdge, lowerHull, type Point } from '../../../shared/clocks/disciplines/edges.ts';
 import { widestStrip } from '../../../shared/clocks/disciplines/strip/strip.ts';
 import type { Exchange } from '../../../shared/clocks/estimation/exchange.ts';
 import { type Random, stream } from '../../../shared/random.ts';
@@ -33,13 +33,13 @@ describe('the hull of a cloud of points', () => {
     fc.assert(
       fc.property(fc.array(point, { minLength: 1, maxLength: 60 }), fc.integer({ min: -1_000, max: 1_000 }), (cloud, slope) => {
         const sorted: readonly Point[] = cloud.toSorted((a, b) => b.age - a.age);
-        expect(edge(hull(sorted), slope)).toBe(Math.min(...cloud.map(({ age, value }) => value + slope * age)));
+        expect(lowerEdge(lowerHull(sorted), slope)).toBe(Math.min(...cloud.map(({ age, value }) => value + slope * age)));
       }),
     );
   });
 });
 
-it('a peak is found to a hundredth of a part per million', () => expect(peak((x) => -((x - 123.456) ** 2), 1_000)).toBeCloseTo(123.456, 1));
+it('a peak is found to a hundredth of a part per million', () => expect(findMaximum((x) => -((x - 123.456) ** 2), 1_000)).toBeCloseTo(123.456, 1));
 
 describe('the widest strip', () => {
   it('is the line itself where all delays are alike', () => {

@@ -1,24 +1,24 @@
 /** What a node may say of its clock: the life of a claim, and how corrections are made. */
 import { describe, expect, it } from 'vitest';
-import { correction, defaultPolicy } from '../../../shared/clocks/correction.ts';
-import { answer } from '../../../shared/clocks/cristian/time-server.ts';
+import { defaultPolicy, planCorrection } from '../../../shared/clocks/correction.ts';
+import { answerTimeRequest } from '../../../shared/clocks/cristian/time-server.ts';
 import {
+  acceptSample,
+  asReference,
   boundOf,
-  contradiction,
-  disrupted,
+  degradeStatus,
   type ErrorBound,
+  findContradiction,
+  initialSyncState,
   isNewer,
   isStale,
-  ledBy,
+  markDisrupted,
   offsetOf,
-  reference,
   type SyncState,
-  sampled,
-  silent,
   statusChange,
   steadyBoundOf,
   targetOf,
-  unheard,
+  withLeader,
 } from '../../../shared/clocks/sync-state.ts';
 import { incarnation } from '../../../shared/protocol.ts';
 import { ppm, type RawTime, seconds } from '../../../shared/time.ts';
@@ -35,8 +35,8 @@ const sample = (s: number, correction: number, error = 1_000) => ({
   free: us(correction),
   apart: ppm(400),
 });
-const following = ledBy(unheard, five, term(five), four);
-const synchronized = sampled(following, errorBound, sample(10, 0));
+const following = withLeader(initialSyncState, five, term(five), four);
+const synchronized = acceptSample(following, errorBound, sample(10, 0));
 
 describe('a claim', () => {
   it('is that the unfinished slews of both sides are all that lies between the clocks', () => {
@@ -63,34 +63,34 @@ describe('a claim', () => {
   });
 
   it('of the leader is that it is right by definition, once it is synchronized', () => {
-    const leading = ledBy(unheard, five, term(five), five);
+    const leading = withLeader(initialSyncState, five, term(five), five);
     expect(offsetOf(leading, { pending: us(9) })).toBeUndefined();
-    expect([offsetOf(reference(leading), { pending: us(9) }), boundOf(reference(leading), { raw: at(99) })]).toEqual([0, 0]);
+    expect([offsetOf(asReference(leading), { pending: us(9) }), boundOf(asReference(leading), { raw: at(99) })]).toEqual([0, 0]);
   });
 
   it('is withdrawn when the leader changes, or starts anew', () => {
-    expect(claims(ledBy(synchronized, four, term(four, 1, 2), four))).toBe('synchronized, claims nothing');
-    expect(claims(ledBy(synchronized, five, term(five, 2), four))).toBe('free-running, claims nothing');
+    expect(claims(withLeader(synchronized, four, term(four, 1, 2), four))).toBe('synchronized, claims nothing');
+    expect(claims(withLeader(synchronized, five, term(five, 2), four))).toBe('free-running, claims nothing');
   });
 });
 
 describe('the status', () => {
   it('goes from synchronized to free-running with the claim, and to unknown without it', () => {
-    const free = silent(synchronized);
-    expect([claims(free), claims(silent(free))]).toEqual(['free-running, ±4000', 'unknown, claims nothing']);
-    expect(silent(silent(free)).status).toBe('unknown');
+    const free = degradeStatus(synchronized);
+    expect([claims(free), claims(degradeStatus(free))]).toEqual(['free-running, ±4000', 'unknown, claims nothing']);
+    expect(degradeStatus(degradeStatus(free)).status).toBe('unknown');
   });
 
   it('of a leader and of a doubted clock does not change by silence', () => {
-    const leading = reference(ledBy(unheard, five, term(five), five));
-    expect(silent(leading)).toBe(leading);
-    expect(silent(disrupted(synchronized, 'it jumped')).status).toBe('disrupted');
+    const leading = asReference(withLeader(initialSyncState, five, term(five), five));
+    expect(degradeStatus(leading)).toBe(leading);
+    expect(degradeStatus(markDisrupted(synchronized, 'it jumped')).status).toBe('disrupted');
   });
 
   it('is told when it changes, with the reason, and not when it stays', () => {
-    const doubted = disrupted(synchronized, 'it jumped');
+    const doubted = markDisrupted(synchronized, 'it jumped');
     expect(statusChange(synchronized, doubted)).toEqual([{ kind: 'emit', event: { kind: 'clock.status', status: 'disrupted', why: 'it jumped' } }]);
-    expect(statusChange(doubted, disrupted(doubted, 'again'))).toEqual([]);
+    expect(statusChange(doubted, markDisrupted(doubted, 'again'))).toEqual([]);
   });
 });
 
@@ -102,33 +102,33 @@ describe('terms', () => {
     expect(older.map((t) => [isStale(sync, t), isNewer(sync, t)])).toEqual(older.map(() => [true, false]));
     expect(newer.map((t) => [isStale(sync, t), isNewer(sync, t)])).toEqual(newer.map(() => [false, true]));
     expect([isStale(sync, term(five, 3, 2)), isNewer(sync, term(five, 3, 2))]).toEqual([false, false]);
-    expect([isStale(unheard, term(five)), isNewer(unheard, term(five))]).toEqual([false, true]);
+    expect([isStale(initialSyncState, term(five)), isNewer(initialSyncState, term(five))]).toEqual([false, true]);
   });
 });
 
 describe('two samples contradict each other', () => {
   it('where the clocks cannot have moved apart as far as they say', () => {
-    expect(contradiction(synchronized, sample(10, 2_002), { raw: at(10) })).toBeUndefined();
-    expect(contradiction(synchronized, sample(10, 2_003), { raw: at(10) })).toContain('+2.003ms');
-    expect(contradiction(synchronized, sample(20, 6_002), { raw: at(20) })).toBeUndefined();
-    expect(contradiction(synchronized, sample(20, 6_003), { raw: at(20) })).toBeDefined();
+    expect(findContradiction(synchronized, sample(10, 2_002), { raw: at(10) })).toBeUndefined();
+    expect(findContradiction(synchronized, sample(10, 2_003), { raw: at(10) })).toContain('+2.003ms');
+    expect(findContradiction(synchronized, sample(20, 6_002), { raw: at(20) })).toBeUndefined();
+    expect(findContradiction(synchronized, sample(20, 6_003), { raw: at(20) })).toBeDefined();
   });
 
   it('as sure as they still are now: an answer that was long on its way says less', () => {
-    expect(contradiction(synchronized, sample(20, 8_000), { raw: at(21) })).toBeDefined();
-    expect(contradiction(synchronized, sample(20, 8_000), { raw: at(30) })).toBeUndefined();
+    expect(findContradiction(synchronized, sample(20, 8_000), { raw: at(21) })).toBeDefined();
+    expect(findContradiction(synchronized, sample(20, 8_000), { raw: at(30) })).toBeUndefined();
   });
 
   it('by the leader as its clock shows, not by where its correction leads', () => {
     const corrected = { ...sample(12, 50_000), pending: us(50_000) };
-    expect(contradiction(synchronized, corrected, { raw: at(12) })).toBeUndefined();
+    expect(findContradiction(synchronized, corrected, { raw: at(12) })).toBeUndefined();
   });
 });
 
 describe('a drift that is measured', () => {
   const drifting = (rate: number, error: number): SyncState => {
     let sync = following;
-    for (let s = 0; s <= 60; s += 2) sync = sampled(sync, errorBound, sample(s, rate * s, error));
+    for (let s = 0; s <= 60; s += 2) sync = acceptSample(sync, errorBound, sample(s, rate * s, error));
     return sync;
   };
   it('withdraws the claim where it is beyond what two sound clocks can have', () => {
@@ -146,20 +146,20 @@ describe('a correction', () => {
   const corrected = (updates: number): SyncState => ({ ...following, updates });
 
   it('is a slew at 50,000 ppm, or a step where it is large and among the first three', () => {
-    expect(correction(corrected(0), small, defaultPolicy)).toEqual({ how: 'slew', by: 100_000, rate: 50_000 });
-    expect([0, 1, 2, 3].map((n) => correction(corrected(n), large, defaultPolicy)?.how)).toEqual(['step', 'step', 'step', 'slew']);
+    expect(planCorrection(corrected(0), small, defaultPolicy)).toEqual({ how: 'slew', by: 100_000, rate: 50_000 });
+    expect([0, 1, 2, 3].map((n) => planCorrection(corrected(n), large, defaultPolicy)?.how)).toEqual(['step', 'step', 'step', 'slew']);
   });
 
   it('is refused beyond a thousand seconds, once the first three are made', () => {
-    expect(correction(corrected(2), seconds(-5_000), defaultPolicy)?.how).toBe('step');
-    expect(correction(corrected(3), seconds(1_000), defaultPolicy)?.how).toBe('slew');
-    expect(correction(corrected(3), seconds(-1_001), defaultPolicy)).toBeUndefined();
+    expect(planCorrection(corrected(2), seconds(-5_000), defaultPolicy)?.how).toBe('step');
+    expect(planCorrection(corrected(3), seconds(1_000), defaultPolicy)?.how).toBe('slew');
+    expect(planCorrection(corrected(3), seconds(-1_001), defaultPolicy)).toBeUndefined();
   });
 
   it('of a leader that others may follow is a slew at 500 ppm, however large and early', () => {
-    const leading = ledBy(unheard, five, term(five), five);
-    expect(correction(leading, large, defaultPolicy)?.how).toBe('step');
-    expect(correction(reference(leading), large, defaultPolicy)).toEqual({ how: 'slew', by: 100_001, rate: 500 });
+    const leading = withLeader(initialSyncState, five, term(five), five);
+    expect(planCorrection(leading, large, defaultPolicy)?.how).toBe('step');
+    expect(planCorrection(asReference(leading), large, defaultPolicy)).toEqual({ how: 'slew', by: 100_001, rate: 500 });
   });
 });
 
@@ -169,8 +169,8 @@ describe('the answer of a time server', () => {
   const now = { ...reading(5_000_000, 40, -2_000, 50_000), frequency: ppm(-12) };
 
   it('tells the target clock, what is pending, and the larger of how fast it slews and may slew', () => {
-    const leading = reference({ ...ledBy(unheard, five, term(five), five), updates: 4 });
-    expect(answer(leading, request, origin, now, ppm(500))).toEqual({
+    const leading = asReference({ ...withLeader(initialSyncState, five, term(five), five), updates: 4 });
+    expect(answerTimeRequest(leading, request, origin, now, ppm(500))).toEqual({
       kind: 'cristian.reply',
       attempt: 9,
       incarnation: 3,
@@ -186,16 +186,18 @@ describe('the answer of a time server', () => {
       updates: 4,
       synchronized: true,
     });
-    expect(answer(leading, request, origin, reading(5_000_000), ppm(500))).toMatchObject({ pending: 0, limit: 500 });
+    expect(answerTimeRequest(leading, request, origin, reading(5_000_000), ppm(500))).toMatchObject({ pending: 0, limit: 500 });
   });
 
   it('says so where it is not synchronized yet', () => {
-    expect(answer(ledBy(unheard, five, term(five), five), request, origin, now, ppm(500))).toMatchObject({ synchronized: false });
-    expect(answer(following, request, origin, now, ppm(0))).toMatchObject({ synchronized: false });
+    expect(answerTimeRequest(withLeader(initialSyncState, five, term(five), five), request, origin, now, ppm(500))).toMatchObject({
+      synchronized: false,
+    });
+    expect(answerTimeRequest(following, request, origin, now, ppm(0))).toMatchObject({ synchronized: false });
   });
 
   it('from a follower tells its uncertainty of the leader beside it', () => {
-    expect(answer(synchronized, request, origin, reading(11_000_000), ppm(500))).toMatchObject({
+    expect(answerTimeRequest(synchronized, request, origin, reading(11_000_000), ppm(500))).toMatchObject({
       bound: 4_902,
       pending: -300,
       limit: 900,
@@ -203,5 +205,6 @@ describe('the answer of a time server', () => {
     });
   });
 
-  it('is none from a node that has heard of no leader', () => expect(answer(unheard, request, origin, now, ppm(0))).toBeUndefined());
+  it('is none from a node that has heard of no leader', () =>
+    expect(answerTimeRequest(initialSyncState, request, origin, now, ppm(0))).toBeUndefined());
 });

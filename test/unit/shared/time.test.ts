@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  atMost,
   type ClockTime,
+  driftOver,
   elapsed,
   explainDuration,
-  format,
   formatBound,
-  gained,
+  formatOffset,
   half,
   isTimeUnit,
   later,
   longest,
   magnitude,
+  maxDriftOver,
   mean,
   microseconds,
   milliseconds,
@@ -43,7 +43,7 @@ describe('durations', () => {
   it('have no negative zero, which would print and compare differently', () => {
     expect(Object.is(negated(us(0)), 0)).toBe(true);
     expect(Object.is(us(-0.4), 0)).toBe(true);
-    expect(Object.is(gained(us(-1), ppm(1)), 0)).toBe(true);
+    expect(Object.is(driftOver(us(-1), ppm(1)), 0)).toBe(true);
     expect(Object.is(half(us(-1)), 0)).toBe(true);
   });
 
@@ -67,17 +67,17 @@ describe('durations', () => {
 
 describe('what a wrong rate gains', () => {
   it('is 50 microseconds a second at 50 ppm, and as much is lost at -50 ppm', () => {
-    expect(gained(seconds(1), ppm(50))).toBe(50);
-    expect(gained(seconds(60), ppm(-50))).toBe(-3_000);
+    expect(driftOver(seconds(1), ppm(50))).toBe(50);
+    expect(driftOver(seconds(60), ppm(-50))).toBe(-3_000);
   });
 
   it('never exceeds what it is bounded by, in either direction of time', () => {
     fc.assert(
       fc.property(fc.integer({ min: -1e12, max: 1e12 }), fc.double({ min: 0, max: 1e5, noNaN: true }), (span, rate) => {
-        const bound = atMost(us(span), ppm(rate));
+        const bound = maxDriftOver(us(span), ppm(rate));
         expect(Number.isSafeInteger(bound)).toBe(true);
         expect(bound).toBeGreaterThanOrEqual((Math.abs(span) * rate) / 1e6);
-        expect(Math.abs(gained(us(span), ppm(rate)))).toBeLessThanOrEqual(bound + 0.5);
+        expect(Math.abs(driftOver(us(span), ppm(rate)))).toBeLessThanOrEqual(bound + 0.5);
       }),
     );
   });
@@ -89,7 +89,7 @@ describe('the format', () => {
     [-850, '-0.850ms'],
     [0, '+0.000ms'],
     [-60_000_333, '-60000.333ms'],
-  ])('of %d us is %s', (n, text) => expect(format(us(n))).toBe(text));
+  ])('of %d us is %s', (n, text) => expect(formatOffset(us(n))).toBe(text));
 
   it('of a bound has a sign for both sides', () => expect(formatBound(us(850))).toBe('±0.850ms'));
 });

@@ -1,6 +1,6 @@
 /** The parser of commands, as timelines use it. */
 import { describe, expect, it } from 'vitest';
-import { nemesis } from '../../../shared/faults/nemesis.ts';
+import { planNemesis } from '../../../shared/faults/nemesis.ts';
 import { commandNames, parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
 import { commandOf } from '../../../shared/scenario/text.ts';
 import { parseLinkLine, parseTimelineLine } from '../../../shared/scenario/timeline.ts';
@@ -82,7 +82,7 @@ describe('a timeline line', () => {
 
   it('expands nemesis to the plan of the command line, from its own time', () => {
     const names = nodes.map(({ name }) => name);
-    const plan = nemesis({ seed: 7, nodes: names, from: seconds(3), until: seconds(33), kinds: ['crash', 'one-way'] });
+    const plan = planNemesis({ seed: 7, nodes: names, from: seconds(3), until: seconds(33), kinds: ['crash', 'one-way'] });
     expect(plan.length).toBeGreaterThan(3);
     expect(deeds('3s nemesis --seed 7 --for 30s --kinds Crash, one_way')).toEqual(plan);
     expect(deeds('3s nemesis 7 30s')).toEqual(deeds('3s nemesis --seed 7 --for 30s'));

@@ -1,17 +1,17 @@
 /** What is sure of another clock: that it contains the truth whatever happens within rho, and what a contradiction leaves of it. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { aged } from '../../../shared/clocks/estimation/sure.ts';
-import { begun, heard, type Track } from '../../../shared/clocks/estimation/track.ts';
+import { ageBounds } from '../../../shared/clocks/estimation/sure.ts';
+import { addExchange, emptyTrack, type Track } from '../../../shared/clocks/estimation/track.ts';
 import { type Duration, ppm, type RawTime } from '../../../shared/time.ts';
 
 const rho = 200;
 const raw = (us: number): RawTime => Math.round(us) as RawTime;
-const nothing = begun(raw(0), ppm(0));
+const nothing = emptyTrack(raw(0), ppm(0));
 
 /** An exchange that ends at `at`: requests put the other clock `high` ahead, replies `low`. */
 const hearing = (track: Track, at: number, high: number, low: number): Track =>
-  heard(track, { asked: raw(at - (high - low)), at: raw(at), high: high as Duration, low: low as Duration }, ppm(rho));
+  addExchange(track, { asked: raw(at - (high - low)), at: raw(at), high: high as Duration, low: low as Duration }, ppm(rho));
 const agreeing = (track: Track, from: number, times: number): Track =>
   Array.from({ length: times }).reduce<Track>((t, _, i) => hearing(t, from + i * 250_000, 5_000, -5_000), track);
 
@@ -52,13 +52,13 @@ describe('what is sure of another clock', () => {
           const [sent, received] = [raw(own.at(t1)), raw(own.at(t4))];
           const high = (raw(other.at(t2) + ahead) - sent) as Duration;
           const low = (raw(other.at(t3) + ahead) - received) as Duration;
-          track = heard(track, { asked: sent, at: received, high, low }, ppm(rho));
+          track = addExchange(track, { asked: sent, at: received, high, low }, ppm(rho));
           now = t4;
           const truth = other.at(now) + ahead - own.at(now);
           expect(track.contradicted).toBe(false);
           expect(track.bounds.low).toBeLessThanOrEqual(truth);
           expect(track.bounds.high).toBeGreaterThanOrEqual(truth);
-          const later = aged(track.bounds, raw(own.at(now + 2e6)), ppm(rho));
+          const later = ageBounds(track.bounds, raw(own.at(now + 2e6)), ppm(rho));
           const then = other.at(now + 2e6) + ahead - own.at(now + 2e6);
           expect(later.low <= then && then <= later.high).toBe(true);
         }
@@ -84,7 +84,7 @@ describe('an exchange that contradicts what was sure', () => {
   });
 
   it('leaves nothing at all where it contradicts itself', () => {
-    expect(heard(before, { asked: raw(1e7 - 20_000), at: raw(1e7), high: 0 as Duration, low: 400_000 as Duration }, ppm(rho))).toMatchObject({
+    expect(addExchange(before, { asked: raw(1e7 - 20_000), at: raw(1e7), high: 0 as Duration, low: 400_000 as Duration }, ppm(rho))).toMatchObject({
       contradicted: true,
       exchanges: [],
       sure: { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY },

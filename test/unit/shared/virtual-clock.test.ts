@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { oscillator, wander } from '../../../shared/clocks/oscillator.ts';
-import { unheard } from '../../../shared/clocks/sync-state.ts';
+import { createOscillator, wander } from '../../../shared/clocks/oscillator.ts';
+import { initialSyncState } from '../../../shared/clocks/sync-state.ts';
 import { VirtualClock } from '../../../shared/host/virtual-clock.ts';
-import { type ClockLine, errorAt } from '../../../shared/oracle.ts';
+import { type ClockSegment, errorAt } from '../../../shared/oracle.ts';
 import type { Adjustment, ClockReadings } from '../../../shared/protocol.ts';
 import { stream } from '../../../shared/random.ts';
 import { type MonoTime, microseconds, milliseconds, ppm, seconds, type TrueTime } from '../../../shared/time.ts';
@@ -13,7 +13,7 @@ const shown = (clock: VirtualClock, t: TrueTime): ClockReadings => clock.reading
 const slew = (ms: number, rate = 50_000): Adjustment => ({ how: 'slew', by: milliseconds(ms), rate: ppm(rate) });
 
 describe('the instruments of a node', () => {
-  const clock = new VirtualClock(oscillator(at(0), milliseconds(200), ppm(100)));
+  const clock = new VirtualClock(createOscillator(at(0), milliseconds(200), ppm(100)));
 
   it('show the raw clock, the disciplined one, and what is still to come', () => {
     clock.adjust(at(1e6), slew(-100));
@@ -39,7 +39,7 @@ describe('the instruments of a node', () => {
 
 describe('the next bend of a clock', () => {
   it('is the end of its slew, told in true time', () => {
-    const clock = new VirtualClock(oscillator(at(0), milliseconds(0), ppm(-200)));
+    const clock = new VirtualClock(createOscillator(at(0), milliseconds(0), ppm(-200)));
     expect(clock.nextBreakpoint()).toBeUndefined();
     clock.adjust(at(0), slew(100));
     expect(clock.nextBreakpoint()).toBe(2_000_401);
@@ -48,13 +48,13 @@ describe('the next bend of a clock', () => {
   });
 
   it('is where the oscillator bends, if that comes first', () => {
-    const clock = new VirtualClock(oscillator(at(0), milliseconds(0), ppm(0), wander(ppm(5), stream(1))));
+    const clock = new VirtualClock(createOscillator(at(0), milliseconds(0), ppm(0), wander(ppm(5), stream(1))));
     clock.adjust(at(0), slew(100));
     expect(clock.nextBreakpoint()).toBe(1e6);
   });
 
   it('is none for one that is frozen in the middle of a slew', () => {
-    const clock = new VirtualClock(oscillator(at(0), milliseconds(0), ppm(0)));
+    const clock = new VirtualClock(createOscillator(at(0), milliseconds(0), ppm(0)));
     clock.adjust(at(0), slew(100));
     clock.applyFault(at(1e6), { fault: 'freeze' });
     expect(clock.nextBreakpoint()).toBeUndefined();
@@ -105,17 +105,17 @@ describe('the line that the oracle is told', () => {
     fc.assert(
       fc.property(fc.integer({ min: -500, max: 500 }), fc.double({ min: -200, max: 200, noNaN: true }), deeds, (offset, rate, all) => {
         const wobble = deviation === 0 ? undefined : wander(ppm(deviation), stream(offset), seconds(1));
-        const clock = new VirtualClock(oscillator(at(0), milliseconds(offset), ppm(rate), wobble));
+        const clock = new VirtualClock(createOscillator(at(0), milliseconds(offset), ppm(rate), wobble));
         let now = at(0);
         for (const deed of all) {
           perform(clock, now, deed);
-          let line: ClockLine = clock.segment(now, unheard);
+          let line: ClockSegment = clock.segment(now, initialSyncState);
           for (const ahead of deed.reads) {
             const until = at(now + ahead);
             for (let bend = clock.nextBreakpoint(); bend !== undefined && bend <= until; bend = clock.nextBreakpoint()) {
               expect(Math.abs(errorAt(line, bend) - (shown(clock, bend).clock - bend))).toBeLessThanOrEqual(2);
               clock.advanceTo(bend);
-              line = clock.segment(bend, unheard);
+              line = clock.segment(bend, initialSyncState);
             }
             clock.advanceTo(until);
             expect(Math.abs(errorAt(line, until) - (shown(clock, until).clock - until))).toBeLessThanOrEqual(2);
@@ -128,12 +128,12 @@ describe('the line that the oracle is told', () => {
   });
 
   it('is joined to the one before, unless the clock was stepped or the oscillator jumped', () => {
-    const clock = new VirtualClock(oscillator(at(0), milliseconds(5), ppm(150)));
-    const before = clock.segment(at(0), unheard);
+    const clock = new VirtualClock(createOscillator(at(0), milliseconds(5), ppm(150)));
+    const before = clock.segment(at(0), initialSyncState);
     clock.adjust(at(7e6), slew(90));
-    expect(errorAt(before, at(7e6))).toBe(clock.segment(at(7e6), unheard).errorUs);
+    expect(errorAt(before, at(7e6))).toBe(clock.segment(at(7e6), initialSyncState).errorUs);
     clock.applyFault(at(8e6), { fault: 'step', by: microseconds(-700) });
     const slewing = 150 * 8 + 5_000 + 50_008;
-    expect(Math.abs(clock.segment(at(8e6), unheard).errorUs - (slewing - 700))).toBeLessThanOrEqual(2);
+    expect(Math.abs(clock.segment(at(8e6), initialSyncState).errorUs - (slewing - 700))).toBeLessThanOrEqual(2);
   });
 });

@@ -1,7 +1,7 @@
 /** Votes and leases, one rule at a time. */
 import { describe, expect, it } from 'vitest';
 import { electionDefaults as config } from '../../../shared/elections/config.ts';
-import { grant, granted, initialVotes, leaseEnd, majority, refusal, type Votes } from '../../../shared/elections/safe-bully/votes.ts';
+import { findRefusal, grantVote, initialVotes, leaseEnd, majority, recordVote, type Votes } from '../../../shared/elections/safe-bully/votes.ts';
 import { type Incarnation, incarnation, type NodeId, nodeId, type Reading, type Term } from '../../../shared/protocol.ts';
 import { type MonoTime, milliseconds, ppm } from '../../../shared/time.ts';
 
@@ -15,38 +15,39 @@ const fresh: Votes = initialVotes(config, now(0), { term: null });
 
 describe('a voter', () => {
   it('lets one candidate act at a time, for the whole lease', () => {
-    const voted = grant(fresh, config, term(2, 4), self, now(100));
-    expect(refusal(voted, term(3, 5), now(100))).toEqual({ why: 'its grant to 4 still runs', remaining: milliseconds(1_000) });
-    expect(refusal(voted, term(3, 5), now(1_099))).toMatchObject({ remaining: milliseconds(1) });
-    expect(refusal(voted, term(3, 5), now(1_100))).toBeUndefined();
+    const voted = grantVote(fresh, config, term(2, 4), self, now(100));
+    expect(findRefusal(voted, term(3, 5), now(100))).toEqual({ why: 'its grant to 4 still runs', remaining: milliseconds(1_000) });
+    expect(findRefusal(voted, term(3, 5), now(1_099))).toMatchObject({ remaining: milliseconds(1) });
+    expect(findRefusal(voted, term(3, 5), now(1_100))).toBeUndefined();
   });
 
   it('may let the same process act in a later term at once, but never in an earlier one or the same', () => {
-    const voted = grant(fresh, config, term(2, 4), self, now(100));
-    expect(refusal(voted, term(3, 4), now(101))).toBeUndefined();
-    expect(refusal(voted, term(2, 4), now(5_000))).toMatchObject({ why: 'it has heard of a later term' });
-    expect(refusal(voted, term(1, 5), now(5_000))).toMatchObject({ why: 'it has heard of a later term' });
+    const voted = grantVote(fresh, config, term(2, 4), self, now(100));
+    expect(findRefusal(voted, term(3, 4), now(101))).toBeUndefined();
+    expect(findRefusal(voted, term(2, 4), now(5_000))).toMatchObject({ why: 'it has heard of a later term' });
+    expect(findRefusal(voted, term(1, 5), now(5_000))).toMatchObject({ why: 'it has heard of a later term' });
   });
 
   it('is not kept by a grant to itself, which ends with its leadership', () => {
-    expect(refusal(grant(fresh, config, term(2, 1), self, now(100)), term(3, 5), now(101))).toBeUndefined();
+    expect(findRefusal(grantVote(fresh, config, term(2, 1), self, now(100)), term(3, 5), now(101))).toBeUndefined();
   });
 
   it('may have granted what it remembers a moment before it started', () => {
     const back = initialVotes(config, now(50), { term: term(2, 4) });
-    expect(refusal(back, term(3, 5), now(1_049))).toMatchObject({ why: 'its grant to 4 still runs' });
-    expect(refusal(back, term(3, 5), now(1_050))).toBeUndefined();
+    expect(findRefusal(back, term(3, 5), now(1_049))).toMatchObject({ why: 'its grant to 4 still runs' });
+    expect(findRefusal(back, term(3, 5), now(1_050))).toBeUndefined();
   });
 
   it('has no vote for max(L, 2 T_fd) where it has lost its memory', () => {
     const lost = initialVotes(config, now(50), undefined);
-    expect(refusal(lost, term(3, 5), now(50 + 1_749))).toMatchObject({ remaining: milliseconds(1) });
-    expect(refusal(lost, term(3, 5), now(50 + 1_750))).toBeUndefined();
+    expect(findRefusal(lost, term(3, 5), now(50 + 1_749))).toMatchObject({ remaining: milliseconds(1) });
+    expect(findRefusal(lost, term(3, 5), now(50 + 1_750))).toBeUndefined();
   });
 });
 
 describe('a lease', () => {
-  const lent = (...asked: readonly number[]): Votes => asked.reduce((m, ms, i) => granted(m, config, nodeId(i + 2), (ms * 1_000) as MonoTime), fresh);
+  const lent = (...asked: readonly number[]): Votes =>
+    asked.reduce((m, ms, i) => recordVote(m, config, nodeId(i + 2), (ms * 1_000) as MonoTime), fresh);
   /** L less 2 rho of it, less the margin. */
   const usable = 1_000_000 - 1_000 - 10_000;
 
@@ -62,7 +63,7 @@ describe('a lease', () => {
   });
 
   it('is not shortened by an answer that comes late', () => {
-    const renewed = granted(lent(300), config, nodeId(2), milliseconds(100) as number as MonoTime);
+    const renewed = recordVote(lent(300), config, nodeId(2), milliseconds(100) as number as MonoTime);
     expect(leaseEnd(renewed, 3)).toBe(300_000 + usable);
   });
 

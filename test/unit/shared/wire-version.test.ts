@@ -8,9 +8,9 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { events } from '../../../shared/wire/events.ts';
-import { knownPart } from '../../../shared/wire/known.ts';
+import { dropUnknownFields } from '../../../shared/wire/known.ts';
 import { message, messages } from '../../../shared/wire/messages.ts';
-import { common, wireVersions } from '../../../shared/wire/version.ts';
+import { negotiateVersion, wireVersions } from '../../../shared/wire/version.ts';
 import { decode, frame } from '../../../shared/wire.ts';
 
 type Shape = z.core.JSONSchema.BaseSchema;
@@ -100,8 +100,8 @@ describe('two builds', () => {
     [1, 1, 2, 3, undefined],
     [3, 3, 1, 2, undefined],
   ])('that speak %i to %i and %i to %i agree on %s', (least, most, theirLeast, theirMost, version) => {
-    expect(common({ least, most }, { least: theirLeast, most: theirMost })).toBe(version);
-    expect(common({ least: theirLeast, most: theirMost }, { least, most })).toBe(version);
+    expect(negotiateVersion({ least, most }, { least: theirLeast, most: theirMost })).toBe(version);
+    expect(negotiateVersion({ least: theirLeast, most: theirMost }, { least, most })).toBe(version);
   });
 });
 
@@ -131,6 +131,6 @@ describe('what only a newer version knows', () => {
 
   it('excuses nothing else that is wrong', () => {
     expect(decode(JSON.stringify({ ...more, seq: -1 }), true)).toMatchObject({ ok: false, reason: 'malformed' });
-    expect(knownPart({}, [])).toBeUndefined();
+    expect(dropUnknownFields({}, [])).toBeUndefined();
   });
 });

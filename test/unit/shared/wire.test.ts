@@ -1,20 +1,20 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { count, whole } from '../../../shared/model/schema.ts';
+import { count, integer } from '../../../shared/model/schema.ts';
 import { vector } from '../../../shared/wire/event-schema.ts';
 import { messages } from '../../../shared/wire/messages.ts';
-import { clockLine } from '../../../shared/wire/node-events.ts';
+import { clockSegmentFields } from '../../../shared/wire/node-events.ts';
 import { decode, encode, type Frame, messageKinds } from '../../../shared/wire.ts';
 import { arbitrary } from '../../fuzz/arbitrary.ts';
 
-const line = arbitrary(z.strictObject({ trueUs: count, ...clockLine }));
+const line = arbitrary(z.strictObject({ trueUs: count, ...clockSegmentFields }));
 const carrying = (message: fc.Arbitrary<unknown>) =>
   fc.record(
     {
       type: fc.constant('message'),
       seq: fc.maxSafeNat(),
-      stamp: arbitrary(z.object({ lamport: count, vector, hybrid: z.object({ l: whole, c: count }) })),
+      stamp: arbitrary(z.object({ lamport: count, vector, hybrid: z.object({ l: integer, c: count }) })),
       message,
       departed: fc.maxSafeInteger(),
       oracle: fc.record({ sentUs: fc.maxSafeNat() }, { noNullPrototype: true }),

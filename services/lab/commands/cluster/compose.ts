@@ -3,11 +3,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { dockerFolder, isInstalled } from '../../../common/package.ts';
-import { clusterText, composeFile, withAbsolutePaths } from '../../compose/compose-file.ts';
-import { stackFile } from '../../compose/stack-file.ts';
+import { formatClusterVariable, generateComposeFile, withAbsolutePaths } from '../../compose/compose-file.ts';
+import { generateStackFile } from '../../compose/stack-file.ts';
 import { Failure } from '../../failure.ts';
-import { clusterOf, mostMembers } from '../../launcher/cluster.ts';
-import { whole } from '../../options.ts';
+import { clusterOf, maxLabMembers } from '../../launcher/cluster.ts';
+import { integerIn } from '../../options.ts';
 
 const examples = `
 Examples:
@@ -30,18 +30,18 @@ export function registerCompose(program: Command): void {
     .command('compose')
     .description('print a Compose file for any number of members')
     .addHelpText('before', examples)
-    .addOption(new Option('--nodes <n>', 'number of members; the highest id leads').argParser(whole(1, mostMembers)).default(5))
+    .addOption(new Option('--nodes <n>', 'number of members; the highest id leads').argParser(integerIn(1, maxLabMembers)).default(5))
     .addOption(
       new Option('--for <engine>', 'one host with Docker Compose, or several with Docker Swarm').choices(['compose', 'swarm']).default('compose'),
     )
-    .addOption(new Option('--hosts <n>', 'number of swarm hosts, labelled lockstep=1 and so on').argParser(whole(1, mostMembers)).default(2))
+    .addOption(new Option('--hosts <n>', 'number of swarm hosts, labelled lockstep=1 and so on').argParser(integerIn(1, maxLabMembers)).default(2))
     .option('--env', 'print only CLUSTER, the list of all nodes, as a line of an env file')
     .action(({ nodes: members, for: engine, hosts, env }: Flags) => {
       const generateFile = (): string =>
         engine === 'swarm'
-          ? stackFile(readTemplate('docker-stack.yml'), { members, hosts })
-          : composeFile(readTemplate('docker-compose.yml'), { members });
-      process.stdout.write(env === true ? `CLUSTER=${clusterText(clusterOf(members))}\n` : generateFile());
+          ? generateStackFile(readTemplate('docker-stack.yml'), { members, hosts })
+          : generateComposeFile(readTemplate('docker-compose.yml'), { members });
+      process.stdout.write(env === true ? `CLUSTER=${formatClusterVariable(clusterOf(members))}\n` : generateFile());
     });
 }
 

@@ -3,16 +3,16 @@
  * for the clocks again. It prints each step with its measurements, then stops the cluster.
  */
 import type { Command } from 'commander';
-import { type Duration, format } from '../../../../shared/time.ts';
+import { type Duration, formatOffset } from '../../../../shared/time.ts';
 import type { ElectionView, StateView } from '../../../console/protocol/live-frames.ts';
-import { controlRoomUrl } from '../../../console/report.ts';
+import { webUiUrl } from '../../../console/report.ts';
 import { fetchState } from '../../client/console-client.ts';
-import { eventually } from '../../client/wait.ts';
+import { waitForResult } from '../../client/wait.ts';
 import { exitCodes } from '../../failure.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
 import { clusterOf } from '../../launcher/cluster.ts';
 import { type Launcher, launch } from '../../launcher/launcher.ts';
-import { buildPage } from '../../launcher/page-build.ts';
+import { buildWebUi } from '../../launcher/page-build.ts';
 
 const examples = `
 Examples:
@@ -33,7 +33,7 @@ export function registerDemo(program: Command): void {
     .action(async ({ json }: { readonly json?: boolean }) => {
       exitWhenInterrupted();
       const log = (line: string): void => (json === true ? undefined : console.log(line));
-      const buildError = await buildPage();
+      const buildError = await buildWebUi();
       if (buildError !== undefined) log(`The web UI could not be built: ${buildError}`);
       const launcher = await launch({ nodes: clusterOf(), ports: { base: 0, console: 0 }, env: { SETTLE_MS: '3000' } });
       try {
@@ -60,11 +60,11 @@ interface DemoResult {
 async function runDemo(launcher: Launcher, log: (line: string) => void): Promise<DemoResult> {
   const endpoint = { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token };
   const waitForState = <T>(failureMessage: string, test: (state: StateView) => T | false): Promise<T> =>
-    eventually(timeoutMs, failureMessage, async () => test(await fetchState(endpoint)));
+    waitForResult(timeoutMs, failureMessage, async () => test(await fetchState(endpoint)));
 
   const initial = await waitForState('the clocks could not be compared', (state) => state.leader !== null && state.spreadUs !== null && state);
   const oldLeader = initial.leader ?? '';
-  log(`${initial.nodes.length} real processes are running. Each clock has its own offset and drift. Watch them: ${controlRoomUrl(endpoint)}`);
+  log(`${initial.nodes.length} real processes are running. Each clock has its own offset and drift. Watch them: ${webUiUrl(endpoint)}`);
   log(`${oldLeader} leads, and the members' clocks are ${formatLength(initial.spreadUs)} apart.`);
 
   const synchronised = await waitForState('the clocks did not synchronise', (state) => isSynchronised(state) && state);
@@ -108,4 +108,4 @@ function describeElection({ initiators, leader, term, durationUs, delivered, exp
 const isSynchronised = ({ nodes }: StateView): boolean =>
   nodes.every(({ up, role, clock }) => !up || role === 'ledger' || (clock.status === 'synchronized' && clock.boundUs !== null));
 
-const formatLength = (us: number | null): string => (us === null ? 'an unknown time' : format(us as Duration).slice(1));
+const formatLength = (us: number | null): string => (us === null ? 'an unknown time' : formatOffset(us as Duration).slice(1));

@@ -6,17 +6,17 @@
 import { spawnSync } from 'node:child_process';
 import { styleText } from 'node:util';
 import type { Command } from 'commander';
-import { docker } from '../../client/docker.ts';
+import { runDocker } from '../../client/docker.ts';
 import { findRuns } from '../../client/run-file.ts';
 import { exitCodes } from '../../failure.ts';
 import { clusterOf } from '../../launcher/cluster.ts';
-import { pageState } from '../../launcher/page-build.ts';
-import { defaultConsolePort, defaultPortBase, portIn, troubleWith } from '../../launcher/ports.ts';
+import { webBuildState } from '../../launcher/page-build.ts';
+import { defaultConsolePort, defaultPortBase, findPortProblems, readPortVariable } from '../../launcher/ports.ts';
 
 type CheckStatus = 'ok' | 'warning' | 'problem';
 
 /** Printed by `--json`: `what` is the requirement, `is` its status, and `says` the message. */
-export interface Check {
+export interface DoctorCheck {
   readonly what: string;
   readonly is: CheckStatus;
   readonly says: string;
@@ -52,25 +52,25 @@ export function registerDoctor(program: Command): void {
 
 const styles = { ok: 'green', warning: 'yellow', problem: 'red' } as const;
 
-const formatCheck = ({ what: requirement, is: status, says: message }: Check): string =>
+const formatCheck = ({ what: requirement, is: status, says: message }: DoctorCheck): string =>
   `${styleText(styles[status], status.padEnd(7), { stream: process.stdout })}  ${requirement.padEnd(8)}  ${message}`;
 
-const check = (requirement: string, status: CheckStatus, message: string): Check => ({ what: requirement, is: status, says: message });
+const check = (requirement: string, status: CheckStatus, message: string): DoctorCheck => ({ what: requirement, is: status, says: message });
 
-const checkNode = (): Check => check('Node', 'ok', `${process.versions.node}, at ${process.execPath}`);
+const checkNode = (): DoctorCheck => check('Node', 'ok', `${process.versions.node}, at ${process.execPath}`);
 
-function checkNpm(): Check {
+function checkNpm(): DoctorCheck {
   const version =
     /\bnpm\/(\S+)/.exec(process.env.npm_config_user_agent ?? '')?.[1] ?? spawnSync('npm', ['--version'], { encoding: 'utf8' }).stdout?.trim();
   return version ? check('npm', 'ok', version) : check('npm', 'warning', 'not found: the scripts of this project need it');
 }
 
-async function checkPorts(env: NodeJS.ProcessEnv): Promise<readonly Check[]> {
-  const base = portIn(env, 'LOCKSTEP_PORT_BASE') ?? defaultPortBase;
-  const console = portIn(env, 'CONSOLE_PORT') ?? defaultConsolePort;
+async function checkPorts(env: NodeJS.ProcessEnv): Promise<readonly DoctorCheck[]> {
+  const base = readPortVariable(env, 'LOCKSTEP_PORT_BASE') ?? defaultPortBase;
+  const console = readPortVariable(env, 'CONSOLE_PORT') ?? defaultConsolePort;
   const run = findRuns().find(({ consoleUrl }) => new URL(consoleUrl).port === `${console}`);
   if (run !== undefined) return [check('ports', 'ok', `in use by the running cluster at ${run.consoleUrl}`)];
-  const problems = await troubleWith(clusterOf(), { base, console });
+  const problems = await findPortProblems(clusterOf(), { base, console });
   if (problems.length > 0) return problems.map((message) => check('ports', 'problem', message));
   return [check('ports', 'ok', `${console} is free for the console, and ${base} plus each node id is free for the nodes`)];
 }
@@ -79,7 +79,7 @@ const mebibyte = 2 ** 20;
 /** The cluster is about eight processes of 100 MiB each, and needs some headroom. */
 const memoryBytes = { min: 600 * mebibyte, recommended: 1_200 * mebibyte };
 
-export function checkMemory(available: number): Check {
+export function checkMemory(available: number): DoctorCheck {
   const message = `${Math.round(available / mebibyte)} MiB available`;
   if (available < memoryBytes.min)
     return check('memory', 'problem', `${message}: the cluster needs about 800 MiB; run fewer nodes with npx lockstep up --nodes 2`);
@@ -88,17 +88,17 @@ export function checkMemory(available: number): Check {
     : check('memory', 'ok', message);
 }
 
-function checkWebUi(): Check {
-  const state = pageState();
+function checkWebUi(): DoctorCheck {
+  const state = webBuildState();
   return check('page', 'ok', state === 'current' ? 'built' : `${state}: the web UI will be built at the next start`);
 }
 
 /** The oldest major versions that the Compose file was tested with. */
 const minVersions = { engine: 20, compose: 2 } as const;
 
-function checkDocker(): readonly Check[] {
-  const engine = docker(['version', '--format', '{{.Server.Version}}']);
-  const compose = docker(['compose', 'version', '--short']);
+function checkDocker(): readonly DoctorCheck[] {
+  const engine = runDocker(['version', '--format', '{{.Server.Version}}']);
+  const compose = runDocker(['compose', 'version', '--short']);
   const hint = 'npm start does not need it';
   return [
     engine.ok
@@ -108,7 +108,7 @@ function checkDocker(): readonly Check[] {
   ];
 }
 
-function checkVersion(requirement: string, version: string, minMajor: number): Check {
+function checkVersion(requirement: string, version: string, minMajor: number): DoctorCheck {
   const major = Number(/^v?(\d+)/.exec(version)?.[1] ?? 0);
   return major >= minMajor
     ? check(requirement, 'ok', version)

@@ -1,12 +1,12 @@
 /** `lockstep elect`: makes a member start an election, even if the leader is healthy, and prints the winner. */
 import type { Command } from 'commander';
-import { type Duration, format } from '../../../../shared/time.ts';
+import { type Duration, formatOffset } from '../../../../shared/time.ts';
 import type { ElectionView, StateView } from '../../../console/protocol/live-frames.ts';
-import { fetchState, type Place } from '../../client/console-client.ts';
-import { eventually } from '../../client/wait.ts';
+import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
+import { waitForResult } from '../../client/wait.ts';
 import { Failure } from '../../failure.ts';
-import { type Done, type LiveFlags, live, nodeNamed, onCluster, order } from '../live.ts';
-import { typedCommand } from '../typed-command.ts';
+import { addLiveOptions, type CommandOutput, executeCommand, type LiveFlags, requireNodeView, runOnCluster } from '../live.ts';
+import { parseCommandLine } from '../typed-command.ts';
 
 const examples = `
 Examples:
@@ -19,23 +19,23 @@ Examples:
 const electionTimeoutMs = 15_000;
 
 export function registerElect(program: Command): void {
-  live(
+  addLiveOptions(
     program
       .command('elect')
       .description('make a member start an election, and print the winner')
       .addHelpText('before', examples)
       .option('--from <node>', 'the name or the id of the member (default: the running member with the lowest id)'),
   ).action((flags: LiveFlags, command: Command) => {
-    const { node } = typedCommand<'elect'>(command);
-    return onCluster(flags, ({ console }) => elect(console, node));
+    const { node } = parseCommandLine<'elect'>(command);
+    return runOnCluster(flags, ({ console }) => elect(console, node));
   });
 }
 
-async function elect(console: Place, from: string | undefined): Promise<Done> {
+async function elect(console: ConsoleEndpoint, from: string | undefined): Promise<CommandOutput> {
   const before = await fetchState(console);
-  const initiator = callerOf(before, from);
-  await order(console, 'elect', [initiator]);
-  const election = await eventually(electionTimeoutMs, `${initiator} started an election, but no node won it`, async () => {
+  const initiator = chooseInitiator(before, from);
+  await executeCommand(console, 'elect', [initiator]);
+  const election = await waitForResult(electionTimeoutMs, `${initiator} started an election, but no node won it`, async () => {
     const { last } = (await fetchState(console)).elections;
     const isRequested = last !== null && last.beganUs !== before.elections.last?.beganUs && last.initiators.includes(initiator);
     return isRequested && last.leader !== null && last;
@@ -54,11 +54,11 @@ async function elect(console: Place, from: string | undefined): Promise<Done> {
 }
 
 const formatWinner = ({ leader, term, durationUs, delivered }: ElectionView): string =>
-  `${leader} leads (term ${term?.split('.')[0]}), after ${format(durationUs as Duration).slice(1)} and ${delivered} messages`;
+  `${leader} leads (term ${term?.split('.')[0]}), after ${formatOffset(durationUs as Duration).slice(1)} and ${delivered} messages`;
 
 /** Returns the member named by `from`, or else the running member with the lowest id. */
-export function callerOf({ nodes }: Pick<StateView, 'nodes'>, from: string | undefined): string {
-  if (from !== undefined) return nodeNamed({ nodes }, from, 'member').name;
+export function chooseInitiator({ nodes }: Pick<StateView, 'nodes'>, from: string | undefined): string {
+  if (from !== undefined) return requireNodeView({ nodes }, from, 'member').name;
   const [lowest] = nodes.filter(({ role, up }) => role === 'member' && up).toSorted((a, b) => a.id - b.id);
   if (lowest === undefined) throw new Failure('no member is running, so none can start an election');
   return lowest.name;

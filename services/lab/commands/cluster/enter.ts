@@ -2,12 +2,12 @@
 import type { Command } from 'commander';
 import type { HistoryEvent } from '../../../../shared/history.ts';
 import { formatToken } from '../../../../shared/protocol.ts';
-import { type Duration, format, parseDuration, seconds } from '../../../../shared/time.ts';
-import { fetchHistory, fetchState, newestEvent, type Place } from '../../client/console-client.ts';
-import { eventually } from '../../client/wait.ts';
+import { type Duration, formatOffset, parseDuration, seconds } from '../../../../shared/time.ts';
+import { type ConsoleEndpoint, fetchHistory, fetchNewestSeq, fetchState } from '../../client/console-client.ts';
+import { waitForResult } from '../../client/wait.ts';
 import { Failure } from '../../failure.ts';
-import { type Done, type LiveFlags, live, nodeNamed, onCluster, order } from '../live.ts';
-import { typedCommand } from '../typed-command.ts';
+import { addLiveOptions, type CommandOutput, executeCommand, type LiveFlags, requireNodeView, runOnCluster } from '../live.ts';
+import { parseCommandLine } from '../typed-command.ts';
 
 const examples = `
 Examples:
@@ -20,7 +20,7 @@ type Entered = Extract<HistoryEvent, { kind: 'mutex.entered' }>;
 type WriteOutcome = Extract<HistoryEvent, { kind: 'mutex.written' | 'mutex.fenced' | 'mutex.unwritten' }>;
 
 export function registerEnter(program: Command): void {
-  live(
+  addLiveOptions(
     program
       .command('enter')
       .description('make a member enter the critical section; fails if the ledger refuses its write')
@@ -28,25 +28,25 @@ export function registerEnter(program: Command): void {
       .argument('<node>', 'the name or the id of a member')
       .option('--within <time>', 'how long to wait for it to enter, and to leave (default: 60s)'),
   ).action((_: string, flags: LiveFlags & { readonly within?: string }, command: Command) => {
-    const { node } = typedCommand<'enter'>(command);
+    const { node } = parseCommandLine<'enter'>(command);
     const within = parseDuration(flags.within ?? '') ?? seconds(60);
-    return onCluster(flags, ({ console }, logProgress) => enter(console, node, within / 1_000, logProgress));
+    return runOnCluster(flags, ({ console }, logProgress) => enter(console, node, within / 1_000, logProgress));
   });
 }
 
-async function enter(endpoint: Place, nameOrId: string, timeoutMs: number, logProgress: (line: string) => void): Promise<Done> {
-  const { id, name, mutex } = nodeNamed(await fetchState(endpoint), nameOrId, 'member');
+async function enter(endpoint: ConsoleEndpoint, nameOrId: string, timeoutMs: number, logProgress: (line: string) => void): Promise<CommandOutput> {
+  const { id, name, mutex } = requireNodeView(await fetchState(endpoint), nameOrId, 'member');
   if (mutex?.state === 'held') throw new Failure(`${name} is already in the critical section`);
-  const since = await newestEvent(endpoint);
-  await order(endpoint, 'enter', [name]);
+  const since = await fetchNewestSeq(endpoint);
+  await executeCommand(endpoint, 'enter', [name]);
 
   const fetchEvents = async (): Promise<readonly HistoryEvent[]> => (await fetchHistory(endpoint, since)).filter((event) => event.node === id);
-  const entered = await eventually(timeoutMs, `${name} did not enter`, async () => (await fetchEvents()).find(isEntry)).catch((error) =>
+  const entered = await waitForResult(timeoutMs, `${name} did not enter`, async () => (await fetchEvents()).find(isEntry)).catch((error) =>
     explainTimeout(endpoint, name, error),
   );
   const token = entered.token === null ? null : formatToken(entered.token);
   logProgress(`${name} entered after ${formatLength(entered.waited)}, ${token === null ? 'without a token' : `with token ${token}`}`);
-  const { held, outcome } = await eventually(timeoutMs, `${name} did not leave`, async () => {
+  const { held, outcome } = await waitForResult(timeoutMs, `${name} did not leave`, async () => {
     const events = (await fetchEvents()).filter((event) => 'request' in event && event.request === entered.request);
     const exit = events.find((event) => event.kind === 'mutex.exited');
     return exit && { held: exit.held, outcome: events.find(isWriteOutcome) };
@@ -61,12 +61,12 @@ async function enter(endpoint: Place, nameOrId: string, timeoutMs: number, logPr
   };
 }
 
-const formatLength = (time: Duration): string => format(time).slice(1);
+const formatLength = (time: Duration): string => formatOffset(time).slice(1);
 const isEntry = (event: HistoryEvent): event is Entered => event.kind === 'mutex.entered';
 const isWriteOutcome = (event: HistoryEvent): event is WriteOutcome => /^mutex\.(?:written|fenced|unwritten)$/.test(event.kind);
 
 /** Rethrows a timeout with the names of the nodes that the member is waiting for. */
-async function explainTimeout(endpoint: Place, name: string, error: unknown): Promise<never> {
+async function explainTimeout(endpoint: ConsoleEndpoint, name: string, error: unknown): Promise<never> {
   const waitingFor = (await fetchState(endpoint)).nodes.find((node) => node.name === name)?.mutex?.waitingFor ?? [];
   if (!(error instanceof Failure) || waitingFor.length === 0) throw error;
   throw new Failure(`${error.message}: it is waiting for ${waitingFor.join(', ')}`);

@@ -1,6 +1,6 @@
 /** `lockstep export`: writes a history for another program, from a history file or from the running cluster. */
 import { type Command, Option } from 'commander';
-import { type Excerpt, type Exported, type ExportedNode, eventsInSpan, nodeEvents } from '../../../../shared/exports/excerpt.ts';
+import { type Excerpt, type ExportedNode, type ExportResult, eventsInSpan, nodeEvents } from '../../../../shared/exports/excerpt.ts';
 import { type ExportFormatName, exportFormatNames, exportFormats } from '../../../../shared/exports/formats.ts';
 import { headerOf, inTimeOrder, writeHistorySpan } from '../../../../shared/formats/history.ts';
 import { type HistoryEvent, isNote } from '../../../../shared/history.ts';
@@ -8,8 +8,8 @@ import { nodesIn } from '../../../../shared/replay/guess.ts';
 import type { Duration } from '../../../../shared/time.ts';
 import { fetchHistory, fetchRunInfo, fetchState } from '../../client/console-client.ts';
 import { findCluster } from '../../client/find.ts';
-import { Failure, misused } from '../../failure.ts';
-import { duration } from '../../options.ts';
+import { Failure, usageFailure } from '../../failure.ts';
+import { parseDurationOption } from '../../options.ts';
 import { openOutput, refuseToOverwrite } from '../../output.ts';
 import { commonSpan } from '../../runner/course.ts';
 import { loadHistory } from '../../runner/history-file.ts';
@@ -55,8 +55,10 @@ export function registerExport(program: Command): void {
     exportCommand.addOption(new Option(`--${name}`, description).conflicts(formatNames.filter((other) => other !== name)));
   }
   exportCommand
-    .addOption(new Option('--from <time>', 'start this long after the first event (default: 0s)').argParser(duration).conflicts('jsonl'))
-    .addOption(new Option('--until <time>', 'end this long after the first event (default: at the end)').argParser(duration).conflicts('jsonl'))
+    .addOption(new Option('--from <time>', 'start this long after the first event (default: 0s)').argParser(parseDurationOption).conflicts('jsonl'))
+    .addOption(
+      new Option('--until <time>', 'end this long after the first event (default: at the end)').argParser(parseDurationOption).conflicts('jsonl'),
+    )
     .option('--project <name>', 'use this Compose project, even if it was started from another folder')
     .option('--to <file>', 'write to this file (default: standard output)')
     .action(async (path: string | undefined, flags: Flags, command: Command) => {
@@ -64,7 +66,7 @@ export function registerExport(program: Command): void {
       if (format === undefined) return command.error(`choose a format: ${formatNames.map((name) => `--${name}`).join(', ')}`);
       if (path !== undefined) refuseToOverwrite(path === '-' ? 0 : path, flags.to ?? 1);
       const source = path === undefined ? await loadFromConsole(flags.project) : loadFromFile(path);
-      const { text, warning }: Exported = format === 'jsonl' ? { text: source.jsonl() } : exportFormats[format].write(excerptOf(source, flags));
+      const { text, warning }: ExportResult = format === 'jsonl' ? { text: source.jsonl() } : exportFormats[format].write(excerptOf(source, flags));
       if (flags.to === undefined) process.stdout.write(`${text}\n`);
       else {
         const error = openOutput(flags.to).write(`${text}\n`);
@@ -77,9 +79,9 @@ export function registerExport(program: Command): void {
 function excerptOf({ events, nodes, endUs = 0 }: Source, { from, until }: Flags): Excerpt {
   const firstUs = events[0]?.trueUs ?? 0;
   const lengthUs = Math.max(endUs, events.at(-1)?.trueUs ?? 0) - firstUs;
-  if (from !== undefined && until !== undefined && from >= until) throw misused('--from must be earlier than --until');
+  if (from !== undefined && until !== undefined && from >= until) throw usageFailure('--from must be earlier than --until');
   const excerpt = { events, nodes, fromUs: firstUs + (from ?? 0), untilUs: firstUs + Math.min(until ?? lengthUs, lengthUs) };
-  if (eventsInSpan(excerpt).length === 0) throw misused(`there is no event between --from and --until. The history is ${lengthUs / 1e6}s long.`);
+  if (eventsInSpan(excerpt).length === 0) throw usageFailure(`there is no event between --from and --until. The history is ${lengthUs / 1e6}s long.`);
   return excerpt;
 }
 

@@ -8,11 +8,11 @@ import type { Command } from 'commander';
 import { WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../../../shared/backoff.ts';
 import type { ActedMessage, ActMessage } from '../../../console/control/act-line.ts';
-import { outsideVerbs } from '../../../console/control/outside.ts';
-import { type Cluster, findCluster } from '../../client/find.ts';
-import type { Passing } from '../../client/passing.ts';
-import { exitCodes, Failure, misused } from '../../failure.ts';
-import { interruption } from '../../interrupts.ts';
+import { processCommands } from '../../../console/control/outside.ts';
+import { findCluster, type RunningCluster } from '../../client/find.ts';
+import type { TimedFaults } from '../../client/passing.ts';
+import { exitCodes, Failure, usageFailure } from '../../failure.ts';
+import { createInterruptSignal } from '../../interrupts.ts';
 
 const examples = `
 Examples:
@@ -23,7 +23,7 @@ Examples:
 
 const goingAwayCode = 1001;
 
-export function registerHands(program: Command): void {
+export function registerAgent(program: Command): void {
   program
     .command('agent')
     .alias('hands')
@@ -35,9 +35,9 @@ export function registerHands(program: Command): void {
 
 async function runAgent(project: string | undefined): Promise<void> {
   const cluster = findCluster(project);
-  if (cluster.runtime !== 'docker') throw misused(`${cluster.name} runs as processes, so it needs no agent: its launcher does this job`);
+  if (cluster.runtime !== 'docker') throw usageFailure(`${cluster.name} runs as processes, so it needs no agent: its launcher does this job`);
   const { control, undoTimedFaults } = cluster;
-  const stopSignal = interruption();
+  const stopSignal = createInterruptSignal();
   for (let failures = 0; !stopSignal.aborted; ) {
     const wasConnected = await serve(findCluster(project), control, stopSignal);
     failures = wasConnected ? 0 : failures + 1;
@@ -49,7 +49,7 @@ async function runAgent(project: string | undefined): Promise<void> {
 }
 
 /** Executes the console's commands until the connection closes. Resolves to whether the connection was ever open. */
-function serve(cluster: Cluster, control: Passing['control'], stopSignal: AbortSignal, route = '/agent'): Promise<boolean> {
+function serve(cluster: RunningCluster, control: TimedFaults['control'], stopSignal: AbortSignal, route = '/agent'): Promise<boolean> {
   const { consoleUrl, token } = cluster.console;
   const socket = new WebSocket(`${consoleUrl.replace(/^http/, 'ws')}${route}`, {
     headers: { authorization: `Bearer ${token}` },
@@ -60,11 +60,11 @@ function serve(cluster: Cluster, control: Passing['control'], stopSignal: AbortS
   let wasConnected = false;
   socket.on('open', () => {
     wasConnected = true;
-    console.log(`the console can now ${outsideVerbs.join(', ')} the containers of the ${cluster.name}; press Ctrl-C to stop`);
+    console.log(`the console can now ${processCommands.join(', ')} the containers of the ${cluster.name}; press Ctrl-C to stop`);
   });
   socket.on('message', async (data) => {
     const { id, verb: command, node, lasts: duration } = JSON.parse(String(data)) as ActMessage;
-    const result = await control(command, node, duration as Parameters<Passing['control']>[2]).catch((error: Error) => ({
+    const result = await control(command, node, duration as Parameters<TimedFaults['control']>[2]).catch((error: Error) => ({
       ok: false,
       error: error.message,
     }));

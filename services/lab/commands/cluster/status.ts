@@ -1,14 +1,14 @@
 /** `lockstep status`: prints the console's view of the cluster, once or continuously. */
 import type { Command } from 'commander';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
-import { fetchState, type Place, Silence } from '../../client/console-client.ts';
-import { type Cluster, findCluster } from '../../client/find.ts';
+import { type ConsoleEndpoint, ConsoleTimeout, fetchState } from '../../client/console-client.ts';
+import { findCluster, type RunningCluster } from '../../client/find.ts';
 import { exitCodes, Failure } from '../../failure.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
-import { screen } from '../../terminal/screen.ts';
-import { coloured, tableOf } from '../../terminal/table.ts';
+import { createScreen } from '../../terminal/screen.ts';
+import { coloured, formatStatusTable } from '../../terminal/table.ts';
 import { isInteractive } from '../../terminal/terminal.ts';
-import { type LiveFlags, live } from '../live.ts';
+import { addLiveOptions, type LiveFlags } from '../live.ts';
 
 const examples = `
 Examples:
@@ -20,7 +20,9 @@ Examples:
 const refreshIntervalMs = 500;
 
 export function registerStatus(program: Command): void {
-  live(program.command('status').description('show the nodes, clocks, leader and verdicts of the running cluster').addHelpText('before', examples))
+  addLiveOptions(
+    program.command('status').description('show the nodes, clocks, leader and verdicts of the running cluster').addHelpText('before', examples),
+  )
     .option('--watch', 'refresh twice a second; with --json, print one object per line')
     .action(async ({ json, watch, project }: LiveFlags & { readonly watch?: boolean }) => {
       const cluster = findCluster(project);
@@ -32,25 +34,25 @@ export function registerStatus(program: Command): void {
       show(state);
       if (watch === true) {
         exitWhenInterrupted();
-        await watching(cluster.console, show);
+        await watchState(cluster.console, show);
       } else if (!isHealthy(state)) process.exitCode = exitCodes.failed;
     });
 }
 
-function createPrinter({ runtime, name }: Cluster, watch: boolean): (state: StateView) => void {
+function createPrinter({ runtime, name }: RunningCluster, watch: boolean): (state: StateView) => void {
   const heading = `  ${runtime}, ${name}`;
-  if (!watch || !isInteractive()) return (state) => console.log([heading, ...tableOf(state, coloured)].join('\n'));
-  const window = screen(process.stdout);
-  return (state) => window.draw([heading, ...tableOf(state, coloured, window.rows - 1)]);
+  if (!watch || !isInteractive()) return (state) => console.log([heading, ...formatStatusTable(state, coloured)].join('\n'));
+  const window = createScreen(process.stdout);
+  return (state) => window.draw([heading, ...formatStatusTable(state, coloured, window.rows - 1)]);
 }
 
 /** Polls until the console exits. A request that times out is repeated. */
-export async function watching(endpoint: Place, show: (state: StateView) => void): Promise<never> {
+export async function watchState(endpoint: ConsoleEndpoint, show: (state: StateView) => void): Promise<never> {
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, refreshIntervalMs));
     const state = await fetchState(endpoint).catch((error: unknown) => error);
     if (!(state instanceof Error)) show(state as StateView);
-    else if (!(state instanceof Silence)) throw new Failure('the cluster has stopped');
+    else if (!(state instanceof ConsoleTimeout)) throw new Failure('the cluster has stopped');
   }
 }
 

@@ -3,11 +3,11 @@ import { type Command, Option } from 'commander';
 import type { Choice } from '../../../../shared/node/setup.ts';
 import { switchArguments, switchable } from '../../../../shared/node/switching.ts';
 import type { SetupView } from '../../../console/protocol/live-frames.ts';
-import { fetchState, type Place } from '../../client/console-client.ts';
-import { eventually } from '../../client/wait.ts';
-import { misused } from '../../failure.ts';
-import { type LiveFlags, live, onCluster, order } from '../live.ts';
-import { typedCommand } from '../typed-command.ts';
+import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
+import { waitForResult } from '../../client/wait.ts';
+import { usageFailure } from '../../failure.ts';
+import { addLiveOptions, executeCommand, type LiveFlags, runOnCluster } from '../live.ts';
+import { parseCommandLine } from '../typed-command.ts';
 
 const examples = `
 Examples:
@@ -23,7 +23,7 @@ const timeoutMs = 10_000;
 type RequestedSetup = Partial<Choice>;
 
 export function registerSwitch(program: Command): void {
-  live(
+  addLiveOptions(
     program
       .command('switch')
       .description('change the election, clock or mutual exclusion algorithm of the running cluster')
@@ -35,9 +35,9 @@ export function registerSwitch(program: Command): void {
       .addOption(new Option('--mutex <name>', 'mutual exclusion algorithm').choices(switchable.mutex)),
   ).action(({ json, project, ...options }: LiveFlags, command: Command) => {
     if (Object.keys(options).length + command.args.length === 0)
-      throw misused('choose what to switch: --election, --mode, --clock, --discipline or --mutex');
-    const { choice, node } = typedCommand<'switch'>(command);
-    return onCluster({ json, project }, async ({ console }) => {
+      throw usageFailure('choose what to switch: --election, --mode, --clock, --discipline or --mutex');
+    const { choice, node } = parseCommandLine<'switch'>(command);
+    return runOnCluster({ json, project }, async ({ console }) => {
       const setup = await switchSetup(console, choice, node);
       const { number, election, mode, clock, discipline, mutex } = setup;
       const text = `change ${number}: election ${election} (${mode}), clock ${clock} (${discipline}), mutual exclusion ${mutex ?? 'off'}`;
@@ -47,9 +47,9 @@ export function registerSwitch(program: Command): void {
 }
 
 /** Sends the command, and waits until the cluster reports the new setup. */
-async function switchSetup(endpoint: Place, requested: RequestedSetup, node: string | undefined): Promise<SetupView> {
-  await order(endpoint, 'switch', [...(node === undefined ? [] : [node]), ...switchArguments(requested)]);
-  return eventually(timeoutMs, 'the leader did not switch', async () => {
+async function switchSetup(endpoint: ConsoleEndpoint, requested: RequestedSetup, node: string | undefined): Promise<SetupView> {
+  await executeCommand(endpoint, 'switch', [...(node === undefined ? [] : [node]), ...switchArguments(requested)]);
+  return waitForResult(timeoutMs, 'the leader did not switch', async () => {
     const { setup } = await fetchState(endpoint);
     return setup !== null && matchesSetup(setup, requested) ? setup : undefined;
   });

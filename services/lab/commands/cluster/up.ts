@@ -6,25 +6,25 @@
  */
 import { type Command, Option } from 'commander';
 import { choices } from '../../../../shared/wire.ts';
-import { unheld } from '../../../common/config/elections.ts';
-import { guards, readVariables, settingOf, usualGuard } from '../../../common/config/variables.ts';
+import { validateElection as unheld } from '../../../common/config/elections.ts';
+import { defaultMutex, mutexChoices, readVariables, settingOf } from '../../../common/config/variables.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
-import { controlRoomUrl, leaderLine, placesLines, readyLine } from '../../../console/report.ts';
+import { formatLeaderLine, formatReadyLine, formatUrlLines, webUiUrl } from '../../../console/report.ts';
 import { fetchState } from '../../client/console-client.ts';
-import { cannotStart, exitCodes, misused } from '../../failure.ts';
+import { cannotStart, exitCodes, usageFailure } from '../../failure.ts';
 import { onInterrupt } from '../../interrupts.ts';
-import { clusterOf, fewestMembers, mostMembers } from '../../launcher/cluster.ts';
-import { given, portOf, type Settings } from '../../launcher/environment.ts';
-import { type Death, type Launcher, launch } from '../../launcher/launcher.ts';
-import { buildPage } from '../../launcher/page-build.ts';
-import { onHosts, playedHost } from '../../launcher/played-hosts.ts';
-import { defaultConsolePort, defaultPortBase, loopback, portIn } from '../../launcher/ports.ts';
-import { stretched } from '../../launcher/stretch.ts';
-import { seed, whole } from '../../options.ts';
+import { clusterOf, maxLabMembers, minLabMembers } from '../../launcher/cluster.ts';
+import { definedVariables, type LaunchSettings, portOf } from '../../launcher/environment.ts';
+import { type Launcher, launch, type UnexpectedExit } from '../../launcher/launcher.ts';
+import { buildWebUi } from '../../launcher/page-build.ts';
+import { assignToHosts, emulatedTrueTime } from '../../launcher/played-hosts.ts';
+import { defaultConsolePort, defaultPortBase, loopback, readPortVariable } from '../../launcher/ports.ts';
+import { scaleIntervals } from '../../launcher/stretch.ts';
+import { integerIn, parseSeedOption } from '../../options.ts';
 import { changesOf } from '../../terminal/changes.ts';
-import { keyboard } from '../../terminal/keyboard.ts';
-import { screen } from '../../terminal/screen.ts';
-import { coloured, tableOf } from '../../terminal/table.ts';
+import { bindKeyboard } from '../../terminal/keyboard.ts';
+import { createScreen } from '../../terminal/screen.ts';
+import { coloured, formatStatusTable } from '../../terminal/table.ts';
 import { isInteractive } from '../../terminal/terminal.ts';
 
 const examples = `
@@ -36,7 +36,7 @@ Examples:
   npx lockstep up --port-base 5200 --console-port 8090
 `;
 
-interface Flags extends Pick<Settings, 'clock' | 'election' | 'mode' | 'mutex' | 'seed'> {
+interface Flags extends Pick<LaunchSettings, 'clock' | 'election' | 'mode' | 'mutex' | 'seed'> {
   readonly nodes?: number;
   readonly hosts?: number;
   readonly portBase?: number;
@@ -45,7 +45,7 @@ interface Flags extends Pick<Settings, 'clock' | 'election' | 'mode' | 'mutex' |
 }
 
 const refreshIntervalMs = 500;
-const parsePort = whole(0, 65_535);
+const parsePort = integerIn(0, 65_535);
 
 export function registerUp(program: Command): void {
   program
@@ -55,16 +55,16 @@ export function registerUp(program: Command): void {
     .option(
       '--nodes <n>',
       'number of members, besides two devices and the ledger; the highest id leads (default: 5)',
-      whole(fewestMembers, mostMembers),
+      integerIn(minLabMembers, maxLabMembers),
     )
-    .option('--hosts <n>', 'emulate this many hosts with different clocks, so that true time is uncertain (default: 1)', whole(2, 9))
+    .option('--hosts <n>', 'emulate this many hosts with different clocks, so that true time is uncertain (default: 1)', integerIn(2, 9))
     .addOption(new Option('--clock <algorithm>', 'clock synchronisation algorithm (default: CLOCK, or berkeley)').choices(['cristian', 'berkeley']))
     .addOption(new Option('--election <algorithm>', 'election algorithm (default: ELECTION, or bully)').choices(choices.election))
     .addOption(
       new Option('--mode <mode>', 'classic is the textbook election; safe needs a majority (default: MODE, or classic)').choices(['classic', 'safe']),
     )
-    .addOption(new Option('--mutex <algorithm>', `mutual exclusion algorithm (default: MUTEX, or ${usualGuard})`).choices([...guards]))
-    .option('--seed <n>', 'random seed for links and clocks (default: a new one each time)', seed)
+    .addOption(new Option('--mutex <algorithm>', `mutual exclusion algorithm (default: MUTEX, or ${defaultMutex})`).choices([...mutexChoices]))
+    .option('--seed <n>', 'random seed for links and clocks (default: a new one each time)', parseSeedOption)
     .option(
       '--port-base <port>',
       `node N listens on this port plus N; 0 picks free ports (default: LOCKSTEP_PORT_BASE, or ${defaultPortBase})`,
@@ -79,14 +79,14 @@ async function up({ nodes, hosts, portBase, consolePort, json, ...settings }: Fl
   validateElection(settings);
   const { env } = process;
   const ports = {
-    base: portBase ?? portIn(env, 'LOCKSTEP_PORT_BASE') ?? defaultPortBase,
-    console: consolePort ?? portIn(env, 'CONSOLE_PORT') ?? defaultConsolePort,
+    base: portBase ?? readPortVariable(env, 'LOCKSTEP_PORT_BASE') ?? defaultPortBase,
+    console: consolePort ?? readPortVariable(env, 'CONSOLE_PORT') ?? defaultConsolePort,
   };
   const began = performance.now();
-  const webBuild = buildPage();
+  const webBuild = buildWebUi();
   const view = json === true || !isInteractive() ? createPipedView(json === true) : createTerminalView();
   const members = clusterOf(nodes);
-  const scaled = stretched(members.filter(({ role }) => role === 'member').length, env);
+  const scaled = scaleIntervals(members.filter(({ role }) => role === 'member').length, env);
   if (scaled !== undefined) view.log(scaled.notice);
   let launcher: Launcher | undefined;
   let isStopping = false;
@@ -100,10 +100,10 @@ async function up({ nodes, hosts, portBase, consolePort, json, ...settings }: Fl
   onInterrupt((signal) => stop(signal === 'SIGINT' ? exitCodes.interrupted : exitCodes.success));
   launcher = await launch({
     ...settings,
-    nodes: hosts === undefined ? members : onHosts(members, hosts),
+    nodes: hosts === undefined ? members : assignToHosts(members, hosts),
     ports,
     // Long enough for the user to see the clock offsets before the first correction.
-    env: { SETTLE_MS: settingOf(env, 'SETTLE_MS') ?? '3000', ...scaled?.env, ...(hosts === undefined ? {} : { TRUE_TIME: playedHost(0) }) },
+    env: { SETTLE_MS: settingOf(env, 'SETTLE_MS') ?? '3000', ...scaled?.env, ...(hosts === undefined ? {} : { TRUE_TIME: emulatedTrueTime(0) }) },
     onUnexpectedExit: (exit) => view.log(formatUnexpectedExit(exit)),
   });
 
@@ -121,9 +121,9 @@ async function up({ nodes, hosts, portBase, consolePort, json, ...settings }: Fl
 
 /** Rejects an invalid combination of election and mode once, before every node does. The environment supplies options that are not given. */
 function validateElection({ election, mode }: Pick<Flags, 'election' | 'mode'>): void {
-  const values = readVariables({ ...process.env, ...given({ ELECTION: election, MODE: mode }) }, () => undefined);
+  const values = readVariables({ ...process.env, ...definedVariables({ ELECTION: election, MODE: mode }) }, () => undefined);
   const [error] = unheld(values);
-  if (error !== undefined) throw election === undefined && mode === undefined ? cannotStart(error) : misused(error);
+  if (error !== undefined) throw election === undefined && mode === undefined ? cannotStart(error) : usageFailure(error);
 }
 
 /** The output for a running cluster: a live table or a log. */
@@ -149,8 +149,8 @@ async function formatStartReport(launcher: Launcher, totalMs: number): Promise<r
   const { publicUrl: consoleUrl, workspace, readyMs } = launcher;
   const state = await fetchFirstState(launcher);
   const suggestion = `npx lockstep kill ${state.leader ?? launcher.nodes[0]?.name}`;
-  const urlLines = [...placesLines({ consoleUrl, token: workspace.token }), ...ntpLines(launcher, state.leader)];
-  return ['', readyLine([...readyMs], totalMs), ...urlLines, leaderLine(state, state.spreadUs, suggestion), ''];
+  const urlLines = [...formatUrlLines({ consoleUrl, token: workspace.token }), ...ntpLines(launcher, state.leader)];
+  return ['', formatReadyLine([...readyMs], totalMs), ...urlLines, formatLeaderLine(state, state.spreadUs, suggestion), ''];
 }
 
 /** Returns an example command that reads a node's clock over NTP, preferably the leader's. */
@@ -189,17 +189,17 @@ function createPipedView(json: boolean): View {
 }
 
 function createTerminalView(): View {
-  const window = screen(process.stdout);
+  const window = createScreen(process.stdout);
   let messages: readonly string[] = [];
   let urlLines: readonly string[] = [];
   return {
     async showStart(launcher, totalMs) {
       console.log((await formatStartReport(launcher, totalMs)).join('\n'));
       // In a small window the start report scrolls away, so the URL is repeated above the table.
-      urlLines = placesLines({ consoleUrl: launcher.publicUrl, token: launcher.workspace.token });
+      urlLines = formatUrlLines({ consoleUrl: launcher.publicUrl, token: launcher.workspace.token });
     },
     bindKeys(launcher, quit) {
-      keyboard(launcher, {
+      bindKeyboard(launcher, {
         quit,
         show: (lines) => {
           messages = lines;
@@ -213,7 +213,7 @@ function createTerminalView(): View {
     show: (state) => {
       const notes = messages.length === 0 ? [] : ['', ...messages.map((line) => `  ${line}`)];
       const footer = process.stdin.isTTY ? [...notes, '', coloured('dim', '  h help   u URLs   o open   c clear   r restart   q quit')] : notes;
-      window.draw([...urlLines, ...tableOf(state, coloured, window.rows - urlLines.length - footer.length), ...footer]);
+      window.draw([...urlLines, ...formatStatusTable(state, coloured, window.rows - urlLines.length - footer.length), ...footer]);
     },
     log: (text) => {
       messages = [...messages, ...text.split('\n')].slice(-maxMessageLines);
@@ -226,7 +226,7 @@ const maxMessageLines = 6;
 
 const describeCluster = (launcher: Launcher, totalMs: number): object => ({
   ok: true,
-  url: controlRoomUrl({ consoleUrl: launcher.publicUrl, token: launcher.workspace.token }),
+  url: webUiUrl({ consoleUrl: launcher.publicUrl, token: launcher.workspace.token }),
   consoleUrl: launcher.consoleUrl,
   token: launcher.workspace.token,
   folder: launcher.workspace.folder,
@@ -237,7 +237,7 @@ const describeCluster = (launcher: Launcher, totalMs: number): object => ({
   totalMs: Math.round(totalMs),
 });
 
-const formatUnexpectedExit = ({ name, code, signal, lastLines }: Death): string =>
+const formatUnexpectedExit = ({ name, code, signal, lastLines }: UnexpectedExit): string =>
   [`${name} exited unexpectedly (${signal ?? `code ${code}`}): run npx lockstep restart ${name}`, ...lastLines.map((line) => `  | ${line}`)].join(
     '\n',
   );

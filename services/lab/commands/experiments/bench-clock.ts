@@ -1,15 +1,15 @@
 /** `lockstep bench clock`: measures the error of synchronised clocks, compared with chronyd. */
 import { randomInt } from 'node:crypto';
 import { type Command, Option } from 'commander';
-import { uniform } from '../../../../shared/faults/delay.ts';
+import { uniformDelay } from '../../../../shared/faults/delay.ts';
 import { milliseconds } from '../../../../shared/time.ts';
 import { choices } from '../../../../shared/wire.ts';
 import { chronyVersion } from '../../bench/chronyd.ts';
-import { type Accuracy, asymmetric, clockBench, clockTable, direct, type Link, symmetric } from '../../bench/clock.ts';
-import { howToInstall, timesyncPackage } from '../../bench/timesync.ts';
+import { type Accuracy, asymmetricLink, type BenchLink, directLink, formatClockTable, runClockBench, symmetricLink } from '../../bench/clock.ts';
+import { loadTimesync, timesyncInstallCommand } from '../../bench/timesync.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
-import { delay, real, seed, whole } from '../../options.ts';
-import { machine } from './machine.ts';
+import { integerIn, numberIn, parseDelayOption, parseSeedOption } from '../../options.ts';
+import { describeMachine } from './machine.ts';
 
 const examples = `
 Examples:
@@ -21,7 +21,7 @@ Examples:
 `;
 
 interface Flags {
-  readonly link?: readonly Link[];
+  readonly link?: readonly BenchLink[];
   readonly clock: 'cristian' | 'berkeley';
   readonly discipline: string;
   readonly perSecond: number;
@@ -33,19 +33,20 @@ interface Flags {
   readonly json?: boolean;
 }
 
-const exponential = (distribution: 'exponential' | 'shifted'): Link =>
-  symmetric(
+const exponential = (distribution: 'exponential' | 'shifted'): BenchLink =>
+  symmetricLink(
     distribution === 'exponential' ? { distribution, mean: milliseconds(10) } : { distribution, least: milliseconds(10), mean: milliseconds(10) },
   );
-const defaultLinks: readonly Link[] = [
-  direct,
-  symmetric(uniform(milliseconds(5), milliseconds(15))),
+const defaultLinks: readonly BenchLink[] = [
+  directLink,
+  symmetricLink(uniformDelay(milliseconds(5), milliseconds(15))),
   exponential('exponential'),
   exponential('shifted'),
-  asymmetric,
+  asymmetricLink,
 ];
 
-const parseLink = (text: string): Link => (text === 'none' ? direct : text === 'asymmetric' ? asymmetric : symmetric(delay(text)));
+const parseLink = (text: string): BenchLink =>
+  text === 'none' ? directLink : text === 'asymmetric' ? asymmetricLink : symmetricLink(parseDelayOption(text));
 
 export function registerClockBench(bench: Command): void {
   bench
@@ -55,20 +56,20 @@ export function registerClockBench(bench: Command): void {
     .option(
       '--link <delay>',
       'none, asymmetric, or a distribution as in LINK_DELAY; repeat the option for more links (default: five different links)',
-      (text, before?: readonly Link[]) => [...(before ?? []), parseLink(text)],
+      (text, before?: readonly BenchLink[]) => [...(before ?? []), parseLink(text)],
     )
     .addOption(new Option('--clock <algorithm>', "Lockstep's clock synchronisation algorithm").choices([...choices.clock]).default('cristian'))
     .addOption(new Option('--discipline <name>', "Lockstep's clock discipline").choices([...choices.discipline]).default('strip'))
-    .option('--per-second <n>', 'exchanges per second of each Lockstep clock; chrony makes one', real(0.5, 30), 4)
-    .option('--runs <n>', 'runs per link, each with a different seed; the medians are reported', whole(1, 50), 5)
-    .option('--settle <seconds>', 'time at the start of a run that is not measured', whole(5, 600), 65)
-    .option('--seconds <n>', 'measured time of each run', whole(5, 3_600), 60)
+    .option('--per-second <n>', 'exchanges per second of each Lockstep clock; chrony makes one', numberIn(0.5, 30), 4)
+    .option('--runs <n>', 'runs per link, each with a different seed; the medians are reported', integerIn(1, 50), 5)
+    .option('--settle <seconds>', 'time at the start of a run that is not measured', integerIn(5, 600), 65)
+    .option('--seconds <n>', 'measured time of each run', integerIn(5, 3_600), 60)
     .addOption(
       new Option('--with <daemon>', 'compare with chrony and timesync if they are installed, or with nothing')
         .choices(['chrony', 'none'])
         .default('chrony'),
     )
-    .option('--seed <n>', 'random seed for links and nodes (default: a new one each time)', seed)
+    .option('--seed <n>', 'random seed for links and nodes (default: a new one each time)', parseSeedOption)
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchClock);
 }
@@ -77,21 +78,21 @@ async function benchClock({ link = defaultLinks, with: baseline, settle, seed: g
   exitWhenInterrupted();
   const runSeed = givenSeed ?? randomInt(2 ** 32);
   const version = baseline === 'chrony' ? chronyVersion() : undefined;
-  const timesync = baseline === 'chrony' ? await timesyncPackage() : undefined;
+  const timesync = baseline === 'chrony' ? await loadTimesync() : undefined;
   const missing = [
     ...(version === undefined ? ['chronyd is not installed here (Debian: apt-get install chrony)'] : []),
-    ...(timesync === undefined ? [`timesync is not installed here (${howToInstall})`] : []),
+    ...(timesync === undefined ? [`timesync is not installed here (${timesyncInstallCommand})`] : []),
   ];
   const note = baseline === 'none' || missing.length === 0 ? undefined : missing.join('; ');
   const log = process.stderr.isTTY ? (line: string) => console.error(line) : () => undefined;
-  const measured = await clockBench(
+  const measured = await runClockBench(
     { ...flags, links: link, settleSeconds: settle, seed: runSeed, withChrony: version !== undefined, timesync },
     log,
   );
   const run = { ...flags, settle, seed: runSeed, chrony: version ?? null, ...(note === undefined ? {} : { note }) };
   console.log(
     json === true
-      ? JSON.stringify({ ok: true, date: new Date().toISOString(), machine: machine(), ...run, links: measured })
+      ? JSON.stringify({ ok: true, date: new Date().toISOString(), machine: describeMachine(), ...run, links: measured })
       : formatReport(run, measured).join('\n'),
   );
 }
@@ -99,13 +100,13 @@ async function benchClock({ link = defaultLinks, with: baseline, settle, seed: g
 type Run = Omit<Flags, 'link' | 'with' | 'json'> & { readonly seed: number; readonly chrony: string | null; readonly note?: string };
 
 function formatReport({ clock, discipline, runs, seconds, seed: runSeed, chrony, note }: Run, measured: readonly Accuracy[]): readonly string[] {
-  const { cores, memoryGb, platform, node } = machine();
+  const { cores, memoryGb, platform, node } = describeMachine();
   return [
     "True error of the followers' clocks relative to their reference clock, measured by the oracle",
     `${clock}, ${discipline}; medians of ${runs} runs of ${seconds} s, seed ${runSeed}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
     ...(chrony === null ? [] : [`chrony ${chrony}: three clients of a server on the same host, each with one exchange per second`]),
     ...(note === undefined ? [] : [note]),
     '',
-    ...clockTable(measured),
+    ...formatClockTable(measured),
   ];
 }

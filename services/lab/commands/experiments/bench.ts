@@ -2,16 +2,16 @@
 import { randomInt } from 'node:crypto';
 import { type Command, Option } from 'commander';
 import { etcdVersion } from '../../bench/etcd.ts';
-import { failover, type Measured } from '../../bench/failover.ts';
-import { tableOf } from '../../bench/figures.ts';
-import { settings } from '../../bench/lockstep.ts';
-import { type Locked, lockTable, mutexBench } from '../../bench/mutex.ts';
-import { simulatorBench, warmUp } from '../../bench/simulator.ts';
+import { type FailoverResult, runFailoverBench } from '../../bench/failover.ts';
+import { formatFailoverTable } from '../../bench/figures.ts';
+import { timingSettings } from '../../bench/lockstep.ts';
+import { formatLockTable, type LockResult, runMutexBench } from '../../bench/mutex.ts';
+import { runSimulatorBench, warmUpClusters } from '../../bench/simulator.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
-import { seed, whole } from '../../options.ts';
-import type { StageName } from '../../runner/places.ts';
+import { integerIn, parseSeedOption } from '../../options.ts';
+import type { RealRuntime } from '../../runner/places.ts';
 import { registerClockBench } from './bench-clock.ts';
-import { machine } from './machine.ts';
+import { describeMachine } from './machine.ts';
 
 const examples = `
 Examples:
@@ -25,7 +25,7 @@ Examples:
 `;
 
 interface Flags {
-  readonly on: StageName;
+  readonly on: RealRuntime;
   readonly trials: number;
   readonly with: 'etcd' | 'none';
   readonly rest: number;
@@ -42,19 +42,19 @@ export function registerBench(program: Command): void {
     .addOption(
       new Option('--on <runtime>', 'where the nodes run; etcd always runs as processes').choices(['processes', 'docker']).default('processes'),
     )
-    .option('--trials <n>', 'trials per cluster and fault', whole(1, 100), 10)
+    .option('--trials <n>', 'trials per cluster and fault', integerIn(1, 100), 10)
     .addOption(new Option('--with <system>', 'system to compare with, if it is installed').choices(['etcd', 'none']).default('etcd'))
-    .option('--rest <seconds>', 'time without elections before each trial; below 20, election backoff delays the next one', whole(0, 120), 21)
-    .option('--seed <n>', 'random seed for the nodes (default: a new one each time)', seed)
+    .option('--rest <seconds>', 'time without elections before each trial; below 20, election backoff delays the next one', integerIn(0, 120), 21)
+    .option('--seed <n>', 'random seed for the nodes (default: a new one each time)', parseSeedOption)
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchFailover);
   bench
     .command('mutex')
     .description('measure the entries per second and the handover time of five contenders for the critical section')
     .addHelpText('before', examples)
-    .option('--entries <n>', 'entries per lock', whole(100, 20_000), 2_000)
+    .option('--entries <n>', 'entries per lock', integerIn(100, 20_000), 2_000)
     .addOption(new Option('--with <system>', 'system to compare with, if it is installed').choices(['etcd', 'none']).default('etcd'))
-    .option('--seed <n>', 'random seed for the nodes (default: a new one each time)', seed)
+    .option('--seed <n>', 'random seed for the nodes (default: a new one each time)', parseSeedOption)
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchMutex);
   registerClockBench(bench);
@@ -62,23 +62,25 @@ export function registerBench(program: Command): void {
     .command('simulator')
     .description('measure how many hours of random clusters are simulated and checked per CPU-minute')
     .addHelpText('before', examples)
-    .option('--clusters <n>', 'number of random clusters; each is simulated for one minute', whole(1, 10_000), 60)
-    .option('--slower <n>', 'slow the clusters down by this factor, and simulate this many minutes of each', whole(1, 240), 1)
+    .option('--clusters <n>', 'number of random clusters; each is simulated for one minute', integerIn(1, 10_000), 60)
+    .option('--slower <n>', 'slow the clusters down by this factor, and simulate this many minutes of each', integerIn(1, 240), 1)
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchSimulator);
 }
 
 function benchSimulator({ clusters, slower, json }: { readonly clusters: number; readonly slower: number; readonly json?: boolean }): void {
-  const figures = simulatorBench(clusters, slower);
+  const figures = runSimulatorBench(clusters, slower);
   const { clusterHours, cpuSeconds, events, eventsPerSecond, clusterHoursPerCpuMinute } = figures;
   const lines = [
     `${clusters} random clusters of 3 to 7 members under a nemesis, with all checkers${slower === 1 ? '' : `, ${slower} times slower than the default cluster`}`,
     `${clusterHours.toFixed(1)} cluster-hours in ${cpuSeconds.toFixed(1)} CPU-seconds: ${clusterHoursPerCpuMinute.toFixed(1)} per CPU-minute`,
     `${events} events, ${Math.round(eventsPerSecond)} per second`,
-    `measured after ${Math.min(warmUp, clusters)} warm-up clusters, as in a swarm test that runs for minutes`,
+    `measured after ${Math.min(warmUpClusters, clusters)} warm-up clusters, as in a swarm test that runs for minutes`,
   ];
   console.log(
-    json === true ? JSON.stringify({ ok: true, date: new Date().toISOString(), machine: machine(), clusters, slower, ...figures }) : lines.join('\n'),
+    json === true
+      ? JSON.stringify({ ok: true, date: new Date().toISOString(), machine: describeMachine(), clusters, slower, ...figures })
+      : lines.join('\n'),
   );
 }
 
@@ -93,20 +95,20 @@ async function benchMutex({
   const version = baseline === 'etcd' ? etcdVersion() : undefined;
   const note = baseline === 'etcd' && version === undefined ? 'etcd is not installed here, so only Lockstep is measured' : undefined;
   const log = process.stderr.isTTY ? (line: string) => console.error(line) : () => undefined;
-  const locks = await mutexBench({ entries, seed: runSeed, etcd: version }, log);
+  const locks = await runMutexBench({ entries, seed: runSeed, etcd: version }, log);
   const run = { entries, seed: runSeed, etcd: version ?? null, ...(note === undefined ? {} : { note }) };
   console.log(
     json === true
-      ? JSON.stringify({ ok: true, date: new Date().toISOString(), machine: machine(), contenders: 5, linkDelay: 'none', ...run, locks })
+      ? JSON.stringify({ ok: true, date: new Date().toISOString(), machine: describeMachine(), contenders: 5, linkDelay: 'none', ...run, locks })
       : formatLockReport(run, locks).join('\n'),
   );
 }
 
 function formatLockReport(
   run: { readonly entries: number; readonly seed: number; readonly etcd: string | null; readonly note?: string },
-  locks: readonly Locked[],
+  locks: readonly LockResult[],
 ): readonly string[] {
-  const { cores, memoryGb, platform, node } = machine();
+  const { cores, memoryGb, platform, node } = describeMachine();
   return [
     'Five contenders request the critical section continuously and leave it at once',
     `no added link delay, ${run.entries} entries each, seed ${run.seed}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
@@ -115,7 +117,7 @@ function formatLockReport(
     ...(run.etcd === null ? [] : [`etcd ${run.etcd}, with its default settings`]),
     ...(run.note === undefined ? [] : [run.note]),
     '',
-    ...lockTable(locks),
+    ...formatLockTable(locks),
   ];
 }
 
@@ -126,41 +128,41 @@ async function benchFailover({ on, trials, with: baseline, rest, seed: givenSeed
   const version = baseline === 'etcd' ? etcdVersion() : undefined;
   const note = baseline === 'etcd' && version === undefined ? 'etcd is not installed here, so only Lockstep is measured' : undefined;
   const log = process.stderr.isTTY ? (line: string) => console.error(line) : () => undefined;
-  const measured = await failover({ on, trials, seed: runSeed, restMs: rest * 1_000, etcd: version }, log);
+  const measured = await runFailoverBench({ on, trials, seed: runSeed, restMs: rest * 1_000, etcd: version }, log);
   const run = { on, trials, seed: runSeed, rest, version, note, measured };
   console.log(json === true ? formatFailoverJson(run) : formatFailoverReport(run).join('\n'));
 }
 
 interface FailoverRun {
-  readonly on: StageName;
+  readonly on: RealRuntime;
   readonly trials: number;
   readonly seed: number;
   readonly rest: number;
   readonly version: string | undefined;
   readonly note: string | undefined;
-  readonly measured: Measured;
+  readonly measured: FailoverResult;
 }
 
 const formatFailoverJson = ({ on, trials, seed: runSeed, rest, version, note, measured: { cases, resolutionMs } }: FailoverRun): string =>
   JSON.stringify({
     ok: true,
     date: new Date().toISOString(),
-    machine: machine(),
+    machine: describeMachine(),
     on,
     members: 5,
     linkDelay: 'none',
     trials,
     seed: runSeed,
     restSeconds: rest,
-    settings,
+    settings: timingSettings,
     etcd: version === undefined ? null : { version, resolutionMs, on: 'processes' },
     ...(note === undefined ? {} : { note }),
     cases,
   });
 
 function formatFailoverReport({ on, trials, seed: runSeed, version, note, measured: { cases, resolutionMs } }: FailoverRun): readonly string[] {
-  const { cores, memoryGb, platform, node } = machine();
-  const { HEARTBEAT_MS, ELECTION_OK_MS } = settings.fast;
+  const { cores, memoryGb, platform, node } = describeMachine();
+  const { HEARTBEAT_MS, ELECTION_OK_MS } = timingSettings.fast;
   return [
     'Time from the fault until the last live member follows a new leader',
     `5 members, no added link delay, ${trials} trials each, seed ${runSeed}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
@@ -175,6 +177,6 @@ function formatFailoverReport({ on, trials, seed: runSeed, version, note, measur
         ]),
     ...(note === undefined ? [] : [note]),
     '',
-    ...tableOf(cases),
+    ...formatFailoverTable(cases),
   ];
 }

@@ -1,24 +1,24 @@
 /** `lockstep compare`: simulates the same cluster with the same faults under several election or lock algorithms. */
 import { type Command, Option } from 'commander';
 import type { Algorithm } from '../../../../shared/elections/config.ts';
-import { uniform } from '../../../../shared/faults/delay.ts';
-import { type Misfortune, misfortunes, nemesis } from '../../../../shared/faults/nemesis.ts';
+import { uniformDelay } from '../../../../shared/faults/delay.ts';
+import { type NemesisKind, nemesisKinds, planNemesis } from '../../../../shared/faults/nemesis.ts';
 import type { MutexAlgorithm } from '../../../../shared/locks/config.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { type Figures, figuresOf } from '../../../../shared/report/figures.ts';
-import { sideBySide } from '../../../../shared/report/side-by-side.ts';
-import { judge, type Scenario } from '../../../../shared/scenario/scenario.ts';
+import { formatComparison } from '../../../../shared/report/side-by-side.ts';
+import { checkRun, type Scenario } from '../../../../shared/scenario/scenario.ts';
 import { type Duration, milliseconds, minus, ppm, seconds } from '../../../../shared/time.ts';
 import { choices } from '../../../../shared/wire.ts';
-import { exitCodes, misused } from '../../failure.ts';
+import { exitCodes, usageFailure } from '../../failure.ts';
 import { clusterOf } from '../../launcher/cluster.ts';
-import { listOf, seed, span, whole } from '../../options.ts';
-import { playWithinLimits } from '../../runner/simulated.ts';
+import { integerIn, listOf, parseSeedOption, parseSpanOption } from '../../options.ts';
+import { simulateWithinLimits } from '../../runner/simulated.ts';
 
 interface Flags {
   readonly election?: readonly Algorithm[];
   readonly mutex?: readonly MutexAlgorithm[];
-  readonly kinds?: readonly Misfortune[];
+  readonly kinds?: readonly NemesisKind[];
   readonly nodes: number;
   readonly for: Duration;
   readonly seed: number;
@@ -42,24 +42,24 @@ export function registerCompare(program: Command): void {
     .addHelpText('before', examples)
     .addOption(new Option('--election <names>', 'comma-separated election algorithms').argParser(listOf(choices.election)).conflicts('mutex'))
     .addOption(new Option('--mutex <names>', 'comma-separated mutual exclusion algorithms').argParser(listOf(choices.mutex)))
-    .option('--kinds <names>', `comma-separated kinds of fault: ${misfortunes.join(', ')}`, listOf(misfortunes))
-    .option('--nodes <n>', 'number of members', whole(2, 20), 5)
-    .addOption(new Option('--for <time>', 'how long each run lasts').argParser(span).default(seconds(60), '60s'))
-    .option('--seed <n>', 'random seed; the same seed gives the same faults', seed, 1)
+    .option('--kinds <names>', `comma-separated kinds of fault: ${nemesisKinds.join(', ')}`, listOf(nemesisKinds))
+    .option('--nodes <n>', 'number of members', integerIn(2, 20), 5)
+    .addOption(new Option('--for <time>', 'how long each run lasts').argParser(parseSpanOption).default(seconds(60), '60s'))
+    .option('--seed <n>', 'random seed; the same seed gives the same faults', parseSeedOption, 1)
     .option('--json', 'print one JSON object')
     .action((flags: Flags) => {
       const { election, mutex, json } = flags;
       if (flags.for <= startUpTime + recoveryTime)
-        throw misused(`--for: give more than ${(startUpTime + recoveryTime) / 1e6}s, so that there is time for faults`);
+        throw usageFailure(`--for: give more than ${(startUpTime + recoveryTime) / 1e6}s, so that there is time for faults`);
       const names = election ?? mutex;
-      if (names === undefined) throw misused('choose what to compare: --election bully,ring or --mutex maekawa,raymond');
+      if (names === undefined) throw usageFailure('choose what to compare: --election bully,ring or --mutex maekawa,raymond');
       const base = scenarioOf(flags);
       if (base.timeline.length === 0)
-        throw misused(
+        throw usageFailure(
           `seed ${flags.seed} draws no fault in a run of ${flags.for / 1e6}s, whose first ${startUpTime / 1e6}s and last ${recoveryTime / 1e6}s are kept free of faults: give a longer --for or another --seed`,
         );
       const runs = names.map((name): readonly [string, Figures] => {
-        const run = playWithinLimits(
+        const run = simulateWithinLimits(
           {
             ...base,
             ...(election === undefined
@@ -68,12 +68,12 @@ export function registerCompare(program: Command): void {
           },
           base.seed,
         );
-        return [name, figuresOf(run, judge(run))];
+        return [name, figuresOf(run, checkRun(run))];
       });
       const lines = [
         `${base.timeline.length} faults in ${flags.for / 1e6} s, seed ${flags.seed}, the same for every algorithm`,
         '',
-        ...sideBySide(runs),
+        ...formatComparison(runs),
       ];
       console.log(json === true ? JSON.stringify({ seed: flags.seed, runs: Object.fromEntries(runs) }) : lines.join('\n'));
       process.exitCode = runs.some(([, { verdicts }]) => Object.values(verdicts).includes('bug')) ? exitCodes.failed : exitCodes.success;
@@ -93,10 +93,10 @@ function scenarioOf({ nodes: count, for: length, seed: runSeed, kinds }: Flags):
     clock: 'berkeley',
     election: {},
     mutex: { workload: { think: milliseconds(500), shortest: milliseconds(20), longest: milliseconds(100) } },
-    delay: uniform(milliseconds(2), milliseconds(8)),
+    delay: uniformDelay(milliseconds(2), milliseconds(8)),
     loss: 0,
     span: length,
-    timeline: nemesis({ seed: runSeed, nodes: names, from: startUpTime, until: minus(length, recoveryTime), kinds }),
+    timeline: planNemesis({ seed: runSeed, nodes: names, from: startUpTime, until: minus(length, recoveryTime), kinds }),
     expectations: [],
   };
 }

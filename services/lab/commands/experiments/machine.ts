@@ -1,7 +1,7 @@
 /** Describes the machine that a benchmark ran on. */
 import { availableParallelism, totalmem } from 'node:os';
 
-export const machine = () => ({
+export const describeMachine = () => ({
   cores: availableParallelism(),
   memoryGb: Math.round(totalmem() / 2 ** 30),
   platform: process.platform,

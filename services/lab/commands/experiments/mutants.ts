@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import { exitCodes, Failure } from '../../failure.ts';
 import { mutants } from '../../mutants/index.ts';
-import { type Trial, trial } from '../../mutants/mutant.ts';
+import { type MutantResult, runMutant } from '../../mutants/mutant.ts';
 
 const examples = `
 Examples:
@@ -24,7 +24,7 @@ export function registerMutants(program: Command): void {
       const trials = mutants
         .filter(({ name }) => of === undefined || partOf(name) === of)
         .map((mutant) => {
-          const result = trial(mutant);
+          const result = runMutant(mutant);
           if (!json) console.log(formatTrial(result));
           return result;
         });
@@ -38,7 +38,7 @@ export function registerMutants(program: Command): void {
 
 const partOf = (name: string): string => name.split('/')[0] ?? name;
 
-function formatTrial({ name, says: description, rule: invariant, caughtBy, alarms, isCaught }: Trial): string {
+function formatTrial({ name, says: description, rule: invariant, caughtBy, alarms, isCaught }: MutantResult): string {
   const found = caughtBy.find((verdict) => verdict.rule === invariant);
   return [
     `${isCaught ? 'caught' : 'MISSED'}  ${name}: ${description}`,

@@ -2,14 +2,14 @@
 import { type Command, Option } from 'commander';
 import type { HistoryFile } from '../../../../shared/formats/history.ts';
 import { isNote } from '../../../../shared/history.ts';
-import { judgeReplay, type Replay, replayOf } from '../../../../shared/replay/replay.ts';
+import { checkReplay, type Replay, replayOf } from '../../../../shared/replay/replay.ts';
 import { type Figures, figuresOf } from '../../../../shared/report/figures.ts';
-import { report } from '../../../../shared/report/report.ts';
-import { sideBySide } from '../../../../shared/report/side-by-side.ts';
+import { formatRunReport } from '../../../../shared/report/report.ts';
+import { formatComparison } from '../../../../shared/report/side-by-side.ts';
 import type { Run } from '../../../../shared/scenario/scenario.ts';
 import { exitCodes } from '../../failure.ts';
 import { loadHistory } from '../../runner/history-file.ts';
-import { scenarioArgument, scenarioNamed } from '../../runner/named.ts';
+import { loadScenario, parseScenarioArgument } from '../../runner/named.ts';
 
 interface Flags {
   readonly of?: string;
@@ -18,7 +18,9 @@ interface Flags {
 }
 
 const scenarioOption = (): Option =>
-  new Option('--of <scenario>', 'check it against this scenario (default: the configuration recorded in the history)').argParser(scenarioArgument);
+  new Option('--of <scenario>', 'check it against this scenario (default: the configuration recorded in the history)').argParser(
+    parseScenarioArgument,
+  );
 
 export function registerReplay(program: Command): void {
   program
@@ -34,9 +36,9 @@ export function registerReplay(program: Command): void {
     .action((path: string, { of, transcript = false, json }: Flags) => {
       const { file } = loadHistory(path);
       const replay = replayAs(file, of);
-      const result = judgeReplay(replay);
+      const result = checkReplay(replay);
       if (json === true) console.log(JSON.stringify({ events: file.events.length, ...result }));
-      else console.log(report(withNotes(replay.run, file), result, { withTranscript: transcript }).join('\n'));
+      else console.log(formatRunReport(withNotes(replay.run, file), result, { withTranscript: transcript }).join('\n'));
       process.exitCode = result.held ? exitCodes.success : exitCodes.failed;
     });
   program
@@ -48,13 +50,13 @@ export function registerReplay(program: Command): void {
     .action((path: string, other: string, { of, json }: Flags) => {
       const runs = [path, other].map((each): readonly [string, Figures] => {
         const replay = replayAs(loadHistory(each).file, of);
-        return [each, figuresOf(replay.run, judgeReplay(replay))];
+        return [each, figuresOf(replay.run, checkReplay(replay))];
       });
-      console.log(json === true ? JSON.stringify(Object.fromEntries(runs)) : sideBySide(runs).join('\n'));
+      console.log(json === true ? JSON.stringify(Object.fromEntries(runs)) : formatComparison(runs).join('\n'));
     });
 }
 
-const replayAs = (file: HistoryFile, of: string | undefined): Replay => replayOf(file, of === undefined ? undefined : scenarioNamed(of));
+const replayAs = (file: HistoryFile, of: string | undefined): Replay => replayOf(file, of === undefined ? undefined : loadScenario(of));
 
 /** The transcript shows the console's notes too, which the checkers do not read. */
 function withNotes(run: Run, { events }: HistoryFile): Run {

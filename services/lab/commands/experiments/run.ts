@@ -4,17 +4,17 @@ import { Argument, type Command, Option } from 'commander';
 import { writeHistory } from '../../../../shared/formats/history.ts';
 import { fileTooLarge, lineCountError, maxHistoryBytes } from '../../../../shared/formats/limits.ts';
 import { scenarioRunRecord } from '../../../../shared/formats/run-record.ts';
-import { report } from '../../../../shared/report/report.ts';
+import { formatRunReport } from '../../../../shared/report/report.ts';
 import { scenarios } from '../../../../shared/scenario/catalog/index.ts';
-import { type Judgement, judge, type Run } from '../../../../shared/scenario/scenario.ts';
+import { type CheckResult, checkRun, type Run } from '../../../../shared/scenario/scenario.ts';
 import { version } from '../../../common/package.ts';
 import { exitCodes } from '../../failure.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
-import { seed } from '../../options.ts';
+import { parseSeedOption } from '../../options.ts';
 import { type Output, openOutput, refuseToOverwrite } from '../../output.ts';
-import { scenarioArgument, scenarioNamed } from '../../runner/named.ts';
-import { playWithinLimits } from '../../runner/simulated.ts';
-import { perform } from '../../runner/stage.ts';
+import { loadScenario, parseScenarioArgument } from '../../runner/named.ts';
+import { simulateWithinLimits } from '../../runner/simulated.ts';
+import { runInRealTime } from '../../runner/stage.ts';
 
 interface Flags {
   readonly on: 'simulator' | 'processes' | 'docker';
@@ -39,25 +39,25 @@ export function registerRun(program: Command): void {
     .command('run')
     .description('run a built-in scenario or a scenario file, and check its invariants')
     .addHelpText('before', examples)
-    .addArgument(new Argument('<scenario>', 'a name from `lockstep scenarios`, or a YAML or JSON file').argParser(scenarioArgument))
+    .addArgument(new Argument('<scenario>', 'a name from `lockstep scenarios`, or a YAML or JSON file').argParser(parseScenarioArgument))
     .addOption(new Option('--on <runtime>', 'where the nodes run').choices(['simulator', 'processes', 'docker']).default('simulator'))
-    .option('--seed <n>', "random seed; in the simulator, the same seed gives identical output (default: the scenario's seed)", seed)
+    .option('--seed <n>', "random seed; in the simulator, the same seed gives identical output (default: the scenario's seed)", parseSeedOption)
     .option('--transcript', 'print everything that happened, not only the findings')
     .option('--stamps', 'print the transcript with the logical timestamps of each line: Lamport, vector, hybrid')
     .option('--history <file>', 'write the events to this file, one JSON object per line')
     .option('--json', 'print one JSON object')
     .action(async (name: string, flags: Flags, command: Command) => {
-      const scenario = scenarioNamed(name);
+      const scenario = loadScenario(name);
       if (flags.history !== undefined && !scenarios.includes(scenario)) refuseToOverwrite(name, flags.history);
       const output = flags.history === undefined ? undefined : openOutput(flags.history);
       const runSeed = flags.seed ?? scenario.seed;
       if (flags.on !== 'simulator') exitWhenInterrupted();
-      const run = flags.on === 'simulator' ? playWithinLimits(scenario, runSeed) : await perform(scenario, flags.on, runSeed);
-      const result = judge(run);
+      const run = flags.on === 'simulator' ? simulateWithinLimits(scenario, runSeed) : await runInRealTime(scenario, flags.on, runSeed);
+      const result = checkRun(run);
       const writeError = output && saveHistory(output, formatHistory(run, result, flags.on, runSeed));
       const detail = { withTranscript: flags.transcript === true || flags.stamps === true, stamps: flags.stamps === true };
       if (flags.json === true) console.log(formatJson(run, result, flags.on, runSeed));
-      else console.log([`Ran ${runtimePhrases[flags.on]}, seed ${runSeed}`, '', ...report(run, result, detail)].join('\n'));
+      else console.log([`Ran ${runtimePhrases[flags.on]}, seed ${runSeed}`, '', ...formatRunReport(run, result, detail)].join('\n'));
       if (writeError !== undefined) console.error(writeError);
       if (command.getOptionValueSource('on') === 'default' && process.env.npm_lifecycle_event === 'lab') console.error(formatNpmHint(name));
       process.exitCode = result.held && writeError === undefined ? exitCodes.success : exitCodes.failed;
@@ -80,8 +80,8 @@ function saveHistory(output: Output, text: string): string | undefined {
   return output.write(text);
 }
 
-const formatHistory = (run: Run, result: Judgement, runtime: Flags['on'], runSeed: number): string =>
+const formatHistory = (run: Run, result: CheckResult, runtime: Flags['on'], runSeed: number): string =>
   writeHistory({ version: 3, run: scenarioRunRecord(run, result, { release: version, runtime, seed: runSeed }) }, run.history);
 
-const formatJson = ({ scenario, history }: Run, result: Judgement, runtime: Flags['on'], runSeed: number): string =>
+const formatJson = ({ scenario, history }: Run, result: CheckResult, runtime: Flags['on'], runSeed: number): string =>
   JSON.stringify({ scenario: scenario.name, world: runtime, seed: runSeed, events: history.length, ...result });

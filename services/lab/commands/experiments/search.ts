@@ -8,20 +8,20 @@ import { type Command, Option } from 'commander';
 import { stringify } from 'yaml';
 import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
 import type { MutexAlgorithm } from '../../../../shared/locks/config.ts';
-import { searchElection } from '../../../../shared/model-check/elections.ts';
-import type { Searched } from '../../../../shared/model-check/explore.ts';
-import { type LockBounds, quorumsOf, searchable, searchLock } from '../../../../shared/model-check/locks.ts';
-import { searchRegister } from '../../../../shared/model-check/register.ts';
+import { modelCheckElection } from '../../../../shared/model-check/elections.ts';
+import type { SearchResult } from '../../../../shared/model-check/explore.ts';
+import { canModelCheck, type LockBounds, modelCheckLock, quorumsOf } from '../../../../shared/model-check/locks.ts';
+import { modelCheckRegister } from '../../../../shared/model-check/register.ts';
 import type { Timeline } from '../../../../shared/model-check/replay.ts';
 import { reproduce } from '../../../../shared/model-check/reproduce.ts';
-import { locksOn } from '../../../../shared/node/catalogue.ts';
+import { locksWithTopology } from '../../../../shared/node/catalogue.ts';
 import { type NodeId, nodeId } from '../../../../shared/protocol.ts';
-import { scenarioOf } from '../../../../shared/scenario/file/reader.ts';
+import { readScenario } from '../../../../shared/scenario/file/reader.ts';
 import { milliseconds } from '../../../../shared/time.ts';
 import { choices, isVariant, whichIsSafe } from '../../../../shared/wire.ts';
-import { exitCodes, Failure, misused, reasonOf } from '../../failure.ts';
-import { bugsOf, plantOf } from '../../mutants/planted.ts';
-import { idle, quorums, whole } from '../../options.ts';
+import { exitCodes, Failure, reasonOf, usageFailure } from '../../failure.ts';
+import { findLockMutation, mutantNamesOf } from '../../mutants/planted.ts';
+import { integerIn, parseQuorumsOption, unusedOptionWarnings } from '../../options.ts';
 
 const examples = `
 Examples:
@@ -54,32 +54,32 @@ interface Flags {
   readonly scenario?: string;
   readonly json?: boolean;
 }
-type SearchOutcome = Searched & { readonly timelines?: readonly Timeline[] };
+type SearchOutcome = SearchResult & { readonly timelines?: readonly Timeline[] };
 
 export function registerSearch(program: Command): void {
   program
     .command('search <name>')
     .description('model-check an algorithm: explore every interleaving of a small cluster and print the shortest counterexample')
     .addHelpText('before', examples)
-    .option('--nodes <n>', 'number of members; in an election, the highest has crashed', whole(1, 5), 3)
-    .option('--entries <n>', 'critical section requests per member', whole(1, 5), 1)
-    .option('--crashes <n>', 'maximum number of crashes, each followed by a restart', whole(0, 3), 0)
-    .option('--losses <n>', 'maximum number of lost messages', whole(0, 3), 0)
-    .option('--timers <n>', 'maximum number of timeouts that expire too early', whole(0, 3), 0)
+    .option('--nodes <n>', 'number of members; in an election, the highest has crashed', integerIn(1, 5), 3)
+    .option('--entries <n>', 'critical section requests per member', integerIn(1, 5), 1)
+    .option('--crashes <n>', 'maximum number of crashes, each followed by a restart', integerIn(0, 3), 0)
+    .option('--losses <n>', 'maximum number of lost messages', integerIn(0, 3), 0)
+    .option('--timers <n>', 'maximum number of timeouts that expire too early', integerIn(0, 3), 0)
     .option('--reorder', 'allow messages on a link to arrive out of order')
     .option('--no-yields', "Maekawa's arbiters never ask for a grant back")
-    .option('--quorums <sets>', "each member's quorum in Maekawa's lock, including the member itself (default: a grid)", quorums)
+    .option('--quorums <sets>', "each member's quorum in Maekawa's lock, including the member itself (default: a grid)", parseQuorumsOption)
     .option('--mutant <name>', 'check a lock with one of its deliberate bugs; `lockstep mutants` lists them')
     .addOption(new Option('--planted <name>', 'the old name of --mutant').hideHelp().conflicts('mutant'))
     .option('--unfenced', 'the register accepts every write, without checking fencing tokens')
     .addOption(new Option('--mode <mode>', 'classic is the textbook Bully election; safe needs a majority').choices(choices.mode).default('classic'))
-    .addOption(new Option('--states <n>', 'stop after this many states').argParser(whole(1, 10_000_000)).default(1_000_000))
+    .addOption(new Option('--states <n>', 'stop after this many states').argParser(integerIn(1, 10_000_000)).default(1_000_000))
     .option('--scenario <file>', 'write the counterexample to this file, as a scenario for `lockstep run`')
     .option('--json', 'print one JSON object')
     .action((name: string, { planted, ...given }: Flags & { readonly planted?: string }, command: Command) => {
       const flags = planted === undefined ? given : { ...given, mutant: planted };
       const { timelines, ...found } = runSearch(name, flags);
-      for (const line of idle(command, [name], optionScopes)) console.error(line);
+      for (const line of unusedOptionWarnings(command, [name], optionScopes)) console.error(line);
       const { states, complete, violation } = found;
       const lines =
         violation === null
@@ -103,7 +103,7 @@ const optionScopes: Readonly<Record<string, readonly string[]>> = {
   losses: [...choices.mutex, ...choices.election],
   timers: [...choices.mutex, ...choices.election],
   reorder: choices.mutex,
-  yields: locksOn('quorums'),
+  yields: locksWithTopology('quorums'),
   mode: choices.election,
   unfenced: ['register'],
 };
@@ -111,34 +111,37 @@ const optionScopes: Readonly<Record<string, readonly string[]>> = {
 function runSearch(name: string, { states: maxStates, mode, ...flags }: Flags): SearchOutcome {
   const { nodes, crashes, losses, timers } = flags;
   const lockOption = Object.entries({ quorums: flags.quorums, mutant: flags.mutant }).find(([, value]) => value !== undefined);
-  if (lockOption !== undefined && !isOneOf(choices.mutex, name)) throw misused(`--${lockOption[0]} applies only to locks, and ${name} is not a lock`);
-  if (flags.mutant !== undefined && flags.scenario !== undefined) throw misused('--scenario: a scenario cannot run a mutant');
+  if (lockOption !== undefined && !isOneOf(choices.mutex, name))
+    throw usageFailure(`--${lockOption[0]} applies only to locks, and ${name} is not a lock`);
+  if (flags.mutant !== undefined && flags.scenario !== undefined) throw usageFailure('--scenario: a scenario cannot run a mutant');
   if (name === 'register') {
-    const { path: way, ...found } = searchRegister({ nodes, crashes, fencing: flags.unfenced !== true, mostStates: maxStates });
+    const { path: way, ...found } = modelCheckRegister({ nodes, crashes, fencing: flags.unfenced !== true, mostStates: maxStates });
     return found;
   }
   if (isOneOf(choices.election, name)) {
-    if (nodes < 2) throw misused('--nodes: an election needs at least two members, because the highest has crashed');
-    if (!isVariant(name as Algorithm, mode)) throw misused(`--mode safe: ${whichIsSafe}; ${name} has no safe mode`);
-    return searchElection(name as Algorithm, mode, { nodes, crashes, losses, timers, mostStates: maxStates });
+    if (nodes < 2) throw usageFailure('--nodes: an election needs at least two members, because the highest has crashed');
+    if (!isVariant(name as Algorithm, mode)) throw usageFailure(`--mode safe: ${whichIsSafe}; ${name} has no safe mode`);
+    return modelCheckElection(name as Algorithm, mode, { nodes, crashes, losses, timers, mostStates: maxStates });
   }
   if (!isOneOf(choices.mutex, name))
-    throw misused(`there is no ${name} to search: use one of ${[...choices.mutex, ...choices.election, 'register'].join(', ')}`);
+    throw usageFailure(`there is no ${name} to search: use one of ${[...choices.mutex, ...choices.election, 'register'].join(', ')}`);
   const lock = name as MutexAlgorithm;
-  if (!searchable(lock)) throw misused(`${name} depends on timers, and time does not pass in model checking`);
-  const mutation = flags.mutant === undefined ? undefined : plantOf(lock, flags.mutant);
-  if (flags.mutant !== undefined && mutation === undefined) throw misused(`--mutant: the mutants of ${lock} are ${bugsOf(lock).join(', ')}`);
-  return searchLock(lock, { ...flags, ...quorumsFor(lock, flags), hold: holdTime, mostStates: maxStates }, mutation);
+  if (!canModelCheck(lock)) throw usageFailure(`${name} depends on timers, and time does not pass in model checking`);
+  const mutation = flags.mutant === undefined ? undefined : findLockMutation(lock, flags.mutant);
+  if (flags.mutant !== undefined && mutation === undefined)
+    throw usageFailure(`--mutant: the mutants of ${lock} are ${mutantNamesOf(lock).join(', ')}`);
+  return modelCheckLock(lock, { ...flags, ...quorumsFor(lock, flags), hold: holdTime, mostStates: maxStates }, mutation);
 }
 
 function quorumsFor(lock: MutexAlgorithm, { nodes, quorums: requested }: Pick<Flags, 'nodes' | 'quorums'>): Pick<LockBounds, 'quorums'> {
   if (requested === undefined) return {};
-  if (!locksOn('quorums').includes(lock)) throw misused(`--quorums: ${lock} has no quorums; use ${locksOn('quorums').join(' or ')}`);
+  if (!locksWithTopology('quorums').includes(lock))
+    throw usageFailure(`--quorums: ${lock} has no quorums; use ${locksWithTopology('quorums').join(' or ')}`);
   try {
     const members = Array.from({ length: nodes }, (_, i) => nodeId(i + 1));
     return { quorums: quorumsOf(requested, members) };
   } catch (error) {
-    throw misused(`--quorums: ${reasonOf(error)}`);
+    throw usageFailure(`--quorums: ${reasonOf(error)}`);
   }
 }
 
@@ -150,7 +153,7 @@ function writeScenario(path: string, name: string, flags: Flags, invariant: stri
     timelines === undefined
       ? 'this search has no lock, and lets any process enter at any time; `lockstep run holder-paused-unfenced` shows a lost update'
       : reproduce(invariant, timelines, (timeline) => {
-          const read = scenarioOf(toScenarioFile(name, flags, invariant, timeline));
+          const read = readScenario(toScenarioFile(name, flags, invariant, timeline));
           if (!read.ok) throw new Failure(read.errors.join('\n'));
           return read.scenario;
         });

@@ -3,7 +3,7 @@
  * theory.
  */
 import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
-import { constant, type Delay } from '../../../../shared/faults/delay.ts';
+import { constantDelay, type Delay } from '../../../../shared/faults/delay.ts';
 import { estimateElectionSteps } from '../../../../shared/sim/experiment-size.ts';
 import { type MeasuredElection, measureElection } from '../../../../shared/sim/measure-election.ts';
 import { type Duration, milliseconds } from '../../../../shared/time.ts';
@@ -25,7 +25,7 @@ export interface ElectionFlags {
 }
 
 export function simulateElection(flags: ElectionFlags): readonly [MeasuredElection, readonly string[]] {
-  const { election = 'bully', mode, nodes = 10, down = [], delay = constant(milliseconds(10)), loss, runs, seed } = flags;
+  const { election = 'bully', mode, nodes = 10, down = [], delay = constantDelay(milliseconds(10)), loss, runs, seed } = flags;
   if (!isVariant(election, mode)) throw usageError(`--mode safe: ${whichIsSafe}; ${election} has no safe mode`);
   const alive = Array.from({ length: nodes }, (_, i) => i + 1).filter((id) => !down.includes(id));
   const initiators = flags.initiators ?? alive.slice(0, 1);

@@ -1,10 +1,10 @@
 /** `lockstep simulate --mutex`: simulates a given number of critical sections, and compares the message cost per entry with the theory. */
 
-import { type Delay, uniform } from '../../../../shared/faults/delay.ts';
+import { type Delay, uniformDelay } from '../../../../shared/faults/delay.ts';
 import type { MutexAlgorithm, MutexConfig } from '../../../../shared/locks/config.ts';
-import { fifoLocks, locksOn } from '../../../../shared/node/catalogue.ts';
+import { fifoLocks, locksWithTopology } from '../../../../shared/node/catalogue.ts';
 import { estimateMutexSteps } from '../../../../shared/sim/experiment-size.ts';
-import { type MeasuredMutex, measureMutex, type Times } from '../../../../shared/sim/measure-mutex.ts';
+import { type MeasuredMutex, measureMutex, type TimeSummary } from '../../../../shared/sim/measure-mutex.ts';
 import { type Duration, milliseconds } from '../../../../shared/time.ts';
 import { exitCodes, Failure } from '../../failure.ts';
 import { checkSize } from '../simulate-size.ts';
@@ -29,14 +29,14 @@ export interface MutexFlags {
 }
 
 export function simulateMutex(flags: MutexFlags): readonly [MeasuredMutex, readonly string[]] {
-  const { mutex: algorithm = 'central-lease', nodes = 5, down = [], delay = uniform(milliseconds(5), milliseconds(25)), section } = flags;
+  const { mutex: algorithm = 'central-lease', nodes = 5, down = [], delay = uniformDelay(milliseconds(5), milliseconds(25)), section } = flags;
   const { loss, entries, tree, quorums, yields, onCrash, runs, seed } = flags;
   // --no-fifo must not take retransmission away from a lock that does not need ordered links.
   const links = !flags.fifo && fifoLocks.includes(algorithm) ? 'fair-loss' : flags.links;
   const unknownId = down.find((id) => id < 1 || id > nodes);
   if (unknownId !== undefined) throw usageError(`there is no member ${unknownId}: the ids are 1 to ${nodes}`);
   if (new Set(down).size === nodes) throw usageError('--down: at least one member must be running to enter the critical section');
-  if (quorums === 'plane' && locksOn('quorums').includes(algorithm) && nodes !== 7 && nodes !== 13)
+  if (quorums === 'plane' && locksWithTopology('quorums').includes(algorithm) && nodes !== 7 && nodes !== 13)
     throw usageError('--quorums plane: a projective plane needs 7 or 13 members');
   const workload = { think: flags.think ?? 'saturated', shortest: section, longest: section } as const;
   const lock = { algorithm, workload, tree, quorums, yields, onCrash, links };
@@ -57,7 +57,7 @@ function formatResult({ seed, leader, messages, delivered, mutex, verdicts }: Me
     light === undefined ? [] : [`${formatRounded(light)} at light load`],
     saturated === undefined ? [] : [`${formatRounded(saturated)} at heavy load`],
   ].flat();
-  const formatTimes = ({ meanMs, p50Ms, p95Ms }: Times): string =>
+  const formatTimes = ({ meanMs, p50Ms, p95Ms }: TimeSummary): string =>
     `mean ${meanMs.toFixed(1)} ms, median ${p50Ms.toFixed(1)} ms, 95 % within ${p95Ms.toFixed(1)} ms`;
   return [
     `seed ${seed}, ${algorithm}, leader ${leader ?? 'none'}, ${delivered} messages delivered`,

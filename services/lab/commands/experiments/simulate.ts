@@ -3,21 +3,30 @@
 import { type Command, Option } from 'commander';
 import type { Average } from '../../../../shared/clocks/agreement.ts';
 import type { Estimator } from '../../../../shared/clocks/cristian/estimators.ts';
-import { type Delay, uniform } from '../../../../shared/faults/delay.ts';
-import { fifoLocks, locksOn } from '../../../../shared/node/catalogue.ts';
-import type { ClockRule } from '../../../../shared/node.ts';
+import { type Delay, uniformDelay } from '../../../../shared/faults/delay.ts';
+import { fifoLocks, locksWithTopology } from '../../../../shared/node/catalogue.ts';
+import type { ClockAlgorithmName } from '../../../../shared/node.ts';
 import { estimateClockSteps } from '../../../../shared/sim/experiment-size.ts';
-import { type Measured, measure } from '../../../../shared/sim/measure.ts';
+import { type MeasuredClocks, measureClocks } from '../../../../shared/sim/measure.ts';
 import { type Duration, milliseconds, none, ppm } from '../../../../shared/time.ts';
 import { choices } from '../../../../shared/wire.ts';
 import { exitCodeOf, exitCodes, Failure } from '../../failure.ts';
-import { delay, duration, idle, ids, real, seed, span, whole } from '../../options.ts';
+import {
+  integerIn,
+  numberIn,
+  parseDelayOption,
+  parseDurationOption,
+  parseIdsOption,
+  parseSeedOption,
+  parseSpanOption,
+  unusedOptionWarnings,
+} from '../../options.ts';
 import { checkSize } from '../simulate-size.ts';
 import { type ElectionFlags, simulateElection } from './simulate-election.ts';
 import { type MutexFlags, simulateMutex } from './simulate-mutex.ts';
 
 interface ClockFlags {
-  readonly clock: ClockRule;
+  readonly clock: ClockAlgorithmName;
   readonly nodes?: number;
   readonly delay?: Delay;
   readonly loss: number;
@@ -39,7 +48,7 @@ interface ClockFlags {
   readonly json?: boolean;
 }
 
-type Flags = Omit<ClockFlags, 'clock'> & ElectionFlags & MutexFlags & { readonly clock?: ClockRule };
+type Flags = Omit<ClockFlags, 'clock'> & ElectionFlags & MutexFlags & { readonly clock?: ClockAlgorithmName };
 
 const averages = ['mean', 'gamma', 'median', 'trimmed', 'historical'] satisfies readonly Average[];
 
@@ -69,36 +78,38 @@ export function registerSimulate(program: Command): void {
     .option(
       '--nodes <n>',
       'number of members; the highest id leads (default: 2 for cristian, 5 for berkeley and locks, 10 for elections)',
-      whole(1, 1_000),
+      integerIn(1, 1_000),
     )
     .addOption(new Option('--mode <mode>', 'classic is the textbook election; safe needs a majority').choices(['classic', 'safe']).default('classic'))
-    .option('--down <ids>', 'members that have crashed (default: none)', ids)
-    .option('--initiators <ids>', 'members that start an election at time zero (default: the running member with the lowest id)', ids)
-    .option('--delay <distribution>', 'one-way delay of each message (default: uniform:5ms:25ms, for elections constant:10ms)', delay)
-    .option('--loss <p>', 'fraction of messages that are lost', real(0, 1), 0)
-    .option('--drift <ppm>', 'clock drift; its sign alternates from node to node', real(0, 10_000), 0)
-    .option('--offset <duration>', 'maximum initial offset of a clock from true time (default: none)', duration)
-    .option('--samples <k>', "exchanges per reading in Cristian's algorithm", whole(1, 1_000), 8)
+    .option('--down <ids>', 'members that have crashed (default: none)', parseIdsOption)
+    .option('--initiators <ids>', 'members that start an election at time zero (default: the running member with the lowest id)', parseIdsOption)
+    .option('--delay <distribution>', 'one-way delay of each message (default: uniform:5ms:25ms, for elections constant:10ms)', parseDelayOption)
+    .option('--loss <p>', 'fraction of messages that are lost', numberIn(0, 1), 0)
+    .option('--drift <ppm>', 'clock drift; its sign alternates from node to node', numberIn(0, 10_000), 0)
+    .option('--offset <duration>', 'maximum initial offset of a clock from true time (default: none)', parseDurationOption)
+    .option('--samples <k>', "exchanges per reading in Cristian's algorithm", integerIn(1, 1_000), 8)
     .addOption(
       new Option('--estimator <name>', 'how the offset is estimated from the samples')
         .choices(['single', 'min-rtt', 'intersection'])
         .default('min-rtt'),
     )
     .addOption(new Option('--average <method>', "averaging method of Berkeley's algorithm").choices(averages).default('gamma'))
-    .option('--accept <round-trip>', 'retry samples with a longer round trip than this', duration)
-    .option('--attempts <n>', 'maximum exchanges per reading (default: as many as samples, or 200 with --accept)', whole(1, 10_000))
-    .option('--min-delay <duration>', 'assumed minimum one-way delay (default: none)', duration)
-    .option('--gamma <duration>', 'clocks further apart are not averaged together (default: 20ms)', duration)
-    .option('--liars <n>', 'number of members, from the lowest id, that report a false time', whole(0, 63), 0)
-    .option('--transactions <n>', 'end the last run with this many sequential transactions, each timestamped by its node', whole(0, 100_000), 0)
+    .option('--accept <round-trip>', 'retry samples with a longer round trip than this', parseDurationOption)
+    .option('--attempts <n>', 'maximum exchanges per reading (default: as many as samples, or 200 with --accept)', integerIn(1, 10_000))
+    .option('--min-delay <duration>', 'assumed minimum one-way delay (default: none)', parseDurationOption)
+    .option('--gamma <duration>', 'clocks further apart are not averaged together (default: 20ms)', parseDurationOption)
+    .option('--liars <n>', 'number of members, from the lowest id, that report a false time', integerIn(0, 63), 0)
+    .option('--transactions <n>', 'end the last run with this many sequential transactions, each timestamped by its node', integerIn(0, 100_000), 0)
     .option('--no-wait', 'skip commit wait: transactions do not wait until their timestamp is certainly in the past')
-    .option('--entries <n>', 'total critical sections per run', whole(1, 1_000_000), 200)
+    .option('--entries <n>', 'total critical sections per run', integerIn(1, 1_000_000), 200)
     .option(
       '--think <duration>',
       "mean time from a member's exit to its next request (default: none, so every member requests again at once)",
-      duration,
+      parseDurationOption,
     )
-    .addOption(new Option('--section <duration>', 'how long a critical section takes').argParser(duration).default(milliseconds(20), '20ms'))
+    .addOption(
+      new Option('--section <duration>', 'how long a critical section takes').argParser(parseDurationOption).default(milliseconds(20), '20ms'),
+    )
     .addOption(new Option('--tree <shape>', "shape of the tree in Raymond's lock").choices(['star', 'binary', 'line']).default('binary'))
     .addOption(new Option('--quorums <how>', "construction of the quorums in Maekawa's lock").choices(['grid', 'plane']).default('grid'))
     .option('--no-yields', "Maekawa's arbiters never ask for a grant back")
@@ -115,12 +126,12 @@ export function registerSimulate(program: Command): void {
         .choices(['block', 'suspect'])
         .default('block'),
     )
-    .option('--for <duration>', 'how long each run lasts (default: one reading, or 60s of rounds)', span)
-    .option('--runs <n>', 'number of runs, each with its own seed', whole(1, 1_000_000), 1)
-    .option('--seed <n>', 'random seed; the same seed gives identical output', seed, 1)
+    .option('--for <duration>', 'how long each run lasts (default: one reading, or 60s of rounds)', parseSpanOption)
+    .option('--runs <n>', 'number of runs, each with its own seed', integerIn(1, 1_000_000), 1)
+    .option('--seed <n>', 'random seed; the same seed gives identical output', parseSeedOption, 1)
     .option('--json', 'print one JSON object')
     .action(({ clock, ...flags }: Flags, command: Command) => {
-      for (const line of idle(command, [clock, flags.election, flags.mutex], optionScopes)) console.error(line);
+      for (const line of unusedOptionWarnings(command, [clock, flags.election, flags.mutex], optionScopes)) console.error(line);
       const [measured, lines] = runExperiment(clock, flags);
       console.log(flags.json === true ? JSON.stringify(measured) : lines.join('\n'));
       process.exitCode = exitCodeOf(measured.verdicts);
@@ -151,29 +162,32 @@ const optionScopes: Readonly<Record<string, readonly string[]>> = {
   entries: locks,
   think: locks,
   section: locks,
-  tree: locksOn('tree'),
-  quorums: locksOn('quorums'),
-  yields: locksOn('quorums'),
+  tree: locksWithTopology('tree'),
+  quorums: locksWithTopology('quorums'),
+  yields: locksWithTopology('quorums'),
   links: locks,
   fifo: fifoLocks,
   onCrash: locks,
   for: [...clocks, ...elections],
 };
 
-function runExperiment(clock: ClockRule | undefined, flags: Omit<Flags, 'clock'>): readonly [Pick<Measured, 'verdicts'>, readonly string[]] {
+function runExperiment(
+  clock: ClockAlgorithmName | undefined,
+  flags: Omit<Flags, 'clock'>,
+): readonly [Pick<MeasuredClocks, 'verdicts'>, readonly string[]] {
   if (clock !== undefined) return simulateClock({ ...flags, clock });
   if (flags.mutex !== undefined) return simulateMutex(flags);
   if (flags.election !== undefined) return simulateElection(flags);
   throw new Failure('choose what to measure: --clock, --election or --mutex', exitCodes.usage);
 }
 
-function simulateClock(flags: ClockFlags): readonly [Measured, readonly string[]] {
+function simulateClock(flags: ClockFlags): readonly [MeasuredClocks, readonly string[]] {
   const nodes = flags.nodes ?? (flags.clock === 'cristian' ? 2 : 5);
   if (nodes < 2) throw new Failure('--nodes must be at least 2: one clock alone needs no synchronisation', exitCodes.usage);
   if (flags.liars >= nodes) throw new Failure(`--liars must be less than the number of nodes (${nodes})`, exitCodes.usage);
   const experiment = {
     ...flags,
-    delay: flags.delay ?? uniform(milliseconds(5), milliseconds(25)),
+    delay: flags.delay ?? uniformDelay(milliseconds(5), milliseconds(25)),
     nodes,
     attempts: flags.attempts ?? (flags.accept === undefined ? flags.samples : 200),
     acceptWithin: flags.accept ?? milliseconds(200),
@@ -184,11 +198,11 @@ function simulateClock(flags: ClockFlags): readonly [Measured, readonly string[]
     span: flags.for,
   };
   checkSize(estimateClockSteps(experiment), '--runs, --nodes or --for');
-  const measured = measure(experiment);
+  const measured = measureClocks(experiment);
   return [measured, formatResult(measured)];
 }
 
-function formatResult({ seed: runSeed, leader, messages, delivered, clock, commits, verdicts }: Measured): readonly string[] {
+function formatResult({ seed: runSeed, leader, messages, delivered, clock, commits, verdicts }: MeasuredClocks): readonly string[] {
   const ms = (us: number): string => `${(us / 1e3).toFixed(3)} ms`;
   return [
     `seed ${runSeed}, leader ${leader ?? 'none'}, ${delivered} messages delivered`,

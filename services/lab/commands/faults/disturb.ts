@@ -1,11 +1,11 @@
 /** Commands for faults that a running node applies to itself: faults of its clock, of the time that it reports, and of its CPU time. */
 import type { Command } from 'commander';
-import type { NodeDeed } from '../../../../shared/faults/deeds.ts';
-import { nodeSentence } from '../../../../shared/faults/sentences.ts';
+import type { NodeFault } from '../../../../shared/faults/deeds.ts';
+import { describeNodeFault } from '../../../../shared/faults/sentences.ts';
 import { optionsOf, parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
-import { fetchState, type Place } from '../../client/console-client.ts';
-import { misused } from '../../failure.ts';
-import { type Done, type LiveFlags, live, nodeNamed, onCluster, order } from '../live.ts';
+import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
+import { usageFailure } from '../../failure.ts';
+import { addLiveOptions, type CommandOutput, executeCommand, type LiveFlags, requireNodeView, runOnCluster } from '../live.ts';
 
 interface CommandHelp {
   readonly description: string;
@@ -75,7 +75,7 @@ const nodeFaultCommands: Readonly<Record<string, CommandHelp>> = {
   },
 };
 
-export function registerDisturbances(program: Command): void {
+export function registerNodeFaults(program: Command): void {
   for (const [commandName, { description, args, examples }] of Object.entries(nodeFaultCommands)) {
     const command = program
       .command(`${commandName} <node> ${args}`.trim())
@@ -84,29 +84,29 @@ export function registerDisturbances(program: Command): void {
       // Commander would treat a negative value as an option.
       .allowUnknownOption();
     if (optionsOf(commandName).includes('for')) command.option('--for <time>', 'how long, up to ten minutes, such as 30s');
-    live(command).action(async (node: string) => {
+    addLiveOptions(command).action(async (node: string) => {
       const values = command.args.slice(1);
       const unknown = values.find((value) => /^-\D/.test(value));
       if (unknown !== undefined) command.error(`error: unknown option '${unknown}'`);
       const flags = command.opts<LiveFlags & { readonly for?: string }>();
-      await onCluster(flags, ({ console }) => injectNodeFault(console, commandName, node, values, flags.for));
+      await runOnCluster(flags, ({ console }) => injectNodeFault(console, commandName, node, values, flags.for));
     });
   }
 }
 
 async function injectNodeFault(
-  console: Place,
+  console: ConsoleEndpoint,
   commandName: string,
   nameOrId: string,
   values: readonly string[],
   time: string | undefined,
-): Promise<Done> {
+): Promise<CommandOutput> {
   const state = await fetchState(console);
-  const { name } = nodeNamed(state, nameOrId);
+  const { name } = requireNodeView(state, nameOrId);
   const args = time === undefined ? values : [...values, `--for=${time}`];
   const parsed = parseClusterCommand([commandName, name, ...args], { nodes: state.nodes, seed: 0 });
-  if (!parsed.ok) throw misused(parsed.error);
-  await order(console, commandName, [name, ...args]);
-  const summary = commandName === 'crash' ? 'crashes' : nodeSentence(parsed.command as NodeDeed<string>);
+  if (!parsed.ok) throw usageFailure(parsed.error);
+  await executeCommand(console, commandName, [name, ...args]);
+  const summary = commandName === 'crash' ? 'crashes' : describeNodeFault(parsed.command as NodeFault<string>);
   return { fields: { verb: commandName, node: name, args }, text: `${name}: ${summary}` };
 }

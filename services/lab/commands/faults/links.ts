@@ -1,13 +1,13 @@
 /** Commands for link faults on a running cluster: `lockstep partition`, `delay`, `lose` and others. `heal` undoes them. */
 import type { Command } from 'commander';
-import { deedArguments } from '../../../../shared/faults/deed-text.ts';
-import type { LinkDeed, LinkVerb } from '../../../../shared/faults/deeds.ts';
-import { linkSentence } from '../../../../shared/faults/sentences.ts';
+import { formatLinkFaultArguments } from '../../../../shared/faults/deed-text.ts';
+import type { LinkCommandName, LinkFault } from '../../../../shared/faults/deeds.ts';
+import { describeLinkFault } from '../../../../shared/faults/sentences.ts';
 import { optionsOf, parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
 import { messageKinds } from '../../../../shared/wire.ts';
-import { fetchState, type Place } from '../../client/console-client.ts';
-import { misused } from '../../failure.ts';
-import { type Done, type LiveFlags, live, onCluster, order } from '../live.ts';
+import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
+import { usageFailure } from '../../failure.ts';
+import { addLiveOptions, type CommandOutput, executeCommand, type LiveFlags, runOnCluster } from '../live.ts';
 
 interface CommandHelp {
   readonly description: string;
@@ -15,7 +15,7 @@ interface CommandHelp {
   readonly examples: readonly string[];
 }
 
-const linkFaultCommands: Readonly<Record<LinkVerb, CommandHelp>> = {
+const linkFaultCommands: Readonly<Record<LinkCommandName, CommandHelp>> = {
   partition: {
     description: 'partition the network; a slash separates the sides',
     args: '<sides>',
@@ -66,17 +66,18 @@ interface Flags extends LiveFlags {
 
 const forOption = ['--for <time>', 'how long, up to ten minutes, such as 30s (default: 10min)'] as const;
 
-export function registerLinks(program: Command): void {
-  for (const [commandName, { description, args, examples }] of Object.entries(linkFaultCommands) as [LinkVerb, CommandHelp][]) {
+export function registerLinkFaults(program: Command): void {
+  for (const [commandName, { description, args, examples }] of Object.entries(linkFaultCommands) as [LinkCommandName, CommandHelp][]) {
     const command = addCommand(program, commandName, args, description, examples);
     if (optionsOf(commandName).includes('for')) command.option(...forOption);
     if (commandName === 'partition') command.option('--one-way', 'block only messages from the first side to the second');
     if (optionsOf(commandName).includes('message'))
       command.option('--message <kind>', 'only messages of this kind, such as bully.ok').option('--nth <n>', 'only the nth such message from now');
-    live(command).action(async (...actionArgs: unknown[]) => {
+    addLiveOptions(command).action(async (...actionArgs: unknown[]) => {
       const flags = actionArgs.at(-2) as Flags;
-      if (flags.nth !== undefined && flags.message === undefined) throw misused('--nth needs the kind of message to count, as in --message bully.ok');
-      await onCluster(flags, ({ console }) => injectLinkFault(console, [commandName, ...command.args, ...formatOptions(flags)]));
+      if (flags.nth !== undefined && flags.message === undefined)
+        throw usageFailure('--nth needs the kind of message to count, as in --message bully.ok');
+      await runOnCluster(flags, ({ console }) => injectLinkFault(console, [commandName, ...command.args, ...formatOptions(flags)]));
     });
   }
   const drop = addCommand(program, 'drop', '<message> [link]', 'drop the next message of a given kind, on one link or on every link', [
@@ -84,9 +85,9 @@ export function registerLinks(program: Command): void {
     'drop ricart-agrawala.reply mit:kmc --nth 2',
     'drop berkeley.adjust',
   ]);
-  live(drop.option('--nth <n>', 'drop the nth such message instead of the next', '1').option(...forOption)).action(() => {
+  addLiveOptions(drop.option('--nth <n>', 'drop the nth such message instead of the next', '1').option(...forOption)).action(() => {
     const flags = drop.opts<Flags>();
-    return onCluster(flags, ({ console }) => injectLinkFault(console, ['drop', ...drop.args, ...formatOptions(flags)]));
+    return runOnCluster(flags, ({ console }) => injectLinkFault(console, ['drop', ...drop.args, ...formatOptions(flags)]));
   });
 }
 
@@ -101,12 +102,12 @@ const formatOptions = ({ for: time, oneWay, message, nth }: Flags): readonly str
   ...(oneWay === true ? ['--one-way'] : []),
 ];
 
-async function injectLinkFault(console: Place, words: readonly string[]): Promise<Done> {
+async function injectLinkFault(console: ConsoleEndpoint, words: readonly string[]): Promise<CommandOutput> {
   const { nodes } = await fetchState(console);
   const parsed = parseClusterCommand(words, { nodes, seed: 0, messages: messageKinds });
-  if (!parsed.ok) throw misused(parsed.error);
-  const fault = parsed.command as LinkDeed<string>;
-  const args = deedArguments(fault);
-  await order(console, fault.verb, args);
-  return { fields: { verb: fault.verb, args }, text: linkSentence(fault) };
+  if (!parsed.ok) throw usageFailure(parsed.error);
+  const fault = parsed.command as LinkFault<string>;
+  const args = formatLinkFaultArguments(fault);
+  await executeCommand(console, fault.verb, args);
+  return { fields: { verb: fault.verb, args }, text: describeLinkFault(fault) };
 }

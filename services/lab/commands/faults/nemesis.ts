@@ -2,20 +2,20 @@
  * `lockstep nemesis` injects random faults into the running cluster. `lockstep profile` injects the faults that are typical of a phone or a laptop.
  */
 import { Argument, type Command, Option } from 'commander';
-import { isLinkDeed } from '../../../../shared/faults/deeds.ts';
-import { misfortunes } from '../../../../shared/faults/nemesis.ts';
+import { isLinkFault } from '../../../../shared/faults/deeds.ts';
+import { nemesisKinds } from '../../../../shared/faults/nemesis.ts';
 import { profiles } from '../../../../shared/faults/profiles.ts';
-import { linkSentence, nodeSentence } from '../../../../shared/faults/sentences.ts';
+import { describeLinkFault, describeNodeFault } from '../../../../shared/faults/sentences.ts';
 import type { FaultPlan } from '../../../../shared/scenario/command-parser.ts';
-import { type Deed, isUse } from '../../../../shared/scenario/scenario.ts';
+import { isClusterRequest, type TimelineEntry } from '../../../../shared/scenario/scenario.ts';
 import { defaultPlanDuration, planFaults } from '../../../../shared/scenario/timeline.ts';
 import { trueNow } from '../../../common/clock.ts';
 import { fetchState } from '../../client/console-client.ts';
-import type { Cluster } from '../../client/find.ts';
-import { interruption } from '../../interrupts.ts';
-import { carryOut } from '../../runner/timeline.ts';
-import { type Done, type LiveFlags, live, nodeNamed, onCluster } from '../live.ts';
-import { typedCommand } from '../typed-command.ts';
+import type { RunningCluster } from '../../client/find.ts';
+import { createInterruptSignal } from '../../interrupts.ts';
+import { executeTimeline } from '../../runner/timeline.ts';
+import { addLiveOptions, type CommandOutput, type LiveFlags, requireNodeView, runOnCluster } from '../live.ts';
+import { parseCommandLine } from '../typed-command.ts';
 
 interface Flags extends LiveFlags {
   readonly plan?: boolean;
@@ -31,17 +31,17 @@ Examples:
 const forOption = (): Option => new Option('--for <time>', 'how long, up to ten minutes').default(defaultPlanDuration, '60s');
 
 export function registerNemesis(program: Command): void {
-  live(
+  addLiveOptions(
     program
       .command('nemesis')
       .description('inject random faults into the running cluster; all are undone at the end, even after Ctrl-C')
       .addHelpText('before', examples)
       .addOption(new Option('--seed <n>', 'random seed; the same seed gives the same faults').default(1))
       .addOption(forOption())
-      .option('--kinds <names>', `comma-separated kinds of fault: ${misfortunes.join(', ')}`)
+      .option('--kinds <names>', `comma-separated kinds of fault: ${nemesisKinds.join(', ')}`)
       .option('--plan', 'print the faults without injecting them'),
   ).action((_: Flags, command: Command) => injectPlan(command));
-  live(
+  addLiveOptions(
     program
       .command('profile')
       .description('make a node behave like a phone on 3G that sleeps and wakes, or like a laptop on WiFi')
@@ -54,31 +54,31 @@ export function registerNemesis(program: Command): void {
 }
 
 function injectPlan(command: Command): Promise<void> {
-  const typed = typedCommand<FaultPlan['verb']>(command);
+  const typed = parseCommandLine<FaultPlan['verb']>(command);
   const flags = command.opts<Flags>();
-  return onCluster(flags, (cluster, logProgress) => runPlan(typed, flags, cluster, logProgress));
+  return runOnCluster(flags, (cluster, logProgress) => runPlan(typed, flags, cluster, logProgress));
 }
 
-async function runPlan(typed: FaultPlan, { plan }: Flags, cluster: Cluster, logProgress: (line: string) => void): Promise<Done> {
+async function runPlan(typed: FaultPlan, { plan }: Flags, cluster: RunningCluster, logProgress: (line: string) => void): Promise<CommandOutput> {
   const { seed, lasts: span = defaultPlanDuration } = typed;
   const state = await fetchState(cluster.console);
-  const timeline = planFaults(typed.verb === 'profile' ? { ...typed, node: nodeNamed(state, typed.node).name } : typed, state.nodes);
+  const timeline = planFaults(typed.verb === 'profile' ? { ...typed, node: requireNodeView(state, typed.node).name } : typed, state.nodes);
   const lines = timeline.map((entry) => describeEntry(entry));
   if (plan === true) return { fields: { seed, plan: lines }, text: [...lines, `${lines.length} faults planned, none injected`].join('\n') };
   const failed: string[] = [];
-  const interrupted = interruption();
-  const onStep = (entry: Deed, error: string | undefined): void => {
+  const interrupted = createInterruptSignal();
+  const onStep = (entry: TimelineEntry, error: string | undefined): void => {
     if (error !== undefined) failed.push(`${describeEntry(entry)}: ${error}`);
     logProgress(`${describeEntry(entry)}${error === undefined ? '' : `: ${error}`}`);
   };
-  await carryOut({ from: trueNow(), timeline, span, onStep, signal: interrupted }, cluster);
+  await executeTimeline({ from: trueNow(), timeline, span, onStep, signal: interrupted }, cluster);
   const summary = interrupted.aborted ? 'interrupted' : `${lines.length} faults`;
   const failureNote = failed.length === 0 ? '' : `, of which ${failed.length} could not be injected`;
   return { fields: { seed, plan: lines, failed }, text: `${summary} with seed ${seed}${failureNote}; all faults are undone` };
 }
 
-function describeEntry(entry: Deed): string {
+function describeEntry(entry: TimelineEntry): string {
   const when = `${(entry.at / 1e6).toFixed(1).padStart(6)} s  `;
-  if (isUse(entry)) return `${when}${entry.node}: ${entry.verb}`;
-  return `${when}${isLinkDeed(entry) ? linkSentence(entry) : `${entry.node}: ${nodeSentence(entry)}`}`;
+  if (isClusterRequest(entry)) return `${when}${entry.node}: ${entry.verb}`;
+  return `${when}${isLinkFault(entry) ? describeLinkFault(entry) : `${entry.node}: ${describeNodeFault(entry)}`}`;
 }

@@ -1,7 +1,7 @@
 /** `lockstep scramble`: steps the clocks of the running cluster apart, so that they must synchronise again. */
 import type { Command } from 'commander';
-import { type LiveFlags, live, onCluster, order } from '../live.ts';
-import { typedCommand } from '../typed-command.ts';
+import { addLiveOptions, executeCommand, type LiveFlags, runOnCluster } from '../live.ts';
+import { parseCommandLine } from '../typed-command.ts';
 
 const examples = `
 Examples:
@@ -13,14 +13,14 @@ Examples:
 const note = 'These steps are clock faults, so clock.bound shows expected-violation';
 
 export function registerScramble(program: Command): void {
-  live(program.command('scramble').description('step the clocks apart, to watch them synchronise again').addHelpText('before', examples)).action(
-    (flags: LiveFlags, command: Command) => {
-      const { verb } = typedCommand<'scramble'>(command);
-      return onCluster(flags, async ({ console }) => {
-        const { steps = [] } = await order(console, verb, []);
-        const lines = steps.map(({ node, byUs }) => `${node}: clock stepped by ${byUs > 0 ? '+' : ''}${byUs / 1_000} ms`);
-        return { fields: { verb, steps }, text: [...lines, note].join('\n') };
-      });
-    },
-  );
+  addLiveOptions(
+    program.command('scramble').description('step the clocks apart, to watch them synchronise again').addHelpText('before', examples),
+  ).action((flags: LiveFlags, command: Command) => {
+    const { verb } = parseCommandLine<'scramble'>(command);
+    return runOnCluster(flags, async ({ console }) => {
+      const { steps = [] } = await executeCommand(console, verb, []);
+      const lines = steps.map(({ node, byUs }) => `${node}: clock stepped by ${byUs > 0 ? '+' : ''}${byUs / 1_000} ms`);
+      return { fields: { verb, steps }, text: [...lines, note].join('\n') };
+    });
+  });
 }

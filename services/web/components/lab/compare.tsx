@@ -4,14 +4,14 @@
  */
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { rowsOf } from '../../../../shared/report/side-by-side.ts';
+import { comparisonRowsOf } from '../../../../shared/report/side-by-side.ts';
 import { useFocus } from '../../input/focus.ts';
-import { packed } from '../../simulation/experiment/address.ts';
+import { encodeSharedRun } from '../../simulation/experiment/address.ts';
 import type { Experiment } from '../../simulation/experiment/experiment.ts';
-import type { Outcome } from '../../simulation/experiment/outcome.ts';
-import { beside, experiment, outcome } from '../../simulation/source.ts';
+import type { RunResult } from '../../simulation/experiment/outcome.ts';
+import { comparedExperiment, experiment, runResult } from '../../simulation/source.ts';
 import { store } from '../../state/model.ts';
-import { Seen } from './seen.tsx';
+import { RunPane } from './seen.tsx';
 
 /** The settings that the second run can override, by menu label. */
 const variants: Readonly<Record<string, Experiment['instead'] & object>> = {
@@ -25,20 +25,20 @@ const variants: Readonly<Record<string, Experiment['instead'] & object>> = {
 
 const captions = signal<readonly [string, string]>(['', '']);
 /** Shows `other` next to the current run. `labels` are the captions of the two runs. */
-export function compare(other: Experiment, labels: readonly [string, string]): void {
+export function compareWith(other: Experiment, labels: readonly [string, string]): void {
   captions.value = labels;
-  beside.value = other;
+  comparedExperiment.value = other;
 }
 
-export const Knobs = () => (
+export const CompareMenu = () => (
   <label class="field" ref={useFocus()}>
     <span>Compare with</span>
     <select
       value=""
       onChange={({ currentTarget: { value } }) => {
         const current = experiment.peek();
-        if (value === 'nothing') compare({ ...current, edits: [] }, ['this run', 'without your changes']);
-        else compare({ ...current, instead: { ...current.instead, ...variants[value] } }, ['this run', value]);
+        if (value === 'nothing') compareWith({ ...current, edits: [] }, ['this run', 'without your changes']);
+        else compareWith({ ...current, instead: { ...current.instead, ...variants[value] } }, ['this run', value]);
       }}
     >
       <option value="">…</option>
@@ -51,32 +51,36 @@ export const Knobs = () => (
 );
 
 /** The message that the parent window sends to the iframe. The iframe sends back the result of its run. */
-export interface Place {
+export interface PlayheadMessage {
   readonly atUs: number;
   readonly speed: number;
   readonly isPaused: boolean;
 }
-const other = signal<Outcome | undefined>(undefined);
+const other = signal<RunResult | undefined>(undefined);
 /** The iframe advances its own playhead. The parent corrects it at this interval. */
 const resyncIntervalMs = 1_000;
 
-export function Beside() {
+export function SideBySide() {
   const frame = useRef<HTMLIFrameElement>(null);
-  const run = beside.value;
+  const run = comparedExperiment.value;
 
   useEffect(() => {
     other.value = undefined;
     if (run === undefined) return;
-    void packed(run).then((text) => {
+    void encodeSharedRun(run).then((text) => {
       // Setting `src` instead would add an entry to the browser history on every change.
       frame.current?.contentWindow?.location.replace(`${location.pathname}?beside#run=${text}`);
     });
     const { playback } = store;
     const sendPlayhead = (): void => {
-      const position: Place = { atUs: playback.at(performance.now()), speed: playback.speed.peek(), isPaused: playback.motion.peek() === 'still' };
+      const position: PlayheadMessage = {
+        atUs: playback.at(performance.now()),
+        speed: playback.speed.peek(),
+        isPaused: playback.motion.peek() === 'still',
+      };
       frame.current?.contentWindow?.postMessage(position, location.origin);
     };
-    const handleMessage = ({ source, data }: MessageEvent<Outcome>): void => {
+    const handleMessage = ({ source, data }: MessageEvent<RunResult>): void => {
       if (source !== frame.current?.contentWindow) return;
       other.value = data;
       sendPlayhead();
@@ -95,7 +99,7 @@ export function Beside() {
     <div class="compared">
       <figure>
         <figcaption>{captions.value[0]}</figcaption>
-        <Seen />
+        <RunPane />
       </figure>
       <figure>
         <figcaption>{captions.value[1]}</figcaption>
@@ -105,12 +109,12 @@ export function Beside() {
   );
 }
 
-export function Compared() {
-  const [one, two] = [outcome.value, other.value];
+export function ComparisonTable() {
+  const [one, two] = [runResult.value, other.value];
   const rows =
     one === undefined || two === undefined
       ? []
-      : rowsOf([
+      : comparisonRowsOf([
           [captions.value[0], one.figures],
           [captions.value[1], two.figures],
         ]);
@@ -124,7 +128,7 @@ export function Compared() {
         <button
           type="button"
           onClick={() => {
-            beside.value = undefined;
+            comparedExperiment.value = undefined;
           }}
         >
           Back to one run

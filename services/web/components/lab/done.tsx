@@ -1,9 +1,9 @@
 /** Lists the user's changes to the simulated run. Each change can be undone. */
 import { useFocus } from '../../input/focus.ts';
 import { recording } from '../../playback/reach.ts';
-import { experiment, undo, without } from '../../simulation/source.ts';
+import { experiment, removeEdit, undoLastEdit } from '../../simulation/source.ts';
 
-export function Done() {
+export function EditList() {
   const { edits } = experiment.value;
   const host = useFocus(edits);
   if (recording.value !== undefined) return <p class="soft">This is a recording. You can view it, but not change it.</p>;
@@ -12,7 +12,7 @@ export function Done() {
       <h3>
         Your changes
         {edits.length > 0 && (
-          <button type="button" onClick={undo}>
+          <button type="button" onClick={undoLastEdit}>
             Undo
           </button>
         )}
@@ -22,7 +22,7 @@ export function Done() {
         {edits.map((line, i) => (
           <li key={i}>
             <code>{formatEdit(line)}</code>
-            <button type="button" aria-label={`Undo: ${formatEdit(line)}`} onClick={() => without(i)}>
+            <button type="button" aria-label={`Undo: ${formatEdit(line)}`} onClick={() => removeEdit(i)}>
               ×
             </button>
           </li>

@@ -3,12 +3,12 @@ import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { useFocus } from '../../input/focus.ts';
 import { recording } from '../../playback/reach.ts';
-import { afterUs, type Guide, guides, instantsOf } from '../../simulation/experiment/guides.ts';
-import { experiment, open, outcome } from '../../simulation/source.ts';
+import { findStepTimes, type Guide, guides, stepDelayUs } from '../../simulation/experiment/guides.ts';
+import { experiment, openRun, runResult } from '../../simulation/source.ts';
 import { store, view } from '../../state/model.ts';
 import { everyFrame } from '../../state/motion.ts';
-import { describe } from '../../text/words.ts';
-import { shapes } from '../widgets/icons.tsx';
+import { toLogSentence } from '../../text/words.ts';
+import { statusIcons } from '../widgets/icons.tsx';
 
 interface GuideProgress {
   readonly guide: Guide;
@@ -18,21 +18,21 @@ interface GuideProgress {
   readonly at: number;
 }
 
-export const telling = signal<GuideProgress | undefined>(undefined);
+export const guideProgress = signal<GuideProgress | undefined>(undefined);
 /** Playback from one step to the next always takes this long, in seconds. */
 const stepDurationS = 4;
 /** The time at which playback pauses next. */
 let stopUs = Number.POSITIVE_INFINITY;
 
 function startGuide(guide: Guide): void {
-  telling.value = { guide, prediction: undefined, at: 0 };
+  guideProgress.value = { guide, prediction: undefined, at: 0 };
   view.value = 'lab';
-  open({ scenario: guide.name, edits: [] });
+  openRun({ scenario: guide.name, edits: [] });
   store.playback.seek(1);
 }
 
 /** The list of guided runs. `onStart` is called before a run starts. */
-export const Guides = ({ onStart }: { readonly onStart?: () => void }) => (
+export const GuideList = ({ onStart }: { readonly onStart?: () => void }) => (
   <ul class="guides">
     {guides.map((guide) => (
       <li key={guide.name}>
@@ -52,17 +52,17 @@ export const Guides = ({ onStart }: { readonly onStart?: () => void }) => (
 
 const nameOf = (id: unknown): string => store.hello.peek()?.cluster.find((node) => node.id === id)?.name ?? `node ${id}`;
 
-export function Told({ guide, prediction, at }: GuideProgress) {
-  const result = outcome.value;
-  const stops = result === undefined ? [] : instantsOf(guide, store.events.between(0, Number.POSITIVE_INFINITY), nameOf);
+export function GuidePanel({ guide, prediction, at }: GuideProgress) {
+  const result = runResult.value;
+  const stops = result === undefined ? [] : findStepTimes(guide, store.events.between(0, Number.POSITIVE_INFINITY), nameOf);
   const stop = stops[at - 1];
   const goTo = (next: number, answer = prediction): void => {
     const { playback } = store;
     const nowMs = performance.now();
     const target = stops[next - 1];
-    telling.value = { guide, prediction: answer, at: next };
+    guideProgress.value = { guide, prediction: answer, at: next };
     if (target === undefined) return;
-    stopUs = target.atUs + afterUs;
+    stopUs = target.atUs + stepDelayUs;
     const fromUs = playback.at(nowMs);
     if (stopUs <= fromUs) playback.seek(stopUs);
     else playback.play(fromUs, (stopUs - fromUs) / (stepDurationS * 1e6), nowMs);
@@ -85,7 +85,7 @@ export function Told({ guide, prediction, at }: GuideProgress) {
   // Close the guide if another run is opened, because its steps and answer no longer apply.
   const isOtherRun = experiment.value.scenario !== guide.name || (result !== undefined && recording.value !== undefined);
   useEffect(() => {
-    if (isOtherRun) telling.value = undefined;
+    if (isOtherRun) guideProgress.value = undefined;
   }, [isOtherRun]);
 
   const isOver = at > stops.length;
@@ -115,7 +115,7 @@ export function Told({ guide, prediction, at }: GuideProgress) {
       ) : (
         <div role="status">
           <p class="question">{stop?.station.text}</p>
-          {stop !== undefined && <p class="soft">{describe(stop.event, nameOf)?.text}</p>}
+          {stop !== undefined && <p class="soft">{toLogSentence(stop.event, nameOf)?.text}</p>}
         </div>
       )}
       <div class="ways">
@@ -125,7 +125,7 @@ export function Told({ guide, prediction, at }: GuideProgress) {
         <button type="button" class="onwards" disabled={prediction === undefined || isOver} onClick={() => goTo(at + 1)}>
           {at < stops.length ? 'Next' : 'Show answer'}
         </button>
-        <button type="button" onClick={() => (telling.value = undefined)}>
+        <button type="button" onClick={() => (guideProgress.value = undefined)}>
           Close
         </button>
       </div>
@@ -134,12 +134,12 @@ export function Told({ guide, prediction, at }: GuideProgress) {
 }
 
 function Answer({ guide, prediction }: Pick<GuideProgress, 'guide'> & { readonly prediction: string | null }) {
-  const result = outcome.value;
+  const result = runResult.value;
   if (result === undefined) return null;
   const states = store.snapshots.between(0, result.spanUs).map(({ state }) => state);
   const { is, because } = guide.answer({ outcome: result, states, events: store.events.between(0, Number.POSITIVE_INFINITY) });
   const isRight = is === prediction;
-  const Shape = prediction === null ? shapes.plain : isRight ? shapes.good : shapes.warn;
+  const Shape = prediction === null ? statusIcons.plain : isRight ? statusIcons.good : statusIcons.warn;
   return (
     <div role="status">
       <p class={`question ${prediction === null ? 'plain' : isRight ? 'good' : 'warn'}`}>
@@ -150,7 +150,7 @@ function Answer({ guide, prediction }: Pick<GuideProgress, 'guide'> & { readonly
       <ul class="findings">
         {result.expectations.map(({ says, met }) => (
           <li key={says} class={met ? 'good' : 'bad'}>
-            {met ? <shapes.good /> : <shapes.bad />}
+            {met ? <statusIcons.good /> : <statusIcons.bad />}
             {says}
           </li>
         ))}

@@ -1,20 +1,20 @@
 /** The landing page, shown if the URL has no fragment: a running cluster and one button. */
 import { useSignal } from '@preact/signals';
-import { beginsUs, slow } from '../../simulation/experiment/front.ts';
-import { edit } from '../../simulation/source.ts';
+import { landingSpeed, landingStartUs } from '../../simulation/experiment/front.ts';
+import { addEdit } from '../../simulation/source.ts';
 import { store } from '../../state/model.ts';
-import { Now } from '../panels/now.tsx';
-import { Stage } from '../topology/stage.tsx';
-import { Guides } from './guide.tsx';
+import { StatusPanel } from '../panels/now.tsx';
+import { Topology } from '../topology/stage.tsx';
+import { GuideList } from './guide.tsx';
 import './landing.css';
 
-export const beginSlowly = (): void => store.playback.play(beginsUs, slow, performance.now());
+export const startSlowPlayback = (): void => store.playback.play(landingStartUs, landingSpeed, performance.now());
 
 export function Landing({ leave }: { readonly leave: () => void }) {
   const isPartitioned = useSignal(false);
   const partitionNetwork = (): void => {
     isPartitioned.value = true;
-    edit('partition kmc,mit,tapmi,ledger/sols,master 10s');
+    addEdit('partition kmc,mit,tapmi,ledger/sols,master 10s');
     store.playback.setSpeed(1, performance.now());
   };
   return (
@@ -27,7 +27,7 @@ export function Landing({ leave }: { readonly leave: () => void }) {
           <b class="lock">mutual exclusion</b>, or <b class="ledger">a write to the shared ledger</b>.
         </p>
       </header>
-      <Stage />
+      <Topology />
       <div class="act">
         {store.shown.value === undefined ? (
           // This placeholder is as high as the real panel, so the topology keeps its size.
@@ -35,7 +35,7 @@ export function Landing({ leave }: { readonly leave: () => void }) {
             <p class="sentence">The nodes are starting…</p>
           </section>
         ) : (
-          <Now />
+          <StatusPanel />
         )}
         {isPartitioned.value ? (
           <button type="button" onClick={leave}>
@@ -49,7 +49,7 @@ export function Landing({ leave }: { readonly leave: () => void }) {
       </div>
       <nav aria-label="Guided runs">
         <h2>Or start with a question</h2>
-        <Guides onStart={leave} />
+        <GuideList onStart={leave} />
       </nav>
       <p class="soft">
         The same code also runs in real processes and containers. No data leaves your browser.{' '}

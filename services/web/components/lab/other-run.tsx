@@ -1,16 +1,16 @@
 /** The second run of a comparison, inside an iframe. It shows only the topology and follows the playhead of the parent window. */
 import { effect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { outcome } from '../../simulation/source.ts';
+import { runResult } from '../../simulation/source.ts';
 import { store } from '../../state/model.ts';
-import type { Place } from './compare.tsx';
-import { Seen } from './seen.tsx';
+import type { PlayheadMessage } from './compare.tsx';
+import { RunPane } from './seen.tsx';
 import './lab.css';
 
 /** The playhead is not corrected if it is this close to the parent's playhead (at normal speed). */
 const toleranceUs = 50_000;
 
-function followParentPlayhead({ source, data: { atUs, speed, isPaused: isStill } }: MessageEvent<Place>): void {
+function followParentPlayhead({ source, data: { atUs, speed, isPaused: isStill } }: MessageEvent<PlayheadMessage>): void {
   if (source !== parent) return;
   const { playback } = store;
   const nowMs = performance.now();
@@ -23,12 +23,12 @@ export function OtherRun() {
   useEffect(() => {
     addEventListener('message', followParentPlayhead);
     return effect(() => {
-      if (outcome.value !== undefined) parent.postMessage(outcome.value, location.origin);
+      if (runResult.value !== undefined) parent.postMessage(runResult.value, location.origin);
     });
   }, []);
   return (
     <div class="other-run">
-      <Seen />
+      <RunPane />
     </div>
   );
 }

@@ -1,14 +1,14 @@
 /** The Lab view of a live cluster: a link that opens a simulation with the same configuration. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { packed } from '../../simulation/experiment/address.ts';
-import { alike } from '../../simulation/experiment/alike.ts';
+import { encodeSharedRun } from '../../simulation/experiment/address.ts';
+import { experimentFromLiveCluster } from '../../simulation/experiment/alike.ts';
 import { store } from '../../state/model.ts';
-import { Now } from '../panels/now.tsx';
-import { Stage } from '../topology/stage.tsx';
+import { StatusPanel } from '../panels/now.tsx';
+import { Topology } from '../topology/stage.tsx';
 import './lab.css';
 
-export function Otherwise() {
+export function LiveLab() {
   const url = useSignal('');
   const hello = store.hello.value;
   const state = store.shown.value;
@@ -16,15 +16,15 @@ export function Otherwise() {
   const configKey = JSON.stringify([state?.setup, state?.faults, state?.nodes.map(({ up }) => up)]);
   useEffect(() => {
     if (hello === undefined || state === undefined) return;
-    void packed(alike(hello, state)).then((text) => {
+    void encodeSharedRun(experimentFromLiveCluster(hello, state)).then((text) => {
       url.value = `#run=${text}&view=lab`;
     });
   }, [configKey, hello]);
   return (
     <div class="with-stage lab">
-      <Stage />
+      <Topology />
       <aside>
-        <Now />
+        <StatusPanel />
         <section class="panel bench" aria-labelledby="otherwise-title">
           <h3 id="otherwise-title">Simulate this cluster</h3>
           <p>

@@ -1,16 +1,16 @@
 /** The result of a simulated run: its verdicts, whether it matches the shared run, and a button to share it. */
 import { useSignal } from '@preact/signals';
-import { reach, recording } from '../../playback/reach.ts';
-import { longestAddress, packed, provenanceOf, writeSavedRun } from '../../simulation/experiment/address.ts';
-import { pairs } from '../../simulation/experiment/presets.ts';
-import { comparison, experiment, open, outcome } from '../../simulation/source.ts';
-import { placeNow, runText } from '../../state/model.ts';
-import { formatPlace } from '../../state/place.ts';
-import { shapes } from '../widgets/icons.tsx';
-import { compare, Knobs } from './compare.tsx';
+import { recording, runProgress } from '../../playback/reach.ts';
+import { encodeSharedRun, maxUrlLength, provenanceOf, writeSavedRun } from '../../simulation/experiment/address.ts';
+import { comparisons } from '../../simulation/experiment/presets.ts';
+import { comparison, experiment, openRun, runResult } from '../../simulation/source.ts';
+import { currentUrlState, runText } from '../../state/model.ts';
+import { formatUrlState } from '../../state/place.ts';
+import { statusIcons } from '../widgets/icons.tsx';
+import { CompareMenu, compareWith } from './compare.tsx';
 
-export function Outcome() {
-  const result = outcome.value;
+export function RunResultPanel() {
+  const result = runResult.value;
   if (result === undefined) return <p class="soft">The simulation is still running…</p>;
   const problems = result.verdicts.filter(({ verdict }) => verdict !== 'holds' && verdict !== 'at-risk');
   return (
@@ -19,13 +19,13 @@ export function Outcome() {
       <ul class="findings">
         {result.expectations.map(({ says, met }) => (
           <li key={says} class={met ? 'good' : 'bad'}>
-            {met ? <shapes.good /> : <shapes.bad />}
+            {met ? <statusIcons.good /> : <statusIcons.bad />}
             {says}
           </li>
         ))}
         {problems.map(({ rule, verdict, detail }) => (
           <li key={rule} class={verdict === 'bug' ? 'bad' : 'warn'}>
-            {verdict === 'bug' ? <shapes.bad /> : <shapes.warn />}
+            {verdict === 'bug' ? <statusIcons.bad /> : <statusIcons.warn />}
             <span>
               <strong>{rule}</strong> {detail}
             </span>
@@ -33,7 +33,7 @@ export function Outcome() {
         ))}
         {problems.length === 0 && (
           <li class="good">
-            <shapes.good />
+            <statusIcons.good />
             all {result.verdicts.length} invariants held
           </li>
         )}
@@ -41,18 +41,18 @@ export function Outcome() {
       {recording.value === undefined && (
         <>
           <Share digest={result.digest} />
-          <Knobs />
+          <CompareMenu />
         </>
       )}
       <details>
         <summary>Compare a broken algorithm with a correct one</summary>
-        {pairs.map(({ title, names, runs: [broken, correct] }) => (
+        {comparisons.map(({ title, names, runs: [broken, correct] }) => (
           <button
             key={title}
             type="button"
             onClick={() => {
-              open(broken);
-              compare(correct, names);
+              openRun(broken);
+              compareWith(correct, names);
             }}
           >
             {title}: {names.join(' vs. ')}
@@ -67,17 +67,17 @@ function Share({ digest }: { readonly digest: string }) {
   /** The result of the last copy attempt, and the digest of the run that it was for. */
   const copied = useSignal<{ readonly run: string; readonly text: string } | undefined>(undefined);
   const urlOf = (run = ''): string => {
-    const { atUs = 0, ...place } = placeNow(run);
+    const { atUs = 0, ...place } = currentUrlState(run);
     // Leave the playhead position out of the URL if it is at the start or the end of the run.
-    const isMidRun = atUs > 0 && atUs < reach.uptoUs;
-    return location.href.replace(/#.*/, '') + formatPlace(isMidRun ? { ...place, atUs } : place);
+    const isMidRun = atUs > 0 && atUs < runProgress.uptoUs;
+    return location.href.replace(/#.*/, '') + formatUrlState(isMidRun ? { ...place, atUs } : place);
   };
   const shared = { ...experiment.value, recorded: provenanceOf(digest) };
-  const isTooLong = urlOf(runText.value).length > longestAddress;
+  const isTooLong = urlOf(runText.value).length > maxUrlLength;
 
   async function copy(): Promise<void> {
     try {
-      await navigator.clipboard.writeText(urlOf(await packed(shared)));
+      await navigator.clipboard.writeText(urlOf(await encodeSharedRun(shared)));
       copied.value = { run: digest, text: 'URL copied' };
     } catch {
       // The Clipboard API is available only on loopback or over TLS.

@@ -2,17 +2,20 @@
 
 import { signal, useSignal } from '@preact/signals';
 import type { FromWorker } from '../../simulation/experiment/messages.ts';
-import type { Found, Wanted } from '../../simulation/experiment/search.ts';
-import { open } from '../../simulation/source.ts';
+import type { SearchOutcome, SearchRequest } from '../../simulation/experiment/search.ts';
+import { openRun } from '../../simulation/source.ts';
 import { startWorker } from '../../simulation/workers.ts';
 import { store } from '../../state/model.ts';
-import { algorithm } from '../../text/algorithms.ts';
+import { findAlgorithm } from '../../text/algorithms.ts';
 import { Field } from '../widgets/ask.tsx';
 
-type SearchStatus = { readonly is: 'idle' } | { readonly is: 'searching'; readonly worker: Worker } | { readonly is: 'found'; readonly found: Found };
+type SearchStatus =
+  | { readonly is: 'idle' }
+  | { readonly is: 'searching'; readonly worker: Worker }
+  | { readonly is: 'found'; readonly found: SearchOutcome };
 const searchStatus = signal<SearchStatus>({ is: 'idle' });
 
-function startSearch(options: Wanted): void {
+function startSearch(options: SearchRequest): void {
   stopSearch();
   const worker = startWorker();
   searchStatus.value = { is: 'searching', worker };
@@ -29,9 +32,9 @@ function stopSearch(): void {
   searchStatus.value = { is: 'idle' };
 }
 
-export function Search() {
-  const options = useSignal<Wanted>({ name: 'bully', mode: 'classic', nodes: 3, timers: 1, yields: true });
-  const set = (changed: Partial<Wanted>): void => {
+export function ModelCheckPanel() {
+  const options = useSignal<SearchRequest>({ name: 'bully', mode: 'classic', nodes: 3, timers: 1, yields: true });
+  const set = (changed: Partial<SearchRequest>): void => {
     options.value = { ...options.value, ...changed };
   };
   const { election = [], mutex = [] } = store.hello.value?.choices ?? {};
@@ -47,9 +50,9 @@ export function Search() {
         </select>
       </Field>
       <Field label="Algorithm">
-        <select value={options.value.name} onChange={({ currentTarget: { value } }) => set({ name: value as Wanted['name'] })}>
+        <select value={options.value.name} onChange={({ currentTarget: { value } }) => set({ name: value as SearchRequest['name'] })}>
           {/* Leave out `off`, which is not a lock, and the token ring, which depends on a timer. */}
-          {[...election, ...mutex.filter((name) => name !== 'off' && algorithm(name)?.topology !== 'ring')].map((name) => (
+          {[...election, ...mutex.filter((name) => name !== 'off' && findAlgorithm(name)?.topology !== 'ring')].map((name) => (
             <option key={name}>{name}</option>
           ))}
         </select>
@@ -58,13 +61,13 @@ export function Search() {
         label="Majority votes"
         isOn={options.value.mode === 'safe'}
         set={(on) => set({ mode: on ? 'safe' : 'classic' })}
-        isVisible={algorithm(options.value.name)?.safe === true}
+        isVisible={findAlgorithm(options.value.name)?.safe === true}
       />
       <Checkbox
         label="Inquire and yield"
         isOn={options.value.yields}
         set={(on) => set({ yields: on })}
-        isVisible={algorithm(options.value.name)?.topology === 'quorums'}
+        isVisible={findAlgorithm(options.value.name)?.topology === 'quorums'}
       />
       <Checkbox label="One early timeout" isOn={options.value.timers > 0} set={(on) => set({ timers: on ? 1 : 0 })} isVisible />
       <button type="button" onClick={() => (status.is === 'searching' ? stopSearch() : startSearch(options.value))}>
@@ -88,7 +91,7 @@ const Checkbox = ({ label, isOn, set, isVisible }: CheckboxProps) =>
     </Field>
   ) : null;
 
-function Result({ states, complete, violation, run }: Found) {
+function Result({ states, complete, violation, run }: SearchOutcome) {
   if (violation === null)
     return (
       <p role="status" class="good">
@@ -106,7 +109,7 @@ function Result({ states, complete, violation, run }: Found) {
         ))}
       </ol>
       {run !== undefined && (
-        <button type="button" onClick={() => open(run)}>
+        <button type="button" onClick={() => openRun(run)}>
           Play the counterexample
         </button>
       )}

@@ -1,15 +1,15 @@
 /** One side of a comparison: the run's topology and its status sentence. */
 
-import { sentenceShown } from '../panels/now.tsx';
-import { Stage } from '../topology/stage.tsx';
-import { shapes } from '../widgets/icons.tsx';
+import { currentStatusSentence } from '../panels/now.tsx';
+import { Topology } from '../topology/stage.tsx';
+import { statusIcons } from '../widgets/icons.tsx';
 
-export function Seen() {
-  const { text, tone } = sentenceShown() ?? { text: 'Loading…', tone: 'plain' };
-  const Shape = shapes[tone];
+export function RunPane() {
+  const { text, tone } = currentStatusSentence() ?? { text: 'Loading…', tone: 'plain' };
+  const Shape = statusIcons[tone];
   return (
     <div class="seen">
-      <Stage />
+      <Topology />
       <p class={`sentence ${tone}`}>
         <Shape />
         {text}

@@ -3,9 +3,9 @@ import type { ComponentChildren } from 'preact';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { recording } from '../../playback/reach.ts';
 import type { Experiment } from '../../simulation/experiment/experiment.ts';
-import { cruelties, five } from '../../simulation/experiment/presets.ts';
-import type { Setup } from '../../simulation/experiment/setup.ts';
-import { catalogue, experiment, open, openFile } from '../../simulation/source.ts';
+import { faultLevels, fiveMembers } from '../../simulation/experiment/presets.ts';
+import type { CustomCluster } from '../../simulation/experiment/setup.ts';
+import { builtInScenarios, experiment, openFile, openRun } from '../../simulation/source.ts';
 import { store } from '../../state/model.ts';
 import { Field } from '../widgets/ask.tsx';
 
@@ -16,17 +16,17 @@ type Setting = keyof typeof settingLabels;
 export function SetUp() {
   const current = experiment.value;
   const { scenario, instead = {} } = current;
-  const change = (changed: Partial<Experiment>): void => open({ ...current, ...changed });
+  const change = (changed: Partial<Experiment>): void => openRun({ ...current, ...changed });
   const running = store.shown.value?.setup;
   return (
     <section aria-label="Set-up">
       <div class="cruelties">
-        {Object.entries(cruelties).map(([name, preset]) => (
+        {Object.entries(faultLevels).map(([name, preset]) => (
           <button
             key={name}
             type="button"
             aria-pressed={recording.value === undefined && JSON.stringify(preset) === JSON.stringify(current)}
-            onClick={() => open(preset)}
+            onClick={() => openRun(preset)}
           >
             {name}
           </button>
@@ -45,10 +45,10 @@ export function SetUp() {
         <Field label="Scenario">
           <select
             value={typeof scenario === 'string' ? scenario : customOption}
-            onChange={({ currentTarget: { value } }) => open({ scenario: value === customOption ? five : value, edits: [] })}
+            onChange={({ currentTarget: { value } }) => openRun({ scenario: value === customOption ? fiveMembers : value, edits: [] })}
           >
             <option value={customOption}>custom cluster</option>
-            {catalogue.value.map(({ name, title }) => (
+            {builtInScenarios.value.map(({ name, title }) => (
               <option key={name} value={name} title={title}>
                 {name}
               </option>
@@ -94,7 +94,13 @@ const delays = {
   'pareto:10ms:2': 'heavy-tailed',
 };
 
-function CustomClusterFields({ setup, change }: { readonly setup: Setup; readonly change: (setup: Setup) => void }): ComponentChildren {
+function CustomClusterFields({
+  setup,
+  change,
+}: {
+  readonly setup: CustomCluster;
+  readonly change: (setup: CustomCluster) => void;
+}): ComponentChildren {
   const { nodes, delay = 'uniform:2ms:8ms', thinkMs, loss = 0 } = setup;
   return (
     <>

@@ -1,9 +1,9 @@
 /** The dialog that switches the algorithms of a running cluster. The leader sends the change to all nodes. */
 import { useSignal } from '@preact/signals';
-import { change } from '../../control/deeds.ts';
-import { send } from '../../control/operator.ts';
+import { switchCommand } from '../../control/deeds.ts';
+import { sendCommand } from '../../control/operator.ts';
 import { store } from '../../state/model.ts';
-import { Ask, Field } from '../widgets/ask.tsx';
+import { Field, FormDialog } from '../widgets/ask.tsx';
 
 const settingLabels = { election: 'Elections', mode: 'Mode', clock: 'Clocks', discipline: 'Discipline', mutex: 'Lock' } as const;
 type Setting = keyof typeof settingLabels;
@@ -14,11 +14,11 @@ export function AlgorithmsDialog({ onClose }: { readonly onClose: () => void }) 
   const chosen = useSignal<Readonly<Partial<Record<Setting, string>>>>({});
   const changed = Object.fromEntries(Object.entries(chosen.value).filter(([setting, name]) => name !== currentValue(setting as Setting)));
   return (
-    <Ask
+    <FormDialog
       title="Algorithms of all nodes"
       submitLabel="Switch"
       // This dialog already is the confirmation that a switch requires, so send the command directly.
-      submit={() => state !== undefined && Object.keys(changed).length > 0 && void send(change(changed, state))}
+      submit={() => state !== undefined && Object.keys(changed).length > 0 && void sendCommand(switchCommand(changed, state))}
       onClose={onClose}
     >
       {(Object.entries(settingLabels) as [Setting, string][]).map(([setting, text]) => (
@@ -33,6 +33,6 @@ export function AlgorithmsDialog({ onClose }: { readonly onClose: () => void }) 
           </select>
         </Field>
       ))}
-    </Ask>
+    </FormDialog>
   );
 }

@@ -1,9 +1,9 @@
 /** The dialog that injects a fault into a node's raw clock: a step, a drift or a freeze. The algorithms are not notified. */
 import { useSignal } from '@preact/signals';
-import { type Deed, drift, freeze, step } from '../../control/deeds.ts';
-import { perform } from '../../control/operator.ts';
+import { driftCommand, freezeCommand, type OperatorCommand, stepCommand } from '../../control/deeds.ts';
+import { requestCommand } from '../../control/operator.ts';
 import { store } from '../../state/model.ts';
-import { Ask, Field } from '../widgets/ask.tsx';
+import { Field, FormDialog } from '../widgets/ask.tsx';
 
 const faults = {
   step: { text: 'step (ms)', initial: 500, limit: 3_600_000 },
@@ -16,19 +16,19 @@ export function ClockDialog({ node, onClose }: { readonly node: string; readonly
   const fault = useSignal<FaultKind>('step');
   const value = useSignal<number>(faults.step.initial);
   const { limit } = faults[fault.value];
-  function buildCommand(): Deed | undefined {
+  function buildCommand(): OperatorCommand | undefined {
     const view = store.shown.peek()?.nodes.find(({ name }) => name === node);
-    if (fault.value === 'freeze') return freeze(node);
-    if (fault.value === 'step') return step(node, value.value);
-    return view && drift(view, value.value);
+    if (fault.value === 'freeze') return freezeCommand(node);
+    if (fault.value === 'step') return stepCommand(node, value.value);
+    return view && driftCommand(view, value.value);
   }
   return (
-    <Ask
+    <FormDialog
       title={`Clock fault on ${node}`}
       submitLabel="Inject"
       submit={() => {
         const command = buildCommand();
-        if (command !== undefined) perform(command);
+        if (command !== undefined) requestCommand(command);
       }}
       onClose={onClose}
     >
@@ -59,6 +59,6 @@ export function ClockDialog({ node, onClose }: { readonly node: string; readonly
           />
         </Field>
       )}
-    </Ask>
+    </FormDialog>
   );
 }

@@ -1,23 +1,25 @@
 /** Lists the active faults. Each is a button that shows the remaining time and undoes the fault. */
 import type { FaultView } from '../../../console/protocol/live-frames.ts';
-import type { Deed } from '../../control/deeds.ts';
-import { can, perform } from '../../control/operator.ts';
+import type { OperatorCommand } from '../../control/deeds.ts';
+import { operatorCapabilities, requestCommand } from '../../control/operator.ts';
 import { store } from '../../state/model.ts';
-import { worded } from '../../text/faults.ts';
+import { describeFault } from '../../text/faults.ts';
 
 /** Returns the command that undoes a fault, or `undefined` if the console cannot run that command. */
-const undoCommandOf = ({ undo }: FaultView): Deed | undefined =>
-  undo.verb === 'resume' && can.peek()?.resume === 'line' ? undefined : { ...undo, summary: `${undo.verb} ${undo.args.join(' ')}: done` };
+const undoCommandOf = ({ undo }: FaultView): OperatorCommand | undefined =>
+  undo.verb === 'resume' && operatorCapabilities.peek()?.resume === 'line'
+    ? undefined
+    : { ...undo, summary: `${undo.verb} ${undo.args.join(' ')}: done` };
 
 /** Undoes every fault that can be undone. */
 export function undoAll(): void {
   for (const fault of store.shown.peek()?.faults ?? []) {
     const undoCommand = undoCommandOf(fault);
-    if (undoCommand !== undefined) perform(undoCommand);
+    if (undoCommand !== undefined) requestCommand(undoCommand);
   }
 }
 
-export function InForce() {
+export function ActiveFaultList() {
   const faults = store.shown.value?.faults ?? [];
   return (
     <fieldset class="in-force" aria-label="Active faults">
@@ -28,10 +30,10 @@ export function InForce() {
             key={fault.id}
             type="button"
             disabled={undoCommand === undefined}
-            onClick={() => undoCommand && perform(undoCommand)}
+            onClick={() => undoCommand && requestCommand(undoCommand)}
             title={`${fault.verb} ${fault.args.join(' ')}: ${undoCommand === undefined ? 'expires automatically' : 'click to undo'}`}
           >
-            <span class="what">{worded(fault, store.shown.value?.leader)}</span> <span class="left">{formatRemaining(fault)}</span>
+            <span class="what">{describeFault(fault, store.shown.value?.leader)}</span> <span class="left">{formatRemaining(fault)}</span>
             {undoCommand !== undefined && <span aria-hidden="true">×</span>}
           </button>
         );

@@ -1,12 +1,12 @@
 /** Keyboard shortcuts that act on the cluster. They work only while Operate is on, and not while the user types or a dialog is open. */
-import { armed } from '../../control/operator.ts';
+import { isOperating } from '../../control/operator.ts';
 
 const inputSelector = 'input, textarea, select, [contenteditable], dialog[open] *';
 
-export function listenToArmedKeys(actions: Readonly<Record<string, () => void>>): () => void {
+export function listenToOperateKeys(actions: Readonly<Record<string, () => void>>): () => void {
   const onKey = (event: KeyboardEvent): void => {
     const target = event.target instanceof Element && event.target.checkVisibility() ? event.target : document.body;
-    if (!armed.peek() || event.repeat || event.ctrlKey || event.metaKey || event.altKey || target.closest(inputSelector) !== null) return;
+    if (!isOperating.peek() || event.repeat || event.ctrlKey || event.metaKey || event.altKey || target.closest(inputSelector) !== null) return;
     if (document.querySelector('dialog[open]') !== null || !Object.hasOwn(actions, event.key)) return;
     event.preventDefault();
     actions[event.key]?.();

@@ -1,10 +1,10 @@
 /** The dialog that injects a fault into one link or all links: delay, loss or duplication. */
 import { useSignal } from '@preact/signals';
-import { shape } from '../../control/deeds.ts';
-import { perform } from '../../control/operator.ts';
+import { linkFaultCommand } from '../../control/deeds.ts';
+import { requestCommand } from '../../control/operator.ts';
 import { store } from '../../state/model.ts';
-import { Ask, Field } from '../widgets/ask.tsx';
-import { Spell } from './partition.tsx';
+import { Field, FormDialog } from '../widgets/ask.tsx';
+import { DurationSelect } from './partition.tsx';
 
 const faults = {
   delay: { text: 'delay (ms)', initial: 50, max: 10_000 },
@@ -30,7 +30,12 @@ export function LinksDialog({ onClose }: { readonly onClose: () => void }) {
     </select>
   );
   return (
-    <Ask title="Link fault" submitLabel="Inject" submit={() => perform(shape(fault.value, link, value.value, duration.value))} onClose={onClose}>
+    <FormDialog
+      title="Link fault"
+      submitLabel="Inject"
+      submit={() => requestCommand(linkFaultCommand(fault.value, link, value.value, duration.value))}
+      onClose={onClose}
+    >
       <Field label="Messages from">{nodeSelect(from.value, (name) => (from.value = name))}</Field>
       <Field label="to">{nodeSelect(to.value, (name) => (to.value = name))}</Field>
       <label class="tick">
@@ -63,8 +68,8 @@ export function LinksDialog({ onClose }: { readonly onClose: () => void }) {
         />
       </Field>
       <Field label="Duration">
-        <Spell chosen={duration.value} choose={(value) => (duration.value = value)} />
+        <DurationSelect chosen={duration.value} choose={(value) => (duration.value = value)} />
       </Field>
-    </Ask>
+    </FormDialog>
   );
 }

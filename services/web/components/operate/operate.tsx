@@ -4,42 +4,51 @@
  */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { elect, enter, kill, pause, restart, resume, scramble, spells } from '../../control/deeds.ts';
-import { armed, asked, can, doubted, perform, send } from '../../control/operator.ts';
+import {
+  electCommand,
+  enterCommand,
+  faultDurations,
+  killCommand,
+  pauseCommand,
+  restartCommand,
+  resumeCommand,
+  scrambleCommand,
+} from '../../control/deeds.ts';
+import { isOperating, openDialog, operatorCapabilities, pendingConfirmation, requestCommand, sendCommand } from '../../control/operator.ts';
 import { store } from '../../state/model.ts';
 import { isPaused } from '../../text/faults.ts';
-import { Ask } from '../widgets/ask.tsx';
+import { FormDialog } from '../widgets/ask.tsx';
 import { AlgorithmsDialog } from './algorithms.tsx';
 import { ClockDialog } from './clock.tsx';
-import { InForce, undoAll } from './in-force.tsx';
-import { listenToArmedKeys } from './keys.ts';
+import { ActiveFaultList, undoAll } from './in-force.tsx';
+import { listenToOperateKeys } from './keys.ts';
 import { LinksDialog } from './links.tsx';
 import { PartitionDialog } from './partition.tsx';
 import { Toasts } from './toasts.tsx';
-import { TroubleDialog } from './trouble.tsx';
+import { NemesisDialog } from './trouble.tsx';
 import './operate.css';
 
 export function Operate() {
   const onClose = (): void => {
-    asked.value = undefined;
+    openDialog.value = undefined;
   };
   useEffect(
     () =>
-      listenToArmedKeys({
+      listenToOperateKeys({
         k: killLeader,
         e: startElection,
-        n: () => perform(enter(selectedNode())),
-        p: () => (asked.value = { kind: 'partition' }),
+        n: () => requestCommand(enterCommand(selectedNode())),
+        p: () => (openDialog.value = { kind: 'partition' }),
         b: undoAll,
       }),
     [],
   );
-  if (can.value === null) return null;
+  if (operatorCapabilities.value === null) return null;
   const node = store.selected.value ?? '';
-  const dialog = asked.value;
+  const dialog = openDialog.value;
   return (
     <>
-      {armed.value && (
+      {isOperating.value && (
         <section class="operate" aria-label="Operate">
           <button type="button" onClick={killLeader} aria-keyshortcuts="k">
             Kill leader <kbd>k</kbd>
@@ -47,29 +56,29 @@ export function Operate() {
           <button type="button" onClick={startElection} aria-keyshortcuts="e">
             Elect <kbd>e</kbd>
           </button>
-          <button type="button" onClick={() => (asked.value = { kind: 'partition' })} aria-keyshortcuts="p">
+          <button type="button" onClick={() => (openDialog.value = { kind: 'partition' })} aria-keyshortcuts="p">
             Partition <kbd>p</kbd>
           </button>
-          <button type="button" onClick={() => perform(scramble)} disabled={!store.shown.value?.leader}>
+          <button type="button" onClick={() => requestCommand(scrambleCommand)} disabled={!store.shown.value?.leader}>
             Scramble clocks
           </button>
-          <button type="button" onClick={() => (asked.value = { kind: 'links' })}>
+          <button type="button" onClick={() => (openDialog.value = { kind: 'links' })}>
             Links
           </button>
-          <button type="button" onClick={() => (asked.value = { kind: 'algorithms' })}>
+          <button type="button" onClick={() => (openDialog.value = { kind: 'algorithms' })}>
             Algorithms
           </button>
-          <button type="button" onClick={() => (asked.value = { kind: 'nemesis' })}>
+          <button type="button" onClick={() => (openDialog.value = { kind: 'nemesis' })}>
             Nemesis
           </button>
-          <NodeCommands node={node} openClockDialog={() => (asked.value = { kind: 'clock' })} />
-          <InForce />
+          <NodeCommands node={node} openClockDialog={() => (openDialog.value = { kind: 'clock' })} />
+          <ActiveFaultList />
         </section>
       )}
       {dialog?.kind === 'partition' && <PartitionDialog initialSide={dialog.initialSide} onClose={onClose} />}
       {dialog?.kind === 'links' && <LinksDialog onClose={onClose} />}
       {dialog?.kind === 'algorithms' && <AlgorithmsDialog onClose={onClose} />}
-      {dialog?.kind === 'nemesis' && <TroubleDialog onClose={onClose} />}
+      {dialog?.kind === 'nemesis' && <NemesisDialog onClose={onClose} />}
       {dialog?.kind === 'clock' && <ClockDialog node={node} onClose={onClose} />}
       <ConfirmDialog />
       <Toasts />
@@ -81,14 +90,14 @@ const selectedNode = (): string => store.selected.peek() ?? '';
 
 function killLeader(): void {
   const leader = store.shown.peek()?.leader;
-  if (leader) perform(kill(leader));
+  if (leader) requestCommand(killCommand(leader));
 }
 
 /** The selected node starts the election if it is a running member. Otherwise the running member with the lowest id does. */
 function startElection(): void {
   const members = (store.shown.peek()?.nodes ?? []).filter(({ role, up }) => role === 'member' && up);
   const initiator = members.find(({ name }) => name === selectedNode()) ?? members[0];
-  if (initiator !== undefined) perform(elect(initiator.name));
+  if (initiator !== undefined) requestCommand(electCommand(initiator.name));
 }
 
 /** The commands that apply to the selected node in its current state. */
@@ -96,28 +105,28 @@ function NodeCommands({ node, openClockDialog }: { readonly node: string; readon
   const duration = useSignal<string>('5s');
   const view = store.shown.value?.nodes.find(({ name }) => name === node);
   const isNodePaused = isPaused(store.shown.value, node);
-  const resumable = can.value?.resume !== 'line';
+  const resumable = operatorCapabilities.value?.resume !== 'line';
   if (view === undefined) return null;
   return (
     <fieldset class="chosen" aria-label={`Commands for ${node}`}>
       <strong>{node}</strong>
       {view.up ? (
         <>
-          <button type="button" onClick={() => perform(kill(node))}>
+          <button type="button" onClick={() => requestCommand(killCommand(node))}>
             Kill
           </button>
-          <button type="button" onClick={() => perform(pause(node, duration.value, resumable))}>
+          <button type="button" onClick={() => requestCommand(pauseCommand(node, duration.value, resumable))}>
             Pause
           </button>
           <select aria-label="Pause for" value={duration.value} onChange={(event) => (duration.value = event.currentTarget.value)}>
-            {spells.map(({ value, text }) => (
+            {faultDurations.map(({ value, text }) => (
               <option key={value} value={value}>
                 {text}
               </option>
             ))}
           </select>
           {view.role === 'member' && (
-            <button type="button" onClick={() => perform(enter(node))} aria-keyshortcuts="n">
+            <button type="button" onClick={() => requestCommand(enterCommand(node))} aria-keyshortcuts="n">
               Enter <kbd>n</kbd>
             </button>
           )}
@@ -126,7 +135,7 @@ function NodeCommands({ node, openClockDialog }: { readonly node: string; readon
           </button>
         </>
       ) : (
-        <button type="button" onClick={() => perform(isNodePaused ? resume(node) : restart(node))}>
+        <button type="button" onClick={() => requestCommand(isNodePaused ? resumeCommand(node) : restartCommand(node))}>
           {isNodePaused ? 'Resume' : 'Restart'}
         </button>
       )}
@@ -136,11 +145,16 @@ function NodeCommands({ node, openClockDialog }: { readonly node: string; readon
 
 /** Asks for confirmation of a disruptive command. */
 function ConfirmDialog() {
-  const pending = doubted.value;
+  const pending = pendingConfirmation.value;
   if (pending === undefined) return null;
   return (
-    <Ask title="Are you sure?" submitLabel="Continue" submit={() => void send(pending.command)} onClose={() => (doubted.value = undefined)}>
+    <FormDialog
+      title="Are you sure?"
+      submitLabel="Continue"
+      submit={() => void sendCommand(pending.command)}
+      onClose={() => (pendingConfirmation.value = undefined)}
+    >
       <p>{pending.reason}</p>
-    </Ask>
+    </FormDialog>
   );
 }

@@ -1,27 +1,27 @@
 /** The partition dialog. Each node has a checkbox that moves it to the other side. */
 import { useSignal } from '@preact/signals';
-import { partition, spells } from '../../control/deeds.ts';
-import { perform } from '../../control/operator.ts';
-import { firstSplit, linksBetween } from '../../control/sides.ts';
+import { faultDurations, partitionCommand } from '../../control/deeds.ts';
+import { requestCommand } from '../../control/operator.ts';
+import { countLinksBetween, defaultSecondSide } from '../../control/sides.ts';
 import { store } from '../../state/model.ts';
-import { Ask, Field } from '../widgets/ask.tsx';
+import { Field, FormDialog } from '../widgets/ask.tsx';
 
 export function PartitionDialog({ initialSide, onClose }: { readonly initialSide?: readonly string[] | undefined; readonly onClose: () => void }) {
   const nodes = store.hello.value?.cluster ?? [];
-  const secondSide = useSignal<readonly string[]>(initialSide ?? firstSplit(nodes, store.shown.peek()?.leader ?? null));
+  const secondSide = useSignal<readonly string[]>(initialSide ?? defaultSecondSide(nodes, store.shown.peek()?.leader ?? null));
   const duration = useSignal('30s');
   const oneWay = useSignal(false);
   const sides = [nodes.filter(({ name }) => !secondSide.value.includes(name)), nodes.filter(({ name }) => secondSide.value.includes(name))] as const;
-  const cutCount = linksBetween(...sides);
+  const cutCount = countLinksBetween(...sides);
   const toggle = (name: string): void => {
     secondSide.value = secondSide.value.includes(name) ? secondSide.value.filter((one) => one !== name) : [...secondSide.value, name];
   };
   const names = sides.map((side) => side.map(({ name }) => name)) as [string[], string[]];
   return (
-    <Ask
+    <FormDialog
       title="Partition"
       submitLabel={`Cut ${cutCount} ${cutCount === 1 ? 'link' : 'links'}`}
-      submit={() => sides[0].length > 0 && sides[1].length > 0 && perform(partition(names, duration.value, oneWay.value))}
+      submit={() => sides[0].length > 0 && sides[1].length > 0 && requestCommand(partitionCommand(names, duration.value, oneWay.value))}
       onClose={onClose}
     >
       <fieldset class="sides">
@@ -34,19 +34,19 @@ export function PartitionDialog({ initialSide, onClose }: { readonly initialSide
         ))}
       </fieldset>
       <Field label="Duration">
-        <Spell chosen={duration.value} choose={(value) => (duration.value = value)} />
+        <DurationSelect chosen={duration.value} choose={(value) => (duration.value = value)} />
       </Field>
       <label class="tick">
         <input type="checkbox" checked={oneWay.value} onChange={() => (oneWay.value = !oneWay.value)} />
         One way: drop only messages to the ticked nodes
       </label>
-    </Ask>
+    </FormDialog>
   );
 }
 
-export const Spell = ({ chosen, choose }: { readonly chosen: string; readonly choose: (duration: string) => void }) => (
+export const DurationSelect = ({ chosen, choose }: { readonly chosen: string; readonly choose: (duration: string) => void }) => (
   <select value={chosen} onChange={(event) => choose(event.currentTarget.value)}>
-    {spells.map(({ value, text }) => (
+    {faultDurations.map(({ value, text }) => (
       <option key={value} value={value}>
         {text}
       </option>

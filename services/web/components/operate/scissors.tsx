@@ -4,23 +4,23 @@
  */
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import { partition } from '../../control/deeds.ts';
-import { armed, asked, perform } from '../../control/operator.ts';
-import { linksBetween } from '../../control/sides.ts';
-import { type Meaning, meaningOf, type Stroke } from '../../control/stroke.ts';
+import { partitionCommand } from '../../control/deeds.ts';
+import { isOperating, openDialog, requestCommand } from '../../control/operator.ts';
+import { countLinksBetween } from '../../control/sides.ts';
+import { interpretStroke, type Stroke, type StrokeCut } from '../../control/stroke.ts';
 import { store } from '../../state/model.ts';
 import type { Layout, Point } from '../../topology/layout.ts';
 
-export function Scissors({ layout: { positions: places, radius } }: { readonly layout: Layout }) {
+export function PartitionTool({ layout: { positions: places, radius } }: { readonly layout: Layout }) {
   const stroke = useSignal<Stroke | undefined>(undefined);
   const canvas = useRef<SVGSVGElement>(null);
-  if (!armed.value) return null;
+  if (!isOperating.value) return null;
   const cluster = store.hello.value?.cluster ?? [];
   const members = cluster.filter(({ role }) => role === 'member');
   const links = members.flatMap((a, i) => members.slice(i + 1).map((b) => [a.id, b.id] as const));
   const namesOf = (ids: readonly number[]): readonly string[] => cluster.filter(({ id }) => ids.includes(id)).map(({ name }) => name);
   const currentStroke = stroke.value;
-  const cut = currentStroke && meaningOf(currentStroke, places, links);
+  const cut = currentStroke && interpretStroke(currentStroke, places, links);
 
   const pointOf = (event: PointerEvent): Point => {
     const box = canvas.current?.getBoundingClientRect();
@@ -28,10 +28,10 @@ export function Scissors({ layout: { positions: places, radius } }: { readonly l
   };
   function finish(): void {
     stroke.value = undefined;
-    if (cut?.cuts === 'nodes') asked.value = { kind: 'partition', initialSide: namesOf(cut.beyond) };
+    if (cut?.cuts === 'nodes') openDialog.value = { kind: 'partition', initialSide: namesOf(cut.beyond) };
     else if (cut?.cuts === 'link') {
       const [a, b] = cut.ends.map((id) => namesOf([id]));
-      if (a !== undefined && b !== undefined) perform(partition([a, b], '30s', false));
+      if (a !== undefined && b !== undefined) requestCommand(partitionCommand([a, b], '30s', false));
     }
   }
 
@@ -70,11 +70,11 @@ export function Scissors({ layout: { positions: places, radius } }: { readonly l
   );
 
   /** Returns the lines of the preview: the nodes on each side, and the number of links that would be cut. */
-  function describeCut(preview: Meaning): readonly string[] {
+  function describeCut(preview: StrokeCut): readonly string[] {
     if (preview.cuts === 'link') return [`cuts ${namesOf(preview.ends).join(' from ')} for 30 s`];
     const farSide = cluster.filter(({ id }) => preview.beyond.includes(id));
     const nearSide = cluster.filter(({ id }) => !preview.beyond.includes(id));
     const names = [nearSide, farSide].map((side) => side.map(({ name }) => name).join(', '));
-    return [...names, `cuts ${linksBetween(nearSide, farSide)} links`];
+    return [...names, `cuts ${countLinksBetween(nearSide, farSide)} links`];
   }
 }

@@ -1,5 +1,5 @@
 /** Shows the results of the last commands. A successful command stays for ten seconds, with its undo button. */
-import { dismiss, perform, toasts } from '../../control/operator.ts';
+import { dismissToast, requestCommand, toasts } from '../../control/operator.ts';
 
 export const Toasts = () => (
   <ul class="toasts" aria-live="polite">
@@ -11,15 +11,15 @@ export const Toasts = () => (
           <button
             type="button"
             onClick={() => {
-              dismiss(id);
-              perform(undo.command);
+              dismissToast(id);
+              requestCommand(undo.command);
             }}
           >
             {undo.label}
           </button>
         )}
         {!ok && (
-          <button type="button" onClick={() => dismiss(id)}>
+          <button type="button" onClick={() => dismissToast(id)}>
             Close
           </button>
         )}

@@ -1,24 +1,24 @@
 /** The dialog that injects a series of faults into the running cluster: random faults from a seed (the nemesis), or the faults of a scenario. */
 import { useSignal } from '@preact/signals';
-import { nemesis, scenario } from '../../control/deeds.ts';
-import { send } from '../../control/operator.ts';
+import { nemesisCommand, scenarioCommand } from '../../control/deeds.ts';
+import { sendCommand } from '../../control/operator.ts';
 import { store } from '../../state/model.ts';
-import { Ask, Field } from '../widgets/ask.tsx';
-import { Spell } from './partition.tsx';
+import { Field, FormDialog } from '../widgets/ask.tsx';
+import { DurationSelect } from './partition.tsx';
 
 /** The value of the "random faults" option. No scenario has an empty name. */
 const randomOption = '';
 
-export function TroubleDialog({ onClose }: { readonly onClose: () => void }) {
+export function NemesisDialog({ onClose }: { readonly onClose: () => void }) {
   const chosen = useSignal(randomOption);
   const seed = useSignal(7);
   const duration = useSignal('2min');
   const scenarios = store.hello.value?.scenarios ?? [];
   return (
-    <Ask
+    <FormDialog
       title="Nemesis: inject a series of faults"
       submitLabel="Start"
-      submit={() => void send(chosen.value === randomOption ? nemesis(seed.value, duration.value) : scenario(chosen.value))}
+      submit={() => void sendCommand(chosen.value === randomOption ? nemesisCommand(seed.value, duration.value) : scenarioCommand(chosen.value))}
       onClose={onClose}
     >
       <Field label="Faults">
@@ -44,12 +44,12 @@ export function TroubleDialog({ onClose }: { readonly onClose: () => void }) {
             />
           </Field>
           <Field label="Duration">
-            <Spell chosen={duration.value} choose={(value) => (duration.value = value)} />
+            <DurationSelect chosen={duration.value} choose={(value) => (duration.value = value)} />
           </Field>
         </>
       ) : (
         <p>{scenarios.find(({ name }) => name === chosen.value)?.title}. The scenario’s faults are injected into the running cluster.</p>
       )}
-    </Ask>
+    </FormDialog>
   );
 }

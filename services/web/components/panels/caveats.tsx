@@ -1,7 +1,7 @@
 /** Shows the warnings that apply to all displayed data, if there are any. */
 import { caveatsOf } from '../../../console/protocol/caveats.ts';
 import { store } from '../../state/model.ts';
-import { shapes } from '../widgets/icons.tsx';
+import { statusIcons } from '../widgets/icons.tsx';
 
 export function Caveats() {
   const state = store.shown.value;
@@ -11,7 +11,7 @@ export function Caveats() {
     <div class="caveats">
       {caveats.map((text) => (
         <p key={text} class="caveat">
-          <shapes.warn />
+          <statusIcons.warn />
           {text}
         </p>
       ))}

@@ -6,16 +6,16 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
 import { isLeading } from '../../analysis/standing.ts';
 import { type Chart, createChart } from '../../charts/chart.ts';
-import { onNews } from '../../charts/news.ts';
-import { window } from '../../history/ring.ts';
+import { redrawOnChange } from '../../charts/news.ts';
+import { samplesSince } from '../../history/ring.ts';
 import { clocks, store } from '../../state/model.ts';
 import { everyFrame } from '../../state/motion.ts';
 import * as format from '../../text/format.ts';
-import { CopyLine } from '../widgets/copy-line.tsx';
+import { CopyCommand } from '../widgets/copy-line.tsx';
 
 const windowS = 30;
 
-export function ClaimPanel() {
+export function ErrorBoundPanel() {
   const host = useRef<HTMLDivElement>(null);
   const selected = store.selected.value;
   const hue = clocks.value.find((n) => n.name === selected)?.hue ?? 1;
@@ -31,7 +31,7 @@ export function ClaimPanel() {
     });
     const columns = [store.column(selected, 'bound'), store.column(selected, 'deviation')];
     const stop = everyFrame(
-      onNews(
+      redrawOnChange(
         chart,
         () => '',
         (nowUs) => draw(chart, nowUs, columns),
@@ -58,7 +58,7 @@ export function ClaimPanel() {
         aria-label={`Chart of the estimated minus the true offset of ${selected ?? 'the node'}, with its error bound as a band.`}
       />
       <p class="sentence">{view === undefined ? '' : describeBound(view)}</p>
-      {selected !== undefined && <CopyLine node={selected} up={view?.up ?? true} />}
+      {selected !== undefined && <CopyCommand node={selected} up={view?.up ?? true} />}
     </section>
   );
 }
@@ -68,16 +68,16 @@ function describeBound(node: NodeView): string {
   if (!node.up) return 'The node is down and has no error bound.';
   if (boundUs === null || offsetUs === null)
     return why === null || status === 'synchronized' ? 'The node has no error bound now.' : `The node has no error bound now: ${why}.`;
-  if (trueOffsetUs === null) return `The node still reports ${format.bound(boundUs)}, but its leader is gone.`;
+  if (trueOffsetUs === null) return `The node still reports ${format.formatErrorBound(boundUs)}, but its leader is gone.`;
   if (isLeading(node)) return 'The leader’s clock is the reference, so its bound is 0.';
   const deviation = offsetUs - trueOffsetUs;
-  const narrower = steadyUs === undefined || steadyUs >= boundUs ? '' : ` (${format.bound(steadyUs)} if drift is constant)`;
-  return `Bound ${format.bound(boundUs)}${narrower}, actual error ${format.span(deviation)}: ${Math.abs(deviation) <= boundUs ? 'holds' : 'violated'}.`;
+  const narrower = steadyUs === undefined || steadyUs >= boundUs ? '' : ` (${format.formatErrorBound(steadyUs)} if drift is constant)`;
+  return `Bound ${format.formatErrorBound(boundUs)}${narrower}, actual error ${format.formatTimeSpan(deviation)}: ${Math.abs(deviation) <= boundUs ? 'holds' : 'violated'}.`;
 }
 
 function draw(chart: Chart, nowUs: number, columns: readonly number[]): void {
   const { ring, markers } = store.history();
-  const { times, curves } = window(ring, nowUs - windowS * 1.02e6, columns);
+  const { times, curves } = samplesSince(ring, nowUs - windowS * 1.02e6, columns);
   const [bounds = [], deviations = []] = curves;
   const lower = bounds.map((b) => (b === null ? null : -b));
   chart.show({ times: times.map((t) => t / 1e6), curves: [lower, bounds, deviations], now: nowUs / 1e6, span: windowS, fit: 10, markers });

@@ -1,32 +1,32 @@
 /** Lists the selected node's last events up to the playhead, and explains the newest one. */
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
-import { why } from '../../analysis/why.ts';
-import { east, givesReasons, nameOf, store } from '../../state/model.ts';
+import { explainEvent } from '../../analysis/why.ts';
+import { nameOf, showsExplanations, store, utcOffsetMinutes } from '../../state/model.ts';
 import { useInstant } from '../../state/use-playhead.ts';
-import { timeOfDay } from '../../text/format.ts';
-import { describe } from '../../text/words.ts';
+import { formatTimeOfDay } from '../../text/format.ts';
+import { toLogSentence } from '../../text/words.ts';
 
 const maxEvents = 5;
 /** A running node records at least one event in this time. */
 const lookBackUs = 10_000_000;
 
 /** Explains an event, using the message that the node received at the same instant, if any. */
-export function reasonFor(event: ConsoleEvent): string | undefined {
+export function explainWithCause(event: ConsoleEvent): string | undefined {
   const { node, trueUs } = event;
   const cause = store.messages
     .between(trueUs, trueUs)
     .findLast(({ to, sentUs, delayUs, outcome: fate }) => to === node && sentUs + delayUs === trueUs && fate === 'received');
-  return why(event, { nameOf, cause, setup: store.shown.peek()?.setup ?? null });
+  return explainEvent(event, { nameOf, cause, setup: store.shown.peek()?.setup ?? null });
 }
 
-export function Deeds() {
+export function RecentEvents() {
   const selected = store.hello.value?.cluster.find(({ name }) => name === store.selected.value);
   const atUs = useInstant();
   const wallUs = store.hello.value?.wallUs ?? 0;
   const recent = store.events
     .between(atUs - lookBackUs, atUs)
     .flatMap((event) => {
-      const sentence = event.node === selected?.id ? describe(event, nameOf) : undefined;
+      const sentence = event.node === selected?.id ? toLogSentence(event, nameOf) : undefined;
       return sentence === undefined ? [] : [{ event, text: sentence.text }];
     })
     .slice(-maxEvents)
@@ -35,10 +35,10 @@ export function Deeds() {
     <ol class="deeds" aria-label="Recent events of this node">
       {recent.map(({ event, text }, i) => (
         <li key={event.seq}>
-          <time>{timeOfDay(wallUs + event.trueUs, east()).slice(0, 8)}</time>
+          <time>{formatTimeOfDay(wallUs + event.trueUs, utcOffsetMinutes()).slice(0, 8)}</time>
           <p>
             {text}
-            {i === 0 && givesReasons.value && <span class="why">{reasonFor(event)}</span>}
+            {i === 0 && showsExplanations.value && <span class="why">{explainWithCause(event)}</span>}
           </p>
         </li>
       ))}

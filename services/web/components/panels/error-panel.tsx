@@ -2,9 +2,9 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { type Chart, createChart } from '../../charts/chart.ts';
-import { onNews } from '../../charts/news.ts';
+import { redrawOnChange } from '../../charts/news.ts';
 import { extent, type Range } from '../../charts/scale.ts';
-import { newest, window } from '../../history/ring.ts';
+import { newestTime, samplesSince } from '../../history/ring.ts';
 import { clocks, store } from '../../state/model.ts';
 import { everyFrame } from '../../state/motion.ts';
 import * as format from '../../text/format.ts';
@@ -48,7 +48,7 @@ export function ErrorPanel() {
       },
     });
     const stop = everyFrame(
-      onNews(
+      redrawOnChange(
         chart,
         () => `${span.peek()} ${fit.peek()} ${store.selected.peek()}`,
         (nowUs) => draw(chart, nowUs, columns, span.peek(), fit.peek()),
@@ -89,7 +89,7 @@ export function ErrorPanel() {
             <li key={node.name} class={`hue-${node.hue} ${node.role} ${store.selected.value === node.name ? 'chosen' : ''}`}>
               <span class="key" aria-hidden="true" />
               {node.name}
-              <span class="value">{view !== undefined && !view.up && hovered.value === undefined ? 'down' : format.signed(value)}</span>
+              <span class="value">{view !== undefined && !view.up && hovered.value === undefined ? 'down' : format.formatSigned(value)}</span>
             </li>
           );
         })}
@@ -109,21 +109,21 @@ interface ErrorRanges {
 /** Returns the range of the errors over the last minute, and their range now. */
 function errorRangesOf(columns: readonly number[]): ErrorRanges | undefined {
   const { ring } = store.history();
-  const { times, curves } = window(ring, newest(ring) - fitAllS * 1e6, columns);
+  const { times, curves } = samplesSince(ring, newestTime(ring) - fitAllS * 1e6, columns);
   const overall = extent(curves, 0);
   const now = extent(curves, times.length - 1);
-  return overall === undefined || now === undefined ? undefined : { seconds: (newest(ring) - (times[0] ?? 0)) / 1e6, all: overall, now };
+  return overall === undefined || now === undefined ? undefined : { seconds: (newestTime(ring) - (times[0] ?? 0)) / 1e6, all: overall, now };
 }
 
 function describeChart(ranges: ErrorRanges | undefined): string {
-  const between = ([low, high]: Range): string => `between ${format.signed(low * 1_000)} and ${format.signed(high * 1_000)}`;
+  const between = ([low, high]: Range): string => `between ${format.formatSigned(low * 1_000)} and ${format.formatSigned(high * 1_000)}`;
   const numbers = ranges === undefined ? '' : ` In the last minute ${between(ranges.all)}, now ${between(ranges.now)}.`;
   return `Chart of the true error of every clock over time.${numbers} The numbers are in the table below.`;
 }
 
 function draw(chart: Chart, nowUs: number, columns: readonly number[], span: number, fit: number): void {
   const { ring, markers } = store.history();
-  const { times, curves } = window(ring, nowUs - span * 1.02e6, columns);
+  const { times, curves } = samplesSince(ring, nowUs - span * 1.02e6, columns);
   const chosen = clocks.peek().findIndex(({ name }) => name === store.selected.peek());
   chart.show({ times: times.map((t) => t / 1e6), curves, now: nowUs / 1e6, span, fit: Math.min(fit, span), markers, chosen });
 }

@@ -1,10 +1,10 @@
 /** The event log, newest first. A repeated event is one line with a count. */
 
-import { east, store } from '../../state/model.ts';
-import { timeOfDay } from '../../text/format.ts';
-import { shapes } from '../widgets/icons.tsx';
+import { store, utcOffsetMinutes } from '../../state/model.ts';
+import { formatTimeOfDay } from '../../text/format.ts';
+import { statusIcons } from '../widgets/icons.tsx';
 
-const tones = { plain: shapes.plain, good: shapes.good, warn: shapes.warn, bad: shapes.bad } as const;
+const tones = { plain: statusIcons.plain, good: statusIcons.good, warn: statusIcons.warn, bad: statusIcons.bad } as const;
 
 export function EventLog() {
   const wallUs = store.hello.value?.wallUs ?? 0;
@@ -17,7 +17,7 @@ export function EventLog() {
       {/* A scrollable list must be reachable by keyboard. */}
       <ol tabIndex={0} aria-labelledby="log-title">
         {entries.map(({ id, atUs, text, tone, times, routine }) => {
-          const Shape = routine && tone === 'plain' ? shapes.routine : tones[tone];
+          const Shape = routine && tone === 'plain' ? statusIcons.routine : tones[tone];
           return (
             <li key={id} class={`${tone} ${routine ? 'routine' : ''}`}>
               <Shape />
@@ -27,7 +27,7 @@ export function EventLog() {
                   ×{times}
                 </span>
               )}
-              <time>{timeOfDay(wallUs + atUs, east()).slice(0, 8)}</time>
+              <time>{formatTimeOfDay(wallUs + atUs, utcOffsetMinutes()).slice(0, 8)}</time>
             </li>
           );
         })}

@@ -6,22 +6,22 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import {
-  allanOf,
+  allanDeviationOf,
   type Deviation,
   type Dot,
   type Drifts,
+  type FitResiduals,
+  fitResidualsOf,
   type Histogram,
   histogramOf,
   type Rates,
   ratesOf,
-  type Strip,
-  stripOf,
-  uncorrected,
+  uncorrectedErrors,
 } from '../../analysis/following.ts';
 import { isLeading } from '../../analysis/standing.ts';
-import { newest, window } from '../../history/ring.ts';
+import { newestTime, samplesSince } from '../../history/ring.ts';
 import { clocks, store } from '../../state/model.ts';
-import { every } from '../../state/motion.ts';
+import { everyInterval } from '../../state/motion.ts';
 import * as format from '../../text/format.ts';
 import './following.css';
 
@@ -32,7 +32,7 @@ const minuteUs = 60e6;
 const [figureWidth, figureHeight] = [320, 150];
 
 interface FigureData {
-  readonly strip: Strip | undefined;
+  readonly strip: FitResiduals | undefined;
   readonly rates: Rates | undefined;
   readonly histogram: Histogram | undefined;
   /** The Allan deviation of the corrected clock (`allan`) and of its oscillator alone (`raw`). */
@@ -51,19 +51,19 @@ function computeFigures(): FigureData {
   const events = store.events.between(atUs - 2 * minuteUs, atUs);
   const drifts = driftsOf(name, node?.leader ?? undefined, atUs);
   const { ring } = store.history();
-  const { times, curves } = window(
+  const { times, curves } = samplesSince(
     ring,
-    Math.min(atUs, newest(ring)) - minuteUs,
+    Math.min(atUs, newestTime(ring)) - minuteUs,
     name === undefined ? [] : [store.column(name, 'deviation'), store.column(name, 'error')],
   );
   const [deviations = [], errors = []] = curves.map((curve) => curve.flatMap((ms) => (ms === null ? [] : [ms * 1_000])));
   const sampleIntervalS = ((times.at(-1) ?? 0) - (times[0] ?? 0)) / 1e6 / Math.max(1, times.length - 1);
   return {
-    strip: node && leader && stripOf(events, node.id, leader.id),
+    strip: node && leader && fitResidualsOf(events, node.id, leader.id),
     rates: node && leader && ratesOf(events, node.id, leader.id, drifts, atUs),
     histogram: histogramOf(deviations, bins),
-    allan: sampleIntervalS > 0 ? allanOf(errors, sampleIntervalS) : [],
-    raw: allanOf(uncorrected(lastMinuteDrifts(drifts, atUs), sampleIntervalOf(drifts)), sampleIntervalOf(drifts)),
+    allan: sampleIntervalS > 0 ? allanDeviationOf(errors, sampleIntervalS) : [],
+    raw: allanDeviationOf(uncorrectedErrors(lastMinuteDrifts(drifts, atUs), sampleIntervalOf(drifts)), sampleIntervalOf(drifts)),
   };
 }
 
@@ -79,7 +79,7 @@ const lastMinuteDrifts = (drifts: readonly Drifts[], atUs: number): readonly num
 const sampleIntervalOf = (drifts: readonly Drifts[]): number =>
   ((drifts.at(-1)?.atUs ?? 0) - (drifts[0]?.atUs ?? 0)) / 1e6 / Math.max(1, drifts.length - 1);
 
-export function Following() {
+export function ClockTracking() {
   const shown = useSignal<FigureData>(noData);
   const selected = store.selected.value;
   useEffect(() => {
@@ -87,7 +87,7 @@ export function Following() {
       shown.value = computeFigures();
     };
     refresh();
-    return every(refreshMs, refresh);
+    return everyInterval(refreshMs, refresh);
   }, [selected]);
 
   const { strip, rates, histogram, allan, raw } = shown.value;
@@ -112,7 +112,7 @@ export function Following() {
 
 const boundOf = (name: string | undefined): number | null => store.shown.value?.nodes.find((n) => n.name === name)?.clock.boundUs ?? null;
 
-function FitFigure({ strip }: { readonly strip: Strip | undefined }) {
+function FitFigure({ strip }: { readonly strip: FitResiduals | undefined }) {
   if (strip === undefined) return <EmptyFigure caption="This node has not fitted a line to the leader’s clock." />;
   const { above, below, marginUs, used, usedS, ratePpm } = strip;
   const distances = [...above, ...below].map(([, us]) => Math.abs(us)).toSorted((a, b) => a - b);
@@ -121,7 +121,7 @@ function FitFigure({ strip }: { readonly strip: Strip | undefined }) {
   const x = (agoS: number): number => figureWidth * (1 - agoS / longest);
   const y = (us: number): number => figureHeight * (0.5 - Math.max(-0.5, Math.min(0.5, us / (2 * halfRange))));
   const marks = (dots: readonly Dot[]): string => dots.map(([agoS, us]) => `M${x(agoS).toFixed(1)} ${y(us).toFixed(1)}h0`).join('');
-  const caption = `A line fitted to ${used} exchanges over ${usedS.toFixed(0)} s, with a margin of ${format.span(marginUs)} on each side. The leader’s oscillator gains ${ratePpm.toFixed(1)} ppm.`;
+  const caption = `A line fitted to ${used} exchanges over ${usedS.toFixed(0)} s, with a margin of ${format.formatTimeSpan(marginUs)} on each side. The leader’s oscillator gains ${ratePpm.toFixed(1)} ppm.`;
   return (
     <figure>
       <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>
@@ -170,8 +170,8 @@ function HistogramFigure({ histogram, boundUs }: { readonly histogram: Histogram
   const { shares, fromUs } = histogram;
   const max = Math.max(...shares);
   const boundText =
-    boundUs === null ? '' : ` The error bound is ${format.bound(boundUs)}, ${Math.max(1, Math.round(boundUs / -fromUs))} times as wide.`;
-  const caption = `The offset estimate was wrong by up to ${format.span(-fromUs)} in either direction.${boundText}`;
+    boundUs === null ? '' : ` The error bound is ${format.formatErrorBound(boundUs)}, ${Math.max(1, Math.round(boundUs / -fromUs))} times as wide.`;
+  const caption = `The offset estimate was wrong by up to ${format.formatTimeSpan(-fromUs)} in either direction.${boundText}`;
   return (
     <figure>
       <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>

@@ -2,10 +2,10 @@
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
 import { clocks, nameOf, store } from '../../state/model.ts';
 import { sectionsAt, usePlayhead } from '../../state/use-playhead.ts';
-import { count, term } from '../../text/format.ts';
+import { formatCount, formatTermNumber } from '../../text/format.ts';
 import { quorumOf } from '../../topology/structure.ts';
 import { ClockFacts, Fact } from '../widgets/clock-facts.tsx';
-import { Deeds } from './deeds.tsx';
+import { RecentEvents } from './deeds.tsx';
 
 export function Inspector() {
   const selected = store.selected.value;
@@ -20,7 +20,7 @@ export function Inspector() {
         </h2>
       </div>
       <ClockFacts view={view}>{view?.up && <RoleFacts view={view} />}</ClockFacts>
-      <Deeds />
+      <RecentEvents />
     </section>
   );
 }
@@ -34,7 +34,7 @@ function RoleFacts({ view: { id, leader, term: leaderTerm, mutex } }: { readonly
         {leader ?? 'none'}
       </Fact>
       <Fact term="term" tooltip="The term of that leader.">
-        {term(leaderTerm)}
+        {formatTermNumber(leaderTerm)}
       </Fact>
       {mutex !== null && (
         <>
@@ -50,7 +50,7 @@ function RoleFacts({ view: { id, leader, term: leaderTerm, mutex } }: { readonly
             </Fact>
           )}
           <Fact term="entries" tooltip="How many times this node entered the critical section.">
-            {count(mutex.entries)}
+            {formatCount(mutex.entries)}
           </Fact>
         </>
       )}

@@ -1,6 +1,6 @@
 /** Shows why a file, a URL or an edit was refused. It is above every view, because a file can be dropped on any of them. */
 import { labErrors } from '../../simulation/errors.ts';
-import { shapes } from '../widgets/icons.tsx';
+import { statusIcons } from '../widgets/icons.tsx';
 
 const maxShown = 3;
 const maxLength = 400;
@@ -10,7 +10,7 @@ export function LabErrors() {
   if (errors.length === 0) return null;
   return (
     <div class="error-box bad" role="alert">
-      <shapes.bad />
+      <statusIcons.bad />
       <div>
         {errors.slice(0, maxShown).map((error, i) => (
           <p key={i}>{error.length > maxLength ? `${error.slice(0, maxLength / 2)} … ${error.slice(-maxLength / 2)}` : error}</p>

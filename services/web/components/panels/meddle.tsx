@@ -1,17 +1,17 @@
 /** Buttons that inject a fault into a single message. The simulation runs again with that one change. */
-import { inPage } from '../../connection/api.ts';
+import { simulatorApi } from '../../connection/api.ts';
 import type { Message } from '../../history/messages.ts';
-import { choose } from '../../input/choice.ts';
-import { everybody } from '../../state/model.ts';
+import { selectMessage } from '../../input/choice.ts';
+import { allNodes } from '../../state/model.ts';
 
 const faultLabels = { drop: 'Drop it', delay: 'Delay it', duplicate: 'Duplicate it' } as const;
 
-export function Meddle({ message: { kind, from, to, sentUs, delayUs, outcome: fate } }: { readonly message: Message }) {
-  const nameOf = (id: number): string => everybody.value.find((node) => node.id === id)?.name ?? `${id}`;
+export function MessageFaultButtons({ message: { kind, from, to, sentUs, delayUs, outcome: fate } }: { readonly message: Message }) {
+  const nameOf = (id: number): string => allNodes.value.find((node) => node.id === id)?.name ?? `${id}`;
   if (fate !== 'received') return null;
   const injectFault = (command: string): void => {
-    inPage.command?.({ verb: command, args: [kind, `${nameOf(from)}:${nameOf(to)}`, `${delayUs}us`], atUs: sentUs });
-    void choose(undefined);
+    simulatorApi.command?.({ verb: command, args: [kind, `${nameOf(from)}:${nameOf(to)}`, `${delayUs}us`], atUs: sentUs });
+    void selectMessage(undefined);
   };
   return (
     <>

@@ -1,13 +1,13 @@
 /** The lock state of each member, and the state of the ledger. */
 import type { LedgerView, NodeView } from '../../../console/protocol/live-frames.ts';
-import { costOf } from '../../analysis/lock-cost.ts';
+import { describeLockCost } from '../../analysis/lock-cost.ts';
 import { store } from '../../state/model.ts';
-import { count, token } from '../../text/format.ts';
-import { Padlock, shapes } from '../widgets/icons.tsx';
+import { formatCount, formatShortToken } from '../../text/format.ts';
+import { Padlock, statusIcons } from '../widgets/icons.tsx';
 
 export function MutexPanel() {
   const state = store.shown.value;
-  const cost = state && costOf(state);
+  const cost = state && describeLockCost(state);
   const members = (state?.nodes ?? []).filter(({ role }) => role === 'member');
   return (
     <section class="panel mutex" aria-labelledby="mutex-title">
@@ -34,7 +34,7 @@ export function MutexPanel() {
                   <LockState node={node} />
                 </td>
                 <td>{node.mutex?.waitingFor.join(', ')}</td>
-                <td>{node.mutex === null ? '–' : count(node.mutex.entries)}</td>
+                <td>{node.mutex === null ? '–' : formatCount(node.mutex.entries)}</td>
               </tr>
             ))}
           </tbody>
@@ -50,14 +50,14 @@ function LockState({ node: { up, mutex } }: { readonly node: NodeView }) {
   if (!up)
     return (
       <>
-        <shapes.gone /> down
+        <statusIcons.gone /> down
       </>
     );
   switch (mutex?.state) {
     case 'held':
       return (
         <>
-          <Padlock /> inside{mutex.token === null ? '' : `, token ${token(mutex.token)}`}
+          <Padlock /> inside{mutex.token === null ? '' : `, token ${formatShortToken(mutex.token)}`}
         </>
       );
     case 'wanted':
@@ -68,6 +68,6 @@ function LockState({ node: { up, mutex } }: { readonly node: NodeView }) {
 }
 
 function describeLedger({ value, accepted, refused, stale, overlaps }: LedgerView): string {
-  const staleText = stale === 0 ? '' : ` (${count(stale)} of them stale)`;
-  return `The ledger holds ${value === null ? 'nothing yet' : count(value)}: ${count(accepted)} writes accepted${staleText}, ${count(refused)} rejected. Overlaps: ${count(overlaps)}.`;
+  const staleText = stale === 0 ? '' : ` (${formatCount(stale)} of them stale)`;
+  return `The ledger holds ${value === null ? 'nothing yet' : formatCount(value)}: ${formatCount(accepted)} writes accepted${staleText}, ${formatCount(refused)} rejected. Overlaps: ${formatCount(overlaps)}.`;
 }

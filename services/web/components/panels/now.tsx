@@ -1,13 +1,13 @@
 /** The cluster's status in one sentence, and its latest changes. Each change can be replayed in slow motion. */
 
-import { changesIn, type Now as Sentence, sentenceOf } from '../../analysis/now.ts';
-import { replay } from '../../input/actions.ts';
-import { east, store } from '../../state/model.ts';
+import { notableEntries, type StatusLine as Sentence, statusLineOf } from '../../analysis/now.ts';
+import { replaySlowly } from '../../input/actions.ts';
+import { store, utcOffsetMinutes } from '../../state/model.ts';
 import { usePlayhead } from '../../state/use-playhead.ts';
-import { timeOfDay } from '../../text/format.ts';
-import { shapes } from '../widgets/icons.tsx';
+import { formatTimeOfDay } from '../../text/format.ts';
+import { statusIcons } from '../widgets/icons.tsx';
 
-const tones = { plain: shapes.plain, good: shapes.good, warn: shapes.warn, bad: shapes.bad } as const;
+const tones = { plain: statusIcons.plain, good: statusIcons.good, warn: statusIcons.warn, bad: statusIcons.bad } as const;
 const maxChanges = 3;
 
 const disconnected: Sentence = { text: 'The connection to the console is lost. This is the last known state.', tone: 'warn' };
@@ -16,18 +16,18 @@ const disconnected: Sentence = { text: 'The connection to the console is lost. T
 const noSnapshot: Sentence = { text: 'Only events and messages are available for this time. The numbers are from a later time.', tone: 'plain' };
 
 /** Returns the status sentence for the displayed time. */
-export function sentenceShown(): Sentence | undefined {
+export function currentStatusSentence(): Sentence | undefined {
   const state = store.shown.value;
   if (state === undefined) return undefined;
   const atUs = store.shownUs();
   const waitingSince = (id: number): number | undefined => store.lanes.at(id, 'wanted', atUs)?.fromUs;
-  return store.connection.value.is === 'reconnecting' ? disconnected : sentenceOf(state, waitingSince, atUs);
+  return store.connection.value.is === 'reconnecting' ? disconnected : statusLineOf(state, waitingSince, atUs);
 }
 
-export function Now() {
+export function StatusPanel() {
   const isBeforeFirstSnapshot = usePlayhead((atUs) => store.playback.motion.peek() !== 'live' && atUs < store.snapshots.sinceUs, []);
-  const sentence = isBeforeFirstSnapshot ? noSnapshot : sentenceShown();
-  const changes = changesIn(store.log.value).slice(0, maxChanges);
+  const sentence = isBeforeFirstSnapshot ? noSnapshot : currentStatusSentence();
+  const changes = notableEntries(store.log.value).slice(0, maxChanges);
   const wallUs = store.hello.value?.wallUs ?? 0;
   if (sentence === undefined) return null;
   const { text, tone } = sentence;
@@ -44,11 +44,11 @@ export function Now() {
       <ul>
         {changes.map((change) => (
           <li key={change.id} class={change.tone}>
-            <time>{timeOfDay(wallUs + change.atUs, east()).slice(0, 8)}</time>
+            <time>{formatTimeOfDay(wallUs + change.atUs, utcOffsetMinutes()).slice(0, 8)}</time>
             <span class="text" title={change.text}>
               {change.text}
             </span>
-            <button type="button" onClick={() => replay(change.atUs)} aria-label={`Replay slowly: ${change.text}`}>
+            <button type="button" onClick={() => replaySlowly(change.atUs)} aria-label={`Replay slowly: ${change.text}`}>
               Replay
             </button>
           </li>

@@ -4,7 +4,7 @@ import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { type Outcome, type Question, questions } from '../../analysis/questions.ts';
 import { useFocus } from '../../input/focus.ts';
 import { isPredicting, nameOf, store } from '../../state/model.ts';
-import { shapes } from '../widgets/icons.tsx';
+import { statusIcons } from '../widgets/icons.tsx';
 
 interface PendingPrediction {
   readonly question: Question;
@@ -67,17 +67,17 @@ function Questions({ state, choose }: QuestionsProps) {
 
 function Answer({ reset, ...pending }: PendingPrediction & { readonly reset: () => void }) {
   const { question, since, prediction } = pending;
-  const outcome = useOutcome(pending);
+  const outcome = useAnswer(pending);
   return (
     <>
       <p class="soft">{question.ask(since)?.text}</p>
       {outcome === undefined ? (
         <p class="question plain" role="status">
-          <shapes.plain />
+          <statusIcons.plain />
           You predicted: {prediction}. {question.todo}
         </p>
       ) : (
-        <Found {...outcome} prediction={prediction} />
+        <PredictionResult {...outcome} prediction={prediction} />
       )}
       <p>
         <button type="button" onClick={reset}>
@@ -89,7 +89,7 @@ function Answer({ reset, ...pending }: PendingPrediction & { readonly reset: () 
 }
 
 /** Returns the answer to the question once the playhead has reached it. The first answer is final; later events do not change it. */
-export function useOutcome({ question, since, sinceUs }: Pick<PendingPrediction, 'question' | 'since' | 'sinceUs'>): Outcome | undefined {
+export function useAnswer({ question, since, sinceUs }: Pick<PendingPrediction, 'question' | 'since' | 'sinceUs'>): Outcome | undefined {
   const cached = useSignal<{ readonly sinceUs: number; readonly answer: Outcome | undefined }>({ sinceUs, answer: undefined });
   // Subscribe to both signals. The first changes as the playhead moves, the second if it stops between two snapshots.
   store.shown.value;
@@ -103,9 +103,9 @@ export function useOutcome({ question, since, sinceUs }: Pick<PendingPrediction,
   return answer;
 }
 
-export const Found = ({ is, because, prediction }: Outcome & { readonly prediction: string }) => (
+export const PredictionResult = ({ is, because, prediction }: Outcome & { readonly prediction: string }) => (
   <p class={`question ${is === prediction ? 'good' : 'warn'}`} role="status">
-    {is === prediction ? <shapes.good /> : <shapes.warn />}
+    {is === prediction ? <statusIcons.good /> : <statusIcons.warn />}
     {is === prediction ? 'Correct' : `You predicted ${prediction}`}. {because}
   </p>
 );

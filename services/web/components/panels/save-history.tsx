@@ -1,16 +1,16 @@
 /** The buttons that save a span of the history. The events are fetched from the console, which retains more detail than the web UI does. */
 import { useSignal } from '@preact/signals';
-import type { Exported } from '../../../../shared/exports/excerpt.ts';
+import type { ExportResult } from '../../../../shared/exports/excerpt.ts';
 import { type ExportFormat, type ExportFormatName, exportFormatNames, exportFormats } from '../../../../shared/exports/formats.ts';
 import { plotWidth, type SvgStyle } from '../../../../shared/exports/svg.ts';
 import { writeHistorySpan } from '../../../../shared/formats/history.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
-import { historyOf } from '../../connection/api.ts';
-import { marksOf } from '../../spacetime/axis.ts';
-import { east, everybody, store } from '../../state/model.ts';
+import { fetchHistorySpan } from '../../connection/api.ts';
+import { axisTicksOf } from '../../spacetime/axis.ts';
+import { allNodes, store, utcOffsetMinutes } from '../../state/model.ts';
 import { isSimulated } from '../../state/simulated.ts';
 import { colour } from '../../styles/colours.ts';
-import { timeOfDay } from '../../text/format.ts';
+import { formatTimeOfDay } from '../../text/format.ts';
 import { Choice } from '../widgets/choice.tsx';
 
 type FormatName = ExportFormatName | 'jsonl';
@@ -34,7 +34,7 @@ export function SaveHistory() {
     const toUs = store.playback.at(performance.now());
     try {
       const { text, warning = '' } = await exportSpan(name, Math.max(0, Math.floor(toUs - seconds.peek() * 1e6)), Math.ceil(toUs));
-      const stamp = timeOfDay(wallUs() + toUs, east())
+      const stamp = formatTimeOfDay(wallUs() + toUs, utcOffsetMinutes())
         .replaceAll(':', '-')
         .slice(0, 8);
       download(`${text}\n`, `lockstep-${stamp}.${formats[name].extension}`, formats[name].mediaType);
@@ -66,19 +66,19 @@ export function SaveHistory() {
 
 const wallUs = (): number => store.hello.peek()?.wallUs ?? 0;
 
-async function exportSpan(name: FormatName, fromUs: number, toUs: number): Promise<Exported> {
+async function exportSpan(name: FormatName, fromUs: number, toUs: number): Promise<ExportResult> {
   // The diagram needs earlier events too, to find the leader and the lock holder at the start of the span.
-  const { events: fetched, header, completeUntilUs = toUs } = await historyOf(name === 'svg' ? 0 : fromUs, toUs);
+  const { events: fetched, header, completeUntilUs = toUs } = await fetchHistorySpan(name === 'svg' ? 0 : fromUs, toUs);
   // The playhead can briefly be ahead of the events of a stalled node.
   const untilUs = Math.min(toUs, completeUntilUs);
   const events = fetched.filter(({ trueUs }) => trueUs <= untilUs) as HistoryEvent[];
   if (!events.some(({ trueUs }) => trueUs >= fromUs)) throw new Error('Nothing happened in that time. Choose a longer one.');
   if (name === 'jsonl') return { text: writeHistorySpan({ header, events, untilUs }).trimEnd() };
-  const nodes = everybody.peek();
+  const nodes = allNodes.peek();
   const style: SvgStyle = {
     colour,
     hues: new Map(nodes.map(({ id, hue }) => [id, hue])),
-    ticks: marksOf({ fromUs, usPerPx: Math.max(1, untilUs - fromUs) / plotWidth, width: plotWidth }, wallUs(), east()),
+    ticks: axisTicksOf({ fromUs, usPerPx: Math.max(1, untilUs - fromUs) / plotWidth, width: plotWidth }, wallUs(), utcOffsetMinutes()),
   };
   const format: ExportFormat = exportFormats[name];
   return format.write({ events, nodes, fromUs, untilUs }, style);

@@ -2,19 +2,19 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { store } from '../../state/model.ts';
 import { stories } from '../../stories/index.ts';
-import { begin } from '../../stories/teller.ts';
-import { isChoosing } from '../../stories/telling.ts';
+import { startStory } from '../../stories/teller.ts';
+import { isStoryListOpen } from '../../stories/telling.ts';
 
 export function StoryChoice() {
   const dialog = useRef<HTMLDialogElement>(null);
-  const isOpen = isChoosing.value;
+  const isOpen = isStoryListOpen.value;
   useEffect(() => {
     if (isOpen) dialog.current?.showModal();
     else dialog.current?.close();
   }, [isOpen]);
   const state = isOpen ? store.shown.value : undefined;
   return (
-    <dialog ref={dialog} class="help stories" aria-labelledby="stories-title" onClose={() => (isChoosing.value = false)}>
+    <dialog ref={dialog} class="help stories" aria-labelledby="stories-title" onClose={() => (isStoryListOpen.value = false)}>
       <h2 id="stories-title">Choose a story</h2>
       <ul>
         {state !== undefined &&
@@ -22,7 +22,7 @@ export function StoryChoice() {
             const obstacle = state.leader === null ? 'there is no leader now' : story.whyUnavailable?.(state);
             return (
               <li key={story.name}>
-                <button type="button" disabled={obstacle !== undefined} onClick={() => begin(story)}>
+                <button type="button" disabled={obstacle !== undefined} onClick={() => startStory(story)}>
                   <strong>{story.title}</strong>
                   <span class="soft">{obstacle ?? `${story.steps.length} steps, about ${story.minutes} min`}</span>
                 </button>

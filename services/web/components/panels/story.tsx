@@ -1,21 +1,21 @@
 /** The panel of the running story: the result, question or pending event of the current step. The Back and Next buttons never move. */
 
-import { arm, armed, can } from '../../control/operator.ts';
+import { isOperating, operatorCapabilities, setOperating } from '../../control/operator.ts';
 import { useFocus } from '../../input/focus.ts';
 import { store } from '../../state/model.ts';
-import { back, end, forward, guess, nextStation, run } from '../../stories/teller.ts';
-import { type Telling, telling } from '../../stories/telling.ts';
-import { shapes } from '../widgets/icons.tsx';
-import { Found, useOutcome } from './predict.tsx';
+import { advanceStory, endStory, nextStoryStep, recordPrediction, rewindStory, runStoryStep } from '../../stories/teller.ts';
+import { type StoryProgress, storyProgress } from '../../stories/telling.ts';
+import { statusIcons } from '../widgets/icons.tsx';
+import { PredictionResult, useAnswer } from './predict.tsx';
 
 export { StoryChoice } from './story-choice.tsx';
 
 export function Story() {
-  const progress = telling.value;
+  const progress = storyProgress.value;
   return progress === undefined ? null : <StoryStepPanel {...progress} />;
 }
 
-function StoryStepPanel(progress: Telling) {
+function StoryStepPanel(progress: StoryProgress) {
   const { story, stepIndex: at, results: reached, phase } = progress;
   const number = phase === 'seen' ? at : reached.length;
   const isLast = phase === 'seen' && at === story.steps.length - 1;
@@ -34,13 +34,13 @@ function StoryStepPanel(progress: Telling) {
         {progress.guess !== undefined && phase === 'seen' && <PredictionStatus {...progress.guess} />}
       </div>
       <div class="ways">
-        <button type="button" onClick={back} disabled={phase === 'seen' ? at <= 0 : at < 0} aria-keyshortcuts="PageUp" title="Page up">
+        <button type="button" onClick={rewindStory} disabled={phase === 'seen' ? at <= 0 : at < 0} aria-keyshortcuts="PageUp" title="Page up">
           Back
         </button>
-        <button type="button" class="onwards" onClick={forward} aria-keyshortcuts="PageDown" title="Page down">
+        <button type="button" class="onwards" onClick={advanceStory} aria-keyshortcuts="PageDown" title="Page down">
           {isLast ? 'Done' : phase === 'asks' ? 'Skip the question' : phase === 'awaited' ? 'Do not wait' : 'Next'}
         </button>
-        <button type="button" class="leave" onClick={end}>
+        <button type="button" class="leave" onClick={endStory}>
           Close
         </button>
       </div>
@@ -48,15 +48,15 @@ function StoryStepPanel(progress: Telling) {
   );
 }
 
-function StepQuestion(progress: Telling) {
+function StepQuestion(progress: StoryProgress) {
   const state = store.snapshots.last?.state;
-  const asked = state && nextStation(progress)?.question?.ask(state);
+  const asked = state && nextStoryStep(progress)?.question?.ask(state);
   return (
     <>
       <p class="sentence">{asked?.text}</p>
       <div class="options">
         {asked?.options.map((option) => (
-          <button key={option} type="button" onClick={() => guess(option)}>
+          <button key={option} type="button" onClick={() => recordPrediction(option)}>
             {option}
           </button>
         ))}
@@ -66,24 +66,24 @@ function StepQuestion(progress: Telling) {
 }
 
 /** Shows the event that the story is waiting for. If the step needs commands and Operate is off, it explains how they can be run. */
-function PendingStep(progress: Telling) {
-  const step = nextStation(progress);
+function PendingStep(progress: StoryProgress) {
+  const step = nextStoryStep(progress);
   if (step === undefined) return null;
-  const needsOperator = step.commands !== undefined && !armed.value;
+  const needsOperator = step.commands !== undefined && !isOperating.value;
   return (
     <>
       <p class="sentence plain">
-        <shapes.plain />
+        <statusIcons.plain />
         {step.preview(progress.roles)}
       </p>
-      {needsOperator && can.value === null && <p class="soft">Wait for the cluster’s operator to do this.</p>}
-      {needsOperator && can.value !== null && (
+      {needsOperator && operatorCapabilities.value === null && <p class="soft">Wait for the cluster’s operator to do this.</p>}
+      {needsOperator && operatorCapabilities.value !== null && (
         <p>
           <button
             type="button"
             onClick={() => {
-              arm(true);
-              run(step);
+              setOperating(true);
+              runStoryStep(step);
             }}
           >
             Turn on Operate and run this step
@@ -94,7 +94,7 @@ function PendingStep(progress: Telling) {
   );
 }
 
-function PredictionStatus({ question, prediction, since, sinceUs }: NonNullable<Telling['guess']>) {
-  const outcome = useOutcome({ question, since, sinceUs });
-  return outcome === undefined ? <p class="soft">You predicted: {prediction}.</p> : <Found {...outcome} prediction={prediction} />;
+function PredictionStatus({ question, prediction, since, sinceUs }: NonNullable<StoryProgress['guess']>) {
+  const outcome = useAnswer({ question, since, sinceUs });
+  return outcome === undefined ? <p class="soft">You predicted: {prediction}.</p> : <PredictionResult {...outcome} prediction={prediction} />;
 }

@@ -8,16 +8,16 @@ import { type ReadonlySignal, type Signal, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Cone } from '../../analysis/cone.ts';
 import type { Message } from '../../history/messages.ts';
-import { choose, chosenCone, chosenMessage, isDrawnOnly } from '../../input/choice.ts';
+import { isDrawnOnly, selectedCone, selectedMessage, selectMessage } from '../../input/choice.ts';
 import { useFocus } from '../../input/focus.ts';
-import { followed, instantAt, usualPace, xOf, zoomed } from '../../playback/viewport.ts';
+import { defaultUsPerPx, followPlayhead, instantAt, xOf, zoomViewport } from '../../playback/viewport.ts';
 import { type Layers, StripCanvas } from '../../spacetime/canvas.ts';
-import { east, everybody, prefersStillness, store, strip, view } from '../../state/model.ts';
-import { everyFrame, wake } from '../../state/motion.ts';
+import { allNodes, prefersReducedMotion, store, strip, utcOffsetMinutes, view } from '../../state/model.ts';
+import { everyFrame, requestRepaint } from '../../state/motion.ts';
 import { isSimulated } from '../../state/simulated.ts';
-import { count, span } from '../../text/format.ts';
-import { Ahead } from '../widgets/ahead.tsx';
-import { Meddle } from './meddle.tsx';
+import { formatCount, formatTimeSpan } from '../../text/format.ts';
+import { FutureMask } from '../widgets/ahead.tsx';
+import { MessageFaultButtons } from './meddle.tsx';
 
 /** On a phone, time runs downwards. The breakpoint must match services/web/styles/room.css. */
 const phone = matchMedia('(max-width: 560px)');
@@ -31,15 +31,15 @@ interface Hover {
   readonly message: Message;
 }
 
-export function Strip() {
+export function SpaceTimeDiagram() {
   const diagram = useRef<HTMLDivElement>(null);
   const hover = useSignal<Hover | undefined>(undefined);
   /** Whether the axis shows Lamport time instead of true time. */
   const isLogical = useSignal(false);
-  const nodes = everybody.value;
+  const nodes = allNodes.value;
   const names = nodes.map(({ name }) => name).join();
   // In the Lab view, the focus moves to the list of changes instead.
-  const host = useFocus(view.value === 'lab' || chosenMessage.value);
+  const host = useFocus(view.value === 'lab' || selectedMessage.value);
 
   useEffect(() => {
     store.wantsMessages.value = true;
@@ -54,7 +54,7 @@ export function Strip() {
         aria-pressed={isLogical.value}
         onClick={() => {
           isLogical.value = !isLogical.value;
-          wake();
+          requestRepaint();
         }}
         title="Switch the axis between true time and Lamport time"
       >
@@ -75,7 +75,7 @@ export function Strip() {
             <div class="playhead" />
           </div>
         </div>
-        {(isSimulated || store.playback.motion.value !== 'live') && <Ahead />}
+        {(isSimulated || store.playback.motion.value !== 'live') && <FutureMask />}
         {hover.value !== undefined && <Tooltip {...hover.value} />}
         <CausalitySummary />
       </div>
@@ -87,25 +87,25 @@ export function Strip() {
 const tooltipClearance = 40;
 
 function Tooltip({ x, y, xFraction, message: { kind, from, to, outcome: fate, delayUs } }: Hover) {
-  const nameOf = (id: number): string => everybody.value.find((node) => node.id === id)?.name ?? `${id}`;
+  const nameOf = (id: number): string => allNodes.value.find((node) => node.id === id)?.name ?? `${id}`;
   return (
     <p class={y < tooltipClearance ? 'tip beneath' : 'tip'} style={{ left: `${x}px`, top: `${y}px`, translate: `${-100 * xFraction}%` }}>
-      <strong>{kind}</strong> {nameOf(from)} → {nameOf(to)}, {fate === 'received' ? span(delayUs) : fate}
+      <strong>{kind}</strong> {nameOf(from)} → {nameOf(to)}, {fate === 'received' ? formatTimeSpan(delayUs) : fate}
     </p>
   );
 }
 
 /** Summarises the causal past and future of the selected message. */
 function CausalitySummary() {
-  const cone = chosenCone.value;
-  const message = chosenMessage.value?.message;
+  const cone = selectedCone.value;
+  const message = selectedMessage.value?.message;
   if (message === undefined) return null;
   return (
     <p class="caused" role="status">
       <strong>{message.kind}</strong>:{' '}
       {cone === undefined ? 'the surrounding events could not be fetched; old events are discarded' : <Counts {...cone} />}
-      {isSimulated && <Meddle message={message} />}
-      <button type="button" onClick={() => void choose(undefined)} title="Esc">
+      {isSimulated && <MessageFaultButtons message={message} />}
+      <button type="button" onClick={() => void selectMessage(undefined)} title="Esc">
         Close
       </button>
     </p>
@@ -114,15 +114,15 @@ function CausalitySummary() {
 
 const Counts = ({ counts: { past, future, concurrent }, hiddenEntries: ghosts }: Cone) => (
   <>
-    <span class="past">{count(past)} events happened before it</span>, <span class="future">{count(future)} after it</span>, {count(concurrent)} are
-    concurrent
+    <span class="past">{formatCount(past)} events happened before it</span>, <span class="future">{formatCount(future)} after it</span>,{' '}
+    {formatCount(concurrent)} are concurrent
     <button
       type="button"
       aria-pressed={!ghosts}
       disabled={!ghosts && !isDrawnOnly.value}
       onClick={() => {
         isDrawnOnly.value = !isDrawnOnly.value;
-        wake();
+        requestRepaint();
       }}
     >
       Drawn messages only
@@ -144,11 +144,11 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
   let isScrubbing = false;
 
   const resizeObserver = new ResizeObserver(() => {
-    const width = drawing.resize(diagram, everybody.peek(), phone.matches);
-    strip.view = { ...strip.view, width, usPerPx: strip.view.usPerPx || usualPace(width) };
+    const width = drawing.resize(diagram, allNodes.peek(), phone.matches);
+    strip.view = { ...strip.view, width, usPerPx: strip.view.usPerPx || defaultUsPerPx(width) };
     // Force a scroll to the playhead, so that it stays visible in a smaller diagram.
     shownUs = 0;
-    wake();
+    requestRepaint();
   });
   resizeObserver.observe(diagram);
 
@@ -157,15 +157,15 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
     if (strip.view.width === 0 || atUs < 0) return;
     const isLive = playback.motion.peek() === 'live';
     const nextPace = Math.min(1, playback.speed.peek());
-    if (nextPace !== pace) strip.view = zoomed(strip.view, nextPace / pace, xOf(strip.view, atUs));
+    if (nextPace !== pace) strip.view = zoomViewport(strip.view, nextPace / pace, xOf(strip.view, atUs));
     pace = nextPace;
     // For users who prefer reduced motion, scroll only once a second.
-    const toUs = isLive && prefersStillness() ? Math.ceil(atUs / 1e6) * 1e6 : atUs;
-    if (toUs !== shownUs) strip.view = followed(strip.view, toUs, isLive);
+    const toUs = isLive && prefersReducedMotion() ? Math.ceil(atUs / 1e6) * 1e6 : atUs;
+    if (toUs !== shownUs) strip.view = followPlayhead(strip.view, toUs, isLive);
     shownUs = toUs;
     drawing.isLogical = isLogical.peek();
     drawing.isLive = isLive;
-    drawing.draw(strip.view, atUs, east(), chosenCone.peek());
+    drawing.draw(strip.view, atUs, utcOffsetMinutes(), selectedCone.peek());
   };
   const stop = everyFrame(draw);
 
@@ -184,7 +184,7 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
     isScrubbing = message === undefined && !isLogical.peek();
     if (message !== undefined) {
       playback.seek(message.sentUs + message.delayUs);
-      void choose(message);
+      void selectMessage(message);
     } else if (isScrubbing) {
       diagram.setPointerCapture(event.pointerId);
       scrub(event);
@@ -204,13 +204,13 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
   listen('wheel', (event) => {
     event.preventDefault();
     hover.value = undefined;
-    if (event.ctrlKey) strip.view = zoomed(strip.view, Math.exp(event.deltaY / 200), positionOf(event)[0]);
+    if (event.ctrlKey) strip.view = zoomViewport(strip.view, Math.exp(event.deltaY / 200), positionOf(event)[0]);
     else {
       if (playback.motion.peek() !== 'still') playback.toggle(performance.now());
       shownUs = playback.at(0);
       strip.view = { ...strip.view, fromUs: strip.view.fromUs + (event.deltaX || event.deltaY) * strip.view.usPerPx };
     }
-    wake();
+    requestRepaint();
   });
 
   return () => {

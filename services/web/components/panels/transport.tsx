@@ -1,12 +1,12 @@
 /** The playback controls: pause, step, speed, and the displayed time. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { step } from '../../input/actions.ts';
+import { stepToEvent } from '../../input/actions.ts';
 import { speeds } from '../../playback/playback.ts';
-import { east, isLecture, isPredicting, store } from '../../state/model.ts';
+import { isLecture, isPredicting, store, utcOffsetMinutes } from '../../state/model.ts';
 import { everyFrame } from '../../state/motion.ts';
-import { isChoosing, telling } from '../../stories/telling.ts';
-import { dashboardsAt } from '../../text/dashboards.ts';
+import { isStoryListOpen, storyProgress } from '../../stories/telling.ts';
+import { dashboardUrl } from '../../text/dashboards.ts';
 import * as format from '../../text/format.ts';
 import { Choice } from '../widgets/choice.tsx';
 
@@ -14,7 +14,7 @@ import { Choice } from '../widgets/choice.tsx';
 const formatSpeed = (speed: number): string => (speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}`);
 const options = speeds.map((value) => ({ value, text: formatSpeed(value) }));
 
-export function Transport() {
+export function PlaybackControls() {
   const { playback } = store;
   const isPaused = playback.motion.value === 'still';
   return (
@@ -22,14 +22,14 @@ export function Transport() {
       <button type="button" class="play" aria-pressed={isPaused} onClick={() => playback.toggle(performance.now())} title="Space">
         {isPaused ? 'Resume' : 'Pause'}
       </button>
-      <button type="button" class="sign" onClick={() => step('before')} aria-label="Previous event" title=",">
+      <button type="button" class="sign" onClick={() => stepToEvent('before')} aria-label="Previous event" title=",">
         ‹
       </button>
-      <button type="button" class="sign" onClick={() => step('after')} aria-label="Next event" title="/">
+      <button type="button" class="sign" onClick={() => stepToEvent('after')} aria-label="Next event" title="/">
         ›
       </button>
       <Choice label="Speed" options={options} chosen={playback.speed.value} choose={(speed) => playback.setSpeed(speed, performance.now())} />
-      <button type="button" aria-pressed={telling.value !== undefined} onClick={() => (isChoosing.value = true)} title="Page down">
+      <button type="button" aria-pressed={storyProgress.value !== undefined} onClick={() => (isStoryListOpen.value = true)} title="Page down">
         Stories
       </button>
       <button
@@ -61,7 +61,7 @@ function Dashboards() {
   return (
     <a
       class="dashboards"
-      href={dashboardsAt(hello.grafana, until, store.chosen.value)}
+      href={dashboardUrl(hello.grafana, until, store.chosen.value)}
       target="_blank"
       rel="noopener"
       title="The same minute in Grafana"
@@ -98,14 +98,14 @@ function PlayheadTime() {
   const { atUs, behindUs } = shown.value;
   return (
     <p class="instant">
-      <time>{atUs < 0 ? '–' : format.timeOfDay((hello.value?.wallUs ?? 0) + atUs, east())}</time>
+      <time>{atUs < 0 ? '–' : format.formatTimeOfDay((hello.value?.wallUs ?? 0) + atUs, utcOffsetMinutes())}</time>
       {store.connection.value.is === 'reconnecting' ? (
         <LastUpdate />
       ) : playback.motion.value === 'live' || behindUs < minLagUs ? (
         <span class="soft">{playback.motion.value === 'still' ? 'paused' : 'live'}</span>
       ) : (
         <button type="button" class="to-live" onClick={() => playback.toLive()} title="End">
-          {format.behind(behindUs)} behind · go live
+          {format.formatRoughDuration(behindUs)} behind · go live
         </button>
       )}
     </p>
@@ -119,5 +119,5 @@ function LastUpdate() {
     const timer = setInterval(() => (since.value = { ...since.peek(), nowMs: performance.now() }), 1_000);
     return () => clearInterval(timer);
   }, []);
-  return <span class="unheard">last update {format.behind((since.value.nowMs - since.value.lostMs) * 1_000)} ago</span>;
+  return <span class="unheard">last update {format.formatRoughDuration((since.value.nowMs - since.value.lostMs) * 1_000)} ago</span>;
 }

@@ -1,18 +1,18 @@
 /** The wait-for graph. A cycle in it is a deadlock. The lock's tree or quorum, if it has one, is drawn in the background. */
 
-import { stuckOf, waitingOf, waitsOf } from '../../analysis/waits.ts';
+import { deadlockedNodes, waitEdgesOf, waitingNodes } from '../../analysis/waits.ts';
 import { onCircle } from '../../charts/scale.ts';
 import { store } from '../../state/model.ts';
-import { outline } from '../../topology/hull.ts';
+import { hullPath } from '../../topology/hull.ts';
 import type { Point } from '../../topology/layout.ts';
 import { quorumOf, treeOf } from '../../topology/structure.ts';
 
 /** Draws the members on a circle, with an arrow from each waiting member to every member whose permission it needs. */
-export function Waits() {
+export function WaitForGraph() {
   const nodes = (store.shown.value?.nodes ?? []).filter(({ role }) => role === 'member');
-  const waits = waitsOf(nodes);
+  const waits = waitEdgesOf(nodes);
   const atUs = store.shownUs();
-  const cycle = stuckOf(nodes, (id) => store.lanes.at(id, 'wanted', atUs)?.fromUs, atUs);
+  const cycle = deadlockedNodes(nodes, (id) => store.lanes.at(id, 'wanted', atUs)?.fromUs, atUs);
   const state = store.shown.value;
   const hello = store.hello.value;
   const positionOf = (name: string): readonly [number, number] => onCircle((360 * nodes.findIndex((node) => node.name === name)) / nodes.length, 68);
@@ -28,7 +28,7 @@ export function Waits() {
         <h2 id="waits-title">
           Wait-for graph{' '}
           <span class="soft">
-            {cycle.size > 0 ? `${[...cycle].join(', ')} wait in a cycle` : waitingOf(nodes).length === 0 ? 'no node is waiting' : 'no cycle'}
+            {cycle.size > 0 ? `${[...cycle].join(', ')} wait in a cycle` : waitingNodes(nodes).length === 0 ? 'no node is waiting' : 'no cycle'}
           </span>
         </h2>
       </div>
@@ -51,7 +51,7 @@ export function Waits() {
             </marker>
           ))}
         </defs>
-        {quorum.length > 0 && <path class="quorum" d={outline(quorum.map(pointOf))} stroke-width="38" />}
+        {quorum.length > 0 && <path class="quorum" d={hullPath(quorum.map(pointOf))} stroke-width="38" />}
         {state !== undefined &&
           treeOf(state, hello).map(([a, b]) => (
             <line key={`${a} ${b}`} class="tree" x1={pointOf(a).x} y1={pointOf(a).y} x2={pointOf(b).x} y2={pointOf(b).y} />

@@ -1,12 +1,12 @@
 /** Draws the messages that are in transit at the playhead, and lists them for screen readers. Every drawn message is a real event of the history. */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { prefersStillness, store } from '../../state/model.ts';
-import { everyFrame, isSparing } from '../../state/motion.ts';
-import { count, span } from '../../text/format.ts';
+import { prefersReducedMotion, store } from '../../state/model.ts';
+import { everyFrame, isThrottled } from '../../state/motion.ts';
+import { formatCount, formatTimeSpan } from '../../text/format.ts';
 import { flightAt } from '../../topology/flight.ts';
 import type { Layout } from '../../topology/layout.ts';
-import { type Drawn, most, paintFlights, wayOf } from '../../topology/paint.ts';
+import { type DrawnMessage, maxDrawnMessages, messagePathOf, paintFlights } from '../../topology/paint.ts';
 
 /** At this playback speed or slower, messages get labels. */
 const maxLabelledSpeed = 0.05;
@@ -16,13 +16,13 @@ const lookBackUs = 1_000_000;
 const listIntervalMs = { live: 1_000, playing: 250, still: 0 } as const;
 
 interface VisibleMessages {
-  readonly drawn: readonly Drawn[];
+  readonly drawn: readonly DrawnMessage[];
   readonly atUs: number;
   /** Set if messages were omitted: how many messages of the last second the web UI received, and how many were sent. */
   readonly sample?: readonly [known: number, sent: number] | undefined;
 }
 
-export function Flights({ layout, width, height }: { readonly layout: Layout; readonly width: number; readonly height: number }) {
+export function MessageLayer({ layout, width, height }: { readonly layout: Layout; readonly width: number; readonly height: number }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const visible = useSignal<VisibleMessages>({ drawn: [], atUs: 0 });
 
@@ -42,7 +42,7 @@ export function Flights({ layout, width, height }: { readonly layout: Layout; re
       const speed = playback.speed.peek();
       const motion = playback.motion.peek();
       const isPaused = motion === 'still';
-      const drawn: Drawn[] = [];
+      const drawn: DrawnMessage[] = [];
       for (const message of messages.between(atUs - lookBackUs * Math.max(1, speed), atUs)) {
         const flight = flightAt(message, atUs, speed, isPaused);
         if (flight !== undefined) drawn.push({ message, flight });
@@ -51,11 +51,11 @@ export function Flights({ layout, width, height }: { readonly layout: Layout; re
       wasEmpty = drawn.length === 0;
       ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
       ctx.clearRect(0, 0, width, height);
-      const shown = drawn.slice(-most);
-      paintFlights(ctx, layout, prefersStillness() ? shown.map(withoutFade) : shown, speed <= maxLabelledSpeed);
+      const shown = drawn.slice(-maxDrawnMessages);
+      paintFlights(ctx, layout, prefersReducedMotion() ? shown.map(withoutFade) : shown, speed <= maxLabelledSpeed);
       const hasNewSnapshot = snapshotUs !== store.shownUs();
       snapshotUs = store.shownUs();
-      if (nowMs - listedMs < listIntervalMs[motion] || (isSparing() && !hasNewSnapshot)) return;
+      if (nowMs - listedMs < listIntervalMs[motion] || (isThrottled() && !hasNewSnapshot)) return;
       listedMs = nowMs;
       const omitted = messages.omittedBefore(atUs);
       const known = messages.between(atUs - 1e6, atUs).filter(({ sentUs }) => sentUs > atUs - 1e6).length;
@@ -68,7 +68,7 @@ export function Flights({ layout, width, height }: { readonly layout: Layout; re
       <canvas ref={canvas} class="flights" />
       {visible.value.sample !== undefined && (
         <p class="crowd">
-          showing {count(visible.value.sample[0])} of {count(visible.value.sample[1])} messages a second
+          showing {formatCount(visible.value.sample[0])} of {formatCount(visible.value.sample[1])} messages a second
         </p>
       )}
       <MessageList visible={visible.value} layout={layout} />
@@ -77,7 +77,7 @@ export function Flights({ layout, width, height }: { readonly layout: Layout; re
 }
 
 /** For users who prefer reduced motion: a message is fully visible or hidden, and does not fade. */
-const withoutFade = (drawn: Drawn): Drawn => ({ ...drawn, flight: { ...drawn.flight, opacity: 1 } });
+const withoutFade = (drawn: DrawnMessage): DrawnMessage => ({ ...drawn, flight: { ...drawn.flight, opacity: 1 } });
 
 function MessageList({ visible: { drawn, atUs }, layout }: { readonly visible: VisibleMessages; readonly layout: Layout }) {
   const nameOf = (id: number): string => store.hello.value?.cluster.find((node) => node.id === id)?.name ?? `${id}`;
@@ -85,12 +85,12 @@ function MessageList({ visible: { drawn, atUs }, layout }: { readonly visible: V
     <ul class="unseen" aria-label="Messages in transit">
       {drawn.map((item, i) => {
         const { message, flight } = item;
-        const { x, y } = wayOf(layout, item)?.at ?? {};
+        const { x, y } = messagePathOf(layout, item)?.at ?? {};
         const progress =
           flight.is === 'dot'
             ? `${Math.round(flight.progress * 100)} % of the way`
             : flight.is === 'streak'
-              ? `arrived after ${span(message.delayUs)}`
+              ? `arrived after ${formatTimeSpan(message.delayUs)}`
               : flight.is;
         // Use one text node per item and reuse the elements. The layout of this hidden list costs as much as that of everything visible.
         return (

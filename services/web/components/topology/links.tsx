@@ -1,10 +1,10 @@
 /** Draws the links between nodes. All links are faint, the links that the algorithms use are stronger, and links with faults are marked. */
 import { computed } from '@preact/signals';
 import { store } from '../../state/model.ts';
-import { outline } from '../../topology/hull.ts';
-import { between, type Layout, type Point } from '../../topology/layout.ts';
-import { type ShapedLink, shapedLinks } from '../../topology/shaped.ts';
-import { everyPair, type Pair, quorumOf, structure, treeOf } from '../../topology/structure.ts';
+import { hullPath } from '../../topology/hull.ts';
+import { type Layout, type Point, segmentBetween } from '../../topology/layout.ts';
+import { type FaultyLink, findFaultyLinks } from '../../topology/shaped.ts';
+import { algorithmLinks, everyPair, type Pair, quorumOf, treeOf } from '../../topology/structure.ts';
 
 /** Degraded links get labels only if there are at most this many. More labels would overlap. */
 const maxLabels = 3;
@@ -20,11 +20,11 @@ export function Links({ layout: { positions: places, radius } }: { readonly layo
   const state = store.shown.peek();
   if (state === undefined) return null;
   const members = state.nodes.filter(({ role }) => role === 'member');
-  const faulty = shapedLinks(state.faults, members);
-  const connects = ({ pair: [a, b] }: ShapedLink, [c, d]: Pair): boolean => (a === c && b === d) || (a === d && b === c);
+  const faulty = findFaultyLinks(state.faults, members);
+  const connects = ({ pair: [a, b] }: FaultyLink, [c, d]: Pair): boolean => (a === c && b === d) || (a === d && b === c);
   const endpointsOf = ([a, b]: Pair): readonly [Point, Point] | undefined => {
     const [from, to] = [places.get(a), places.get(b)];
-    return from && to && between(from, to, radius + 6);
+    return from && to && segmentBetween(from, to, radius + 6);
   };
   const lines = (pairs: readonly Pair[], kind: string) =>
     pairs.flatMap((pair) => {
@@ -39,9 +39,9 @@ export function Links({ layout: { positions: places, radius } }: { readonly layo
   const degraded = faulty.filter(({ is }) => is === 'worse');
   return (
     <svg class="links" aria-hidden="true" focusable="false">
-      {quorum.length > 0 && <path class="quorum" d={outline(quorum)} stroke-width={2.7 * radius} />}
+      {quorum.length > 0 && <path class="quorum" d={hullPath(quorum)} stroke-width={2.7 * radius} />}
       {lines(everyPair(members.map(({ id }) => id)), 'mesh')}
-      {lines(structure(state), 'used')}
+      {lines(algorithmLinks(state), 'used')}
       {lines(treeOf(state, hello), 'tree')}
       {faulty.map((link) => {
         const segment = endpointsOf(link.pair);
@@ -54,7 +54,7 @@ export function Links({ layout: { positions: places, radius } }: { readonly layo
 }
 
 interface FaultyLinkLineProps {
-  readonly link: ShapedLink;
+  readonly link: FaultyLink;
   readonly from: Point;
   readonly to: Point;
   readonly hasLabel: boolean;

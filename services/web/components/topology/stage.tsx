@@ -7,24 +7,24 @@
 import { computed, useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { HelloFrame, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
-import { type Standing, standingOf } from '../../analysis/standing.ts';
-import { everybody, store } from '../../state/model.ts';
+import { activityOf, type NodeActivity } from '../../analysis/standing.ts';
+import { allNodes, store } from '../../state/model.ts';
 import { sectionsAt, usePlayhead } from '../../state/use-playhead.ts';
 import { families } from '../../styles/message-style.ts';
 import { isPaused } from '../../text/faults.ts';
-import { arrange, type Layout } from '../../topology/layout.ts';
-import { Scissors } from '../operate/scissors.tsx';
+import { computeLayout, type Layout } from '../../topology/layout.ts';
+import { PartitionTool } from '../operate/scissors.tsx';
 import { ClockFace } from '../widgets/clock-face.tsx';
 import { Crown, Padlock } from '../widgets/icons.tsx';
-import { Flights } from './flights.tsx';
+import { MessageLayer } from './flights.tsx';
 import { Links } from './links.tsx';
 
-export function Stage() {
+export function Topology() {
   const host = useRef<HTMLElement>(null);
   const size = useSignal({ width: 0, height: 0, text: 14 });
   const cluster = store.hello.value?.cluster ?? [];
   const { width, height, text } = size.value;
-  const layout = useMemo(() => arrange(cluster, width, height, text), [cluster, width, height, text]);
+  const layout = useMemo(() => computeLayout(cluster, width, height, text), [cluster, width, height, text]);
 
   useLayoutEffect(() => {
     store.wantsMessages.value = true;
@@ -42,8 +42,8 @@ export function Stage() {
       {width > 0 && cluster.length > 0 && (
         <>
           <Links layout={layout} />
-          <Scissors layout={layout} />
-          <Flights layout={layout} width={width} height={height} />
+          <PartitionTool layout={layout} />
+          <MessageLayer layout={layout} width={width} height={height} />
           <ColourLegend />
           <ul class="nodes">
             {cluster.map((node) => (
@@ -73,13 +73,13 @@ interface TopologyNodeProps {
 }
 
 function TopologyNode({ node: { id, name, role }, layout: { positions: places, radius } }: TopologyNodeProps) {
-  const activity = usePlayhead((atUs) => standingOf(store.lanes, id, atUs, sectionsAt(atUs)).is, [id]);
-  const isLeader = usePlayhead((atUs) => standingOf(store.lanes, id, atUs).leads, [id]);
+  const activity = usePlayhead((atUs) => activityOf(store.lanes, id, atUs, sectionsAt(atUs)).is, [id]);
+  const isLeader = usePlayhead((atUs) => activityOf(store.lanes, id, atUs).leads, [id]);
   // Reusing the same element lets Preact skip the diff of the clock face.
   const face = useMemo(() => (role === 'ledger' ? <LedgerIcon /> : <ClockFace name={name} />), [role, name]);
   const position = places.get(id);
   if (position === undefined) return null;
-  const hue = everybody.value.find((n) => n.id === id)?.hue ?? 0;
+  const hue = allNodes.value.find((n) => n.id === id)?.hue ?? 0;
   return (
     <li class={`node ${role} hue-${hue} ${activity}`} style={{ left: `${position.x}px`, top: `${position.y - radius}px` }}>
       <button type="button" style={{ top: `${-radius}px` }} aria-pressed={store.selected.value === name} onClick={() => (store.chosen.value = name)}>
@@ -96,7 +96,7 @@ function TopologyNode({ node: { id, name, role }, layout: { positions: places, r
 }
 
 /** The status label of a node. It is a computed signal, because snapshots arrive several times a second and the label rarely changes. */
-function StatusLabel({ id, activity }: { readonly id: number; readonly activity: Standing['is'] }) {
+function StatusLabel({ id, activity }: { readonly id: number; readonly activity: NodeActivity['is'] }) {
   const labelIn = (state: StateView | undefined): string => {
     const view = state?.nodes.find((node) => node.id === id);
     return view === undefined ? '' : formatStatus(activity, view, state);
@@ -104,7 +104,7 @@ function StatusLabel({ id, activity }: { readonly id: number; readonly activity:
   return <span class="state">{useMemo(() => computed(() => labelIn(store.shown.value)), [id, activity]).value}</span>;
 }
 
-function formatStatus(activity: Standing['is'], { name, role, leader, clock }: NodeView, state: StateView | undefined): string {
+function formatStatus(activity: NodeActivity['is'], { name, role, leader, clock }: NodeView, state: StateView | undefined): string {
   if (activity === 'down' && isPaused(state, name)) return 'paused';
   if (activity !== 'idle') return statusLabels[activity];
   if (role === 'ledger') return state?.ledger?.value == null ? 'empty' : `value ${state.ledger.value}`;
@@ -113,7 +113,7 @@ function formatStatus(activity: Standing['is'], { name, role, leader, clock }: N
 }
 /** A clock that is further than this from the leader's is shown as out of sync, whatever status the node reports. */
 const outOfSyncUs = 100_000;
-const statusLabels: Readonly<Record<Exclude<Standing['is'], 'idle'>, string>> = {
+const statusLabels: Readonly<Record<Exclude<NodeActivity['is'], 'idle'>, string>> = {
   down: 'down',
   electing: 'in an election',
   inside: 'holds the lock',

@@ -1,9 +1,9 @@
 /** The Clocks view: each node's clock, its true error and its error bound. */
 import { clocks } from '../../state/model.ts';
-import { ClaimPanel } from '../panels/claim-panel.tsx';
+import { ErrorBoundPanel } from '../panels/claim-panel.tsx';
 import { ErrorPanel } from '../panels/error-panel.tsx';
 import { EventLog } from '../panels/event-log.tsx';
-import { Following } from '../panels/following.tsx';
+import { ClockTracking } from '../panels/following.tsx';
 import { ClockCard } from '../widgets/clock-card.tsx';
 import { NumbersTable } from '../widgets/numbers-table.tsx';
 
@@ -16,10 +16,10 @@ export const Clocks = () => (
     </section>
     <div class="course">
       <ErrorPanel />
-      <ClaimPanel />
+      <ErrorBoundPanel />
       <EventLog />
     </div>
-    <Following />
+    <ClockTracking />
     <NumbersTable />
   </>
 );

@@ -1,10 +1,10 @@
 /** The Elections view: the leaders over time, the last ten elections, and the messages of the last election compared with theory. */
 import { useEffect } from 'preact/hooks';
-import { replay } from '../../input/actions.ts';
-import { east, nameOf, store } from '../../state/model.ts';
+import { replaySlowly } from '../../input/actions.ts';
+import { nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
 import { useInstant } from '../../state/use-playhead.ts';
-import { count, span, term, timeOfDay } from '../../text/format.ts';
-import { Ribbons } from '../widgets/ribbons.tsx';
+import { formatCount, formatTermNumber, formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
+import { BarTimeline } from '../widgets/ribbons.tsx';
 import { Messages } from './messages.tsx';
 
 const maxElections = 10;
@@ -21,7 +21,7 @@ export function Elections() {
             Leaders <span class="soft">in the last minute; elections in amber, two leaders at once in red</span>
           </h2>
         </div>
-        <Ribbons label="Leaders in the last minute" kinds={['leads', 'election']} exclusive="leads" />
+        <BarTimeline label="Leaders in the last minute" kinds={['leads', 'election']} exclusive="leads" />
       </section>
       <div class="column">
         <RecentElections />
@@ -49,20 +49,20 @@ function RecentElections() {
           .reverse()
           .map((event) => (
             <li key={event.seq}>
-              <time>{timeOfDay(wallUs + event.trueUs, east())}</time>
+              <time>{formatTimeOfDay(wallUs + event.trueUs, utcOffsetMinutes())}</time>
               <span class="text">
                 {nameOf(event.node)} won, term {(event.term as { readonly number: number }).number}
               </span>
-              <button type="button" onClick={() => replay(event.trueUs)} aria-label={`Replay slowly: ${nameOf(event.node)} won`}>
+              <button type="button" onClick={() => replaySlowly(event.trueUs)} aria-label={`Replay slowly: ${nameOf(event.node)} won`}>
                 Replay
               </button>
             </li>
           ))}
         {wins.length === 0 && last !== null && (
           <li>
-            <time>{timeOfDay(wallUs + last.beganUs, east())}</time>
+            <time>{formatTimeOfDay(wallUs + last.beganUs, utcOffsetMinutes())}</time>
             <span class="text">
-              {last.leader ?? 'no node'} won, term {term(last.term)} <span class="soft">too old to replay</span>
+              {last.leader ?? 'no node'} won, term {formatTermNumber(last.term)} <span class="soft">too old to replay</span>
             </span>
           </li>
         )}
@@ -95,7 +95,7 @@ function MessagesBySender() {
     <section class="panel" aria-labelledby="said-title">
       <div class="panel-head">
         <h2 id="said-title">
-          Messages sent in the last election <span class="soft">duration {span(last.durationUs)}</span>
+          Messages sent in the last election <span class="soft">duration {formatTimeSpan(last.durationUs)}</span>
         </h2>
       </div>
       <table>
@@ -116,7 +116,7 @@ function MessagesBySender() {
               <th scope="row">{name}</th>
               <td>{roleOf(name)}</td>
               {kinds.map((kind) => (
-                <td key={kind}>{count(sent.filter((message) => message.from === id && message.kind === kind).length)}</td>
+                <td key={kind}>{formatCount(sent.filter((message) => message.from === id && message.kind === kind).length)}</td>
               ))}
             </tr>
           ))}

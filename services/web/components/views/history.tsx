@@ -2,15 +2,15 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
-import { why } from '../../analysis/why.ts';
+import { explainEvent } from '../../analysis/why.ts';
 import type { Message } from '../../history/messages.ts';
 import { type Row, rowsOf } from '../../history/rows.ts';
-import { choose } from '../../input/choice.ts';
-import { east, everybody, nameOf, store } from '../../state/model.ts';
-import { every } from '../../state/motion.ts';
-import { span, timeOfDay } from '../../text/format.ts';
-import { describe } from '../../text/words.ts';
-import { reasonFor } from '../panels/deeds.tsx';
+import { selectMessage } from '../../input/choice.ts';
+import { allNodes, nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
+import { everyInterval } from '../../state/motion.ts';
+import { formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
+import { toLogSentence } from '../../text/words.ts';
+import { explainWithCause } from '../panels/deeds.tsx';
 import { SaveHistory } from '../panels/save-history.tsx';
 
 const rowHeights = { phone: 44, desktop: 26 };
@@ -19,8 +19,9 @@ const overscanRows = 6;
 const refreshMs = 1_000;
 
 const formatters = {
-  event: (event: ConsoleEvent): string => describe(event, nameOf)?.text ?? why(event, { nameOf, cause: undefined, setup: null }) ?? '',
-  message: ({ to, delayUs, outcome: fate }: Message): string => `to ${nameOf(to)}, ${fate === 'received' ? `arrived after ${span(delayUs)}` : fate}`,
+  event: (event: ConsoleEvent): string => toLogSentence(event, nameOf)?.text ?? explainEvent(event, { nameOf, cause: undefined, setup: null }) ?? '',
+  message: ({ to, delayUs, outcome: fate }: Message): string =>
+    `to ${nameOf(to)}, ${fate === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : fate}`,
 };
 
 /** Rows are rebuilt whenever the playhead moves, so they are compared by key. */
@@ -45,7 +46,7 @@ export function History() {
   }
   useEffect(() => {
     store.wantsMessages.value = true;
-    return every(refreshMs, () => store.playback.motion.peek() !== 'still' && refreshRows());
+    return everyInterval(refreshMs, () => store.playback.motion.peek() !== 'still' && refreshRows());
   }, []);
   // Update at once if the playhead or a filter changes.
   useEffect(refreshRows, [text.value, node.value, withMessages.value, store.playback.moved.value]);
@@ -55,13 +56,13 @@ export function History() {
   const rowHeight = innerWidth <= 560 ? rowHeights.phone : rowHeights.desktop;
   const first = Math.max(0, Math.floor(top / rowHeight) - overscanRows);
   const last = Math.min(rows.value.length, Math.ceil((top + height) / rowHeight) + overscanRows);
-  const hueOf = (id: number): number => everybody.value.find((one) => one.id === id)?.hue ?? 0;
+  const hueOf = (id: number): number => allNodes.value.find((one) => one.id === id)?.hue ?? 0;
   const selectRow = (row: Row): void => {
     selectedRow.value = row;
     store.chosen.value = nameOf(row.node);
     store.playback.seek(row.atUs);
     // Select the message too, so that the Overview shows its causal past and future.
-    void choose(row.message);
+    void selectMessage(row.message);
   };
   return (
     <section class="panel history" aria-labelledby="history-title">
@@ -72,7 +73,7 @@ export function History() {
         <input type="search" placeholder="Filter" aria-label="Filter" value={text.value} onInput={(e) => (text.value = e.currentTarget.value)} />
         <select aria-label="Node" value={node.value} onChange={(e) => (node.value = e.currentTarget.value)}>
           <option value="">all nodes</option>
-          {everybody.value.map(({ id, name }) => (
+          {allNodes.value.map(({ id, name }) => (
             <option key={name} value={id}>
               {name}
             </option>
@@ -105,7 +106,7 @@ export function History() {
               <tr key={keyOf(row)} class={selectedRow.value !== undefined && keyOf(row) === keyOf(selectedRow.value) ? 'chosen' : ''}>
                 <td>
                   <button type="button" onClick={() => selectRow(row)} title="Move the playhead here">
-                    {timeOfDay(wallUs + row.atUs, east())}
+                    {formatTimeOfDay(wallUs + row.atUs, utcOffsetMinutes())}
                   </button>
                 </td>
                 <td class={`hue-${hueOf(row.node)}`}>{nameOf(row.node)}</td>
@@ -124,7 +125,7 @@ export function History() {
 }
 
 function Details({ row: { event, message } }: { readonly row: Row }) {
-  const reason = event === undefined ? undefined : reasonFor(event);
+  const reason = event === undefined ? undefined : explainWithCause(event);
   return (
     <aside class="details" aria-label="Selected event">
       {reason !== undefined && <p>{reason}</p>}

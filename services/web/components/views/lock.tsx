@@ -1,13 +1,13 @@
 /** The Lock view: the wait-for graph, the order and duration of critical sections, and the state of the ledger. */
 
-import { tokenWay } from '../../analysis/token-path.ts';
-import { waitingOf } from '../../analysis/waits.ts';
-import { east, everybody, nameOf, store } from '../../state/model.ts';
-import { span, timeOfDay } from '../../text/format.ts';
-import { runsOn } from '../../topology/structure.ts';
+import { tokenPathOf } from '../../analysis/token-path.ts';
+import { waitingNodes } from '../../analysis/waits.ts';
+import { allNodes, nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
+import { formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
+import { usesTopology } from '../../topology/structure.ts';
 import { MutexPanel } from '../panels/mutex-panel.tsx';
-import { Waits } from '../panels/waits.tsx';
-import { Ribbons } from '../widgets/ribbons.tsx';
+import { WaitForGraph } from '../panels/waits.tsx';
+import { BarTimeline } from '../widgets/ribbons.tsx';
 
 const maxHolders = 12;
 const lookBackUs = 60_000_000;
@@ -20,7 +20,7 @@ export const Lock = () => (
           Critical sections <span class="soft">in the last minute; pale while waiting, red if two nodes held the lock at once</span>
         </h2>
       </div>
-      <Ribbons label="Critical sections of the last minute" kinds={['wanted', 'held', 'lapsed']} exclusive="held" />
+      <BarTimeline label="Critical sections of the last minute" kinds={['wanted', 'held', 'lapsed']} exclusive="held" />
     </section>
     <div class="column">
       <MutexPanel />
@@ -28,7 +28,7 @@ export const Lock = () => (
       <Quorums />
     </div>
     <div class="column">
-      <Waits />
+      <WaitForGraph />
       <Queue />
     </div>
   </div>
@@ -37,7 +37,7 @@ export const Lock = () => (
 /** Lists the waiting members, longest wait first. */
 function Queue() {
   const atUs = store.shownUs();
-  const waiting = waitingOf(store.shown.value?.nodes ?? [])
+  const waiting = waitingNodes(store.shown.value?.nodes ?? [])
     .map(({ id, name }) => ({ name, sinceUs: store.lanes.at(id, 'wanted', atUs)?.fromUs ?? atUs }))
     .sort((a, b) => a.sinceUs - b.sinceUs);
   return (
@@ -51,7 +51,7 @@ function Queue() {
         {waiting.map(({ name, sinceUs }) => (
           <li key={name}>
             <span class="text">{name}</span>
-            <span class="soft">{span(atUs - sinceUs)}</span>
+            <span class="soft">{formatTimeSpan(atUs - sinceUs)}</span>
           </li>
         ))}
         {waiting.length === 0 && <li class="soft">No node is waiting.</li>}
@@ -65,7 +65,7 @@ function RecentHolders() {
   store.shown.value;
   const atUs = store.shownUs();
   const wallUs = store.hello.value?.wallUs ?? 0;
-  const holders = everybody.value
+  const holders = allNodes.value
     .flatMap(({ id }) => store.lanes.between(id, 'held', atUs - lookBackUs, atUs))
     .sort((a, b) => b.fromUs - a.fromUs)
     .slice(0, maxHolders);
@@ -80,8 +80,8 @@ function RecentHolders() {
         {holders.map(({ node, fromUs, label }) => (
           <li
             key={`${node} ${fromUs}`}
-            class={`hue-${everybody.value.find(({ id }) => id === node)?.hue ?? 0}`}
-            title={timeOfDay(wallUs + fromUs, east())}
+            class={`hue-${allNodes.value.find(({ id }) => id === node)?.hue ?? 0}`}
+            title={formatTimeOfDay(wallUs + fromUs, utcOffsetMinutes())}
           >
             {nameOf(node)} <span class="soft">{label}</span>
           </li>
@@ -95,7 +95,7 @@ function RecentHolders() {
 
 /** The path of the token in a token-based algorithm. The token may pass through nodes that do not enter. */
 function TokenPath({ atUs }: { readonly atUs: number }) {
-  const path = tokenWay(store.messages, atUs);
+  const path = tokenPathOf(store.messages, atUs);
   return path.length === 0 ? null : (
     <p class="soft">
       Path of the token: <strong>{path.map(nameOf).join(' → ')}</strong>
@@ -106,7 +106,7 @@ function TokenPath({ atUs }: { readonly atUs: number }) {
 /** Lists each member's quorum, if Maekawa's algorithm is running. */
 function Quorums() {
   const { quorums = {} } = store.hello.value?.structure ?? {};
-  if (!runsOn('quorums', store.shown.value)) return null;
+  if (!usesTopology('quorums', store.shown.value)) return null;
   return (
     <section class="panel" aria-labelledby="quorums-title">
       <div class="panel-head">

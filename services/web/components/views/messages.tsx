@@ -1,8 +1,8 @@
 /** Message counts by kind and outcome. For the last election, the table also shows the counts that theory predicts. */
 import type { ElectionView, VerdictView } from '../../../console/protocol/live-frames.ts';
 import { store } from '../../state/model.ts';
-import { allowed, count, term } from '../../text/format.ts';
-import { words } from './verdicts.tsx';
+import { formatCount, formatLimits, formatTermNumber } from '../../text/format.ts';
+import { verdictStyles } from './verdicts.tsx';
 
 export function Messages() {
   const last = store.shown.value?.elections.last ?? null;
@@ -18,9 +18,9 @@ export function Messages() {
       </div>
       {last === null ? null : (
         <p class="sum">
-          Last election: started by {last.initiators.join(', ')}; {last.leader ?? 'no node'} won term {term(last.term)}.{' '}
+          Last election: started by {last.initiators.join(', ')}; {last.leader ?? 'no node'} won term {formatTermNumber(last.term)}.{' '}
           <strong>
-            {count(last.delivered)} messages delivered, in theory {allowed(last.expected)}: {words[last.verdict.verdict].text}
+            {formatCount(last.delivered)} messages delivered, in theory {formatLimits(last.expected)}: {verdictStyles[last.verdict.verdict].text}
           </strong>{' '}
           {last.verdict.verdict !== 'holds' && <span class="soft">{reasonOf(last.verdict)}</span>}
         </p>
@@ -42,10 +42,10 @@ export function Messages() {
             {kinds.map(([kind, counts]) => (
               <tr key={kind} class={last?.messages[kind] === undefined ? 'soft' : ''}>
                 <th scope="row">{kind}</th>
-                <td>{count(counts.attempted)}</td>
-                <td>{count(counts.delivered)}</td>
-                <td>{count(counts.dropped)}</td>
-                <td>{count(counts.unanswered)}</td>
+                <td>{formatCount(counts.attempted)}</td>
+                <td>{formatCount(counts.delivered)}</td>
+                <td>{formatCount(counts.dropped)}</td>
+                <td>{formatCount(counts.unanswered)}</td>
                 <td>{formatDelivered(last, kind)}</td>
                 <td>{formatExpected(last, kind)}</td>
               </tr>
@@ -63,10 +63,10 @@ const reasonOf = ({ detail }: VerdictView): string => detail.split('; ').slice(1
 /** Counts delivered messages only, as the formulas do. */
 const formatDelivered = (last: ElectionView | null, kind: string): string => {
   const counted = last?.messages[kind];
-  return counted === undefined ? '' : count(counted.delivered);
+  return counted === undefined ? '' : formatCount(counted.delivered);
 };
 
 const formatExpected = (last: ElectionView | null, kind: string): string => {
   const counted = last?.messages[kind];
-  return counted === undefined ? '' : allowed(counted.expected.delivered);
+  return counted === undefined ? '' : formatLimits(counted.expected.delivered);
 };

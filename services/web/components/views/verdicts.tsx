@@ -1,26 +1,26 @@
 /** The Verdicts view: the result of checking each invariant against the history so far. */
 import type { EvidenceView } from '../../../console/protocol/live-frames.ts';
-import { east, nameOf, store } from '../../state/model.ts';
-import { shortTerms, timeOfDay } from '../../text/format.ts';
-import { rules } from '../../text/rules.ts';
-import { shapes } from '../widgets/icons.tsx';
+import { nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
+import { formatTimeOfDay, shortenTerms } from '../../text/format.ts';
+import { invariantDescriptions } from '../../text/rules.ts';
+import { statusIcons } from '../widgets/icons.tsx';
 
 /** The icon and label of each verdict, most severe first. */
-export const words = {
-  bug: { shape: shapes.bad, tone: 'bad', text: 'bug' },
-  'expected-violation': { shape: shapes.warn, tone: 'warn', text: 'violated, as expected' },
-  'at-risk': { shape: shapes.warn, tone: 'warn', text: 'at risk' },
-  inconclusive: { shape: shapes.plain, tone: 'plain', text: 'inconclusive' },
-  holds: { shape: shapes.good, tone: 'good', text: 'holds' },
+export const verdictStyles = {
+  bug: { shape: statusIcons.bad, tone: 'bad', text: 'bug' },
+  'expected-violation': { shape: statusIcons.warn, tone: 'warn', text: 'violated, as expected' },
+  'at-risk': { shape: statusIcons.warn, tone: 'warn', text: 'at risk' },
+  inconclusive: { shape: statusIcons.plain, tone: 'plain', text: 'inconclusive' },
+  holds: { shape: statusIcons.good, tone: 'good', text: 'holds' },
 } as const;
 
-function summariseVerdicts(verdicts: readonly (keyof typeof words)[]): string {
+function summariseVerdicts(verdicts: readonly (keyof typeof verdictStyles)[]): string {
   const holding = verdicts.filter((verdict) => verdict === 'holds').length;
   if (holding < verdicts.length) return `${holding} of ${verdicts.length} invariants hold, checked against the recorded history`;
   return holding === 0 ? 'checked against the recorded history' : `all ${holding} invariants hold, checked against the recorded history`;
 }
 
-const severityOrder = Object.keys(words);
+const severityOrder = Object.keys(verdictStyles);
 
 /** Moves the playhead to an event of the evidence, and selects its node. */
 function showEvidence({ node, trueUs }: EvidenceView): void {
@@ -40,22 +40,22 @@ export function Verdicts() {
       </div>
       <ul>
         {verdicts.map(({ rule, verdict, detail, evidence = [] }) => {
-          const { shape: Shape, tone, text } = words[verdict];
+          const { shape: Shape, tone, text } = verdictStyles[verdict];
           return (
             <li key={rule} class={tone}>
               <Shape />
               <strong>{rule}</strong> <span class="word">{text}</span>
-              {Object.hasOwn(rules, rule) && (
+              {Object.hasOwn(invariantDescriptions, rule) && (
                 <span class="demands">
-                  {rules[rule]?.statement} <span class="soft">{rules[rule]?.source}</span>
+                  {invariantDescriptions[rule]?.statement} <span class="soft">{invariantDescriptions[rule]?.source}</span>
                 </span>
               )}
-              {detail !== '' && <span class="detail">{shortTerms(detail)}</span>}
+              {detail !== '' && <span class="detail">{shortenTerms(detail)}</span>}
               {evidence.length > 0 && (
                 <span class="evidence">
                   {evidence.map((item) => (
                     <button key={`${item.node} ${item.incarnation} ${item.seq} ${item.kind}`} type="button" onClick={() => showEvidence(item)}>
-                      {nameOf(item.node)}: {item.kind} <span class="soft">{timeOfDay(wallUs + item.trueUs, east())}</span>
+                      {nameOf(item.node)}: {item.kind} <span class="soft">{formatTimeOfDay(wallUs + item.trueUs, utcOffsetMinutes())}</span>
                     </button>
                   ))}
                 </span>

@@ -5,7 +5,7 @@ import { store, strip } from '../../state/model.ts';
 import { everyFrame } from '../../state/motion.ts';
 import './ahead.css';
 
-export function Ahead() {
+export function FutureMask() {
   const cover = useRef<HTMLDivElement>(null);
   useEffect(
     () =>

@@ -10,7 +10,7 @@ interface FormDialogProps {
   readonly children: ComponentChildren;
 }
 
-export function Ask({ title, submitLabel, submit, onClose, children }: FormDialogProps) {
+export function FormDialog({ title, submitLabel, submit, onClose, children }: FormDialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => dialog.current?.showModal(), []);
   return (

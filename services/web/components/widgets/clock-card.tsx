@@ -1,11 +1,11 @@
 /** The card of one node in the Clocks view: its clock, its true error and its error bound. */
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
 import { isLeading } from '../../analysis/standing.ts';
-import { east, store } from '../../state/model.ts';
+import { store, utcOffsetMinutes } from '../../state/model.ts';
 import * as format from '../../text/format.ts';
 import { ClockFace } from './clock-face.tsx';
 import { ClockFacts } from './clock-facts.tsx';
-import { Crown, Padlock, shapes } from './icons.tsx';
+import { Crown, Padlock, statusIcons } from './icons.tsx';
 
 interface CardNode {
   readonly id: number;
@@ -15,11 +15,11 @@ interface CardNode {
 }
 
 const statuses = {
-  synchronized: { shape: shapes.good, tone: 'good' },
-  'catching-up': { shape: shapes.warn, tone: 'warn' },
-  'free-running': { shape: shapes.warn, tone: 'warn' },
-  disrupted: { shape: shapes.bad, tone: 'bad' },
-  unknown: { shape: shapes.plain, tone: 'plain' },
+  synchronized: { shape: statusIcons.good, tone: 'good' },
+  'catching-up': { shape: statusIcons.warn, tone: 'warn' },
+  'free-running': { shape: statusIcons.warn, tone: 'warn' },
+  disrupted: { shape: statusIcons.bad, tone: 'bad' },
+  unknown: { shape: statusIcons.plain, tone: 'plain' },
 } as const;
 
 export function ClockCard({ node, digit }: { readonly node: CardNode; readonly digit: number | undefined }) {
@@ -64,14 +64,14 @@ export function ClockCard({ node, digit }: { readonly node: CardNode; readonly d
 /** All readings in a snapshot are for the same true time, so the clocks can be compared. */
 function formatReading({ clock }: NodeView): string {
   const wallUs = store.hello.peek()?.wallUs;
-  return clock.clockUs === null || wallUs === undefined ? '–' : format.timeOfDay(wallUs + clock.clockUs, east());
+  return clock.clockUs === null || wallUs === undefined ? '–' : format.formatTimeOfDay(wallUs + clock.clockUs, utcOffsetMinutes());
 }
 
 function SyncBadge({ view, up }: { readonly view: NodeView | undefined; readonly up: boolean }) {
   if (view !== undefined && !up)
     return (
       <p class="standing gone">
-        <shapes.gone />
+        <statusIcons.gone />
         down
       </p>
     );

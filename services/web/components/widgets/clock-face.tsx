@@ -7,10 +7,10 @@
  * The SVG is rendered once. The shared animation loop then sets the attributes of the moving parts directly, without Preact.
  */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { angle, arc, onCircle } from '../../charts/scale.ts';
-import { east, prefersStillness, store } from '../../state/model.ts';
+import { arcPath, gaugeAngle, onCircle } from '../../charts/scale.ts';
+import { prefersReducedMotion, store, utcOffsetMinutes } from '../../state/model.ts';
 import { everyFrame } from '../../state/motion.ts';
-import { inDay } from '../../text/format.ts';
+import { sinceMidnightUs } from '../../text/format.ts';
 
 const gaugeRadius = 90;
 const formatPoint = (degrees: number, radius: number): string =>
@@ -23,7 +23,7 @@ const radialLines = (lines: readonly (readonly [degrees: number, from: number, t
 /** Returns a triangle outside the gauge that points at it. */
 const triangle = (degrees: number): string =>
   `M${formatPoint(degrees, gaugeRadius + 11)}L${formatPoint(degrees - 3, gaugeRadius + 21)}L${formatPoint(degrees + 3, gaugeRadius + 21)}Z`;
-const gaugeMarks = (errorsUs: readonly number[]): string => radialLines(errorsUs.map((us) => [angle(us), gaugeRadius - 4, gaugeRadius + 4]));
+const gaugeMarks = (errorsUs: readonly number[]): string => radialLines(errorsUs.map((us) => [gaugeAngle(us), gaugeRadius - 4, gaugeRadius + 4]));
 const marks = gaugeMarks([-100_000, -10_000, -1_000, 1_000, 10_000, 100_000]);
 const zero = gaugeMarks([0]);
 const hours = radialLines(Array.from({ length: 12 }, (_, hour) => [hour * 30, hour % 3 === 0 ? 60 : 65, 70]));
@@ -34,7 +34,7 @@ export function ClockFace({ name }: { readonly name: string }) {
   useLayoutEffect(() => (svg.current === null ? undefined : animate(svg.current, name)), [name]);
   return (
     <svg ref={svg} class="face" viewBox="-112 -112 224 212" aria-hidden="true" focusable="false">
-      <path class="track" d={arc(-150, 150, gaugeRadius)} />
+      <path class="track" d={arcPath(-150, 150, gaugeRadius)} />
       <path class="mark" d={marks} />
       <path class="mark zero" d={zero} />
       <path class="band" />
@@ -63,7 +63,7 @@ const tickFraction = 0.14;
 function secondHandPosition(seconds: number, frameMs: number): number {
   const whole = Math.floor(seconds);
   const left = Math.max(0, 1 - (seconds - whole) / tickFraction);
-  return prefersStillness() || frameMs > 500 * tickFraction ? whole : whole - 2.2 * left ** 3 + 1.2 * left ** 2;
+  return prefersReducedMotion() || frameMs > 500 * tickFraction ? whole : whole - 2.2 * left ** 3 + 1.2 * left ** 2;
 }
 
 /** Angles are rounded to this step, in degrees. A smaller change moves nothing by half a pixel, so it is not worth a redraw. */
@@ -94,7 +94,7 @@ function animate(svg: SVGSVGElement, name: string): () => void {
   // Parts that rarely move get a new path, not a transform. Each transformed element costs the browser time in every frame.
   const drawHand = (part: Part, degrees: number, from: number, to: number): void => set(part, 'd', radialLines([[roundAngle(degrees), from, to]]));
   const drawArc = (part: Part, from: number, to: number, step?: number): void =>
-    set(part, 'd', arc(roundAngle(from, step), roundAngle(to, step), gaugeRadius));
+    set(part, 'd', arcPath(roundAngle(from, step), roundAngle(to, step), gaugeRadius));
   let needleAngle: number | undefined;
   let lastFrameMs = 0;
   let atRest: { readonly view: unknown; readonly second: number } | undefined;
@@ -116,7 +116,7 @@ function animate(svg: SVGSVGElement, name: string): () => void {
       needleAngle = undefined;
       return;
     }
-    const seconds = inDay(wallUs + atUs + errorUs, east()) / 1e6;
+    const seconds = sinceMidnightUs(wallUs + atUs + errorUs, utcOffsetMinutes()) / 1e6;
     const second = Math.floor(seconds);
     const isBetweenTicks = seconds - second >= tickFraction;
     // Between ticks nothing moves, unless there is a new snapshot or the needle has not reached its target.
@@ -125,14 +125,14 @@ function animate(svg: SVGSVGElement, name: string): () => void {
     drawHand('minute', ((second / 60) % 60) * 6, -10, 58);
     drawHand('hour', ((second / 3600) % 12) * 30, -8, 38);
 
-    const target = angle(errorUs);
-    needleAngle = needleAngle === undefined || prefersStillness() ? target : target + (needleAngle - target) * Math.exp(-elapsedMs / glideMs);
+    const target = gaugeAngle(errorUs);
+    needleAngle = needleAngle === undefined || prefersReducedMotion() ? target : target + (needleAngle - target) * Math.exp(-elapsedMs / glideMs);
     drawHand('needle', needleAngle, gaugeRadius - 11, gaugeRadius + 11);
     drawArc('error', Math.min(0, needleAngle), Math.max(0, needleAngle));
     if (offsetUs !== null && boundUs !== null) {
-      drawArc('band', angle(errorUs + offsetUs - boundUs), angle(errorUs + offsetUs + boundUs), bandAngleStep);
+      drawArc('band', gaugeAngle(errorUs + offsetUs - boundUs), gaugeAngle(errorUs + offsetUs + boundUs), bandAngleStep);
     }
-    if (trueOffsetUs !== null) set('leader-mark', 'd', triangle(roundAngle(angle(errorUs + trueOffsetUs))));
+    if (trueOffsetUs !== null) set('leader-mark', 'd', triangle(roundAngle(gaugeAngle(errorUs + trueOffsetUs))));
     atRest = isBetweenTicks && Math.abs(target - needleAngle) < angleStep / 4 ? { view, second } : undefined;
   });
 }

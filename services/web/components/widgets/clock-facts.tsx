@@ -9,19 +9,19 @@ export function ClockFacts({ view, children }: { readonly view: NodeView | undef
   return (
     <dl>
       <Fact term="error" tooltip="This clock minus true time. Positive: it is ahead." strong>
-        {format.signed(clock?.errorUs)}
+        {format.formatSigned(clock?.errorUs)}
       </Fact>
       <Fact term="offset" tooltip="The leader’s clock minus this one, as this node estimates it. Positive: the leader is ahead.">
-        {format.signed(clock?.offsetUs)}
+        {format.formatSigned(clock?.offsetUs)}
       </Fact>
       <Fact term="true offset" tooltip="The actual value of the offset. No node knows it.">
-        {format.signed(clock?.trueOffsetUs)}
+        {format.formatSigned(clock?.trueOffsetUs)}
       </Fact>
       <Fact term="bound" tooltip="The maximum error of the offset, according to this node.">
-        {format.bound(clock?.boundUs)}
+        {format.formatErrorBound(clock?.boundUs)}
       </Fact>
       <Fact term="drift" tooltip="The rate error of the uncorrected clock. Positive: it runs fast.">
-        {format.ppm(clock?.driftPpm)}
+        {format.formatPpm(clock?.driftPpm)}
       </Fact>
       {children}
     </dl>

@@ -2,13 +2,13 @@
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { store } from '../../state/model.ts';
-import { lineFor } from '../../text/commands.ts';
+import { shellCommandFor } from '../../text/commands.ts';
 
-export function CopyLine({ node, up }: { readonly node: string; readonly up: boolean }) {
+export function CopyCommand({ node, up }: { readonly node: string; readonly up: boolean }) {
   const code = useRef<HTMLElement>(null);
   const copied = useSignal('');
   const runtime = store.hello.value?.world ?? 'processes';
-  const command = lineFor(runtime, up ? 'kill' : 'restart', node);
+  const command = shellCommandFor(runtime, up ? 'kill' : 'restart', node);
 
   async function copy(): Promise<void> {
     // The Clipboard API is available only on loopback or over TLS. Without it, select the text instead.

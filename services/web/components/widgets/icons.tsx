@@ -21,7 +21,7 @@ export const Padlock = () => (
   </Icon>
 );
 
-export const shapes = {
+export const statusIcons = {
   /** A filled disc with a tick: OK. */
   good: () => (
     <Icon name="good">

@@ -3,14 +3,14 @@ import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { clocks, store } from '../../state/model.ts';
-import { every } from '../../state/motion.ts';
+import { everyInterval } from '../../state/motion.ts';
 import * as format from '../../text/format.ts';
 
 export function NumbersTable() {
   const state = useSignal<StateView | undefined>(store.shown.peek());
   useEffect(
     () =>
-      every(1_000, () => {
+      everyInterval(1_000, () => {
         state.value = store.shown.peek();
       }),
     [],
@@ -42,10 +42,10 @@ export function NumbersTable() {
               return (
                 <tr key={name}>
                   <th scope="row">{name}</th>
-                  <td>{format.signed(clock?.errorUs)}</td>
-                  <td>{format.signed(clock?.offsetUs)}</td>
-                  <td>{format.signed(clock?.trueOffsetUs)}</td>
-                  <td>{format.bound(clock?.boundUs)}</td>
+                  <td>{format.formatSigned(clock?.errorUs)}</td>
+                  <td>{format.formatSigned(clock?.offsetUs)}</td>
+                  <td>{format.formatSigned(clock?.trueOffsetUs)}</td>
+                  <td>{format.formatErrorBound(clock?.boundUs)}</td>
                   <td>{clock?.status ?? 'down'}</td>
                 </tr>
               );

@@ -2,9 +2,9 @@
 
 import { overlapsOf } from '../../analysis/overlaps.ts';
 import type { BarKind } from '../../history/lanes.ts';
-import { east, everybody, store } from '../../state/model.ts';
+import { allNodes, store, utcOffsetMinutes } from '../../state/model.ts';
 import { useInstant } from '../../state/use-playhead.ts';
-import { timeOfDay } from '../../text/format.ts';
+import { formatTimeOfDay } from '../../text/format.ts';
 
 const windowUs = 60_000_000;
 
@@ -15,7 +15,7 @@ interface BarTimelineProps {
   readonly exclusive: BarKind;
 }
 
-export function Ribbons({ label, kinds, exclusive }: BarTimelineProps) {
+export function BarTimeline({ label, kinds, exclusive }: BarTimelineProps) {
   const toUs = useInstant();
   const fromUs = toUs - windowUs;
   const toPercent = (us: number): number => (100 * (Math.min(toUs, Math.max(fromUs, us)) - fromUs)) / windowUs;
@@ -26,7 +26,7 @@ export function Ribbons({ label, kinds, exclusive }: BarTimelineProps) {
     height: 8,
   });
   const wallUs = store.hello.value?.wallUs ?? 0;
-  const members = everybody.value.filter(({ role }) => role === 'member');
+  const members = allNodes.value.filter(({ role }) => role === 'member');
   const lanes = members.map(({ id }) => kinds.flatMap((kind) => store.lanes.between(id, kind, fromUs, toUs)));
   const exclusiveBars = lanes.flat().filter(({ kind }) => kind === exclusive);
   return (
@@ -38,7 +38,7 @@ export function Ribbons({ label, kinds, exclusive }: BarTimelineProps) {
             {lanes[i]?.map((bar) => (
               <g key={`${bar.kind} ${bar.fromUs}`}>
                 <rect class={bar.kind} {...rectOf(bar)}>
-                  <title>{`${timeOfDay(wallUs + bar.fromUs, east())} ${bar.label}`}</title>
+                  <title>{`${formatTimeOfDay(wallUs + bar.fromUs, utcOffsetMinutes())} ${bar.label}`}</title>
                 </rect>
                 {bar.kind === exclusive &&
                   overlapsOf(bar, exclusiveBars).map((overlap) => <rect key={overlap.fromUs} class="overlap" {...rectOf(overlap)} />)}
@@ -50,7 +50,7 @@ export function Ribbons({ label, kinds, exclusive }: BarTimelineProps) {
       <figcaption>
         <span>−60 s</span>
         <span>−30 s</span>
-        <span>{timeOfDay(wallUs + toUs, east()).slice(0, 8)}</span>
+        <span>{formatTimeOfDay(wallUs + toUs, utcOffsetMinutes()).slice(0, 8)}</span>
       </figcaption>
     </figure>
   );

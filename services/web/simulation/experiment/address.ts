@@ -14,31 +14,31 @@ export interface Provenance {
   readonly digest?: string | undefined;
 }
 
-export interface Shared extends Experiment {
+export interface SharedRun extends Experiment {
   readonly recorded?: Provenance | undefined;
 }
 
-export type SharedRead = { readonly ok: true; readonly shared: Shared } | { readonly ok: false; readonly error: string };
+export type SharedRunResult = { readonly ok: true; readonly shared: SharedRun } | { readonly ok: false; readonly error: string };
 
 /** Some messengers cut off longer URLs, so a longer run is shared as a file. */
-export const longestAddress = 2_000;
+export const maxUrlLength = 2_000;
 /** The only release that wrote format version 1. */
 const releaseOfVersion1 = '0.1.0';
 
-const damaged: SharedRead = { ok: false, error: 'This URL holds no run that Lockstep can read. It may have been cut off: copy all of it.' };
+const damaged: SharedRunResult = { ok: false, error: 'This URL holds no run that Lockstep can read. It may have been cut off: copy all of it.' };
 
 const tooLong = `this run is longer than ${groupDigits(maxRunLength)} characters, the limit for a run.`;
-const refuseUrl = (error: string): SharedRead => ({ ok: false, error: `Cannot open this URL: ${error}` });
+const refuseUrl = (error: string): SharedRunResult => ({ ok: false, error: `Cannot open this URL: ${error}` });
 
 /** Returns the value of `run=` in a URL. */
-export async function packed(shared: Shared): Promise<string> {
+export async function encodeSharedRun(shared: SharedRun): Promise<string> {
   const compressed = new Blob([JSON.stringify(shared)]).stream().pipeThrough(new CompressionStream('deflate-raw'));
   const bytes = new Uint8Array(await new Response(compressed).arrayBuffer());
   const text = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   return `${savedRunFormat.version}.${text.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')}`;
 }
 
-export async function unpacked(text: string): Promise<SharedRead> {
+export async function decodeSharedRun(text: string): Promise<SharedRunResult> {
   const [, digits, body = ''] = /^(\d+)\.(.*)$/s.exec(text) ?? [];
   if (digits === undefined) return damaged;
   const error = versionError(savedRunFormat, Number(digits));
@@ -68,7 +68,7 @@ async function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<string | undefin
   return undefined;
 }
 
-function limitError(shared: Shared): string | undefined {
+function limitError(shared: SharedRun): string | undefined {
   const { scenario, edits } = shared;
   const nodes = typeof scenario === 'object' && Array.isArray(scenario.nodes) ? scenario.nodes.length : 0;
   if (nodes > maxRunNodes) return `this run has ${groupDigits(nodes)} nodes, and the limit is ${maxRunNodes}.`;
@@ -76,13 +76,13 @@ function limitError(shared: Shared): string | undefined {
   return isNestedTooDeeply(shared) ? `this run is nested more than ${maxNesting} levels deep.` : undefined;
 }
 
-export const writeSavedRun = (shared: Shared): string => JSON.stringify({ format: savedRunFormat.id, version: savedRunFormat.version, ...shared });
+export const writeSavedRun = (shared: SharedRun): string => JSON.stringify({ format: savedRunFormat.id, version: savedRunFormat.version, ...shared });
 
 /** Distinguishes a saved run that is too long to parse from a history. */
 const startOfSavedRun = /^\s*\{\s*"(?:format"\s*:\s*"lockstep-run|scenario|edits)"/;
 
 /** `undefined` if the text is not a saved run at all: it may be a history. */
-export function readSavedRun(text: string, source: string): SharedRead | undefined {
+export function readSavedRun(text: string, source: string): SharedRunResult | undefined {
   if (text.length > maxRunLength) return startOfSavedRun.test(text.slice(0, 200)) ? { ok: false, error: `${source}: ${tooLong}` } : undefined;
   const value = parseJson(text) as { readonly format?: unknown; readonly version?: unknown } | null | undefined;
   const isMarked = value?.format === savedRunFormat.id;
@@ -97,15 +97,15 @@ export function readSavedRun(text: string, source: string): SharedRead | undefin
 }
 
 /** A version 1 digest also covered the English text of events, so it cannot be compared with today's and is dropped. */
-function migrate(value: unknown, version: number): Shared | undefined {
+function migrate(value: unknown, version: number): SharedRun | undefined {
   if (!isExperiment(value)) return undefined;
   const { scenario, seed, instead, edits, recorded } = value;
   const provenance = version === 1 ? { release: releaseOfVersion1 } : typeof recorded?.release === 'string' ? recorded : undefined;
   return { scenario, ...(seed === undefined ? {} : { seed }), ...(instead && { instead }), edits, ...(provenance && { recorded: provenance }) };
 }
 
-function isExperiment(value: unknown): value is Shared {
-  const { scenario, edits } = (value ?? {}) as Partial<Shared>;
+function isExperiment(value: unknown): value is SharedRun {
+  const { scenario, edits } = (value ?? {}) as Partial<SharedRun>;
   const hasScenario = typeof scenario === 'string' || (typeof scenario === 'object' && scenario !== null);
   return hasScenario && Array.isArray(edits) && edits.every((line) => typeof line === 'string');
 }

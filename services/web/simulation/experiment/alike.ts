@@ -8,7 +8,10 @@ const thinkMs = 2_000;
 const timelineCommands: readonly string[] = ['nemesis', 'profile', 'scenario'];
 
 /** Copies the nodes, their current clocks and the algorithms. The active faults start at 3 s. */
-export function alike({ cluster }: Pick<HelloFrame, 'cluster'>, { nodes, setup, faults }: Pick<StateView, 'nodes' | 'setup' | 'faults'>): Experiment {
+export function experimentFromLiveCluster(
+  { cluster }: Pick<HelloFrame, 'cluster'>,
+  { nodes, setup, faults }: Pick<StateView, 'nodes' | 'setup' | 'faults'>,
+): Experiment {
   const clockOf = (name: string) => nodes.find((node) => node.name === name)?.clock;
   const { clock, election, mode, mutex } = setup ?? {};
   return {

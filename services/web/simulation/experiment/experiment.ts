@@ -4,17 +4,17 @@
  * An edit is a timeline line, such as `3s kill master`. One form exists only here, for a single message: `3204113us drop bully.ok kmc:mit 3112us`
  * drops the message that was sent at 3204113 µs and would have taken 3112 µs.
  */
-import type { Intervene } from '../../../../shared/faults/links.ts';
+import type { OutcomeOverride } from '../../../../shared/faults/links.ts';
 import { parseSwitch } from '../../../../shared/node/switching.ts';
 import type { Choice, Node } from '../../../../shared/node.ts';
-import type { Deed, Scenario } from '../../../../shared/scenario/scenario.ts';
+import type { Scenario, TimelineEntry } from '../../../../shared/scenario/scenario.ts';
 import { parseTimelineLine } from '../../../../shared/scenario/timeline.ts';
 import { type Duration, later, parseDuration, type TrueTime } from '../../../../shared/time.ts';
-import { type Setup, scenarioOf } from './setup.ts';
+import { type CustomCluster, scenarioOf } from './setup.ts';
 
 export interface Experiment {
   /** The name of a built-in scenario, or a custom cluster. */
-  readonly scenario: string | Setup;
+  readonly scenario: string | CustomCluster;
   readonly seed?: number | undefined;
   /** Settings that override the scenario's from the start of the run. */
   readonly instead?: Partial<Choice> & { readonly fencing?: boolean };
@@ -27,7 +27,7 @@ export interface LeaderCommand {
   readonly command: Node['command'];
 }
 
-export interface Prepared {
+export interface PreparedExperiment {
   readonly ok: true;
   /** The scenario without the edits. */
   readonly scenario: Scenario;
@@ -38,12 +38,15 @@ type Invalid = { readonly ok: false; readonly errors: readonly string[] };
 const invalid = (...errors: readonly string[]): Invalid => ({ ok: false, errors });
 
 /** Resolves the scenario and parses the edits. `scenarios` are the built-in scenarios that the experiment may name. */
-export function prepared({ scenario: requested, seed, instead = {}, edits }: Experiment, scenarios: readonly Scenario[]): Prepared | Invalid {
+export function prepareExperiment(
+  { scenario: requested, seed, instead = {}, edits }: Experiment,
+  scenarios: readonly Scenario[],
+): PreparedExperiment | Invalid {
   const found =
     typeof requested === 'string' ? (scenarios.find(({ name }) => name === requested) ?? `unknown scenario: ${requested}`) : scenarioOf(requested);
   if (typeof found === 'string') return invalid(found);
   const scenario = applyOverrides(found, instead, seed);
-  const parsedEdits = edits.map((line) => editOf(line, scenario));
+  const parsedEdits = edits.map((line) => parseEdit(line, scenario));
   const errors = parsedEdits.filter((edit) => typeof edit === 'string');
   if (errors.length > 0) return invalid(...errors);
   const isUnchanged = edits.length === 0 && Object.keys(instead).length === 0;
@@ -56,8 +59,8 @@ export function prepared({ scenario: requested, seed, instead = {}, edits }: Exp
 }
 
 /** Returns the simulator hook that applies faults to single messages. The caller may add to `faults` later. */
-export const interventions =
-  (faults: readonly Frame[]): Intervene =>
+export const createMessageHook =
+  (faults: readonly MessageFault[]): OutcomeOverride =>
   (packet, now, outcome) => {
     const [arrives] = typeof outcome === 'string' ? [] : outcome;
     const fault = faults.find(
@@ -92,7 +95,7 @@ function applyOverrides(
 }
 
 /** A fault for one message. */
-export interface Frame {
+export interface MessageFault {
   readonly sent: TrueTime;
   readonly action: 'drop' | 'delay' | 'duplicate';
   readonly kind: string;
@@ -102,13 +105,16 @@ export interface Frame {
   /** The extra delay of the message, or of its duplicate. */
   readonly extraDelay: Duration;
 }
-export type Edit = { readonly messageFault: Frame } | { readonly entries: readonly Deed[] } | { readonly leaderCommand: LeaderCommand };
+export type Edit =
+  | { readonly messageFault: MessageFault }
+  | { readonly entries: readonly TimelineEntry[] }
+  | { readonly leaderCommand: LeaderCommand };
 
 const messageFaultPattern = /^(\S+) (drop|delay|duplicate) ([\w-]+\.[\w-]+) ([\w-]+):([\w-]+) (\S+)(?: (\S+))?$/;
 const defaultDelay = '100ms';
 
 /** Returns the edit, or an error message. */
-export function editOf(line: string, scenario: Scenario): Edit | string {
+export function parseEdit(line: string, scenario: Scenario): Edit | string {
   const frame = messageFaultPattern.exec(line);
   if (frame !== null) return parseMessageFault(line, frame, scenario);
   const [when = '', command, ...args] = line.split(' ');
@@ -131,6 +137,6 @@ function parseMessageFault(
   if (sent === undefined || latency === undefined || extraDelay === undefined || sender === undefined || receiver === undefined)
     return `${line}: there is no such message`;
   return {
-    messageFault: { sent: sent as number as TrueTime, action: does as Frame['action'], kind, from: sender, to: receiver, latency, extraDelay },
+    messageFault: { sent: sent as number as TrueTime, action: does as MessageFault['action'], kind, from: sender, to: receiver, latency, extraDelay },
   };
 }

@@ -5,20 +5,20 @@ import type { Experiment } from './experiment.ts';
  * A token ring over slow links, so that slow playback nearly always shows a message in flight. With this seed, the first 30 s of playback have no gap
  * of 0.2 s without a message.
  */
-export const front: Experiment = {
+export const landingExperiment: Experiment = {
   scenario: { nodes: 5, thinkMs: 2_000, delay: 'uniform:20ms:60ms' },
   seed: 15,
   instead: { mutex: 'token-ring' },
   edits: [],
 };
 /** At this time a leader exists and has just asked the other nodes for their clocks. */
-export const beginsUs = 1_002_000;
+export const landingStartUs = 1_002_000;
 /** Slow enough to follow a message with the eye. */
-export const slow = 0.05;
+export const landingSpeed = 0.05;
 
 /** The seconds of playback that are computed before anything is shown. The rest of the run is computed meanwhile. */
 const bufferS = 0.3;
 /** After this time, most messages in flight have been delivered or dropped. */
 const minLookaheadUs = 60_000;
 /** Returns the time up to which a run must be computed in order to show `showUs`. */
-export const neededUs = (showUs: number, speed: number): number => showUs + Math.max(minLookaheadUs, 1e6 * bufferS * Math.min(1, speed));
+export const requiredUntilUs = (showUs: number, speed: number): number => showUs + Math.max(minLookaheadUs, 1e6 * bufferS * Math.min(1, speed));

@@ -4,18 +4,18 @@
  */
 
 import type { ConsoleEvent, StateView } from '../../../console/protocol/live-frames.ts';
-import { algorithm, senderOf } from '../../text/algorithms.ts';
-import { span } from '../../text/format.ts';
-import type { Outcome } from './outcome.ts';
+import { findAlgorithm, senderOf } from '../../text/algorithms.ts';
+import { formatTimeSpan } from '../../text/format.ts';
+import type { RunResult } from './outcome.ts';
 
-export interface Seen {
-  readonly outcome: Outcome;
+export interface GuidedRunResult {
+  readonly outcome: RunResult;
   /** One state for every 100 ms. */
   readonly states: readonly StateView[];
   readonly events: readonly ConsoleEvent[];
 }
 
-export interface Station {
+export interface GuideStep {
   readonly text: string;
   readonly matches: (event: ConsoleEvent, nameOf: (id: number) => string) => boolean;
 }
@@ -28,19 +28,22 @@ export interface Guide {
   readonly question: string;
   readonly options: readonly string[];
   /** Returns the option that the run shows (or another answer, if none fits), and the reason. */
-  readonly answer: (result: Seen) => { readonly is: string; readonly because: string };
-  readonly steps: readonly Station[];
+  readonly answer: (result: GuidedRunResult) => { readonly is: string; readonly because: string };
+  readonly steps: readonly GuideStep[];
 }
 
 const matchEvent =
-  (wanted: string, nodeName?: string, extraCheck: (event: ConsoleEvent) => boolean = () => true): Station['matches'] =>
+  (wanted: string, nodeName?: string, extraCheck: (event: ConsoleEvent) => boolean = () => true): GuideStep['matches'] =>
   (event, nameOf) =>
     event.kind === wanted && (nodeName === undefined || nameOf(event.node) === nodeName) && extraCheck(event);
 const isWinner = (event: ConsoleEvent): boolean => event.leader === event.node;
 const clockOf = (state: StateView | undefined, name: string) => state?.nodes.find((node) => node.name === name)?.clock;
 /** Counts the delivered messages of one algorithm. */
-const countDelivered = ({ outcome }: Seen, name: string): number =>
-  Object.entries(outcome.figures.messages).reduce((sum, [messageKind, count]) => sum + (senderOf(messageKind) === algorithm(name) ? count : 0), 0);
+const countDelivered = ({ outcome }: GuidedRunResult, name: string): number =>
+  Object.entries(outcome.figures.messages).reduce(
+    (sum, [messageKind, count]) => sum + (senderOf(messageKind) === findAlgorithm(name) ? count : 0),
+    0,
+  );
 
 export const guides: readonly Guide[] = [
   {
@@ -53,7 +56,10 @@ export const guides: readonly Guide[] = [
       const bounds = states.map((state) => clockOf(state, 'mobile')?.boundUs ?? null);
       const [first, widest] = [bounds.find((bound) => bound !== null), Math.max(...bounds.map((bound) => bound ?? 0))];
       const is = bounds.at(-1) === null ? 'no bound' : (bounds.at(-1) ?? 0) > (first ?? 0) ? 'a wider bound' : 'the same bound';
-      return { is, because: `The bound grew from ${span(first ?? 0)} to ${span(widest)}, and it always contained the true offset.` };
+      return {
+        is,
+        because: `The bound grew from ${formatTimeSpan(first ?? 0)} to ${formatTimeSpan(widest)}, and it always contained the true offset.`,
+      };
     },
     steps: [
       { text: 'The device reads the clock of its server and reports an error bound.', matches: matchEvent('clock.status', 'mobile') },
@@ -78,7 +84,10 @@ export const guides: readonly Guide[] = [
       const errors = states.slice(states.length >> 1).map((state) => Math.abs(clockOf(state, 'mobile')?.errorUs ?? 0));
       const mean = errors.reduce((sum, error) => sum + error, 0) / errors.length;
       const is = mean < 5_000 ? 'none of it' : mean < 15_000 ? 'about half of it' : 'all of it';
-      return { is, because: `The clock was off by ${span(mean)} on average. A round-trip time does not show how long each direction took.` };
+      return {
+        is,
+        because: `The clock was off by ${formatTimeSpan(mean)} on average. A round-trip time does not show how long each direction took.`,
+      };
     },
     steps: [
       { text: 'The device sends eight requests and uses the fastest reply.', matches: matchEvent('cristian.read', 'mobile') },
@@ -100,7 +109,7 @@ export const guides: readonly Guide[] = [
       const third = errors[2] ?? 0;
       return {
         is: third > 1e6 ? 'a quarter of the way' : 'not at all',
-        because: `Three of them end within ${span(third)} of true time. Only clocks near the majority are averaged.`,
+        because: `Three of them end within ${formatTimeSpan(third)} of true time. Only clocks near the majority are averaged.`,
       };
     },
     steps: [
@@ -213,14 +222,14 @@ export const guides: readonly Guide[] = [
 ];
 
 /** Playback stops this long after the event of a step. */
-export const afterUs = 2_000;
+export const stepDelayUs = 2_000;
 
 /** Returns the time of each step, in order. Steps that the run never reaches are left out. */
-export function instantsOf(
+export function findStepTimes(
   { steps }: Guide,
   events: readonly ConsoleEvent[],
   nameOf: (id: number) => string,
-): readonly { readonly atUs: number; readonly station: Station; readonly event: ConsoleEvent }[] {
+): readonly { readonly atUs: number; readonly station: GuideStep; readonly event: ConsoleEvent }[] {
   let from = 0;
   return steps.flatMap((step) => {
     const index = events.findIndex((event, i) => i >= from && step.matches(event, nameOf));

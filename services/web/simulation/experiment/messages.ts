@@ -3,10 +3,10 @@ import type { HistoryFile, HistoryHeader } from '../../../../shared/formats/hist
 import type { RunInfo } from '../../../../shared/formats/run-record.ts';
 import type { ConsoleEvent, ServerFrame } from '../../../console/protocol/live-frames.ts';
 import type { Experiment } from './experiment.ts';
-import type { Outcome } from './outcome.ts';
-import type { Found, Wanted } from './search.ts';
+import type { RunResult } from './outcome.ts';
+import type { SearchOutcome, SearchRequest } from './search.ts';
 
-export interface Beginning {
+export interface RunRequest {
   readonly run: number;
   /** The time on the screen. The worker sends no frames until it has computed the run up to `untilUs`, which is a little later. */
   readonly showUs: number;
@@ -14,7 +14,7 @@ export interface Beginning {
   readonly eastMinutes: number;
 }
 /** A run that the web UI is about to request, and how far to compute it in advance. */
-export interface Expected {
+export interface Precompute {
   readonly experiment: Experiment;
   readonly untilUs: number;
 }
@@ -22,22 +22,22 @@ export type ToWorker =
   /** The worker answers with `ready`. */
   | { readonly is: 'hello' }
   /** The worker answers with `awake`, and starts to compute `first` before the web UI requests it. */
-  | { readonly is: 'wake'; readonly first?: Expected }
+  | { readonly is: 'wake'; readonly first?: Precompute }
   /** The current position of the playhead. */
   | { readonly is: 'shown'; readonly showUs: number }
   /** The first frames of the run are on the screen. */
   | { readonly is: 'drawn'; readonly run: number }
-  | { readonly is: 'search'; readonly wanted: Wanted }
-  | (Beginning & { readonly is: 'run'; readonly experiment: Experiment })
-  | (Beginning & { readonly is: 'recording'; readonly file: HistoryFile })
+  | { readonly is: 'search'; readonly wanted: SearchRequest }
+  | (RunRequest & { readonly is: 'run'; readonly experiment: Experiment })
+  | (RunRequest & { readonly is: 'recording'; readonly file: HistoryFile })
   | { readonly is: 'history'; readonly ask: number; readonly fromUs: number; readonly toUs: number };
 
 export type FromWorker =
   /** The worker has started, so the web UI may now block its own thread. */
   | { readonly is: 'awake' }
-  | { readonly is: 'searched'; readonly found: Found }
+  | { readonly is: 'searched'; readonly found: SearchOutcome }
   | { readonly is: 'ready'; readonly scenarios: readonly { readonly name: string; readonly title: string }[] }
   | { readonly is: 'frames'; readonly run: number; readonly uptoUs: number; readonly frames: readonly ServerFrame[] }
-  | { readonly is: 'over'; readonly run: number; readonly outcome: Outcome }
+  | { readonly is: 'over'; readonly run: number; readonly outcome: RunResult }
   | { readonly is: 'wrong'; readonly run: number; readonly errors: readonly string[] }
   | { readonly is: 'history'; readonly ask: number; readonly events: readonly ConsoleEvent[]; readonly header: HistoryHeader<RunInfo> };

@@ -1,11 +1,11 @@
 /** The result of a finished run. */
 
 import { type Figures, figuresOf } from '../../../../shared/report/figures.ts';
-import type { Judgement } from '../../../../shared/scenario/scenario.ts';
+import type { CheckResult } from '../../../../shared/scenario/scenario.ts';
 import { digestOf } from '../../../../shared/sim/digest.ts';
-import type { Played } from './played.ts';
+import type { RunSource } from './played.ts';
 
-export interface Outcome extends Judgement {
+export interface RunResult extends CheckResult {
   readonly title: string;
   readonly spanUs: number;
   /** The digest of the whole history. Equal digests mean equal runs. */
@@ -13,7 +13,7 @@ export interface Outcome extends Judgement {
   readonly figures: Figures;
 }
 
-export function outcomeOf(source: Pick<Played, 'run' | 'judge'>): Outcome {
+export function resultOf(source: Pick<RunSource, 'run' | 'judge'>): RunResult {
   const { run } = source;
   const checked = source.check();
   const { title, span } = run.scenario;

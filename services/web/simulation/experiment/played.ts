@@ -1,17 +1,17 @@
 /** A source of frames for the web UI: a simulation in the worker, or a recorded history. */
 import type { HistoryHeader } from '../../../../shared/formats/history.ts';
 import type { RunInfo } from '../../../../shared/formats/run-record.ts';
-import type { Judgement, Run } from '../../../../shared/scenario/scenario.ts';
+import type { CheckResult, Run } from '../../../../shared/scenario/scenario.ts';
 import type { ConsoleEvent, ServerFrame } from '../../../console/protocol/live-frames.ts';
 
-export interface Played {
+export interface RunSource {
   readonly uptoUs: number;
   readonly isOver: boolean;
   /** The input for the checkers, complete when `isOver` is true. */
   readonly run: Run;
   /** The header of a history that is saved from this run. */
   readonly header: HistoryHeader<RunInfo>;
-  check(): Judgement;
+  check(): CheckResult;
   hello(epoch: number, eastMinutes: number): ServerFrame;
   /** Advances by up to 100 ms and returns the frames for the web UI. */
   tick(): readonly ServerFrame[];

@@ -1,16 +1,19 @@
 /** Ready-made experiments for the Lab view. */
 import type { Experiment } from './experiment.ts';
-import type { Setup } from './setup.ts';
+import type { CustomCluster } from './setup.ts';
 
 /** Five members that now and then request the critical section to write to the ledger. */
-export const five: Setup = { nodes: 5, thinkMs: 1_500 };
+export const fiveMembers: CustomCluster = { nodes: 5, thinkMs: 1_500 };
 
 /** Three levels: no faults; crashes and pauses; and a partition, a false clock and random faults, without fencing. */
-export const cruelties = {
-  'No faults': { scenario: five, edits: [] },
-  'Common faults': { scenario: five, edits: ['6s kill master', '14s restart master', '24s pause kmc 3s', '36s kill tapmi 8s', '50s step mit 300ms'] },
+export const faultLevels = {
+  'No faults': { scenario: fiveMembers, edits: [] },
+  'Common faults': {
+    scenario: fiveMembers,
+    edits: ['6s kill master', '14s restart master', '24s pause kmc 3s', '36s kill tapmi 8s', '50s step mit 300ms'],
+  },
   'Severe faults': {
-    scenario: five,
+    scenario: fiveMembers,
     instead: { fencing: false },
     edits: ['5s partition kmc,mit,tapmi,ledger/sols,master 8s', '18s pause master 3s', '26s lie sols 400ms', '34s nemesis 7 20s'],
   },
@@ -18,7 +21,7 @@ export const cruelties = {
 
 const builtIn = (scenario: string): Experiment => ({ scenario, edits: [] });
 /** Pairs of runs to compare: the first shows a problem, and the second shows its solution. */
-export const pairs: readonly {
+export const comparisons: readonly {
   readonly title: string;
   readonly names: readonly [string, string];
   readonly runs: readonly [Experiment, Experiment];

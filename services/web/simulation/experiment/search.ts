@@ -2,16 +2,16 @@
 import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
 
 import type { MutexAlgorithm } from '../../../../shared/locks/config.ts';
-import { searchElection } from '../../../../shared/model-check/elections.ts';
-import type { Searched } from '../../../../shared/model-check/explore.ts';
-import { searchLock } from '../../../../shared/model-check/locks.ts';
+import { modelCheckElection } from '../../../../shared/model-check/elections.ts';
+import type { SearchResult } from '../../../../shared/model-check/explore.ts';
+import { modelCheckLock } from '../../../../shared/model-check/locks.ts';
 import type { Timeline } from '../../../../shared/model-check/replay.ts';
 import { reproduce } from '../../../../shared/model-check/reproduce.ts';
 import { choices } from '../../../../shared/node/switching.ts';
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
-import { type Experiment, prepared } from './experiment.ts';
+import { type Experiment, prepareExperiment } from './experiment.ts';
 
-export interface Wanted {
+export interface SearchRequest {
   readonly name: Algorithm | MutexAlgorithm;
   readonly mode: Mode;
   readonly nodes: number;
@@ -20,24 +20,24 @@ export interface Wanted {
   /** Whether Maekawa's arbiters ask for their votes back. */
   readonly yields: boolean;
 }
-export type Found = Searched & { readonly run?: Experiment | undefined };
+export type SearchOutcome = SearchResult & { readonly run?: Experiment | undefined };
 
 /** A larger search would take too long in a browser. */
 const maxBrowserStates = 200_000;
 const isElection = (name: string): name is Algorithm => (choices.election as readonly string[]).includes(name);
 
 function scenarioOf(experiment: Experiment): Scenario {
-  const found = prepared(experiment, []);
+  const found = prepareExperiment(experiment, []);
   if (!found.ok) throw new Error(found.errors.join('\n'));
   return { ...found.scenario, timeline: found.edits.flatMap((edit) => ('entries' in edit ? edit.entries : [])) };
 }
 
-export function search({ name, mode, nodes, timers, yields }: Wanted): Found {
+export function search({ name, mode, nodes, timers, yields }: SearchRequest): SearchOutcome {
   const bounds = { nodes, timers, crashes: 0, losses: 0, mostStates: maxBrowserStates };
   const checksElection = isElection(name);
   const { states, complete, violation, timelines } = checksElection
-    ? searchElection(name, mode, bounds)
-    : searchLock(name, { ...bounds, entries: 1, yields });
+    ? modelCheckElection(name, mode, bounds)
+    : modelCheckLock(name, { ...bounds, entries: 1, yields });
   const members = Array.from({ length: nodes }, (_, i) => [`p${i + 1}`, 'member', 0, 0] as const);
   const experimentOf = (timeline: Timeline): Experiment => ({
     scenario: { nodes: members, delay: 'constant:1ms', spanS: checksElection ? 12 : 20, searched: true, yields },

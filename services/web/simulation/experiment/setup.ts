@@ -1,11 +1,11 @@
 /** A custom cluster, in a form that is short enough for a URL, and the scenario for it. Omitted fields have the defaults of the live cluster. */
-import { parseDelay, uniform } from '../../../../shared/faults/delay.ts';
+import { parseDelay, uniformDelay } from '../../../../shared/faults/delay.ts';
 import type { Role } from '../../../../shared/node.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import type { Scenario, ScenarioNode } from '../../../../shared/scenario/scenario.ts';
 import { microseconds, milliseconds, ppm, seconds } from '../../../../shared/time.ts';
 
-export interface Setup {
+export interface CustomCluster {
   /** The number of members, or a list of all nodes. */
   readonly nodes: number | readonly (readonly [name: string, role: Role, offsetMs: number, driftPpm: number])[];
   /** Scales the default offsets and drifts. It applies only if `nodes` is a number. */
@@ -27,7 +27,7 @@ export interface Setup {
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'ada', 'grace', 'edsger', 'leslie', 'barbara', 'nancy', 'jim'];
 /** As in the live cluster, every clock has a different offset and drift. */
-const defaultNodes = (count: number, apart: number): Exclude<Setup['nodes'], number> => [
+const defaultNodes = (count: number, apart: number): Exclude<CustomCluster['nodes'], number> => [
   ...names.slice(0, count).map((name, i) => [name, 'member', (((i * 397) % 900) - 450) * apart, (((i * 67) % 180) - 90) * apart] as const),
   ['ledger', 'ledger', 0, 0],
 ];
@@ -46,7 +46,7 @@ export function scenarioOf({
   spanS = 60,
   searched = false,
   yields = true,
-}: Setup): Scenario | string {
+}: CustomCluster): Scenario | string {
   const all =
     typeof requested === 'number' ? defaultNodes(Math.min(maxMembers, Math.max(minMembers, Math.round(requested))), Number(apart)) : requested;
   if (!all?.every?.((node) => node?.[1] in firstIds)) return 'a cluster needs nodes: give a number from 2 to 12';
@@ -73,7 +73,7 @@ export function scenarioOf({
     mutex: searched
       ? { links: 'fair-loss', yields, workload: { think, shortest: milliseconds(500), longest: milliseconds(500) } }
       : { workload: { think, shortest: milliseconds(50), longest: milliseconds(200) } },
-    delay: parsedDelay ?? uniform(milliseconds(2), milliseconds(8)),
+    delay: parsedDelay ?? uniformDelay(milliseconds(2), milliseconds(8)),
     loss: Math.min(1, Math.max(0, Number(loss))),
     span: seconds(Math.min(maxSpanS, Math.max(1, Number(spanS)))),
     timeline: [],

@@ -3,41 +3,49 @@ import { overlapOf } from '../../../../shared/faults/overlap.ts';
 import { headerOf } from '../../../../shared/formats/history.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
 import type { NodeId } from '../../../../shared/protocol.ts';
-import { configOf, type Deed, isUse, type Judgement, judge, type Run, type Scenario } from '../../../../shared/scenario/scenario.ts';
-import { commandOf, shorter } from '../../../../shared/scenario/text.ts';
-import { intrude, labSheetEpoch, staged } from '../../../../shared/sim/play.ts';
+import {
+  type CheckResult,
+  checkRun,
+  configOf,
+  isClusterRequest,
+  type Run,
+  type Scenario,
+  type TimelineEntry,
+} from '../../../../shared/scenario/scenario.ts';
+import { commandOf, shortenDurations } from '../../../../shared/scenario/text.ts';
+import { createScenarioSimulator, labSheetEpoch, scheduleEntries } from '../../../../shared/sim/play.ts';
 import type { Simulator } from '../../../../shared/sim/simulator.ts';
 import { elapsed, later, none, type TrueTime } from '../../../../shared/time.ts';
-import { mutexOf } from '../../../../shared/tuning.ts';
+import { mutexConfigOf } from '../../../../shared/tuning.ts';
 import { awaitedBy } from '../../../../shared/view.ts';
-import { outsideVerbs, remember } from '../../../console/control/outside.ts';
+import { processCommands, recordProcessFault } from '../../../console/control/outside.ts';
 import type { ServerFrame, SetupView } from '../../../console/protocol/live-frames.ts';
-import { type Edit, type Frame, interventions, type Prepared } from '../experiment/experiment.ts';
-import type { Played } from '../experiment/played.ts';
-import { ways } from '../experiment/ways.ts';
-import { isTurn, Listener, tickAfter } from './listener.ts';
+import { createMessageHook, type Edit, type MessageFault, type PreparedExperiment } from '../experiment/experiment.ts';
+import type { RunSource } from '../experiment/played.ts';
+import { simulatedCommands } from '../experiment/ways.ts';
+import { MonitorFeed, needsSnapshot, nextTickTime } from './listener.ts';
 
-export class SimulatedCluster implements Played {
+export class SimulatedCluster implements RunSource {
   readonly history: HistoryEvent[] = [];
   readonly #scenario: Scenario;
-  readonly #feed: Listener;
+  readonly #feed: MonitorFeed;
   readonly #sim: Simulator;
   readonly #awaits: ReturnType<typeof awaitedBy>;
-  readonly #messageFaults: Frame[] = [];
+  readonly #messageFaults: MessageFault[] = [];
   #deliveredCount = 0;
   /** Whether an event needs a snapshot before the next regular tick. */
   #needsSnapshot = false;
 
-  constructor({ scenario, edits }: Pick<Prepared, 'scenario' | 'edits'>) {
+  constructor({ scenario, edits }: Pick<PreparedExperiment, 'scenario' | 'edits'>) {
     const { seed, timeline } = scenario;
     this.#scenario = scenario;
-    this.#awaits = awaitedBy(mutexOf(configOf(scenario, 'member').mutex ?? {}));
-    this.#feed = new Listener(scenario);
+    this.#awaits = awaitedBy(mutexConfigOf(configOf(scenario, 'member').mutex ?? {}));
+    this.#feed = new MonitorFeed(scenario);
     const observe = (event: HistoryEvent): void => {
       this.history.push(event);
-      this.#needsSnapshot ||= isTurn(event);
+      this.#needsSnapshot ||= needsSnapshot(event);
     };
-    this.#sim = staged(scenario, { seed, vectors: true, intervene: interventions(this.#messageFaults), observe });
+    this.#sim = createScenarioSimulator(scenario, { seed, vectors: true, intervene: createMessageHook(this.#messageFaults), observe });
     this.#trackFaults(timeline);
     for (const edit of edits) this.applyEdit(edit);
   }
@@ -46,7 +54,7 @@ export class SimulatedCluster implements Played {
   applyEdit(edit: Edit): void {
     if ('messageFault' in edit) this.#messageFaults.push(edit.messageFault);
     else if ('entries' in edit) {
-      intrude(this.#sim, this.#scenario, edit.entries);
+      scheduleEntries(this.#sim, this.#scenario, edit.entries);
       this.#trackFaults(edit.entries);
     } else {
       const { at, command } = edit.leaderCommand;
@@ -57,7 +65,7 @@ export class SimulatedCluster implements Played {
     }
   }
 
-  #trackFaults(entries: readonly Deed[]): void {
+  #trackFaults(entries: readonly TimelineEntry[]): void {
     for (const entry of entries) this.#sim.scheduleFirst(later(0 as TrueTime, entry.at), () => this.#trackFault(entry));
   }
 
@@ -73,26 +81,26 @@ export class SimulatedCluster implements Played {
     return { scenario: this.#scenario, history: this.history, from: 0 as TrueTime, epoch: labSheetEpoch, jitter: none };
   }
 
-  get header(): Played['header'] {
+  get header(): RunSource['header'] {
     return headerOf(this.#feed.monitor.runInfo);
   }
 
-  check(): Judgement {
-    return judge(this.run);
+  check(): CheckResult {
+    return checkRun(this.run);
   }
 
   hello(epoch: number, eastMinutes: number): ServerFrame {
-    return this.#feed.hello(epoch, eastMinutes, ways);
+    return this.#feed.hello(epoch, eastMinutes, simulatedCommands);
   }
 
-  between(fromUs: number, toUs: number): ReturnType<Played['between']> {
+  between(fromUs: number, toUs: number): ReturnType<RunSource['between']> {
     return this.#feed.between(fromUs, toUs);
   }
 
   tick(): readonly ServerFrame[] {
     const sim = this.#sim;
     this.#needsSnapshot = false;
-    sim.run(elapsed(sim.now(), tickAfter(sim.now())), () => this.#needsSnapshot);
+    sim.run(elapsed(sim.now(), nextTickTime(sim.now())), () => this.#needsSnapshot);
     // Finish the remaining events of this instant.
     sim.run(none);
     for (; this.#deliveredCount < this.history.length; this.#deliveredCount += 1) {
@@ -114,15 +122,15 @@ export class SimulatedCluster implements Played {
   }
 
   /** Records a fault in the monitor's list of active faults. */
-  #trackFault(entry: Deed): void {
+  #trackFault(entry: TimelineEntry): void {
     const { monitor: room } = this.#feed;
     const { verb, args } = commandOf(entry);
-    const shownArgs = (untilUs: number | null) => (untilUs === null ? args : args.filter((arg) => !/^\d+us$/.test(arg))).map(shorter);
+    const shownArgs = (untilUs: number | null) => (untilUs === null ? args : args.filter((arg) => !/^\d+us$/.test(arg))).map(shortenDurations);
     const untilUs = 'lasts' in entry && entry.lasts !== undefined ? later(this.#sim.now(), entry.lasts) : null;
-    const outside = outsideVerbs.find((name) => name === verb);
-    if (outside !== undefined && !isUse(entry) && 'node' in entry) remember(room, outside, entry.node, untilUs);
+    const outside = processCommands.find((name) => name === verb);
+    if (outside !== undefined && !isClusterRequest(entry) && 'node' in entry) recordProcessFault(room, outside, entry.node, untilUs);
     else if (verb === 'heal') room.activeFaults.end(({ undo }) => undo.verb === 'heal');
-    else if (!isUse(entry) && !('node' in entry) && verb !== 'break')
+    else if (!isClusterRequest(entry) && !('node' in entry) && verb !== 'break')
       room.activeFaults.begin({ verb, args: shownArgs(untilUs), untilUs }, overlapOf(entry));
   }
 }

@@ -1,20 +1,20 @@
 /** A cache of the last finished runs, so that an undo is shown at once. */
 import type { ServerFrame } from '../../../console/protocol/live-frames.ts';
 import type { Experiment } from '../experiment/experiment.ts';
-import type { Outcome } from '../experiment/outcome.ts';
-import type { Played } from '../experiment/played.ts';
+import type { RunResult } from '../experiment/outcome.ts';
+import type { RunSource } from '../experiment/played.ts';
 
 interface CachedRun {
-  readonly source: Played;
+  readonly source: RunSource;
   /** All frames of the run after the hello frame. */
   readonly frames: readonly ServerFrame[];
-  readonly outcome: Outcome;
+  readonly outcome: RunResult;
 }
 
 /** Each run takes several megabytes. */
 const maxRuns = 4;
 
-export class Finished {
+export class RunCache {
   readonly #runs = new Map<string, CachedRun>();
 
   add(experiment: Experiment, run: CachedRun): void {

@@ -5,19 +5,19 @@ import { type HistoryEvent, isNote, type MessageCount, type Note } from '../../.
 import { catalogue } from '../../../../shared/node/catalogue.ts';
 import { switchable } from '../../../../shared/node/switching.ts';
 import { release } from '../../../../shared/release.ts';
-import { assumedBy, type Scenario } from '../../../../shared/scenario/scenario.ts';
+import { clockAssumptionsOf, type Scenario } from '../../../../shared/scenario/scenario.ts';
 import { type Duration, later, milliseconds, type TrueTime } from '../../../../shared/time.ts';
-import { delaysOf, electionOf, mutexOf } from '../../../../shared/tuning.ts';
+import { delaysOf, electionConfigOf, mutexConfigOf } from '../../../../shared/tuning.ts';
 import { structureOf } from '../../../../shared/view.ts';
-import { ControlRoom } from '../../../console/monitor/control-room.ts';
-import { parted, shownOf } from '../../../console/monitor/shown.ts';
-import type { Watched } from '../../../console/monitor/watched.ts';
+import { Monitor } from '../../../console/monitor/control-room.ts';
+import { eventsForViewers, splitState } from '../../../console/monitor/shown.ts';
+import type { NodeRecord } from '../../../console/monitor/watched.ts';
 import type { ConsoleEvent, HelloFrame, ServerFrame, SetupView, VerdictView } from '../../../console/protocol/live-frames.ts';
 import { WholeHistory } from './whole-history.ts';
 
 /** The longest time between two snapshots. */
 const tickUs = milliseconds(100);
-export const tickAfter = (now: TrueTime): TrueTime => later(now, (tickUs - (now % tickUs)) as Duration);
+export const nextTickTime = (now: TrueTime): TrueTime => later(now, (tickUs - (now % tickUs)) as Duration);
 
 /** Events that get a snapshot of their own, so that slow or stepwise playback shows each change at its exact time. */
 const snapshotKinds = new Set<HistoryEvent['kind']>([
@@ -32,7 +32,7 @@ const snapshotKinds = new Set<HistoryEvent['kind']>([
   'clock.fault',
   'heartbeat.stalled',
 ]);
-export const isTurn = (event: HistoryEvent): boolean =>
+export const needsSnapshot = (event: HistoryEvent): boolean =>
   snapshotKinds.has(event.kind) && (event.kind !== 'election.elected' || event.leader === event.node);
 
 /** Every tenth frame carries the full state, including the parts that change slowly. */
@@ -48,8 +48,8 @@ const midnight = 86_400_000_000;
 
 type Qualify = (verdicts: readonly VerdictView[]) => readonly VerdictView[];
 
-export class Listener {
-  readonly monitor: ControlRoom;
+export class MonitorFeed {
+  readonly monitor: Monitor;
   readonly #scenario: Scenario;
   readonly #qualify: Qualify;
   /** The position in the monitor's history, and the time of the last message, that have been sent to the web UI. */
@@ -61,15 +61,15 @@ export class Listener {
   /** `qualify` weakens the verdicts that a recorded history cannot prove. */
   constructor(scenario: Scenario, qualify: Qualify = (verdicts) => verdicts) {
     const { nodes, election, mutex, fencing = true } = scenario;
-    const electionConfig: ElectionConfig | undefined = election && electionOf(scenario);
+    const electionConfig: ElectionConfig | undefined = election && electionConfigOf(scenario);
     this.#scenario = scenario;
     this.#qualify = qualify;
-    this.monitor = new ControlRoom(
+    this.monitor = new Monitor(
       nodes,
       'browser',
-      assumedBy(scenario),
+      clockAssumptionsOf(scenario),
       electionConfig,
-      mutex && { ...mutexOf(mutex, delaysOf(scenario)), fencing },
+      mutex && { ...mutexConfigOf(mutex, delaysOf(scenario)), fencing },
       {
         history: new WholeHistory(),
         origin: { release, config: scenarioConfigOf(scenario) },
@@ -99,7 +99,7 @@ export class Listener {
   }
 
   /** Reports that all events of the node up to `trueUs` have been delivered. `awaits` are the nodes whose replies it waits for. */
-  reportWatermark(node: Watched, trueUs: TrueTime, awaits: readonly number[] = []): void {
+  reportWatermark(node: NodeRecord, trueUs: TrueTime, awaits: readonly number[] = []): void {
     this.monitor.handleFrame(node, { type: 'upto', trueUs, messages: {}, awaits }, trueUs - backdateUs);
   }
 
@@ -138,8 +138,8 @@ export class Listener {
     const messages = monitor.messages.after(this.#messagesUs);
     this.#messagesUs = messages?.uptoUs ?? this.#messagesUs;
     return [
-      this.#frame(isFullState ? { type: 'state', atUs, state } : { type: 'tick', atUs, state: parted(state).moment }),
-      this.#frame({ type: 'events', events: shownOf(events) }),
+      this.#frame(isFullState ? { type: 'state', atUs, state } : { type: 'tick', atUs, state: splitState(state).moment }),
+      this.#frame({ type: 'events', events: eventsForViewers(events) }),
       ...(messages === undefined ? [] : [this.#frame({ type: 'messages', ...messages })]),
     ];
   }

@@ -4,13 +4,13 @@
  */
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import type { ServerFrame } from '../../../console/protocol/live-frames.ts';
-import { type Experiment, editOf, prepared } from '../experiment/experiment.ts';
+import { type Experiment, parseEdit, prepareExperiment } from '../experiment/experiment.ts';
 import { SimulatedCluster } from './cluster.ts';
 
 /** The distance to the playhead. It lets the user still drop a message that was sent a moment ago. */
-export const behindUs = 300_000;
+export const standbyLagUs = 300_000;
 
-export class Ready {
+export class StandbyRun {
   readonly #experiment: Experiment;
   readonly #cluster: SimulatedCluster;
   /** The frames so far, after the hello frame. */
@@ -18,7 +18,7 @@ export class Ready {
 
   /** Throws if the experiment is invalid. */
   constructor(experiment: Experiment, scenarios: readonly Scenario[]) {
-    const found = prepared(experiment, scenarios);
+    const found = prepareExperiment(experiment, scenarios);
     if (!found.ok) throw new Error(found.errors.join());
     this.#experiment = experiment;
     this.#cluster = new SimulatedCluster(found);
@@ -42,12 +42,12 @@ export class Ready {
     if (JSON.stringify(next) === JSON.stringify(this.#experiment)) return { cluster: this.#cluster, frames: this.#frames };
     const line = next.edits.at(-1);
     if (line === undefined || JSON.stringify({ ...next, edits: next.edits.slice(0, -1) }) !== JSON.stringify(this.#experiment)) return undefined;
-    const edit = editOf(line, this.#cluster.run.scenario);
+    const edit = parseEdit(line, this.#cluster.run.scenario);
     if (typeof edit === 'string' || startTimeOf(edit) <= this.uptoUs) return undefined;
     this.#cluster.applyEdit(edit);
     return { cluster: this.#cluster, frames: this.#frames };
   }
 }
 
-const startTimeOf = (edit: Exclude<ReturnType<typeof editOf>, string>): number =>
+const startTimeOf = (edit: Exclude<ReturnType<typeof parseEdit>, string>): number =>
   'messageFault' in edit ? edit.messageFault.sent : 'leaderCommand' in edit ? edit.leaderCommand.at : Math.min(...edit.entries.map(({ at }) => at));

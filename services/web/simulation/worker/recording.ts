@@ -3,15 +3,15 @@
 import type { HistoryFile } from '../../../../shared/formats/history.ts';
 import { addSwitch, type Switch, switchesIn } from '../../../../shared/formats/run-record.ts';
 import type { HistoryEvent, MessageCount } from '../../../../shared/history.ts';
-import { judgeReplay, qualifyVerdicts, type Replay, replayOf } from '../../../../shared/replay/replay.ts';
-import { configOf, type Judgement, type Run } from '../../../../shared/scenario/scenario.ts';
+import { checkReplay, qualifyVerdicts, type Replay, replayOf } from '../../../../shared/replay/replay.ts';
+import { type CheckResult, configOf, type Run } from '../../../../shared/scenario/scenario.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../../shared/time.ts';
-import { electionOf } from '../../../../shared/tuning.ts';
+import { electionConfigOf } from '../../../../shared/tuning.ts';
 import type { ServerFrame, SetupView } from '../../../console/protocol/live-frames.ts';
-import type { Played } from '../experiment/played.ts';
-import { isTurn, Listener, tickAfter } from './listener.ts';
+import type { RunSource } from '../experiment/played.ts';
+import { MonitorFeed, needsSnapshot, nextTickTime } from './listener.ts';
 
-export class Recording implements Played {
+export class Recording implements RunSource {
   readonly run: Run;
   readonly #file: HistoryFile;
   readonly #replay: Replay;
@@ -20,7 +20,7 @@ export class Recording implements Played {
   readonly #endUs: number;
   /** The algorithms that a member runs when it starts. */
   readonly #setup: SetupView;
-  readonly #feed: Listener;
+  readonly #feed: MonitorFeed;
   readonly #counts = new Map<string, { -readonly [K in keyof MessageCount]: number }>();
   readonly #running = new Set<number>();
   #deliveredCount = 0;
@@ -39,7 +39,7 @@ export class Recording implements Played {
     // A switch before the first event gets time 0, because a stored time cannot be negative.
     const recorded = (file.run?.switches ?? []).map((change) => ({ ...change, trueUs: Math.max(0, shiftTime(change.trueUs)) as TrueTime }));
     this.#switches = switchesIn(this.run.history).reduce(addSwitch, recorded);
-    const { algorithm: election, mode } = electionOf(scenario);
+    const { algorithm: election, mode } = electionConfigOf(scenario);
     const { clock, mutex, ...settings } = configOf(scenario, 'member');
     const discipline = file.version === 1 ? 'offset' : settings[clock].discipline;
     this.#setup = { number: 0, election, mode, clock, discipline, mutex: mutex?.algorithm ?? null };
@@ -47,18 +47,18 @@ export class Recording implements Played {
     const commands = file.events.filter(({ kind }) => (kind as string) === 'command.result');
     this.#events = [...this.run.history, ...commands.map(shift)].sort((a, b) => a.trueUs - b.trueUs);
     this.#endUs = Math.max(later(this.run.from, scenario.span), this.#events.at(-1)?.trueUs ?? 0);
-    this.#feed = new Listener({ ...scenario, span: this.#endUs as Duration }, (verdicts) => qualifyVerdicts(verdicts, replay));
+    this.#feed = new MonitorFeed({ ...scenario, span: this.#endUs as Duration }, (verdicts) => qualifyVerdicts(verdicts, replay));
   }
 
-  get header(): Played['header'] {
+  get header(): RunSource['header'] {
     const { version, run } = this.#file;
     if (run === undefined) return { version };
     const { release, runtime, config } = run;
     return { version, run: { release, runtime, config, switches: this.#switches, caveats: this.#replay.caveats } };
   }
 
-  check(): Judgement {
-    return judgeReplay(this.#replay);
+  check(): CheckResult {
+    return checkReplay(this.#replay);
   }
 
   get uptoUs(): number {
@@ -74,7 +74,7 @@ export class Recording implements Played {
     return this.#feed.hello(epoch, eastMinutes, null);
   }
 
-  between(fromUs: number, toUs: number): ReturnType<Played['between']> {
+  between(fromUs: number, toUs: number): ReturnType<RunSource['between']> {
     // The console numbers all events. An inferred start gets its 0 back, so that a saved copy does not claim to have the real start.
     const inferred = new Set(
       this.run.history.flatMap(({ kind, seq, node, trueUs }) => (kind === 'node.started' && seq === 0 ? [`${node} ${trueUs}`] : [])),
@@ -84,11 +84,11 @@ export class Recording implements Played {
   }
 
   tick(): readonly ServerFrame[] {
-    this.#now = tickAfter(this.#now);
+    this.#now = nextTickTime(this.#now);
     const history = this.#events;
     for (; (history[this.#deliveredCount]?.trueUs ?? Number.POSITIVE_INFINITY) <= this.#now; this.#deliveredCount += 1) {
       const event = history[this.#deliveredCount] as HistoryEvent;
-      if (isTurn(event)) this.#now = event.trueUs;
+      if (needsSnapshot(event)) this.#now = event.trueUs;
       this.#feed.deliver(event, event.kind === 'node.started' && event.role === 'member' ? this.#setup : undefined);
       this.#count(event);
       if (event.kind === 'node.started') this.#running.add(event.node);

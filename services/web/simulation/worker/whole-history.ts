@@ -1,9 +1,9 @@
 /** Holds every event of a finite run as an object. The live console, which may run for weeks, holds text within a memory budget instead. */
 
-import type { HistoryPage, Kept } from '../../../console/monitor/history-ring.ts';
+import type { HistoryPage, HistoryStore } from '../../../console/monitor/history-ring.ts';
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
 
-export class WholeHistory implements Kept {
+export class WholeHistory implements HistoryStore {
   readonly #events: ConsoleEvent[] = [];
 
   get newest(): number {

@@ -1,13 +1,13 @@
 /** The simulation worker. It runs an experiment in short slices and sends the frames to the web UI. */
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import type { ServerFrame } from '../../../console/protocol/live-frames.ts';
-import { type Experiment, prepared } from '../experiment/experiment.ts';
-import type { Beginning, FromWorker, ToWorker } from '../experiment/messages.ts';
-import { outcomeOf } from '../experiment/outcome.ts';
-import type { Played } from '../experiment/played.ts';
+import { type Experiment, prepareExperiment } from '../experiment/experiment.ts';
+import type { FromWorker, RunRequest, ToWorker } from '../experiment/messages.ts';
+import { resultOf } from '../experiment/outcome.ts';
+import type { RunSource } from '../experiment/played.ts';
 import { SimulatedCluster } from './cluster.ts';
-import { Finished } from './finished.ts';
-import { behindUs, Ready } from './ready.ts';
+import { RunCache } from './finished.ts';
+import { StandbyRun, standbyLagUs } from './ready.ts';
 
 /** The worker checks for new messages after computing for this long. */
 const sliceMs = 16;
@@ -24,11 +24,11 @@ const loadScenarios = async (): Promise<readonly Scenario[]> => {
   return scenarios;
 };
 
-let source: Played | undefined;
+let source: RunSource | undefined;
 /** The current experiment; `undefined` for a recording. */
 let experiment: Experiment | undefined;
-let standby: Ready | undefined;
-const cache = new Finished();
+let standby: StandbyRun | undefined;
+const cache = new RunCache();
 /** The frames of the current run after the hello frame. */
 let sentFrames: ServerFrame[] = [];
 let shownUs = 0;
@@ -60,7 +60,7 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
     send({ is: 'awake' });
     const { first } = data;
     if (first === undefined) return;
-    standby = new Ready(first.experiment, scenarios);
+    standby = new StandbyRun(first.experiment, scenarios);
     return precompute(standby, first.untilUs);
   }
   shownUs = data.showUs;
@@ -80,7 +80,7 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
 });
 
 /** Computes the start of a run in advance. It stops when the web UI requests a run. */
-function precompute(run: Ready, untilUs: number): void {
+function precompute(run: StandbyRun, untilUs: number): void {
   if (standby !== run) return;
   const endMs = performance.now() + sliceMs;
   if (!run.advance(untilUs, () => performance.now() < endMs)) setTimeout(() => precompute(run, untilUs));
@@ -114,20 +114,20 @@ function withErrorReport(run: number, work: () => void): void {
 }
 
 /** `found` is the run, or its errors. `before` holds the frames that are already computed. */
-function startRun({ run, untilUs, eastMinutes }: Beginning, found: Played | readonly string[], before: readonly ServerFrame[] = []): void {
+function startRun({ run, untilUs, eastMinutes }: RunRequest, found: RunSource | readonly string[], before: readonly ServerFrame[] = []): void {
   if (run !== currentRun) return;
   standby = undefined;
   if (Array.isArray(found)) {
     send({ is: 'wrong', run, errors: found });
     return;
   }
-  source = found as Played;
+  source = found as RunSource;
   sentFrames = [];
   computeSlice(run, source, [source.hello(run, eastMinutes), ...before], untilUs);
 }
 
 /** Sends a finished run from the cache. */
-function sendCachedRun({ run, untilUs, eastMinutes }: Beginning, before: NonNullable<ReturnType<Finished['find']>>): void {
+function sendCachedRun({ run, untilUs, eastMinutes }: RunRequest, before: NonNullable<ReturnType<RunCache['find']>>): void {
   const { frames, outcome } = before;
   source = before.source;
   // Send the frames that are shown first on their own, so that they do not wait for the rest.
@@ -155,9 +155,9 @@ function sendCachedRun({ run, untilUs, eastMinutes }: Beginning, before: NonNull
 /** Advances the standby simulation while the worker is idle. */
 function advanceStandby(): void {
   if (experiment === undefined || !isIdle || shownUs < standbyFromUs) return;
-  if (standby === undefined || standby.uptoUs > shownUs) standby = new Ready(experiment, scenarios);
+  if (standby === undefined || standby.uptoUs > shownUs) standby = new StandbyRun(experiment, scenarios);
   const endMs = performance.now() + sliceMs;
-  if (standby.advance(shownUs - behindUs, () => performance.now() < endMs)) return;
+  if (standby.advance(shownUs - standbyLagUs, () => performance.now() < endMs)) return;
   isIdle = false;
   const run = currentRun;
   setTimeout(() => {
@@ -167,12 +167,12 @@ function advanceStandby(): void {
   });
 }
 
-function createCluster(experiment: Experiment): Played | readonly string[] {
-  const found = prepared(experiment, scenarios);
+function createCluster(experiment: Experiment): RunSource | readonly string[] {
+  const found = prepareExperiment(experiment, scenarios);
   return found.ok ? new SimulatedCluster(found) : found.errors;
 }
 
-function computeSlice(run: number, runSource: Played, before: readonly ServerFrame[], untilUs: number): void {
+function computeSlice(run: number, runSource: RunSource, before: readonly ServerFrame[], untilUs: number): void {
   if (run !== currentRun) return;
   isIdle = false;
   const frames = [...before];
@@ -193,7 +193,7 @@ function computeSlice(run: number, runSource: Played, before: readonly ServerFra
     else setTimeout(resume);
     return;
   }
-  const outcome = outcomeOf(runSource);
+  const outcome = resultOf(runSource);
   send({ is: 'over', run, outcome });
   if (experiment !== undefined) cache.add(experiment, { source: runSource, frames: sentFrames, outcome });
   isIdle = true;

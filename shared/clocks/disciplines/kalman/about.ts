@@ -1,5 +1,5 @@
 /** Descriptor of the Kalman filter discipline. */
-import type { AboutDiscipline } from '../descriptor.ts';
+import type { DisciplineDescriptor } from '../descriptor.ts';
 import { kalman as fit } from './kalman.ts';
 
 export const kalman = {
@@ -8,4 +8,4 @@ export const kalman = {
   source: 'R. Kalman 1960, J. Basic Eng. 82(1):35-45; the Pendulum project, ntpd-rs',
   fit,
   scatter: (exchanges: number): number => 0.5 / Math.sqrt(exchanges),
-} as const satisfies AboutDiscipline;
+} as const satisfies DisciplineDescriptor;

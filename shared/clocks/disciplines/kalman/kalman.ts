@@ -5,8 +5,8 @@
  */
 import { square } from '../../../maths.ts';
 import { elapsed, type Ppm, ppm } from '../../../time.ts';
-import { type Exchange, middle, width } from '../../estimation/exchange.ts';
-import type { Line } from '../descriptor.ts';
+import { type Exchange, halfWidthOf, midpointOf } from '../../estimation/exchange.ts';
+import type { FittedLine } from '../descriptor.ts';
 
 interface State {
   /** The offset in microseconds, its rate in ppm, and their covariance matrix: `p00` is the variance of the offset, `p11` that of the rate. */
@@ -29,12 +29,12 @@ const noiseWindow = 8;
 const hysteresis = 16;
 const [inner, outer] = [0.186, 0.936];
 
-export function kalman(exchanges: readonly [Exchange, ...Exchange[]], expected: Ppm): Line {
+export function kalman(exchanges: readonly [Exchange, ...Exchange[]], expected: Ppm): FittedLine {
   const [first, ...rest] = exchanges;
   const initial: State = {
-    ahead: middle(first),
+    ahead: midpointOf(first),
     rate: expected,
-    p00: square(width(first)),
+    p00: square(halfWidthOf(first)),
     p01: 0,
     p11: square(typicalRateError),
     wander: 1,
@@ -49,8 +49,8 @@ export function kalman(exchanges: readonly [Exchange, ...Exchange[]], expected: 
 
 /** The measurement noise. The variance of an offset is a quarter of the variance of its round trip. */
 function estimateNoise(exchanges: readonly Exchange[]): number {
-  const mean = exchanges.reduce((sum, e) => sum + width(e), 0) / exchanges.length;
-  return Math.max(1, exchanges.reduce((sum, e) => sum + square(width(e) - mean), 0) / (exchanges.length - 1));
+  const mean = exchanges.reduce((sum, e) => sum + halfWidthOf(e), 0) / exchanges.length;
+  return Math.max(1, exchanges.reduce((sum, e) => sum + square(halfWidthOf(e) - mean), 0) / (exchanges.length - 1));
 }
 
 function updateFilter(s: State, before: Exchange, next: Exchange, variance: number): State {
@@ -59,7 +59,7 @@ function updateFilter(s: State, before: Exchange, next: Exchange, variance: numb
   const p00 = s.p00 + 2 * dt * s.p01 + dt * dt * s.p11 + (s.wander * dt * dt * dt) / 3;
   const p01 = s.p01 + dt * s.p11 + (s.wander * dt * dt) / 2;
   const p11 = s.p11 + s.wander * dt;
-  const innovation = middle(next) - predicted;
+  const innovation = midpointOf(next) - predicted;
   const total = p00 + variance;
   const [gain, rateGain] = [p00 / total, p01 / total];
   return {

@@ -1,11 +1,11 @@
 /** Mutants of the Kalman filter. */
-import { hearing, type Mutant } from '../mutant.ts';
+import { alterExchanges, type Mutant } from '../mutant.ts';
 
 export const mutants: readonly Mutant[] = [
   {
     name: 'kalman/never-predicts',
     says: 'the filter assumes that no time passes between two exchanges',
-    plant: hearing((all) => all.map((e) => ({ ...e, at: all.at(-1)?.at ?? e.at }))),
+    plant: alterExchanges((all) => all.map((e) => ({ ...e, at: all.at(-1)?.at ?? e.at }))),
   },
   {
     name: 'kalman/keeps-the-first-rate',
@@ -15,6 +15,6 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'kalman/starts-anew',
     says: 'the filter loses its state after each exchange',
-    plant: hearing((all) => all.slice(-1)),
+    plant: alterExchanges((all) => all.slice(-1)),
   },
 ];

@@ -1,5 +1,5 @@
 /** Descriptor of the weighted regression discipline. */
-import type { AboutDiscipline } from '../descriptor.ts';
+import type { DisciplineDescriptor } from '../descriptor.ts';
 import { regression as fit } from './regression.ts';
 
 export const regression = {
@@ -8,4 +8,4 @@ export const regression = {
   source: 'R. Curnow and M. Lichvar, chrony: regress.c, sourcestats.c',
   fit,
   scatter: (exchanges: number): number => 0.5 / Math.sqrt(exchanges),
-} as const satisfies AboutDiscipline;
+} as const satisfies DisciplineDescriptor;

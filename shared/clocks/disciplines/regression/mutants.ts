@@ -1,12 +1,12 @@
 /** Mutants of the weighted regression. */
 import { ppm } from '../../../time.ts';
-import { hearing, type Mutant } from '../mutant.ts';
+import { alterExchanges, type Mutant } from '../mutant.ts';
 
 export const mutants: readonly Mutant[] = [
   {
     name: 'regression/hears-replies-only',
     says: 'the fit uses only the replies, as if they had no delay',
-    plant: hearing((all) => all.map((e) => ({ ...e, high: e.low }))),
+    plant: alterExchanges((all) => all.map((e) => ({ ...e, high: e.low }))),
   },
   {
     name: 'regression/regresses-on-age',
@@ -19,6 +19,6 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'regression/sees-bends-everywhere',
     says: 'the runs test discards all but three exchanges',
-    plant: hearing((all) => all.slice(-3)),
+    plant: alterExchanges((all) => all.slice(-3)),
   },
 ];

@@ -6,28 +6,32 @@
  */
 import { square } from '../../../maths.ts';
 import { elapsed, type Ppm, ppm } from '../../../time.ts';
-import { type Exchange, middle, width } from '../../estimation/exchange.ts';
+import { type Exchange, halfWidthOf, midpointOf } from '../../estimation/exchange.ts';
 import { isStraight, regress, sumOf } from '../../estimation/regression.ts';
-import type { Line } from '../descriptor.ts';
+import type { FittedLine } from '../descriptor.ts';
 
 /** The maximum and minimum number of samples in a fit, as in chrony. */
 const maxSamples = 64;
 const minSamples = 3;
 
-export function regression(exchanges: readonly [Exchange, ...Exchange[]], expected: Ppm): Line {
+export function regression(exchanges: readonly [Exchange, ...Exchange[]], expected: Ppm): FittedLine {
   for (let count = Math.min(exchanges.length, maxSamples); count >= minSamples; count--) {
     const { line, hasRateChange } = fitWeighted(exchanges.slice(-count));
     if (line !== undefined && !hasRateChange) return line;
   }
   const last = exchanges.at(-1) ?? exchanges[0];
-  return { at: last.at, ahead: middle(last), rate: expected, margin: width(last), exchanges: 1 };
+  return { at: last.at, ahead: midpointOf(last), rate: expected, margin: halfWidthOf(last), exchanges: 1 };
 }
 
-function fitWeighted(exchanges: readonly Exchange[]): { readonly line: Line | undefined; readonly hasRateChange: boolean } {
+function fitWeighted(exchanges: readonly Exchange[]): { readonly line: FittedLine | undefined; readonly hasRateChange: boolean } {
   const { at } = exchanges.at(-1) as Exchange;
-  const minWidth = Math.min(...exchanges.map(width));
-  const meanExcess = Math.max(1, sumOf(exchanges, (e) => width(e) - minWidth) / exchanges.length);
-  const points = exchanges.map((e) => ({ x: -elapsed(e.at, at) / 1e6, y: middle(e), weight: 1 / square(1 + (width(e) - minWidth) / meanExcess) }));
+  const minWidth = Math.min(...exchanges.map(halfWidthOf));
+  const meanExcess = Math.max(1, sumOf(exchanges, (e) => halfWidthOf(e) - minWidth) / exchanges.length);
+  const points = exchanges.map((e) => ({
+    x: -elapsed(e.at, at) / 1e6,
+    y: midpointOf(e),
+    weight: 1 / square(1 + (halfWidthOf(e) - minWidth) / meanExcess),
+  }));
   const result = regress(points);
   if (result === undefined) return { line: undefined, hasRateChange: false };
   const { slope, residuals } = result;

@@ -1,5 +1,5 @@
 /** Descriptor of the widest strip discipline. */
-import type { AboutDiscipline } from '../descriptor.ts';
+import type { DisciplineDescriptor } from '../descriptor.ts';
 import { widestStrip } from './strip.ts';
 
 export const strip = {
@@ -8,4 +8,4 @@ export const strip = {
   source: 'S. Moon, P. Skelly and D. Towsley 1999, INFOCOM; D. Jeske 2005, IEEE Trans. Reliability 54(3); Y. Geng and others 2018, NSDI',
   fit: widestStrip,
   scatter: (exchanges: number): number => 1.5 / exchanges,
-} as const satisfies AboutDiscipline;
+} as const satisfies DisciplineDescriptor;

@@ -6,14 +6,14 @@
  */
 import { exp, square } from '../../../maths.ts';
 import { type Ppm, ppm } from '../../../time.ts';
-import type { Line } from '../descriptor.ts';
-import { edge, type Point } from '../edges.ts';
+import type { FittedLine } from '../descriptor.ts';
+import { lowerEdge, type Point } from '../edges.ts';
 
 /** The typical difference between the true and the expected rate, and the maximum rate, in ppm. */
 const typicalRateError = 100;
-export const largest = 1_000;
+export const maxStripRate = 1_000;
 
-export interface Strip extends Line {
+export interface Strip extends FittedLine {
   /** The mean delay above the minimum, in microseconds. */
   readonly slack: number;
   /** The convex hulls of the requests (above the strip) and of the replies (below it), by age. */
@@ -24,36 +24,36 @@ export interface Strip extends Line {
 type StripPoints = Pick<Strip, 'at' | 'exchanges' | 'slack' | 'requests' | 'replies'>;
 
 /** The log-likelihood of a rate. It rises with the width of the strip, and falls with the distance from the expected rate. */
-export const likelihood =
+export const logLikelihood =
   ({ exchanges, slack, requests, replies }: StripPoints, expected: Ppm) =>
   (rate: number): number =>
-    (exchanges * (edge(requests, rate) + edge(replies, -rate))) / slack - square((rate - expected) / typicalRateError) / 2;
+    (exchanges * (lowerEdge(requests, rate) + lowerEdge(replies, -rate))) / slack - square((rate - expected) / typicalRateError) / 2;
 
 /** The centre line of the strip with this slope. */
-export function between({ at, exchanges, requests, replies }: StripPoints, rate: number): Line {
-  const [high, low] = [edge(requests, rate), -edge(replies, -rate)];
+export function centreLine({ at, exchanges, requests, replies }: StripPoints, rate: number): FittedLine {
+  const [high, low] = [lowerEdge(requests, rate), -lowerEdge(replies, -rate)];
   return { at, ahead: (high + low) / 2, rate: ppm(rate), margin: (high - low) / 2, exchanges };
 }
 
 /** The mean of the centre lines of all rates, weighted by likelihood. */
-export function mean(strip: Strip, expected: Ppm): Line {
-  const logLikelihoodOf = likelihood(strip, expected);
+export function weightedMeanLine(strip: Strip, expected: Ppm): FittedLine {
+  const logLikelihoodOf = logLikelihood(strip, expected);
   const best = logLikelihoodOf(strip.rate);
   const findRangeEnd = (side: -1 | 1): number => {
     let distance = minDistance;
-    while (distance < largest && logLikelihoodOf(strip.rate + side * distance) > best - maxLogDrop) distance *= 2;
+    while (distance < maxStripRate && logLikelihoodOf(strip.rate + side * distance) > best - maxLogDrop) distance *= 2;
     return side * distance;
   };
   const [from, to] = [findRangeEnd(-1), findRangeEnd(1)];
   let [total, ahead, rate] = [0, 0, 0];
   for (let i = 0; i <= steps; i += 1) {
-    const line = between(strip, strip.rate + from + ((to - from) * i) / steps);
+    const line = centreLine(strip, strip.rate + from + ((to - from) * i) / steps);
     const weight = exp(logLikelihoodOf(line.rate) - best);
     total += weight;
     ahead += weight * line.ahead;
     rate += weight * line.rate;
   }
-  return { ...between(strip, rate / total), ahead: ahead / total };
+  return { ...centreLine(strip, rate / total), ahead: ahead / total };
 }
 /**
  * The mean ignores rates whose log-likelihood is more than `maxLogDrop` below the best. The search for that range starts at `minDistance` ppm and

@@ -1,7 +1,7 @@
 /** Mutants of the widest strip. */
 import { microseconds } from '../../../time.ts';
-import { middle } from '../../estimation/exchange.ts';
-import { hearing, type Mutant } from '../mutant.ts';
+import { midpointOf } from '../../estimation/exchange.ts';
+import { alterExchanges, type Mutant } from '../mutant.ts';
 
 export const mutants: readonly Mutant[] = [
   {
@@ -15,11 +15,11 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'strip/pairs-the-ways',
     says: 'each exchange is reduced to its midpoint, so a slow reply hides a fast request',
-    plant: hearing((all) => all.map((e) => ({ ...e, high: microseconds(middle(e)), low: microseconds(middle(e)) }))),
+    plant: alterExchanges((all) => all.map((e) => ({ ...e, high: microseconds(midpointOf(e)), low: microseconds(midpointOf(e)) }))),
   },
   {
     name: 'strip/forgets-each-reading',
     says: 'the fit uses only the exchanges of the last reading',
-    plant: hearing((all) => all.slice(-8)),
+    plant: alterExchanges((all) => all.slice(-8)),
   },
 ];

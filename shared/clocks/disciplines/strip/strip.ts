@@ -8,27 +8,27 @@
  */
 import { elapsed, type Ppm, ppm } from '../../../time.ts';
 import type { Exchange } from '../../estimation/exchange.ts';
-import type { Line } from '../descriptor.ts';
-import { edge, hull, type Point, peak } from '../edges.ts';
-import { between, largest, likelihood, mean, type Strip } from './likelihood.ts';
+import type { FittedLine } from '../descriptor.ts';
+import { findMaximum, lowerEdge, lowerHull, type Point } from '../edges.ts';
+import { centreLine, logLikelihood, maxStripRate, type Strip, weightedMeanLine } from './likelihood.ts';
 
 /** The random walk of an oscillator's rate, in ppm per square root of a second. */
-export const wander = 0.5;
+export const rateWander = 0.5;
 /** The log-likelihood gain at which recent exchanges indicate a change of rate, and the minimum number of exchanges for that test. */
 const rateChangeThreshold = 24;
 const minExchanges = 8;
 
 /** Fits a line to the longest run of recent exchanges that shows no change of rate. */
-export function widestStrip(exchanges: readonly [Exchange, ...Exchange[]], previousRate: Ppm): Line {
+export function widestStrip(exchanges: readonly [Exchange, ...Exchange[]], previousRate: Ppm): FittedLine {
   // Rates are searched only up to `maxStripRate`. An expected rate beyond it would make the weights of the mean overflow.
-  const expected = ppm(Math.min(Math.max(previousRate, -largest), largest));
+  const expected = ppm(Math.min(Math.max(previousRate, -maxStripRate), maxStripRate));
   const strips = [findWidestStrip(exchanges, expected)];
   for (let count = minExchanges; 2 * count <= exchanges.length; count *= 2) strips.push(findWidestStrip(exchanges.slice(-count), expected));
   const straight = strips.filter((strip) =>
     strips.every((recent) => recent.exchanges >= strip.exchanges || !hasRateChange(strip, recent, exchanges)),
   );
   const longest = straight.reduce((one, other) => (other.exchanges > one.exchanges ? other : one));
-  return mean(longest, expected);
+  return weightedMeanLine(longest, expected);
 }
 
 /**
@@ -47,17 +47,17 @@ function hasRateChange(line: Strip, recent: Strip, exchanges: readonly Exchange[
 function findWidestStrip(exchanges: readonly Exchange[], expected: Ppm): Strip {
   const at = (exchanges.at(-1) as Exchange).at;
   const points = (value: (e: Exchange) => number): readonly Point[] =>
-    hull(
+    lowerHull(
       exchanges.map((e) => {
         const age = elapsed(e.at, at) / 1e6;
-        return { age, value: value(e) + (wander * age * Math.sqrt(age)) / Math.sqrt(3) };
+        return { age, value: value(e) + (rateWander * age * Math.sqrt(age)) / Math.sqrt(3) };
       }),
     );
   const [requests, replies] = [points((e) => e.high), points((e) => -e.low)];
   // `slackAt` estimates the mean delay above the minimum, given the width of the strip at that rate.
   const meanRoundTrip = exchanges.reduce((sum, { high, low }) => sum + high - low, 0) / exchanges.length;
-  const slackAt = (rate: number): number => Math.max(1, (meanRoundTrip - edge(requests, rate) - edge(replies, -rate)) / 2);
+  const slackAt = (rate: number): number => Math.max(1, (meanRoundTrip - lowerEdge(requests, rate) - lowerEdge(replies, -rate)) / 2);
   const strip = { at, exchanges: exchanges.length, slack: slackAt(expected), requests, replies };
-  const rate = peak(likelihood(strip, expected), largest);
-  return { ...strip, ...between(strip, rate), slack: slackAt(rate) };
+  const rate = findMaximum(logLikelihood(strip, expected), maxStripRate);
+  return { ...strip, ...centreLine(strip, rate), slack: slackAt(rate) };
 }

@@ -1,15 +1,15 @@
 /** Scenarios of Berkeley's algorithm: how a group of clocks agrees on an average. */
 import type { Average } from '../../../clocks/agreement.ts';
-import { constant, uniform } from '../../../faults/delay.ts';
+import { constantDelay, uniformDelay } from '../../../faults/delay.ts';
 import { type Duration, milliseconds, none, ppm, seconds } from '../../../time.ts';
 import type { Tuning } from '../../../tuning.ts';
-import type { Deed, Expectation, Scenario, ScenarioNode } from '../../scenario.ts';
-import { happened, inStep } from '../expectations.ts';
-import { group } from './nodes.ts';
+import type { Expectation, Scenario, ScenarioNode, TimelineEntry } from '../../scenario.ts';
+import { countEvents, endsSynchronised } from '../expectations.ts';
+import { memberGroup } from './nodes.ts';
 
 /** The expected values are calculated for a single round, without rate correction. */
 const discipline = 'offset';
-const base = { seed: 1, clock: 'berkeley', delay: constant(none), loss: 0, timeline: [] } as const;
+const base = { seed: 1, clock: 'berkeley', delay: constantDelay(none), loss: 0, timeline: [] } as const;
 
 /** Expects these adjustments in a round, in any order, with a tolerance of `within` microseconds. */
 const expectAdjustments = (round: number, by: Readonly<Record<string, Duration>>, within: number): Expectation => ({
@@ -29,25 +29,25 @@ export const labSheetAverage: Scenario = {
   ...base,
   name: 'lab-sheet-average',
   title: 'The textbook example: the plain mean sets clocks at 3:00, 2:50 and 3:25 to 3:05.',
-  nodes: group([0, 0], [-600_000, 0], [1_500_000, 0]),
+  nodes: memberGroup([0, 0], [-600_000, 0], [1_500_000, 0]),
   tuning: { berkeley: { discipline, average: 'mean', probes: 1 } },
   span: seconds(1),
   lessons: { 'berkeley.average': 'at-risk' },
   expectations: [
     expectAdjustments(1, { master: minutes(5), kmc: minutes(15), mit: minutes(-20) }, 0),
-    { says: 'six messages are sent', met: (run) => happened(run, 'message.sent') === 6 },
+    { says: 'six messages are sent', met: (run) => countEvents(run, 'message.sent') === 6 },
   ],
 };
 
 /** Steps the clocks of a synchronised group by these offsets, just before its third round. */
-const stepClocks = (offsets: Readonly<Record<string, Duration>>): readonly Deed[] =>
+const stepClocks = (offsets: Readonly<Record<string, Duration>>): readonly TimelineEntry[] =>
   Object.entries(offsets).map(([node, by]) => ({ at: seconds(4), verb: 'clock', node, fault: { fault: 'step', by } }));
 
-const identicalClocks = (others: number): readonly ScenarioNode[] => group([0, 0], ...Array.from({ length: others }, () => [0, 0] as const));
+const identicalClocks = (others: number): readonly ScenarioNode[] => memberGroup([0, 0], ...Array.from({ length: others }, () => [0, 0] as const));
 const averagingBy = (average: Average): Tuning => ({ berkeley: { discipline, average } });
 const roundIsRejected: Expectation = {
   says: 'the round is rejected because there is no majority',
-  met: (run) => happened(run, 'berkeley.round-refused') > 0,
+  met: (run) => countEvents(run, 'berkeley.round-refused') > 0,
 };
 
 export const outlier: Scenario = {
@@ -99,9 +99,9 @@ export const convergence: Scenario = {
   ...base,
   name: 'convergence',
   title: 'Five clocks that begin a second apart are synchronised after two rounds, and stay synchronised.',
-  nodes: group([60, 20], [480, 50], [-500, -50], [210, 30], [-240, -40]),
-  delay: uniform(milliseconds(5), milliseconds(25)),
+  nodes: memberGroup([60, 20], [480, 50], [-500, -50], [210, 30], [-240, -40]),
+  delay: uniformDelay(milliseconds(5), milliseconds(25)),
   tuning: { berkeley: { discipline, period: seconds(10), rho: ppm(50) } },
   span: seconds(32),
-  expectations: [{ says: 'four rounds send 44 messages each', met: (run) => happened(run, 'message.sent') === 4 * 44 }, inStep],
+  expectations: [{ says: 'four rounds send 44 messages each', met: (run) => countEvents(run, 'message.sent') === 4 * 44 }, endsSynchronised],
 };

@@ -1,14 +1,14 @@
 /** Scenarios of slewing: a correction is applied gradually, so the clock never runs backwards. */
-import { constant } from '../../../faults/delay.ts';
+import { constantDelay } from '../../../faults/delay.ts';
 import { type Duration, elapsed, milliseconds, none, seconds } from '../../../time.ts';
 import type { Run, Scenario } from '../../scenario.ts';
-import { linesOf } from '../expectations.ts';
-import { pair } from './nodes.ts';
+import { clockSegmentsOf } from '../expectations.ts';
+import { serverAndDevice } from './nodes.ts';
 
 const base = {
   seed: 1,
   clock: 'cristian',
-  delay: constant(none),
+  delay: constantDelay(none),
   loss: 0,
   timeline: [],
   span: seconds(5),
@@ -17,7 +17,7 @@ const base = {
 
 /** The duration of the first slew of the device's clock. */
 function slewDuration(run: Run): Duration {
-  const segments = linesOf(run, 'mobile');
+  const segments = clockSegmentsOf(run, 'mobile');
   const begin = segments.findIndex((segment) => segment.slewing);
   const end = segments.slice(begin).find((segment) => !segment.slewing);
   const first = segments[begin];
@@ -36,7 +36,7 @@ export const slewForward: Scenario = {
   ...base,
   name: 'slew-forward',
   title: 'A clock that is 80 ms behind runs 5 % fast for 1.6 seconds.',
-  nodes: pair(-offsetMs, 0),
+  nodes: serverAndDevice(-offsetMs, 0),
   expectations: [expectedSlew],
 };
 
@@ -44,6 +44,6 @@ export const slewBackward: Scenario = {
   ...base,
   name: 'slew-backward',
   title: 'A clock that is 80 ms ahead runs 5 % slow for 1.6 seconds, and never backwards.',
-  nodes: pair(offsetMs, 0),
+  nodes: serverAndDevice(offsetMs, 0),
   expectations: [expectedSlew],
 };

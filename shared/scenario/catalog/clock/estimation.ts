@@ -1,13 +1,13 @@
 /** Scenarios of Cristian's algorithm: estimating a server's clock, and bounding the error of the estimate. */
-import { uniform } from '../../../faults/delay.ts';
+import { uniformDelay } from '../../../faults/delay.ts';
 import type { HistoryEvent } from '../../../history.ts';
 import { milliseconds, ppm, seconds } from '../../../time.ts';
 import type { Run, Scenario } from '../../scenario.ts';
-import { happened } from '../expectations.ts';
-import { pair } from './nodes.ts';
-import { apart, mean } from './rates.ts';
+import { countEvents } from '../expectations.ts';
+import { serverAndDevice } from './nodes.ts';
+import { clockDifferences, mean } from './rates.ts';
 
-const base = { seed: 1, clock: 'cristian', delay: uniform(milliseconds(5), milliseconds(25)), loss: 0, timeline: [] } as const;
+const base = { seed: 1, clock: 'cristian', delay: uniformDelay(milliseconds(5), milliseconds(25)), loss: 0, timeline: [] } as const;
 /** Each correction uses one reading only, without rate correction. */
 const discipline = 'offset';
 const rho = ppm(50);
@@ -20,7 +20,7 @@ export const containment: Scenario = {
   ...base,
   name: 'containment',
   title: "Each reading uses the shortest of eight round trips, and its error bound contains the server's true time.",
-  nodes: pair(0, 50),
+  nodes: serverAndDevice(0, 50),
   tuning: { cristian: { discipline, rho } },
   span: seconds(9),
   expectations: [{ says: 'four readings are accepted', met: (run) => readings(run).length >= 4 }],
@@ -30,11 +30,11 @@ export const threshold: Scenario = {
   ...base,
   name: 'threshold',
   title: 'The client requires a precision, and repeats the exchange until a round trip is short enough.',
-  nodes: pair(0, 50),
+  nodes: serverAndDevice(0, 50),
   tuning: { cristian: { discipline, rho, leastDelay, samples: 1, attempts: 60, acceptWithin: milliseconds(20), period: seconds(3) } },
   span: seconds(12),
   expectations: [
-    { says: 'some exchanges are too slow to be used', met: (run) => happened(run, 'cristian.ignored') > 0 },
+    { says: 'some exchanges are too slow to be used', met: (run) => countEvents(run, 'cristian.ignored') > 0 },
     { says: 'every reading is accurate to 5 ms', met: (run) => readings(run).length > 0 && readings(run).every((r) => r.error <= 5_002) },
   ],
 };
@@ -43,7 +43,7 @@ export const intersections: Scenario = {
   ...base,
   name: 'intersection',
   title: 'The intersection of all samples gives a tighter error bound than the best single sample.',
-  nodes: pair(0, 50, -50),
+  nodes: serverAndDevice(0, 50, -50),
   tuning: { cristian: { discipline, rho, leastDelay, estimator: 'intersection', period: milliseconds(500) } },
   span: seconds(6),
   expectations: [
@@ -62,7 +62,7 @@ export const noWidening: Scenario = {
   name: 'no-widening',
   title: 'The client assumes zero drift: it does not widen samples as they age, and its error bounds become wrong.',
   // The drift is large enough to violate some error bound in every runtime, whatever its delays.
-  nodes: pair(0, 500, -500),
+  nodes: serverAndDevice(0, 500, -500),
   tuning: { cristian: { discipline, rho: ppm(0), leastDelay, estimator: 'intersection', period: seconds(4) } },
   span: seconds(40),
   expectations: [],
@@ -70,13 +70,13 @@ export const noWidening: Scenario = {
 };
 
 /** The reply takes 20 ms longer than the request. */
-const slowReturn = { verb: 'delay', links: { from: ['master'] }, delay: uniform(milliseconds(25), milliseconds(45)) } as const;
+const slowReturn = { verb: 'delay', links: { from: ['master'] }, delay: uniformDelay(milliseconds(25), milliseconds(45)) } as const;
 
 export const asymmetry: Scenario = {
   ...base,
   name: 'asymmetry',
   title: 'A path that is slower in one direction biases every estimate. No filter can detect this, but the error bound still holds.',
-  nodes: pair(0, 0),
+  nodes: serverAndDevice(0, 0),
   links: [slowReturn],
   tuning: { cristian: { discipline, rho } },
   span: seconds(11),
@@ -84,7 +84,7 @@ export const asymmetry: Scenario = {
     // A single reading scatters by 2.7 ms around the bias.
     {
       says: 'the mean error of the device is about 10 ms',
-      met: (run) => Math.abs(mean(apart(run, 'master', 'mobile', seconds(2))) - 10_000) < 6_000,
+      met: (run) => Math.abs(mean(clockDifferences(run, 'master', 'mobile', seconds(2))) - 10_000) < 6_000,
     },
   ],
 };
@@ -101,7 +101,7 @@ export const holdover: Scenario = {
   ...base,
   name: 'holdover',
   title: 'A clock that is cut off from its server runs free: its error bound grows, stays correct, and finally expires.',
-  nodes: pair(0, 45),
+  nodes: serverAndDevice(0, 45),
   tuning: { cristian: { discipline, rho, period: seconds(5), voidAfter: seconds(50) } },
   span: seconds(80),
   timeline: [{ at: seconds(4), verb: 'partition', sides: [['master'], ['mobile']] }],

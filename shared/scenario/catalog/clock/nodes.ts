@@ -12,7 +12,7 @@ const createNode = (id: number, name: string, role: 'member' | 'device', offsetM
 });
 
 /** A time server and one client device. */
-export const pair = (offsetMs: number, drift: number, serverDrift = 0): readonly ScenarioNode[] => [
+export const serverAndDevice = (offsetMs: number, drift: number, serverDrift = 0): readonly ScenarioNode[] => [
   createNode(5, 'master', 'member', 0, serverDrift),
   createNode(101, 'mobile', 'device', offsetMs, drift),
 ];
@@ -20,7 +20,7 @@ export const pair = (offsetMs: number, drift: number, serverDrift = 0): readonly
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 
 /** The first clock is the master's. The others go to KMC, MIT, TAPMI and SOLS, in that order. */
-export function group(...clocks: readonly (readonly [offsetMs: number, drift: number])[]): readonly ScenarioNode[] {
+export function memberGroup(...clocks: readonly (readonly [offsetMs: number, drift: number])[]): readonly ScenarioNode[] {
   const [master = [0, 0], ...others] = clocks;
   return [
     ...others.map(([offset, drift], i) => createNode(i + 1, names[i] ?? `p${i + 1}`, 'member', offset, drift)),
@@ -29,4 +29,4 @@ export function group(...clocks: readonly (readonly [offsetMs: number, drift: nu
 }
 
 /** The device MOBILE. */
-export const mobile = (offsetMs: number, drift: number): ScenarioNode => createNode(101, 'mobile', 'device', offsetMs, drift);
+export const mobileDevice = (offsetMs: number, drift: number): ScenarioNode => createNode(101, 'mobile', 'device', offsetMs, drift);

@@ -1,17 +1,17 @@
 /** Scenarios of Marzullo's algorithm: a device polls five servers, and some of them lie to it. */
-import { uniform } from '../../../faults/delay.ts';
+import { uniformDelay } from '../../../faults/delay.ts';
 import { milliseconds, seconds } from '../../../time.ts';
-import type { Deed, Run, Scenario } from '../../scenario.ts';
-import { happened } from '../expectations.ts';
-import { group, mobile } from './nodes.ts';
+import type { Run, Scenario, TimelineEntry } from '../../scenario.ts';
+import { countEvents } from '../expectations.ts';
+import { memberGroup, mobileDevice } from './nodes.ts';
 
-const lieToMobile = (node: string, byMs: number): Deed => ({ at: seconds(5), verb: 'lie', node, by: milliseconds(byMs), to: ['mobile'] });
+const lieToMobile = (node: string, byMs: number): TimelineEntry => ({ at: seconds(5), verb: 'lie', node, by: milliseconds(byMs), to: ['mobile'] });
 
 const base = {
   seed: 1,
   clock: 'berkeley',
-  nodes: [...group([40, 20], [350, 80], [-420, -60], [120, 100], [-200, -100]), mobile(480, 70)],
-  delay: uniform(milliseconds(5), milliseconds(25)),
+  nodes: [...memberGroup([40, 20], [350, 80], [-420, -60], [120, 100], [-200, -100]), mobileDevice(480, 70)],
+  delay: uniformDelay(milliseconds(5), milliseconds(25)),
   loss: 0,
   tuning: { servers: 'all' },
   // A lying server breaks an assumption of every error bound, although no bound is violated here.
@@ -39,5 +39,5 @@ export const noMajority: Scenario = {
   name: 'no-majority',
   title: 'Three of five servers lie, each by a different amount, so the device finds no majority.',
   timeline: [lieToMobile('kmc', 1_000), lieToMobile('mit', 2_000), lieToMobile('tapmi', 3_000)],
-  expectations: [{ says: 'the device selects no time', met: (run) => happened(run, 'marzullo.refused', 'mobile') > 0 }],
+  expectations: [{ says: 'the device selects no time', met: (run) => countEvents(run, 'marzullo.refused', 'mobile') > 0 }],
 };

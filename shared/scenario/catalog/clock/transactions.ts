@@ -1,9 +1,9 @@
 /** Commit wait, a use of error bounds: timestamps that give the order of transactions across nodes. */
-import { uniform } from '../../../faults/delay.ts';
+import { uniformDelay } from '../../../faults/delay.ts';
 import type { HistoryEvent } from '../../../history.ts';
 import { milliseconds, seconds } from '../../../time.ts';
 import type { Run, Scenario } from '../../scenario.ts';
-import { group } from './nodes.ts';
+import { memberGroup } from './nodes.ts';
 
 const transactionNodes = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'kmc', 'mit', 'tapmi'];
 
@@ -15,11 +15,11 @@ const stampsOf = ({ history }: Run): readonly Stamped[] => history.filter((e): e
 export const commitWait: Scenario = {
   seed: 1,
   clock: 'berkeley',
-  delay: uniform(milliseconds(5), milliseconds(25)),
+  delay: uniformDelay(milliseconds(5), milliseconds(25)),
   loss: 0,
   name: 'commit-wait',
   title: 'Transactions wait until their timestamp is guaranteed to be in the past, so timestamps give their order across all nodes.',
-  nodes: group([40, 20], [350, 80], [-420, -60], [120, 100], [-200, -100]),
+  nodes: memberGroup([40, 20], [350, 80], [-420, -60], [120, 100], [-200, -100]),
   span: seconds(5),
   // The transactions do not overlap, because each waits for less than 100 ms.
   timeline: transactionNodes.map((node, i) => ({ at: milliseconds(3_000 + 100 * i), verb: 'commit', node })),

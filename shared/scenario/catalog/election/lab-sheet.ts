@@ -3,16 +3,16 @@
  * of a special case, and its ring stops where the ids wrap around. These scenarios run the complete algorithms.
  */
 
-import { delivered } from '../../../checkers/election/counts.ts';
-import { called } from '../../../checkers/election.ts';
+import { totalDelivered } from '../../../checkers/election/counts.ts';
+import { manualElectionOf } from '../../../checkers/election.ts';
 import type { Algorithm } from '../../../elections/config.ts';
-import { constant } from '../../../faults/delay.ts';
+import { constantDelay } from '../../../faults/delay.ts';
 import { nodeId } from '../../../protocol.ts';
 import { half, milliseconds, ppm, seconds } from '../../../time.ts';
-import { electionOf } from '../../../tuning.ts';
+import { electionConfigOf } from '../../../tuning.ts';
 import type { Expectation, Run, Scenario } from '../../scenario.ts';
-import { lastFollowed } from './followed.ts';
-import { bullySheet, ringSheet } from './sheet.ts';
+import { finalLeaderEvent } from './followed.ts';
+import { formatBullySheet, formatRingSheet } from './sheet.ts';
 
 /** The five default members, and five more. */
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'p6', 'p7', 'p8', 'p9', 'p10'];
@@ -32,7 +32,7 @@ const electionScenario = (
   nodes: names.slice(0, size).map((n, i) => ({ id: nodeId(i + 1), name: n, role: 'member', offset: milliseconds(0), drift: ppm(0) })),
   election: { algorithm, begins: 'when-told' },
   clock: 'berkeley',
-  delay: constant(milliseconds(10)),
+  delay: constantDelay(milliseconds(10)),
   loss: 0,
   span: seconds(2.5),
   timeline: [
@@ -40,7 +40,7 @@ const electionScenario = (
     { at: milliseconds(150), verb: 'elect', node: 'master' },
   ],
   expectations: [expectLeader(leader), expectMessageCost(cost)],
-  labSheet: algorithm === 'bully' ? bullySheet : ringSheet,
+  labSheet: algorithm === 'bully' ? formatBullySheet : formatRingSheet,
 });
 
 /** Only a leader accepted after the election started counts: if 9 has crashed, 10 was also the leader before. */
@@ -51,7 +51,7 @@ const expectLeader = (leader: number): Expectation => ({
     return scenario.nodes
       .filter(({ id }) => !history.some((e) => e.kind === 'node.stopped' && e.node === id))
       .every(({ id }) => {
-        const last = lastFollowed(history, id);
+        const last = finalLeaderEvent(history, id);
         return last?.leader === leader && last.trueUs >= startedAt;
       });
   },
@@ -60,14 +60,14 @@ const expectLeader = (leader: number): Expectation => ({
 const expectMessageCost = (messages: number): Expectation => ({
   says: `${messages} messages are delivered, as the formula predicts`,
   met: ({ history, scenario, jitter }: Run) => {
-    const config = electionOf(scenario);
-    const result = called(history, config, true);
+    const config = electionConfigOf(scenario);
+    const result = manualElectionOf(history, config, true);
     if (result === undefined) return false;
     const { messages: counted, expected, verdict } = result;
     const sum = Object.values(counted).reduce((n, count) => n + count.delivered, 0);
     // On a busy machine an answer may arrive after its timeout, and a node then starts another election.
     const isExact = sum === messages || jitter > half(config.answerWithin);
-    return isExact && delivered(expected).most === messages && (verdict.verdict === 'holds' || verdict.verdict === 'at-risk');
+    return isExact && totalDelivered(expected).most === messages && (verdict.verdict === 'holds' || verdict.verdict === 'at-risk');
   },
 });
 

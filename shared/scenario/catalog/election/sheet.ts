@@ -1,12 +1,12 @@
 /** Formats Bully and ring elections in the lab sheet's wording. */
-import { called } from '../../../checkers/election.ts';
+import { manualElectionOf } from '../../../checkers/election.ts';
 import type { HistoryEvent } from '../../../history.ts';
 import type { NodeId } from '../../../protocol.ts';
-import { electionOf } from '../../../tuning.ts';
+import { electionConfigOf } from '../../../tuning.ts';
 import type { Run } from '../../scenario.ts';
 
-export function bullySheet({ history, scenario }: Run): readonly string[] {
-  const election = called(history, electionOf(scenario), true);
+export function formatBullySheet({ history, scenario }: Run): readonly string[] {
+  const election = manualElectionOf(history, electionConfigOf(scenario), true);
   if (election === undefined) return [];
   const { crashed, initiators, members } = election;
   const electionMessages = history.filter((e) => e.kind === 'message.sent' && e.message.kind === 'bully.election');
@@ -26,8 +26,8 @@ export function bullySheet({ history, scenario }: Run): readonly string[] {
   ];
 }
 
-export function ringSheet({ history, scenario }: Run): readonly string[] {
-  const election = called(history, electionOf(scenario), true);
+export function formatRingSheet({ history, scenario }: Run): readonly string[] {
+  const election = manualElectionOf(history, electionConfigOf(scenario), true);
   if (election === undefined) return [];
   const { crashed, initiators } = election;
   const lists = history.flatMap((e) => (e.kind === 'message.sent' && e.message.kind === 'ring.election' ? [`[${e.message.list.join(', ')}]`] : []));

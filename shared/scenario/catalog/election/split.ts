@@ -3,11 +3,11 @@
  * Bully has at most one leader, on the majority side. After the partition heals, all nodes agree again.
  */
 import type { Mode } from '../../../elections/config.ts';
-import { uniform } from '../../../faults/delay.ts';
+import { uniformDelay } from '../../../faults/delay.ts';
 import { nodeId } from '../../../protocol.ts';
 import { later, milliseconds, ppm, seconds } from '../../../time.ts';
 import type { Run, Scenario } from '../../scenario.ts';
-import { lastFollowed } from './followed.ts';
+import { finalLeaderEvent } from './followed.ts';
 
 const majority = ['kmc', 'mit', 'tapmi'];
 const minority = ['sols', 'master'];
@@ -19,7 +19,7 @@ const partitionScenario = (mode: Mode, name: string, title: string): Pick<Scenar
   nodes: [...majority, ...minority].map((n, i) => ({ id: nodeId(i + 1), name: n, role: 'member', offset: milliseconds(0), drift: ppm(0) })),
   election: { mode },
   clock: 'berkeley',
-  delay: uniform(milliseconds(2), milliseconds(8)),
+  delay: uniformDelay(milliseconds(2), milliseconds(8)),
   loss: 0,
   span: seconds(30),
   timeline: [
@@ -44,7 +44,7 @@ const hasLostLeadership = (run: Run, leader: number): boolean =>
 
 const agreesAfterHeal = {
   says: 'all members follow master at the end',
-  met: ({ history, scenario }: Run) => scenario.nodes.every(({ id }) => lastFollowed(history, id)?.leader === 5),
+  met: ({ history, scenario }: Run) => scenario.nodes.every(({ id }) => finalLeaderEvent(history, id)?.leader === 5),
 };
 
 export const splitClassic: Scenario = {

@@ -2,35 +2,35 @@
  * Crashes in token-based and permission-based mutual exclusion. A token is lost with its holder, and the leader regenerates it. If an algorithm needs
  * the permission of all nodes, it either waits for a crashed node or skips it; if it skips, safety depends on the failure detector.
  */
-import { constant, uniform } from '../../../faults/delay.ts';
+import { constantDelay, uniformDelay } from '../../../faults/delay.ts';
 import { nodeId } from '../../../protocol.ts';
 import { milliseconds, seconds } from '../../../time.ts';
 import type { Run, Scenario } from '../../scenario.ts';
-import { all, cluster, entered, guarded, wanting } from './cluster.ts';
+import { entryOrder, manualMutex, mutexNodes, requestsAt, runEventsOfKind } from './cluster.ts';
 
-const base = { seed: 1, clock: 'berkeley', election: {}, delay: uniform(milliseconds(2), milliseconds(8)), loss: 0 } as const;
+const base = { seed: 1, clock: 'berkeley', election: {}, delay: uniformDelay(milliseconds(2), milliseconds(8)), loss: 0 } as const;
 
 const holderKilled = (algorithm: 'token-ring' | 'suzuki-kasami' | 'raymond', how: string): Scenario => ({
   ...base,
   name: `holder-killed-${algorithm}`,
   title: `The token holder is killed in the critical section, and the leader regenerates the token ${how}.`,
-  nodes: cluster(),
-  mutex: guarded(algorithm, 600),
+  nodes: mutexNodes(),
+  mutex: manualMutex(algorithm, 600),
   span: seconds(12),
   timeline: [
-    ...wanting(3, 'kmc'),
+    ...requestsAt(3, 'kmc'),
     { at: seconds(3.4), verb: 'kill', node: 'kmc' },
-    ...wanting(3.5, 'mit', 'sols'),
+    ...requestsAt(3.5, 'mit', 'sols'),
     { at: seconds(7), verb: 'restart', node: 'kmc' },
-    ...wanting(9, 'kmc'),
+    ...requestsAt(9, 'kmc'),
   ],
   expectations: [
-    { says: 'kmc, mit and sols enter, and kmc again', met: (run) => [...entered(run)].toSorted().join() === 'kmc,kmc,mit,sols' },
+    { says: 'kmc, mit and sols enter, and kmc again', met: (run) => [...entryOrder(run)].toSorted().join() === 'kmc,kmc,mit,sols' },
     {
       says: 'exactly one token is regenerated to replace the lost one',
-      met: (run) => all(run, 'mutex.regenerated').filter(({ instead }) => instead !== null).length === 1,
+      met: (run) => runEventsOfKind(run, 'mutex.regenerated').filter(({ instead }) => instead !== null).length === 1,
     },
-    { says: 'the ledger acknowledges three writes', met: (run) => all(run, 'mutex.written').length === 3 },
+    { says: 'the ledger acknowledges three writes', met: (run) => runEventsOfKind(run, 'mutex.written').length === 3 },
   ],
 });
 
@@ -44,31 +44,31 @@ const oneNodeDown = (onCrash: 'block' | 'suspect', name: string, title: string):
   ...base,
   name,
   title,
-  nodes: cluster(),
-  mutex: { ...guarded('ricart-agrawala'), onCrash },
+  nodes: mutexNodes(),
+  mutex: { ...manualMutex('ricart-agrawala'), onCrash },
   span: seconds(11),
   timeline: [
     { at: seconds(3), verb: 'kill', node: 'sols' },
-    ...wanting(3.2, 'kmc', 'mit'),
+    ...requestsAt(3.2, 'kmc', 'mit'),
     { at: seconds(8), verb: 'restart', node: 'sols' },
-    ...wanting(10, 'tapmi'),
+    ...requestsAt(10, 'tapmi'),
   ],
 });
 
 /** The nodes that entered in the first `atSeconds` seconds. */
 const enteredBy = (atSeconds: number, run: Run): readonly string[] =>
-  entered({ ...run, history: run.history.filter(({ trueUs }) => trueUs - run.from < seconds(atSeconds)) });
+  entryOrder({ ...run, history: run.history.filter(({ trueUs }) => trueUs - run.from < seconds(atSeconds)) });
 
 export const permissionMissing: Scenario = {
   ...oneNodeDown('block', 'permission-missing', 'Ricart-Agrawala with one node down: all requests wait until it restarts.'),
   expectations: [
     {
       says: 'kmc and mit report that they are waiting for sols',
-      met: (run) => ['kmc', 'mit'].every((name) => all(run, 'mutex.blocked', name).some(({ on }) => on.join() === '4')),
+      met: (run) => ['kmc', 'mit'].every((name) => runEventsOfKind(run, 'mutex.blocked', name).some(({ on }) => on.join() === '4')),
     },
     {
       says: 'no node enters before sols restarts, and then all three enter',
-      met: (run) => enteredBy(8, run).length === 0 && entered(run).length === 3,
+      met: (run) => enteredBy(8, run).length === 0 && entryOrder(run).length === 3,
     },
   ],
 };
@@ -78,11 +78,11 @@ export const permissionSkipped: Scenario = {
   expectations: [
     {
       says: 'kmc and mit skip the permission of sols',
-      met: (run) => ['kmc', 'mit'].every((name) => all(run, 'mutex.skipped', name).some(({ past }) => past === 4)),
+      met: (run) => ['kmc', 'mit'].every((name) => runEventsOfKind(run, 'mutex.skipped', name).some(({ past }) => past === 4)),
     },
     {
       says: 'kmc and mit enter before sols restarts, and tapmi enters afterwards',
-      met: (run) => enteredBy(8, run).toSorted().join() === 'kmc,mit' && entered(run).slice(2).join() === 'tapmi',
+      met: (run) => enteredBy(8, run).toSorted().join() === 'kmc,mit' && entryOrder(run).slice(2).join() === 'tapmi',
     },
   ],
 };
@@ -92,13 +92,13 @@ const cyclicQuorums = (yields: boolean, name: string, title: string): Pick<Scena
   ...base,
   name,
   title,
-  nodes: cluster(3),
+  nodes: mutexNodes(3),
   // The highest node is the leader from the start, so there is no random listening period.
   election: { begins: 'when-told' },
   // Longer than it takes to send `enter` to three nodes in turn, so each node has its own grant before another request arrives.
-  delay: constant(milliseconds(100)),
+  delay: constantDelay(milliseconds(100)),
   mutex: {
-    ...guarded('maekawa'),
+    ...manualMutex('maekawa'),
     yields,
     quorums: [
       [1, 2],
@@ -107,13 +107,13 @@ const cyclicQuorums = (yields: boolean, name: string, title: string): Pick<Scena
     ].map((quorum) => quorum.map(nodeId)),
   },
   span: seconds(5),
-  timeline: wanting(3, 'kmc', 'mit', 'tapmi'),
+  timeline: requestsAt(3, 'kmc', 'mit', 'tapmi'),
 });
 
 export const deadlock: Scenario = {
   ...cyclicQuorums(false, 'maekawa-deadlock', "Maekawa's algorithm deadlocks if arbiters never revoke a grant: three nodes wait in a cycle."),
   lessons: { 'mutex.votes': 'expected-violation' },
-  expectations: [{ says: 'no node ever enters', met: (run) => all(run, 'mutex.requested').length === 3 && entered(run).length === 0 }],
+  expectations: [{ says: 'no node ever enters', met: (run) => runEventsOfKind(run, 'mutex.requested').length === 3 && entryOrder(run).length === 0 }],
 };
 
 export const yielding: Scenario = {
@@ -125,7 +125,7 @@ export const yielding: Scenario = {
   expectations: [
     {
       says: 'all three enter',
-      met: (run) => [...entered(run)].toSorted().join() === 'kmc,mit,tapmi',
+      met: (run) => [...entryOrder(run)].toSorted().join() === 'kmc,mit,tapmi',
     },
   ],
 };

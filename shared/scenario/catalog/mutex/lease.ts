@@ -3,28 +3,28 @@
  * must reject the first holder's late write. A coordinator that crashes loses its state: its successor waits until every lease must have expired, and
  * issues higher fencing tokens than all earlier ones.
  */
-import { uniform } from '../../../faults/delay.ts';
+import { uniformDelay } from '../../../faults/delay.ts';
 import { compareTokens } from '../../../protocol.ts';
 import { milliseconds, seconds } from '../../../time.ts';
 import type { Run, Scenario } from '../../scenario.ts';
-import { all, cluster, counted, entered, entering, guarded, wanting } from './cluster.ts';
+import { entryOrder, expectEntries, expectRegister, manualMutex, mutexNodes, requestsAt, runEventsOfKind } from './cluster.ts';
 
 const pausedHolderScenario = (fencing: boolean, name: string, title: string): Pick<Scenario, Exclude<keyof Scenario, 'expectations'>> => ({
   name,
   title,
   seed: 1,
-  nodes: cluster(),
+  nodes: mutexNodes(),
   clock: 'berkeley',
   election: {},
-  mutex: { ...guarded('central-lease', 400), lease: seconds(2) },
+  mutex: { ...manualMutex('central-lease', 400), lease: seconds(2) },
   fencing,
-  delay: uniform(milliseconds(2), milliseconds(8)),
+  delay: uniformDelay(milliseconds(2), milliseconds(8)),
   loss: 0,
   span: seconds(12),
   timeline: [
-    ...wanting(3, 'kmc'),
+    ...requestsAt(3, 'kmc'),
     { at: seconds(3.2), verb: 'pause', node: 'kmc' },
-    ...wanting(3.5, 'mit'),
+    ...requestsAt(3.5, 'mit'),
     { at: seconds(8.2), verb: 'resume', node: 'kmc' },
   ],
 });
@@ -32,8 +32,8 @@ const pausedHolderScenario = (fencing: boolean, name: string, title: string): Pi
 const entersWithHigherToken = {
   says: 'mit enters with a higher fencing token while kmc is paused',
   met: (run: Run) => {
-    const [first, second] = all(run, 'mutex.entered');
-    return entered(run).join() === 'kmc,mit' && compareTokens(second?.token ?? zeroToken, first?.token ?? zeroToken) > 0;
+    const [first, second] = runEventsOfKind(run, 'mutex.entered');
+    return entryOrder(run).join() === 'kmc,mit' && compareTokens(second?.token ?? zeroToken, first?.token ?? zeroToken) > 0;
   },
 };
 const zeroToken = { term: { number: 0, node: 0, incarnation: 0 }, count: 0 } as Parameters<typeof compareTokens>[0];
@@ -43,8 +43,8 @@ export const holderPaused: Scenario = {
   lessons: { 'mutex.exclusion': 'expected-violation' },
   expectations: [
     entersWithHigherToken,
-    { says: "kmc's late write is rejected", met: (run) => all(run, 'mutex.fenced', 'kmc').length === 1 },
-    counted(1),
+    { says: "kmc's late write is rejected", met: (run) => runEventsOfKind(run, 'mutex.fenced', 'kmc').length === 1 },
+    expectRegister(1),
   ],
 };
 
@@ -53,10 +53,10 @@ export const holderPausedUnfenced: Scenario = {
   lessons: { 'mutex.exclusion': 'expected-violation', 'mutex.fencing': 'expected-violation', 'ledger.value': 'expected-violation' },
   expectations: [
     entersWithHigherToken,
-    { says: "kmc's late write is accepted", met: (run) => all(run, 'ledger.accepted').filter(({ stale }) => stale).length === 1 },
+    { says: "kmc's late write is accepted", met: (run) => runEventsOfKind(run, 'ledger.accepted').filter(({ stale }) => stale).length === 1 },
     {
       says: 'the ledger acknowledges two writes, but the register shows 1',
-      met: (run) => all(run, 'mutex.written').length === 2 && all(run, 'ledger.accepted').at(-1)?.value === 1,
+      met: (run) => runEventsOfKind(run, 'mutex.written').length === 2 && runEventsOfKind(run, 'ledger.accepted').at(-1)?.value === 1,
     },
   ],
 };
@@ -66,31 +66,31 @@ export const coordinatorKilled: Scenario = {
   title:
     'The coordinator is killed while mit holds the lock. Its successor waits for the lease to expire, and fencing tokens increase across all three terms.',
   seed: 1,
-  nodes: cluster(),
+  nodes: mutexNodes(),
   clock: 'berkeley',
   election: {},
-  mutex: guarded('central-lease', 300),
-  delay: uniform(milliseconds(2), milliseconds(8)),
+  mutex: manualMutex('central-lease', 300),
+  delay: uniformDelay(milliseconds(2), milliseconds(8)),
   loss: 0,
   span: seconds(14),
   timeline: [
-    ...wanting(3, 'mit'),
+    ...requestsAt(3, 'mit'),
     { at: seconds(3.1), verb: 'kill', node: 'master' },
-    ...wanting(3.2, 'kmc', 'tapmi'),
+    ...requestsAt(3.2, 'kmc', 'tapmi'),
     { at: seconds(8), verb: 'restart', node: 'master' },
-    ...wanting(11, 'sols', 'mit'),
+    ...requestsAt(11, 'sols', 'mit'),
   ],
   expectations: [
-    entering(5),
+    expectEntries(5),
     {
       says: 'fencing tokens increase under the leaders master, sols and master again',
       met: (run) => {
-        const tokens = all(run, 'mutex.entered').flatMap(({ token }) => (token === null ? [] : [token]));
+        const tokens = runEventsOfKind(run, 'mutex.entered').flatMap(({ token }) => (token === null ? [] : [token]));
         const isIncreasing = tokens.every((token, i) => i === 0 || compareTokens(token, tokens[i - 1] ?? token) > 0);
         const leaders = tokens.flatMap(({ term }, i) => (term.number === tokens[i - 1]?.term.number ? [] : [term.node]));
         return isIncreasing && leaders.join() === '5,4,5';
       },
     },
-    counted(5),
+    expectRegister(5),
   ],
 };

@@ -1,7 +1,7 @@
 /** Formats critical sections in the style of the lab sheet. The sheet's title mentions mutual exclusion, but the sheet has no program for it. */
 import type { Run } from '../../scenario.ts';
 
-export const turnsSheet = ({ history }: Run): readonly string[] =>
+export const formatMutexSheet = ({ history }: Run): readonly string[] =>
   history.flatMap((e) => {
     switch (e.kind) {
       case 'mutex.requested':

@@ -3,47 +3,47 @@
  * enters alone. The lab sheet mentions mutual exclusion in its title but has no program for it.
  */
 import { costOf } from '../../../checkers/mutex/cost.ts';
-import { MutexJudge } from '../../../checkers/mutex.ts';
-import { uniform } from '../../../faults/delay.ts';
+import { MutexChecker } from '../../../checkers/mutex.ts';
+import { uniformDelay } from '../../../faults/delay.ts';
 import type { MutexAlgorithm } from '../../../locks/config.ts';
 import { lockNames, locks } from '../../../locks/index.ts';
 import { milliseconds, seconds } from '../../../time.ts';
 import type { Expectation, Run, Scenario } from '../../scenario.ts';
-import { cluster, counted, entered, entering, everyone, guarded, wanting } from './cluster.ts';
-import { turnsSheet } from './sheet.ts';
+import { entryOrder, expectEntries, expectRegister, manualMutex, memberNames, mutexNodes, requestsAt } from './cluster.ts';
+import { formatMutexSheet } from './sheet.ts';
 
 const takingTurns = (algorithm: MutexAlgorithm, name: string): Scenario => ({
   name,
   title: `Mutual exclusion among five nodes: ${locks[algorithm].idea}.`,
   seed: 1,
-  nodes: cluster(),
+  nodes: mutexNodes(),
   clock: 'berkeley',
   election: {},
-  mutex: guarded(algorithm),
-  delay: uniform(milliseconds(5), milliseconds(25)),
+  mutex: manualMutex(algorithm),
+  delay: uniformDelay(milliseconds(5), milliseconds(25)),
   loss: 0,
   span: seconds(4),
-  timeline: [...wanting(2, ...everyone), ...wanting(3.2, 'kmc')],
+  timeline: [...requestsAt(2, ...memberNames), ...requestsAt(3.2, 'kmc')],
   expectations: [
-    entering(6),
+    expectEntries(6),
     {
       says: 'each of the five nodes enters once, and then kmc enters again',
-      met: (run) => entered(run).slice(0, 5).toSorted().join() === everyone.toSorted().join() && entered(run).slice(5).join() === 'kmc',
+      met: (run) => entryOrder(run).slice(0, 5).toSorted().join() === memberNames.toSorted().join() && entryOrder(run).slice(5).join() === 'kmc',
     },
-    counted(6),
+    expectRegister(6),
     expectMessageCost(algorithm),
   ],
-  labSheet: turnsSheet,
+  labSheet: formatMutexSheet,
 });
 
 /** Expects the message cost from the algorithm's formula: exactly, if the formula holds for each entry, or else as an upper limit. */
 function expectMessageCost(algorithm: MutexAlgorithm): Expectation {
-  const formula = costOf({ algorithm, n: everyone.length });
+  const formula = costOf({ algorithm, n: memberNames.length });
   const exactly = formula.each && formula.exactly !== undefined;
   return {
     says: exactly ? `each entry costs ${formula.exactly.join(' or ')} messages` : 'entries cost no more than the formula allows',
     met: ({ history, scenario }: Run) => {
-      const checker = new MutexJudge(scenario.mutex);
+      const checker = new MutexChecker(scenario.mutex);
       for (const event of history) checker.observe(event);
       return checker.verdicts().some(({ rule, verdict }) => rule === 'mutex.counts' && verdict === 'holds');
     },

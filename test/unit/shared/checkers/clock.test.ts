@@ -1,20 +1,20 @@
 /** The checkers of clocks, on lines that are written by hand: what they count, what they miss nothing of, and what they forgive. */
 import { describe, expect, it } from 'vitest';
-import { ClockJudge } from '../../../../shared/checkers/clock.ts';
-import { finding } from '../../../../shared/checkers/verdict.ts';
+import { ClockChecker } from '../../../../shared/checkers/clock.ts';
+import { verdictKindOf } from '../../../../shared/checkers/verdict.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
-import type { ClockLine } from '../../../../shared/oracle.ts';
+import type { ClockSegment } from '../../../../shared/oracle.ts';
 import { milliseconds, ppm, seconds, type TrueTime } from '../../../../shared/time.ts';
 
 const at = (s: number): TrueTime => (s * 1e6) as TrueTime;
-type Fields = Partial<Record<keyof ClockLine, unknown>>;
+type Fields = Partial<Record<keyof ClockSegment, unknown>>;
 
 /** Node 1 follows node 5; both have started at zero. */
 class Clocks {
-  readonly #judge: ClockJudge;
+  readonly #judge: ClockChecker;
 
   constructor(average: 'gamma' | 'mean' | 'median' = 'gamma', period = seconds(2)) {
-    this.#judge = new ClockJudge({ rho: ppm(50), average, period });
+    this.#judge = new ClockChecker({ rho: ppm(50), average, period });
     for (const node of [1, 5]) this.says(0, node, { kind: 'node.started', name: `p${node}`, role: 'member' });
   }
 
@@ -51,7 +51,7 @@ describe('what follows', () => {
     [false, 'complete-history', 'inconclusive'],
     [true, 'awake-observer', 'inconclusive'],
     [true, 'common-time', 'inconclusive'],
-  ] as const)('violated %s, broken %s: %s', (violated, broken, verdict) => expect(finding(violated, broken)).toBe(verdict));
+  ] as const)('violated %s, broken %s: %s', (violated, broken, verdict) => expect(verdictKindOf(violated, broken)).toBe(verdict));
 });
 
 describe('clock.bound', () => {
@@ -121,7 +121,7 @@ describe('clock.bound', () => {
   it('is not excused by a jump that came later', () =>
     expect(new Clocks().leads(0).bends(1, 1, wrong).faulty(2, 1, { fault: 'step', by: 1 }).found('clock.bound', 3).verdict).toBe('bug'));
   it('rests on frames that take no less than is assumed', () => {
-    const judge = new ClockJudge({ rho: ppm(50), leastDelay: milliseconds(5) });
+    const judge = new ClockChecker({ rho: ppm(50), leastDelay: milliseconds(5) });
     const received = (delayUs: number) =>
       ({ node: 1, incarnation: 1, trueUs: 0, kind: 'message.received', from: 5, message: { kind: 'cristian.reply' }, delayUs }) as never;
     const found = (delayUs: number) => {

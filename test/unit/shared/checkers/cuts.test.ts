@@ -1,12 +1,12 @@
 /** A cut is named where there is one, and nowhere else. */
 import { expect, it } from 'vitest';
-import { cutsOf } from '../../../../shared/checkers/observer/cuts.ts';
-import type { Monitor } from '../../../../shared/checkers/observer/monitor.ts';
+import { trackCuts } from '../../../../shared/checkers/observer/cuts.ts';
+import type { AssumptionTracker } from '../../../../shared/checkers/observer/monitor.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import type { TrueTime } from '../../../../shared/time.ts';
 
 it('names none in the first seconds of true time, and one of either direction between two', () => {
-  const cuts = cutsOf({ cluster: { name: (id: number) => `p${id}` }, limits: { aftermath: 2e6 } } as unknown as Monitor);
+  const cuts = trackCuts({ cluster: { name: (id: number) => `p${id}` }, limits: { aftermath: 2e6 } } as unknown as AssumptionTracker);
   const link = [nodeId(1), nodeId(2), 1e6 as TrueTime] as const;
   expect(cuts.between(...link)).toBe('');
   cuts.on['link.shaped']?.({ node: 2, verb: 'partition', to: [1], lasts: null, trueUs: 0 } as never);

@@ -1,6 +1,6 @@
 /** Each rule of elections on a history that keeps it, one that breaks it, and one that had an excuse; an election settles in 2.325 s. */
 import { describe, expect, it } from 'vitest';
-import { ElectionJudge } from '../../../../shared/checkers/election.ts';
+import { ElectionChecker } from '../../../../shared/checkers/election.ts';
 import type { ElectionConfig } from '../../../../shared/elections/config.ts';
 import { electionDefaults } from '../../../../shared/elections/config.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
@@ -10,12 +10,12 @@ const term = (number: number, node = 5) => ({ number, node, incarnation: 1 });
 
 /** Members 1, 2, 3 and 5, all of whom follow 5 from the start; a minute later nothing of that matters any more. */
 class Electorate {
-  readonly #judge: ElectionJudge;
+  readonly #judge: ElectionChecker;
   #ms = 0;
   #seq = 0;
 
   constructor(config: Partial<ElectionConfig> = {}) {
-    this.#judge = new ElectionJudge({ ...electionDefaults, ...config });
+    this.#judge = new ElectionChecker({ ...electionDefaults, ...config });
     for (const node of [1, 2, 3, 5]) this.starts(node);
     for (const node of [5, 1, 2, 3]) this.follows(node, 5);
     this.after(60_000);

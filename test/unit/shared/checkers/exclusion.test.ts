@@ -3,15 +3,15 @@
  * over before, or that came after.
  */
 import { describe, expect, it } from 'vitest';
-import type { JudgedMutex } from '../../../../shared/checkers/mutex.ts';
-import type { Happening } from '../../../../shared/history.ts';
+import type { MutexCheckerConfig } from '../../../../shared/checkers/mutex.ts';
+import type { EventBody } from '../../../../shared/history.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { milliseconds, seconds } from '../../../../shared/time.ts';
 import { Given, term, token } from './given.ts';
 
-type Trouble = readonly [node: number, happening: Happening];
+type Trouble = readonly [node: number, happening: EventBody];
 const found = (given: Given): string => given.verdict('mutex.exclusion').verdict;
-const given = (lock: JudgedMutex): Given => new Given(lock, 4).after(600_000);
+const given = (lock: MutexCheckerConfig): Given => new Given(lock, 4).after(600_000);
 const stood = (node: number, ms = 3_000) => [node, { kind: 'heartbeat.stalled', gap: milliseconds(ms) }] as const;
 const suspects = (node: number, peer: number) =>
   [node, { kind: 'heartbeat.suspected', peer: nodeId(peer), silent: milliseconds(900), why: 'missed' }] as const;
@@ -160,7 +160,7 @@ describe("a message of Lamport's lock that was overtaken", () => {
 });
 
 describe('a lease', () => {
-  const lock: JudgedMutex = { algorithm: 'central-lease' };
+  const lock: MutexCheckerConfig = { algorithm: 'central-lease' };
   const inside = (): Given =>
     given(lock)
       .says(...leads(3, 1))

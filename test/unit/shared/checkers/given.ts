@@ -1,17 +1,17 @@
 /** Histories of critical sections, made by hand: each rule has to see the one that breaks it. */
 import { expect } from 'vitest';
-import { type JudgedMutex, MutexJudge } from '../../../../shared/checkers/mutex.ts';
+import { MutexChecker, type MutexCheckerConfig } from '../../../../shared/checkers/mutex.ts';
 import type { Verdict } from '../../../../shared/checkers/verdict.ts';
-import type { Happening, HistoryEvent } from '../../../../shared/history.ts';
+import type { EventBody, HistoryEvent } from '../../../../shared/history.ts';
 import { type FencingToken, incarnation, nodeId, type Term } from '../../../../shared/protocol.ts';
 import { microseconds, type TrueTime } from '../../../../shared/time.ts';
 
-type Message = Extract<Happening, { kind: 'message.sent' }>['message'];
+type Message = Extract<EventBody, { kind: 'message.sent' }>['message'];
 
 export const term = (number: number, node = 3): Term => ({ number, node: nodeId(node), incarnation: incarnation(1) });
 export const token = (count: number, number = 1): FencingToken => ({ term: term(number), count });
 
-export class Given<J extends Pick<MutexJudge, 'observe' | 'verdicts'> = MutexJudge> {
+export class Given<J extends Pick<MutexChecker, 'observe' | 'verdicts'> = MutexChecker> {
   readonly #judge: J;
   #ms = 0;
   #seq = 0;
@@ -21,7 +21,7 @@ export class Given<J extends Pick<MutexJudge, 'observe' | 'verdicts'> = MutexJud
   readonly #starts = new Map<number, number>();
 
   /** Members 1 to 3, all of whom have heard of each other, and the ledger. */
-  constructor(lock: JudgedMutex, members = 3, judge = new MutexJudge(lock) as unknown as J) {
+  constructor(lock: MutexCheckerConfig, members = 3, judge = new MutexChecker(lock) as unknown as J) {
     this.#judge = judge;
     const ids = Array.from({ length: members }, (_, i) => i + 1);
     for (const id of ids) this.says(id, { kind: 'node.started', name: `p${id}`, role: 'member' });
@@ -43,7 +43,7 @@ export class Given<J extends Pick<MutexJudge, 'observe' | 'verdicts'> = MutexJud
     return this;
   }
 
-  says(node: number, happening: Happening, start = this.#starts.get(node) ?? 1): this {
+  says(node: number, happening: EventBody, start = this.#starts.get(node) ?? 1): this {
     if (happening.kind === 'node.started') this.#starts.set(node, start);
     const us = this.#ms * 1_000;
     const header = { seq: ++this.#seq, node: nodeId(node), incarnation: incarnation(start), trueUs: us as TrueTime, clockUs: us };
@@ -69,7 +69,7 @@ export class Given<J extends Pick<MutexJudge, 'observe' | 'verdicts'> = MutexJud
     return this.says(from, { kind: 'message.sent', to: nodeId(to), message: message as Message });
   }
   gets(node: number, from: number, message: object, sentLamport = this.#sent.get(`${from}/${node}`)?.shift() ?? 0): this {
-    return this.says(node, { kind: 'message.received', from: nodeId(from), message: message as Message, delayUs: 0, sentLamport } as Happening);
+    return this.says(node, { kind: 'message.received', from: nodeId(from), message: message as Message, delayUs: 0, sentLamport } as EventBody);
   }
   passes(from: number, to: number, message: object): this {
     return this.sends(from, to, message).after(1).gets(to, from, message);

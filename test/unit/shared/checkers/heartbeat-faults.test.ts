@@ -1,14 +1,14 @@
 /** Which faults of a scenario excuse a wrong suspicion, and for how long. */
 import { expect, it } from 'vitest';
 import { heartbeatFaults } from '../../../../shared/checkers/election/heartbeat-faults.ts';
-import { ElectionJudge } from '../../../../shared/checkers/election.ts';
+import { ElectionChecker } from '../../../../shared/checkers/election.ts';
 import { detectorDefaults } from '../../../../shared/detector/heartbeat.ts';
-import { scenarioOf } from '../../../../shared/scenario/file/reader.ts';
-import { play } from '../../../../shared/sim/play.ts';
+import { readScenario } from '../../../../shared/scenario/file/reader.ts';
+import { runScenario } from '../../../../shared/sim/play.ts';
 import type { TrueTime } from '../../../../shared/time.ts';
 
 function scenarioWith(fields: object) {
-  const read = scenarioOf({ lockstep: 1, name: 'x', nodes: 3, election: 'bully', span: '20s', ...fields });
+  const read = readScenario({ lockstep: 1, name: 'x', nodes: 3, election: 'bully', span: '20s', ...fields });
   return read.ok ? read.scenario : expect.fail(read.errors.join());
 }
 const faultsOf = (fields: object, start = 0) => heartbeatFaults(scenarioWith(fields), detectorDefaults, start as TrueTime);
@@ -36,7 +36,7 @@ it.each([
   [['1s pause kmc'], 'bug'],
   [[], 'bug'],
 ])('judges a lasting suspicion of mit, given the timeline %j, as %s', (timeline, verdict) => {
-  const judge = new ElectionJudge(undefined, undefined, faultsOf({ timeline }));
-  for (const event of play(scenarioWith({ timeline: ['1s pause mit'] })).history) judge.observe(event);
+  const judge = new ElectionChecker(undefined, undefined, faultsOf({ timeline }));
+  for (const event of runScenario(scenarioWith({ timeline: ['1s pause mit'] })).history) judge.observe(event);
   expect(judge.verdicts().find(({ rule }) => rule === 'detector.suspicions')).toMatchObject({ verdict });
 });

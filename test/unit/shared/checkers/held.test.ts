@@ -1,9 +1,9 @@
 /** What an election cost, told by hand: when it is over, and which courses the closed forms say nothing about. */
 import { describe, expect, it } from 'vitest';
-import { judgeCounts } from '../../../../shared/checkers/election/counts.ts';
-import type { Held } from '../../../../shared/checkers/election/held.ts';
-import { ElectionJudge } from '../../../../shared/checkers/election.ts';
-import { objectingTo } from '../../../../shared/detector/events.ts';
+import { checkElectionCounts } from '../../../../shared/checkers/election/counts.ts';
+import type { FinishedElection } from '../../../../shared/checkers/election/held.ts';
+import { ElectionChecker } from '../../../../shared/checkers/election.ts';
+import { lowerLeaderReason } from '../../../../shared/detector/events.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { milliseconds, type TrueTime } from '../../../../shared/time.ts';
@@ -13,7 +13,7 @@ const at = (ms: number): TrueTime => (ms * 1_000) as TrueTime;
 
 /** Three members, of whom the first calls; an election is over after 100 ms of silence. */
 class Course {
-  readonly #elections = new ElectionJudge(undefined, { equalDelays: true, quiet: milliseconds(100) });
+  readonly #elections = new ElectionChecker(undefined, { equalDelays: true, quiet: milliseconds(100) });
   constructor() {
     for (const node of [1, 2, 3]) this.says(0, node, { kind: 'node.started', name: `p${node}`, role: 'member' });
     this.calls(10, 1, 1);
@@ -25,7 +25,7 @@ class Course {
   calls(ms: number, node: number, number: number, why = 'it was told to'): this {
     return this.says(ms, node, { kind: 'election.started', number, why });
   }
-  held(ms: number): Held | undefined {
+  held(ms: number): FinishedElection | undefined {
     return this.#elections.last(at(ms));
   }
 }
@@ -78,14 +78,18 @@ describe('an election', () => {
         .says(20, 1, { kind: 'election.elected', leader: nodeId(1), term: term(1, 1) })
         .calls(30, 2, 2, why)
         .held(500)?.verdict.verdict;
-    expect([objectingTo(nodeId(1)), 'it was told to'].map(next)).toEqual(['bug', 'expected-violation']);
+    expect([lowerLeaderReason(nodeId(1)), 'it was told to'].map(next)).toEqual(['bug', 'expected-violation']);
   });
 });
 
 it('too few messages are as wrong as too many', () => {
   const limits = { least: 2, most: 3 };
   const judged = (n: number): string =>
-    judgeCounts({ it: { attempted: limits, delivered: limits } }, { it: { attempted: n, delivered: n, dropped: 0, unanswered: 0 } }, 1, undefined)
-      .verdict;
+    checkElectionCounts(
+      { it: { attempted: limits, delivered: limits } },
+      { it: { attempted: n, delivered: n, dropped: 0, unanswered: 0 } },
+      1,
+      undefined,
+    ).verdict;
   expect([1, 2, 3, 4].map(judged)).toEqual(['bug', 'holds', 'holds', 'bug']);
 });

@@ -1,23 +1,23 @@
 /** A lock that is switched while the cluster runs: the next one is judged from its opening on, and knows what went before. */
 import { describe, expect, it } from 'vitest';
-import { MutexJudge } from '../../../../shared/checkers/mutex.ts';
+import { MutexChecker } from '../../../../shared/checkers/mutex.ts';
 import type { MutexAlgorithm } from '../../../../shared/locks/config.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { type Duration, seconds } from '../../../../shared/time.ts';
 import { Given, term, token } from './given.ts';
 
-const under = (algorithm: MutexAlgorithm): Given<MutexJudge> => new Given<MutexJudge>({ algorithm }, 3, new MutexJudge({ algorithm }));
+const under = (algorithm: MutexAlgorithm): Given<MutexChecker> => new Given<MutexChecker>({ algorithm }, 3, new MutexChecker({ algorithm }));
 const dies = { kind: 'node.stopped', how: 'crashed' } as const;
-const found = (given: Given<MutexJudge>, rule: string): string => given.verdict(rule).verdict;
+const found = (given: Given<MutexChecker>, rule: string): string => given.verdict(rule).verdict;
 
 /** These members leave the lock that they run, and the next one opens. */
-function switched(given: Given<MutexJudge>, mutex: MutexAlgorithm, by = [1, 2, 3], generation = 1): Given<MutexJudge> {
+function switched(given: Given<MutexChecker>, mutex: MutexAlgorithm, by = [1, 2, 3], generation = 1): Given<MutexChecker> {
   for (const node of by) given.after(1).says(node, { kind: 'node.switched', number: generation, generation, mutex } as never);
   for (const node of by) given.after(1).says(node, { kind: 'node.opened', number: generation });
   return given;
 }
 /** An entry of Ricart and Agrawala's lock, with what it costs. */
-function pays(given: Given<MutexJudge>, node: number, request: number, setup: number): Given<MutexJudge> {
+function pays(given: Given<MutexChecker>, node: number, request: number, setup: number): Given<MutexChecker> {
   const others = [1, 2, 3].filter((id) => id !== node);
   given.wants(node, request).after(1);
   for (const to of others) given.passes(node, to, { kind: 'ricart-agrawala.request', incarnation: 1, request, timestamp: 1, setup });
@@ -31,7 +31,7 @@ describe('a lock that was switched on', () => {
     expect(given.verdict('mutex.counts')).toMatchObject({ verdict: 'holds', detail: expect.stringContaining('4.00 delivered an entry over 1') });
   });
   it('does not count an entry for which one was not asked that still runs the lock before', () => {
-    const entry = (by: readonly number[]): Given<MutexJudge> => {
+    const entry = (by: readonly number[]): Given<MutexChecker> => {
       const given = switched(under('roucairol-carvalho').takesTurn(1), 'ricart-agrawala', [...by])
         .wants(1, 1)
         .after(1);
@@ -84,7 +84,7 @@ describe('a lock that was switched on', () => {
   it('lets a wait last for as long as it takes to miss somebody, where heartbeats are rare', () => {
     const waiting = (ms: number, heartbeat?: Duration): string =>
       found(
-        new Given({ algorithm: 'central' }, 3, new MutexJudge({ algorithm: 'central' }, heartbeat)).after(60_000).takesTurn(2).wants(1).after(ms),
+        new Given({ algorithm: 'central' }, 3, new MutexChecker({ algorithm: 'central' }, heartbeat)).after(60_000).takesTurn(2).wants(1).after(ms),
         'mutex.progress',
       );
     expect([waiting(30_000), waiting(30_000, seconds(15)), waiting(700_000, seconds(15))]).toEqual(['bug', 'holds', 'bug']);
@@ -99,7 +99,7 @@ describe('a lock that was switched on', () => {
 });
 
 describe('whoever still runs the lock before', () => {
-  const inside = (): Given<MutexJudge> => {
+  const inside = (): Given<MutexChecker> => {
     const given = under('ricart-agrawala');
     given
       .says(1, { kind: 'node.started', name: 'p1', role: 'member', seq: 1 } as never, 2)
@@ -166,7 +166,7 @@ describe('whoever still runs the lock before', () => {
 });
 
 describe('what was found of a lock', () => {
-  const overlaps = (given: Given<MutexJudge>, request: number): Given<MutexJudge> =>
+  const overlaps = (given: Given<MutexChecker>, request: number): Given<MutexChecker> =>
     given.wants(1, request).wants(2, request).enters(1, request).after(5).enters(2, request).leaves(1, request).leaves(2, request);
 
   it('stays when it is switched off, and again', () => {
@@ -184,13 +184,13 @@ describe('what was found of a lock', () => {
     expect([risky('central'), risky('ricart-agrawala')]).toEqual(['at-risk', 'holds']);
   });
   it('is a bug across the two where nothing hid whoever was inside', () => {
-    const across = (trouble: (given: Given<MutexJudge>) => unknown): string => {
+    const across = (trouble: (given: Given<MutexChecker>) => unknown): string => {
       const given = under('ricart-agrawala').after(600_000).wants(1).enters(1);
       trouble(given);
       return found(switched(given, 'lamport', [2, 3]).wants(2).enters(2), 'mutex.exclusion');
     };
     expect(across(() => undefined)).toBe('bug');
-    const suspects = (node: number, peer: number) => (given: Given<MutexJudge>) =>
+    const suspects = (node: number, peer: number) => (given: Given<MutexChecker>) =>
       given.says(node, { kind: 'heartbeat.suspected', peer: nodeId(peer), silent: 900_000, why: 'missed' } as never);
     expect(across(suspects(3, 1))).toBe('expected-violation');
     expect(across(suspects(3, 2))).toBe('bug');

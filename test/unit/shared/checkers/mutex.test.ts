@@ -1,6 +1,6 @@
 /** Each rule of mutual exclusion on a history that keeps it, one that breaks it, and one that had an excuse. */
 import { describe, expect, it } from 'vitest';
-import type { JudgedMutex } from '../../../../shared/checkers/mutex.ts';
+import type { MutexCheckerConfig } from '../../../../shared/checkers/mutex.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { microseconds, seconds } from '../../../../shared/time.ts';
 import { Given, term, token } from './given.ts';
@@ -79,7 +79,7 @@ describe('mutex.fencing and ledger.value', () => {
 });
 
 describe('mutex.progress', () => {
-  const settled = (lock: JudgedMutex): Given => new Given(lock).after(600_000);
+  const settled = (lock: MutexCheckerConfig): Given => new Given(lock).after(600_000);
   const elected = (leader: number) => ({ kind: 'election.elected', leader: nodeId(leader), term: term(1) }) as never;
   const dies = { kind: 'node.stopped', how: 'crashed' } as const;
 

@@ -1,9 +1,9 @@
 /** docs/reference/invariants.md lists every verdict, invariant and assumption. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { rules } from '../../../../services/web/text/rules.ts';
+import { invariantDescriptions } from '../../../../services/web/text/rules.ts';
 import { invariants } from '../../../../shared/checkers/invariants.ts';
-import { clocks, detectors } from '../../../../shared/checkers/rests.ts';
+import { clockAssumptions, detectorAssumptions } from '../../../../shared/checkers/rests.ts';
 import { locks } from '../../../../shared/locks/index.ts';
 import { assumptions } from '../../../../shared/model/assumptions.ts';
 
@@ -23,7 +23,7 @@ it('lists the five verdicts', () => {
 
 it('lists the same invariants as the metrics and the web UI', () => {
   expect(Object.keys(rowsOf('Invariant')).toSorted()).toEqual(invariants.toSorted());
-  expect(Object.keys(rules).toSorted()).toEqual(invariants.toSorted());
+  expect(Object.keys(invariantDescriptions).toSorted()).toEqual(invariants.toSorted());
 });
 
 it('lists every assumption', () => expect(Object.keys(rowsOf('Assumption'))).toEqual(Object.keys(assumptions)));
@@ -31,9 +31,9 @@ it('lists every assumption', () => expect(Object.keys(rowsOf('Assumption'))).toE
 it('gives the assumptions that the checkers use', () => {
   expect(rowsOf('Lock')).toEqual(Object.fromEntries(Object.entries(locks).map(([name, { safety }]) => [name, safety])));
   expect(rowsOf('Invariant')).toMatchObject({
-    'clock.bound': clocks.bound,
-    'clock.monotonic': clocks.monotonic,
-    'clock.progress': clocks.progress,
-    'detector.suspicions': detectors,
+    'clock.bound': clockAssumptions.bound,
+    'clock.monotonic': clockAssumptions.monotonic,
+    'clock.progress': clockAssumptions.progress,
+    'detector.suspicions': detectorAssumptions,
   });
 });

@@ -1,8 +1,8 @@
 /** What goes round a ring, told by hand: what a process sent before it crashed is not what it sends after it has started anew. */
 import { describe, expect, it } from 'vitest';
-import { rings } from '../../../../shared/checkers/election/rings.ts';
+import { ringInvariants } from '../../../../shared/checkers/election/rings.ts';
 import { Observer } from '../../../../shared/checkers/observer.ts';
-import { telling } from '../../../../shared/checkers/rule.ts';
+import { dispatchTo } from '../../../../shared/checkers/rule.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
 import { incarnation, nodeId, type Term } from '../../../../shared/protocol.ts';
 import { none, type TrueTime } from '../../../../shared/time.ts';
@@ -12,7 +12,7 @@ const term = (number: number, node: number): Term => ({ number, node: nodeId(nod
 /** Three members, in whose hands frames are. */
 class Ring {
   readonly #observer = new Observer({ aftermath: none });
-  readonly #rings = rings(this.#observer);
+  readonly #rings = ringInvariants(this.#observer);
   #lamport = 0;
   /** By frame, who sent it last, and when. */
   readonly #left = new Map<string, object>();
@@ -36,7 +36,7 @@ class Ring {
   }
   #says(node: number, happening: object): this {
     const event = { node: nodeId(node), incarnation: incarnation(1), trueUs: 0, lamport: this.#lamport, ...happening };
-    telling([this.#rings.on])(event as unknown as HistoryEvent);
+    dispatchTo([this.#rings.on])(event as unknown as HistoryEvent);
     return this;
   }
   found(rule: string): string | undefined {

@@ -1,7 +1,7 @@
 /** How verdicts are made: from violations, from breaches of what a rule rests on, and from nothing else. */
 import { describe, expect, it } from 'vitest';
-import { Breaches, forever } from '../../../../shared/checkers/breaches.ts';
-import { Findings, joined, type Verdict, type Violation, violated } from '../../../../shared/checkers/verdict.ts';
+import { BrokenAssumptions, forever } from '../../../../shared/checkers/breaches.ts';
+import { Findings, mergeVerdicts, pastViolations, type Verdict, type Violation } from '../../../../shared/checkers/verdict.ts';
 import type { Assumption } from '../../../../shared/model/assumptions.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { seconds, type TrueTime } from '../../../../shared/time.ts';
@@ -10,7 +10,7 @@ const at = (s: number): TrueTime => (s * 1e6) as TrueTime;
 
 /** A rule that rests on links that keep the order. A breach can do harm for two seconds after its end. */
 class Rule {
-  readonly #breaches = new Breaches(seconds(2));
+  readonly #breaches = new BrokenAssumptions(seconds(2));
   readonly findings = new Findings('a.rule', ['fifo'], this.#breaches);
 
   breaks(assumption: Assumption, from: number, until = from, of: readonly number[] = []): this {
@@ -88,7 +88,7 @@ describe('a violation', () => {
     expect(rule.violated(40).findings.verdict(at(40), '')).toMatchObject({ verdict: 'bug', detail: 'violated at 40' });
   });
   it('is blamed on what was in force rather than on what was over', () => {
-    const breaches = new Breaches(seconds(2));
+    const breaches = new BrokenAssumptions(seconds(2));
     const findings = new Findings('a.rule', ['no-long-pause', 'no-loss'], breaches);
     breaches.add({ assumption: 'no-long-pause', of: [], from: at(8), until: at(9), description: 'it stood still', proof: [] });
     const now = { at: at(10), since: at(10), says: 'violated', proof: [] };
@@ -101,7 +101,7 @@ describe('a violation', () => {
   );
   it('is told of once, however often it is found', () => expect(new Rule().violated(1).violated(1).findings.count).toBe(1));
   it('is blamed on the first that the rule names, as soon as that is known', () => {
-    const breaches = new Breaches(seconds(2));
+    const breaches = new BrokenAssumptions(seconds(2));
     const findings = new Findings('a.rule', ['no-long-pause', 'accurate-detector'], breaches);
     const broke = (assumption: Assumption): void =>
       breaches.add({ assumption, of: [], from: at(1), until: at(1), description: assumption, proof: [] });
@@ -127,13 +127,13 @@ describe('generations', () => {
     const order = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'] as const;
     for (const [i, graver] of order.entries())
       for (const milder of order.slice(0, i)) {
-        expect(joined([verdict('a', milder)], [verdict('a', graver)])).toEqual([verdict('a', graver)]);
-        expect(joined([verdict('a', graver)], [verdict('a', milder)])).toEqual([verdict('a', graver)]);
+        expect(mergeVerdicts([verdict('a', milder)], [verdict('a', graver)])).toEqual([verdict('a', graver)]);
+        expect(mergeVerdicts([verdict('a', graver)], [verdict('a', milder)])).toEqual([verdict('a', graver)]);
       }
-    expect(joined([verdict('a', 'holds')], [verdict('b', 'bug')]).map(({ rule }) => rule)).toEqual(['a', 'b']);
+    expect(mergeVerdicts([verdict('a', 'holds')], [verdict('b', 'bug')]).map(({ rule }) => rule)).toEqual(['a', 'b']);
   });
   it('leave behind what went wrong, and under what, and no risks', () => {
     const earlier = [verdict('a', 'holds'), verdict('b', 'at-risk'), verdict('c', 'bug')];
-    expect(violated(earlier, 'central')).toEqual([{ ...verdict('c', 'bug'), detail: 'under central: bug' }]);
+    expect(pastViolations(earlier, 'central')).toEqual([{ ...verdict('c', 'bug'), detail: 'under central: bug' }]);
   });
 });

@@ -1,7 +1,7 @@
 /** Sessions between two processes, a frame at a time: each is delivered, lost, doubled or kept back by hand. */
 import { describe, expect, it } from 'vitest';
-import { type Frame, type News, noSessions, type Received, type Sessions, sessionWith } from '../../../../shared/links/links.ts';
-import { mostAhead, mostPending, sessions } from '../../../../shared/links/sessions.ts';
+import { type Frame, findSession, initialSessions, type LinkNotification, type LinkReceipt, type Sessions } from '../../../../shared/links/links.ts';
+import { maxPending, maxWindow, perfectLinks } from '../../../../shared/links/sessions.ts';
 import { incarnation, type NodeId, nodeId } from '../../../../shared/protocol.ts';
 import { later, type MonoTime, milliseconds } from '../../../../shared/time.ts';
 
@@ -10,7 +10,7 @@ interface Word {
   readonly text: string;
 }
 type Sent = Frame<Word>;
-const links = sessions<Word>('test');
+const links = perfectLinks<Word>('test');
 const [a, b] = [nodeId(1), nodeId(2)];
 
 /** One end: what it has sent waits in `out` until the test delivers it. */
@@ -27,7 +27,7 @@ class End {
   constructor(peer: NodeId, start = 1) {
     this.#peer = peer;
     this.start = start;
-    this.state = noSessions(incarnation(start));
+    this.state = initialSessions(incarnation(start));
   }
   get #now(): MonoTime {
     return later(0 as MonoTime, milliseconds(this.ms));
@@ -56,9 +56,9 @@ class End {
     effects,
     notifications: news = [],
     refused,
-  }: Partial<Received<Word>> & Pick<Received<Word>, 'sessions' | 'effects'>): this {
+  }: Partial<LinkReceipt<Word>> & Pick<LinkReceipt<Word>, 'sessions' | 'effects'>): this {
     this.state = state;
-    this.heard.push(...news.map((item: News<Word>) => ('met' in item ? item.sessionStart : item.message.text)));
+    this.heard.push(...news.map((item: LinkNotification<Word>) => ('met' in item ? item.sessionStart : item.message.text)));
     if (refused !== undefined) this.refused.push(refused);
     this.out.push(...effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : [])));
     return this;
@@ -84,7 +84,7 @@ describe('a session', () => {
   it('sends again what is due first, also while another peer has been silent for long', () => {
     const at = (ms: number): MonoTime => later(0 as MonoTime, milliseconds(ms));
     const rings = (ms: number) => [{ kind: 'set-timer', timer: 'session.resend', after: milliseconds(ms) }];
-    let { sessions: state } = links.onTrusted(noSessions<Word>(incarnation(1)), b, incarnation(1), at(0));
+    let { sessions: state } = links.onTrusted(initialSessions<Word>(incarnation(1)), b, incarnation(1), at(0));
     for (const ms of [250, 750, 1_750]) state = links.expire(state, 'session.resend', at(ms)).sessions;
     const silent = links.armTimers(state, at(1_750));
     expect(silent.effects).toEqual(rings(2_000));
@@ -113,17 +113,17 @@ describe('a session', () => {
     other.get(frame, frame);
     expect(other.heard).toEqual(['first', 'x']);
     expect(other.refused).toEqual(['duplicate']);
-    expect(sessionWith(other.state, a)?.outOfOrder.size).toBe(0);
+    expect(findSession(other.state, a)?.outOfOrder.size).toBe(0);
   });
 
   it('measures no round trip on what was sent twice, since nobody knows which is answered', () => {
     const [one, other] = acquainted();
-    const measured = (): unknown => sessionWith(one.state, b)?.roundTrip;
+    const measured = (): unknown => findSession(one.state, b)?.roundTrip;
     const before = measured();
     one.say('x').take();
     other.get(...one.rings('session.resend', 900).take());
     one.get(...other.rings('session.acknowledge', 40).take());
-    expect(sessionWith(one.state, b)?.pending).toEqual([]);
+    expect(findSession(one.state, b)?.pending).toEqual([]);
     expect(measured()).toEqual(before);
     other.get(...one.say('y').take());
     one.ms += 60;
@@ -221,7 +221,7 @@ describe('a later start of a peer that others have named', () => {
     one.trusts(9);
     settle(one, anew);
     expect(one.trusts(1).take()).toEqual([]);
-    expect(sessionWith(one.state, b)?.start).toBe(9);
+    expect(findSession(one.state, b)?.start).toBe(9);
   });
 });
 
@@ -229,9 +229,9 @@ describe('a peer that is suspected for long', () => {
   it('is dropped when it would have too much to catch up with, and met again', () => {
     const [one, other] = acquainted();
     one.suspects = true;
-    for (let i = 0; i <= mostPending; i++) one.say(`${i}`);
+    for (let i = 0; i <= maxPending; i++) one.say(`${i}`);
     one.take();
-    expect(sessionWith(one.state, b)?.pending).toHaveLength(1);
+    expect(findSession(one.state, b)?.pending).toHaveLength(1);
     one.suspects = false;
     one.rings('session.resend', 300);
     settle(one, other);
@@ -244,17 +244,17 @@ describe('a peer that is suspected for long', () => {
 
   it('may not let as much as it likes be kept for it, although it lives', () => {
     const [one] = acquainted();
-    for (let i = 0; i < mostAhead; i++) one.say('answer');
-    expect(sessionWith(one.state, b)?.pending).toHaveLength(mostAhead);
+    for (let i = 0; i < maxWindow; i++) one.say('answer');
+    expect(findSession(one.state, b)?.pending).toHaveLength(maxWindow);
     one.say('one more');
-    expect(sessionWith(one.state, b)?.pending).toHaveLength(1);
+    expect(findSession(one.state, b)?.pending).toHaveLength(1);
   });
 
   it('is new to the other where both have dropped each other', () => {
     const [one, other] = acquainted();
     for (const end of [one, other]) {
       end.suspects = true;
-      for (let i = 0; i <= mostPending; i++) end.say(`${i}`);
+      for (let i = 0; i <= maxPending; i++) end.say(`${i}`);
       end.take();
       end.rings('session.resend', 300);
     }

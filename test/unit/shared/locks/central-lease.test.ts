@@ -1,7 +1,7 @@
 /** The central lock with leases, one method call at a time: what a holder makes of a grant. */
 import { expect, it } from 'vitest';
 import { centralLease } from '../../../../shared/locks/central-lease/central-lease.ts';
-import { type Context, nobody } from '../../../../shared/locks/lock.ts';
+import { type Context, noNodes } from '../../../../shared/locks/lock.ts';
 import { defaultOptions } from '../../../../shared/locks/options.ts';
 import { incarnation, nodeId } from '../../../../shared/protocol.ts';
 import type { MonoTime } from '../../../../shared/time.ts';
@@ -12,7 +12,7 @@ const here = (phase: Context['phase']): Context => ({
   phase,
   request: 1,
   leader: { id: coordinator, term: { number: 1, node: coordinator, incarnation: incarnation(1) } },
-  suspects: nobody,
+  suspects: noNodes,
   now: 0 as MonoTime,
   time: 1,
   late: false,

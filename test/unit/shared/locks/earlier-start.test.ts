@@ -1,6 +1,6 @@
 /** What an earlier start of a process asked for is void: whoever puts requests off answers none of them to the next start. */
 import { expect, it } from 'vitest';
-import { type Context, type Lock, nobody } from '../../../../shared/locks/lock.ts';
+import { type Context, type Lock, noNodes } from '../../../../shared/locks/lock.ts';
 import { ricartAgrawala } from '../../../../shared/locks/ricart-agrawala/ricart-agrawala.ts';
 import { roucairolCarvalho } from '../../../../shared/locks/roucairol-carvalho/roucairol-carvalho.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
@@ -11,7 +11,7 @@ const here = (phase: Context['phase']): Context => ({
   phase,
   request: 1,
   leader: undefined,
-  suspects: nobody,
+  suspects: noNodes,
   now: 0 as MonoTime,
   time: 1,
   late: false,

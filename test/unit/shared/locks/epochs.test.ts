@@ -1,9 +1,9 @@
 /** What lies beside the papers: a lock begins anew in each epoch, and whoever starts to grant waits before it does. */
 import { expect, it } from 'vitest';
 import { central } from '../../../../shared/locks/central/central.ts';
-import { inEpochs } from '../../../../shared/locks/epochs.ts';
-import { afterGrace } from '../../../../shared/locks/grace.ts';
-import { type Context, nobody } from '../../../../shared/locks/lock.ts';
+import { withEpochs } from '../../../../shared/locks/epochs.ts';
+import { withGracePeriod } from '../../../../shared/locks/grace.ts';
+import { type Context, noNodes } from '../../../../shared/locks/lock.ts';
 import { type MonoTime, milliseconds } from '../../../../shared/time.ts';
 import { one, term, two } from '../given.ts';
 
@@ -11,7 +11,7 @@ const here: Context = {
   phase: 'idle',
   request: 1,
   leader: undefined,
-  suspects: nobody,
+  suspects: noNodes,
   now: 0 as MonoTime,
   time: 1,
   late: false,
@@ -20,7 +20,7 @@ const here: Context = {
 const request = { kind: 'central.request', inside: false } as const;
 
 it('an epoch begins once, and what is said of an earlier one is refused', () => {
-  const lock = inEpochs(central);
+  const lock = withEpochs(central);
   const [second] = lock.begin(lock.init(one, [two], one), term(one, 1, 2), one, here);
   const [granted, ...said] = lock.receive(second, two, { ...request, epoch: term(one, 1, 2) }, here);
   expect(said).toEqual([{ to: two, message: { kind: 'central.grant', epoch: term(one, 1, 2) } }]);
@@ -30,7 +30,7 @@ it('an epoch begins once, and what is said of an earlier one is refused', () => 
 });
 
 it('a request waits for the end of the grace period', () => {
-  const lock = afterGrace(central, 'grace' as never, milliseconds(100), ({ kind }) => kind === 'central.request');
+  const lock = withGracePeriod(central, 'grace' as never, milliseconds(100), ({ kind }) => kind === 'central.request');
   const [waiting, ...early] = lock.receive(lock.init(one, [two], one), two, request, here);
   const [, ...late] = lock.expire?.(waiting, 'grace' as never, here) ?? [waiting];
   expect([early, late]).toEqual([[], [{ to: two, message: { kind: 'central.grant' } }]]);

@@ -1,7 +1,7 @@
 /** Whoever grants since a moment ago lets nobody in before all have left who said that they are inside: two may be, by the word of others. */
 import { expect, it } from 'vitest';
 import { central } from '../../../../shared/locks/central/central.ts';
-import { type Context, type Lock, nobody } from '../../../../shared/locks/lock.ts';
+import { type Context, type Lock, noNodes } from '../../../../shared/locks/lock.ts';
 import { maekawa } from '../../../../shared/locks/maekawa/maekawa.ts';
 import { type NodeId, nodeId } from '../../../../shared/protocol.ts';
 import type { MonoTime } from '../../../../shared/time.ts';
@@ -11,7 +11,7 @@ const here: Context = {
   phase: 'idle',
   request: 1,
   leader: undefined,
-  suspects: nobody,
+  suspects: noNodes,
   now: 0 as MonoTime,
   time: 1,
   late: false,

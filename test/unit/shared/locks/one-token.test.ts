@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import type { Context } from '../../../../shared/locks/lock.ts';
 import { raymond } from '../../../../shared/locks/raymond/raymond.ts';
 import { suzukiKasami } from '../../../../shared/locks/suzuki-kasami/suzuki-kasami.ts';
-import { oneToken } from '../../../../shared/locks/token/one-token.ts';
+import { withTokenRegeneration } from '../../../../shared/locks/token/one-token.ts';
 import { type NodeId, nodeId } from '../../../../shared/protocol.ts';
 import { type MonoTime, milliseconds } from '../../../../shared/time.ts';
 import { one, term, three, two } from '../given.ts';
 
-const lock = oneToken(suzukiKasami, 'suzuki-kasami.token', milliseconds(200));
+const lock = withTokenRegeneration(suzukiKasami, 'suzuki-kasami.token', milliseconds(200));
 /** `one` leads, and takes `three` for crashed. */
 const here: Context = {
   phase: 'idle',
@@ -32,7 +32,7 @@ it('answers to an earlier search are no answers to this one', () => {
 });
 
 describe('a token on its way from two, while three and four have started anew', () => {
-  const tree = oneToken(raymond('line'), 'raymond.token', milliseconds(200));
+  const tree = withTokenRegeneration(raymond('line'), 'raymond.token', milliseconds(200));
   const [four, epoch] = [nodeId(4), term(one, 1, 4)];
   const calm: Context = { ...here, suspects: new Set() };
   const news = (hop: number, at: NodeId) => ({ kind: 'mutex.renewed', epoch, hop, at }) as const;

@@ -1,6 +1,6 @@
 /** When Raymond's token is handed over: to a neighbour that asked and can be reached, and by a process that is not inside. */
 import { expect, it } from 'vitest';
-import { type Context, nobody } from '../../../../shared/locks/lock.ts';
+import { type Context, noNodes } from '../../../../shared/locks/lock.ts';
 import { raymond } from '../../../../shared/locks/raymond/raymond.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import type { MonoTime } from '../../../../shared/time.ts';
@@ -10,7 +10,7 @@ const here = (phase: Context['phase'], isReached: boolean): Context => ({
   phase,
   request: 1,
   leader: undefined,
-  suspects: nobody,
+  suspects: noNodes,
   now: 0 as MonoTime,
   time: 1,
   late: false,

@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { mutexDefaults } from '../../../../shared/locks/config.ts';
 import { type LockMessage, lockNames, locks } from '../../../../shared/locks/index.ts';
-import { type Context, nobody } from '../../../../shared/locks/lock.ts';
-import { mostWaiting } from '../../../../shared/locks/waiting.ts';
+import { type Context, noNodes } from '../../../../shared/locks/lock.ts';
+import { maxDeferred } from '../../../../shared/locks/waiting.ts';
 import { incarnation, nodeId, type Term } from '../../../../shared/protocol.ts';
 import type { MonoTime } from '../../../../shared/time.ts';
 import { messages } from '../../../../shared/wire/messages.ts';
@@ -17,7 +17,7 @@ const here = (leader: Context['leader']): Context => ({
   phase: 'held',
   request: 1,
   leader,
-  suspects: nobody,
+  suspects: noNodes,
   now: 0 as MonoTime,
   time: 1,
   late: false,
@@ -32,7 +32,7 @@ const size = (state: unknown): number =>
 
 it.each(lockNames)('%s remembers only so much of it', (name) => {
   const lock = locks[name].lock(mutexDefaults);
-  const times = 2 * mostWaiting;
+  const times = 2 * maxDeferred;
   for (const kind of Object.keys(locks[name].purposes) as (keyof typeof messages)[]) {
     const said = fc.sample(arbitrary(messages[kind], named), { numRuns: 40, seed: 1 }) as LockMessage[];
     // To a coordinator, ahead of the news of its epoch, and while nobody leads.
