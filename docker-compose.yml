@@ -184,7 +184,7 @@ services:
       CONSOLE_PORT: "8080"
       METRICS_PORT: "4100"
       TOKEN_FILE: /var/lib/lockstep/token
-      # The URLs at which a browser reaches the published ports: on this host, or through a proxy (docs/behind-a-proxy.md).
+      # The URLs at which a browser reaches the published ports: on this host, or through a proxy (docs/deploy/behind-a-proxy.md).
       PUBLIC_URL: "${PUBLIC_URL:-http://127.0.0.1:${CONSOLE_PORT:-8080}}"
       GRAFANA_URL: "http://localhost:${GRAFANA_PORT:-3000}"
       PROMETHEUS_URL: "http://localhost:${PROMETHEUS_PORT:-9090}"

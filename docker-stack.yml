@@ -1,4 +1,4 @@
-# The cluster on several hosts, as a stack for Docker Swarm: see docs/several-hosts.md. This one is for two hosts, labelled lockstep=1 and =2;
+# The cluster on several hosts, as a stack for Docker Swarm: see docs/deploy/several-hosts.md. This one is for two hosts, labelled lockstep=1 and =2;
 # `npx lockstep compose --for swarm --nodes 9 --hosts 3` prints another.
 #
 #   docker stack deploy -c docker-stack.yml lockstep

@@ -7,7 +7,7 @@
  */
 import type { ClockFault } from './clocks/oscillator.ts';
 import type { LinkFaultRecord } from './faults/link-event.ts';
-import type { DropReason } from './faults/rules.ts';
+import type { DropReason } from './faults/link-rules.ts';
 import type { LamportTime } from './logical/lamport.ts';
 import type { Stamp } from './logical/stamp.ts';
 import type { Node } from './node.ts';

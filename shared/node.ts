@@ -9,11 +9,11 @@ import { device } from './node/device.ts';
 import { member } from './node/member.ts';
 import { register } from './node/register.ts';
 import { isHousekeeping } from './node/routing.ts';
-import type { Node, NodeConfig, State } from './node/words.ts';
+import type { Node, NodeConfig, State } from './node/types.ts';
 import type { Protocol } from './protocol.ts';
 
 export type { Choice, ClockAlgorithmName } from './node/setup.ts';
-export type { MemberState, Node, NodeConfig, Role, State } from './node/words.ts';
+export type { MemberState, Node, NodeConfig, Role, State } from './node/types.ts';
 
 export function node(config: NodeConfig): Protocol<Node> {
   switch (config.role) {

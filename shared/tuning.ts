@@ -3,8 +3,8 @@ import { type Config as BerkeleyConfig, defaults as berkeleyDefaults } from './c
 import { type Config as CristianConfig, defaults as cristianDefaults } from './clocks/cristian/cristian.ts';
 import { type Config as MarzulloConfig, defaults as marzulloDefaults } from './clocks/marzullo/marzullo.ts';
 import { answerTimeoutFor, type ElectionConfig, electionDefaults, scaleTimeouts } from './elections/config.ts';
-import type { LinkFault } from './faults/deeds.ts';
 import { type Delay, maxDelayOf, p90DelayOf } from './faults/delay.ts';
+import type { LinkFault } from './faults/types.ts';
 import { type MutexConfig, mutexDefaults } from './locks/config.ts';
 import { matchName } from './names.ts';
 import type { ClockAlgorithmName, NodeConfig, Role } from './node.ts';

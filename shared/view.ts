@@ -2,8 +2,8 @@
 import { type Drift, estimateDrift } from './clocks/estimation/drift.ts';
 import { type Interval, leaderInterval } from './clocks/estimation/interval.ts';
 import type { MutexAlgorithm, MutexConfig } from './locks/config.ts';
-import { type MutexProtocol, mutex } from './locks/contention.ts';
 import { quorumsOf } from './locks/maekawa/quorums.ts';
+import { type MutexProtocol, mutex } from './locks/mutex-protocol.ts';
 import { pathBetween } from './locks/raymond/trees.ts';
 import { type State, syncStateOf } from './node.ts';
 import type { ClockReadings, NodeId } from './protocol.ts';

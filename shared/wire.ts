@@ -12,10 +12,10 @@ import type { Node } from './node.ts';
 import type { ClockSegment } from './oracle.ts';
 import type { RawTime, TrueTime } from './time.ts';
 import { vector } from './wire/event-schema.ts';
-import { dropUnknownFields } from './wire/known.ts';
 import { message, messages } from './wire/messages.ts';
 import { clockSegmentFields } from './wire/node-events.ts';
 import { findIdentityError, findImplausibleNumber, maxPlausibleNumber, maySend, type Roles, type Sender } from './wire/plausible.ts';
+import { dropUnknownFields } from './wire/unknown-fields.ts';
 
 export type Frame =
   | {
@@ -75,7 +75,7 @@ export function decode(text: string, isNewer = false): Decoded {
 export const messageKinds = Object.keys(messages) as readonly Node['message']['kind'][];
 
 export { quorumsOf } from './locks/maekawa/quorums.ts';
-export { choices, isVariant, whichIsSafe } from './node/switching.ts';
+export { choices, isVariant, whichIsSafe } from './node/switch-arguments.ts';
 export { maxPlausibleNumber, type Roles } from './wire/plausible.ts';
 export { negotiateVersion, type Versions, wireVersions } from './wire/version.ts';
 

@@ -1,4 +1,4 @@
-# The cluster on Kubernetes: see docs/several-hosts.md.
+# The cluster on Kubernetes: see docs/deploy/several-hosts.md.
 #
 #   head -c 32 /dev/urandom > kubernetes/base/cluster.key
 #   kubectl apply -k kubernetes/base

@@ -3,7 +3,7 @@
  *
  * Node's timers are not enough: they count whole milliseconds, can fire slightly early, and cannot wait longer than 24 days.
  */
-import { TaskQueue } from '../../shared/host/agenda.ts';
+import { TaskQueue } from '../../shared/host/task-queue.ts';
 import type { TrueTime } from '../../shared/time.ts';
 import { trueNow } from './clock.ts';
 

@@ -2,7 +2,7 @@
  * The source of true time for a real node: the host's monotonic clock, which all containers on the host share.
  *
  * Only runtimes, the oracle and the checkers may read it. It counts from the host's boot, so two readings are comparable only if their boot ids are
- * equal. A cluster on several hosts uses their wall clocks instead (`services/common/hosts.ts`).
+ * equal. A cluster on several hosts uses their wall clocks instead (`services/common/host-clock.ts`).
  */
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';

@@ -13,10 +13,10 @@ import { createDialler, type HandshakeOutcome, type Identity, runHandshake } fro
 import { keepAlive, slowKeepAlive } from '../common/net/liveness.ts';
 import { connectTimeoutMs, dialLimits, payloadLimits } from '../common/net/socket-limits.ts';
 import type { Command } from './control/commands.ts';
-import type { Result, SendCommand } from './control/outside.ts';
-import type { Monitor } from './monitor/control-room.ts';
-import type { Unreadable } from './monitor/told.ts';
-import type { NodeRecord } from './monitor/watched.ts';
+import type { Result, SendCommand } from './control/process-control.ts';
+import type { Monitor } from './monitor/monitor.ts';
+import type { NodeRecord } from './monitor/node-record.ts';
+import type { Unreadable } from './monitor/types.ts';
 import { decodeNodeFrame } from './protocol/node-frames.ts';
 
 export interface CollectorOptions {

@@ -5,7 +5,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
-import type { BrokenAssumption } from '../../shared/checkers/breaches.ts';
+import type { BrokenAssumption } from '../../shared/checkers/broken-assumptions.ts';
 import type { ClockAssumptions } from '../../shared/checkers/clock.ts';
 import { heartbeatFaults } from '../../shared/checkers/election/heartbeat-faults.ts';
 import type { ElectionConfig } from '../../shared/elections/config.ts';
@@ -22,7 +22,7 @@ import { protocolConfig } from '../common/config/protocol-config.ts';
 import { choice, settingOf, variables as told } from '../common/config/variables.ts';
 import { readKey } from '../common/files.ts';
 import { maxPrometheusWait } from '../common/first-samples.ts';
-import type { TrueTimeSource } from '../common/hosts.ts';
+import type { TrueTimeSource } from '../common/host-clock.ts';
 import { type LogFormat, sanitise } from '../common/log.ts';
 import { type Access, loopbackHosts } from './server/access.ts';
 

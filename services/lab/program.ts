@@ -5,7 +5,7 @@
  * printed only for a bug in Lockstep itself.
  */
 import { Command, CommanderError, Help } from 'commander';
-import { tokenise } from '../../shared/faults/words.ts';
+import { tokenise } from '../../shared/faults/tokeniser.ts';
 import { commandNames } from '../../shared/scenario/command-parser.ts';
 import { version } from '../common/package.ts';
 import { registerCommands } from './commands/index.ts';

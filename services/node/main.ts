@@ -1,11 +1,11 @@
 /** Runs one node of the cluster, configured by its environment, until it is asked to stop. */
 import closeWithGrace from 'close-with-grace';
 import { readConfig } from '../common/config/node-config.ts';
-import { initTrueTime } from '../common/hosts.ts';
+import { initTrueTime } from '../common/host-clock.ts';
 import { createLog } from '../common/log.ts';
 import { version } from '../common/package.ts';
 import { Printer } from '../common/printer.ts';
-import { waitWhileKilled } from './control/ordered-down.ts';
+import { waitWhileKilled } from './control/kill-marker.ts';
 import { startNode } from './node.ts';
 
 /** The exit code for a configuration error, which a restart does not fix (EX_CONFIG in sysexits). */

@@ -5,8 +5,8 @@
  * Only metrics and the oracle use them, never an algorithm.
  */
 import type { Lie } from '../../shared/faults/lies.ts';
+import type { LinkRule } from '../../shared/faults/link-rules.ts';
 import { Links } from '../../shared/faults/links.ts';
-import type { LinkRule } from '../../shared/faults/rules.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { commit } from '../../shared/host/commit.ts';
 import type { MessageCounter } from '../../shared/host/counts.ts';
@@ -23,7 +23,7 @@ import { Alarms } from '../common/alarm.ts';
 import { trueNow } from '../common/clock.ts';
 import type { Peer } from '../common/cluster.ts';
 import type { NodeCommand } from '../common/control/commands.ts';
-import { LocalFaultInjector, responseDelayMs } from '../common/control/own-deeds.ts';
+import { LocalFaultInjector, responseDelayMs } from '../common/control/local-faults.ts';
 
 /** The interface that the runtime needs from the mesh. */
 export interface Mesh {

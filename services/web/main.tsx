@@ -2,8 +2,8 @@
 import { render } from 'preact';
 import './styles/all.css';
 import { App } from './components/app.tsx';
+import { openCompressedSocket } from './connection/compressed-socket.ts';
 import { connectLive } from './connection/live.ts';
-import { openCompressedSocket } from './connection/packed-line.ts';
 import { takeToken } from './connection/token.ts';
 import { store, syncWithUrl } from './state/model.ts';
 import { isSimulated } from './state/simulated.ts';

@@ -4,7 +4,7 @@ import { App } from './components/app.tsx';
 import { Landing, startSlowPlayback } from './components/lab/landing.tsx';
 import { OtherRun } from './components/lab/other-run.tsx';
 import { setOperating } from './control/operator.ts';
-import { landingExperiment } from './simulation/experiment/front.ts';
+import { landingExperiment } from './simulation/experiment/landing.ts';
 import { faultLevels } from './simulation/experiment/presets.ts';
 import { isLandingPage } from './simulation/opening.ts';
 import { loadHistoryReader, openFile, syncRunWithUrl } from './simulation/source.ts';
@@ -13,7 +13,7 @@ import { syncWithUrl, view } from './state/model.ts';
 /** The remaining views are prefetched after this delay. From then on the web UI needs no network. */
 const prefetchDelayMs = 3_000;
 function prefetchViews(): void {
-  void import('./components/further.tsx');
+  void import('./components/lazy-views.tsx');
   if (location.search !== '?beside') void loadHistoryReader();
 }
 

@@ -1,6 +1,6 @@
 /** Checks the clocks of a simulated or real run against the oracle's clock segments. Events must arrive in order of true time. */
 import type { Average } from '../clocks/agreement.ts';
-import { defaults as berkeleyDefaults } from '../clocks/berkeley/vocabulary.ts';
+import { defaults as berkeleyDefaults } from '../clocks/berkeley/types.ts';
 import type { HistoryEvent } from '../history.ts';
 import { type Duration, microseconds, none, type Ppm, seconds, type TrueTime } from '../time.ts';
 import { averageChecker, rulesWithoutOutlierCheck } from './clock/average.ts';
@@ -8,8 +8,8 @@ import { boundChecker } from './clock/bound.ts';
 import { monotonicChecker } from './clock/monotonic.ts';
 import { type ProgressLimits, progressChecker } from './clock/progress.ts';
 import { Hosts } from './hosts.ts';
+import { combineCheckers, dispatchTo, type HistoryListener, type InvariantGroup } from './invariant-checker.ts';
 import { Observer } from './observer.ts';
-import { combineCheckers, dispatchTo, type HistoryListener, type InvariantGroup } from './rule.ts';
 import type { Verdict } from './verdict.ts';
 
 /** The assumptions that a run's algorithms make about its clocks and links. */

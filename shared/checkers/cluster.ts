@@ -7,7 +7,7 @@
 import type { ElectionConfig } from '../elections/config.ts';
 import type { EventOf } from '../history.ts';
 import { formatTerm, type NodeId, type Term } from '../protocol.ts';
-import { dispatchTo, type EventHandlers } from './rule.ts';
+import { dispatchTo, type EventHandlers } from './invariant-checker.ts';
 
 /** The event by which a node accepts a leader, possibly itself. */
 export type Elected = EventOf<'election.elected'>;

@@ -11,17 +11,17 @@ import { type ElectionConfig, electionDefaults } from '../elections/config.ts';
 import { electionDescriptorOf, isElectionKind } from '../elections/index.ts';
 import type { HistoryEvent } from '../history.ts';
 import { type Duration, half, microseconds, minus, type TrueTime } from '../time.ts';
-import { type BrokenAssumption, forever } from './breaches.ts';
+import { type BrokenAssumption, forever } from './broken-assumptions.ts';
 import { agreement } from './election/agreement.ts';
-import { type FinishedElection, type Setting, trackElections } from './election/held.ts';
+import { RecordedLinkFaults } from './election/link-faults.ts';
 import { oneLeader } from './election/one-leader.ts';
 import { oneLease } from './election/one-lease.ts';
 import { ringInvariants } from './election/rings.ts';
-import { RecordedLinkFaults } from './election/shaped-links.ts';
 import { detectorInvariant } from './election/suspicions.ts';
 import { termInvariants } from './election/terms.ts';
+import { type FinishedElection, type Setting, trackElections } from './election/tracker.ts';
+import { combineCheckers, dispatchTo, type HistoryListener, type InvariantChecker, type InvariantGroup } from './invariant-checker.ts';
 import { Observer } from './observer.ts';
-import { combineCheckers, dispatchTo, type HistoryListener, type InvariantChecker, type InvariantGroup } from './rule.ts';
 import { mergeVerdicts, pastViolations, type Verdict } from './verdict.ts';
 
 export class ElectionChecker {

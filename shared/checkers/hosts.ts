@@ -5,7 +5,7 @@
 
 import type { NodeId } from '../protocol.ts';
 import { type Duration, none, sum, type TrueTime } from '../time.ts';
-import type { BrokenAssumption } from './breaches.ts';
+import type { BrokenAssumption } from './broken-assumptions.ts';
 
 interface HostInfo {
   /** Nodes on the same host share its true time. */

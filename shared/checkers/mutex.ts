@@ -10,14 +10,14 @@ import { type MutexAlgorithm, type MutexConfig, mutexDefaults } from '../locks/c
 import { isKindOfLock, isLease } from '../locks/index.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Duration, maxDriftOver, minus, type TrueTime } from '../time.ts';
+import { combineCheckers, dispatchTo, type EventHandlers, type HistoryListener, type InvariantGroup } from './invariant-checker.ts';
+import { trackActiveLocks } from './mutex/active-locks.ts';
 import { checkExclusion, type ExclusionChecker } from './mutex/exclusion.ts';
 import { checkFencing } from './mutex/fencing.ts';
-import { createLockCheckers, type LockCheckers } from './mutex/lock-rules.ts';
+import { createLockCheckers, type LockCheckers } from './mutex/lock-checkers.ts';
 import { recoveryTime } from './mutex/run.ts';
-import { trackActiveLocks } from './mutex/running.ts';
 import { checkLedgerValue } from './mutex/value.ts';
 import { Observer } from './observer.ts';
-import { combineCheckers, dispatchTo, type EventHandlers, type HistoryListener, type InvariantGroup } from './rule.ts';
 import { mergeVerdicts, type Verdict } from './verdict.ts';
 
 export interface MutexCheckerConfig extends Partial<MutexConfig> {

@@ -5,13 +5,14 @@
  * jumps are detected from the ground truth that the runtime records, never from an algorithm's own conclusions. Otherwise a lock that revoked a grant
  * too early could explain its own bug.
  */
+
+import type { EventHandlers } from './invariant-checker.ts';
+import { AssumptionTracker } from './observer/assumption-tracker.ts';
 import { observeClocks } from './observer/clocks.ts';
 import { trackCuts } from './observer/cuts.ts';
 import { observeLinks } from './observer/links.ts';
-import { AssumptionTracker } from './observer/monitor.ts';
-import { observeNodes } from './observer/processes.ts';
+import { observeNodes } from './observer/nodes.ts';
 import { observeSections } from './observer/sections.ts';
-import type { EventHandlers } from './rule.ts';
 
 export class Observer extends AssumptionTracker {
   readonly #cuts = trackCuts(this);

@@ -8,7 +8,7 @@
 import type { HistoryEvent } from '../history.ts';
 import type { Assumption } from '../model/assumptions.ts';
 import type { TrueTime } from '../time.ts';
-import type { BrokenAssumption, BrokenAssumptions, Cause } from './breaches.ts';
+import type { BrokenAssumption, BrokenAssumptions, Cause } from './broken-assumptions.ts';
 
 export type VerdictKind = 'holds' | 'at-risk' | 'expected-violation' | 'inconclusive' | 'bug';
 

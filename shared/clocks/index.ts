@@ -1,9 +1,9 @@
 /** The registry of clock algorithms. All other code takes their names, message kinds and timers from here. */
 import type { KindOf } from '../model/descriptor.ts';
-import { berkeley } from './berkeley/about.ts';
-import { cristian } from './cristian/about.ts';
+import { berkeley } from './berkeley/descriptor.ts';
+import { cristian } from './cristian/descriptor.ts';
 import type { ClockDescriptor } from './descriptor.ts';
-import { marzullo } from './marzullo/about.ts';
+import { marzullo } from './marzullo/descriptor.ts';
 
 export const clockAlgorithms = { cristian, berkeley, marzullo } as const satisfies Readonly<Record<string, ClockDescriptor>>;
 

@@ -2,7 +2,7 @@
  * The part that all election algorithms share: when a node starts an election.
  *
  * A node starts an election if it suspects its leader, or if the leader restarted before it was suspected; if it learns of no leader after a start or
- * a pause; if a lower node leads; and on command. `shared/elections/may-call.ts` limits how often.
+ * a pause; if a lower node leads; and on command. `shared/elections/backoff.ts` limits how often.
  */
 
 import { lowerLeaderReason } from '../detector/events.ts';
@@ -39,14 +39,14 @@ import {
   unreachable,
 } from '../protocol.ts';
 import type { Duration } from '../time.ts';
+import { backoffDelay, initialBackoff, recordElection } from './backoff.ts';
 import type { ElectionConfig } from './config.ts';
-import { isLate, recordDeadlines, removeDeadline } from './due.ts';
+import { isLate, recordDeadlines, removeDeadline } from './deadlines.ts';
 import { type ElectionTimer, electionDescriptorOf } from './index.ts';
-import { backoffDelay, initialBackoff, recordElection } from './may-call.ts';
+import type { AnyElection, Election, ElectionState } from './types.ts';
 import { andThen, applyLeadership, noEffects, type VariantStep as TurnOf, type Variant } from './variant.ts';
-import type { AnyElection, Election, ElectionState } from './words.ts';
 
-export type { Election, ElectionState } from './words.ts';
+export type { Election, ElectionState } from './types.ts';
 
 type Turn = TurnOf<AnyElection>;
 

@@ -1,14 +1,14 @@
 /** The registry of election algorithms. All other code gets their names, messages, timers and costs from here. */
 import type { KindOf } from '../model/descriptor.ts';
 import type { MessageOf } from '../model/schema.ts';
-import { bully } from './bully/about.ts';
-import { changRoberts } from './chang-roberts/about.ts';
+import { bully } from './bully/descriptor.ts';
+import { changRoberts } from './chang-roberts/descriptor.ts';
 import type { ElectionDescriptor, VariantDescriptor } from './descriptor.ts';
-import { hirschbergSinclair } from './hirschberg-sinclair/about.ts';
+import { hirschbergSinclair } from './hirschberg-sinclair/descriptor.ts';
 import type { electionShapes } from './messages.ts';
 import type { ElectionOptions } from './options.ts';
-import { ring } from './ring/about.ts';
-import { timed } from './timed/about.ts';
+import { ring } from './ring/descriptor.ts';
+import { timed } from './timed/descriptor.ts';
 import type { Variant } from './variant.ts';
 
 const all = [bully, ring, changRoberts, hirschbergSinclair, timed] as const;

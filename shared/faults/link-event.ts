@@ -1,8 +1,8 @@
 /** Describes a link fault as one node records it in its history. Each node applies link faults to its own outgoing messages. */
 import type { NodeId } from '../protocol.ts';
 import type { Duration } from '../time.ts';
-import { formatFaultValues } from './deed-text.ts';
-import { directionsOf, type LinkCommandName, type LinkFault, rulesOfFault } from './deeds.ts';
+import { formatFaultValues } from './link-fault-text.ts';
+import { directionsOf, type LinkCommandName, type LinkFault, rulesOfFault } from './types.ts';
 
 export interface LinkFaultRecord {
   readonly verb: LinkCommandName;

@@ -5,10 +5,10 @@
 import type { NodeId } from '../protocol.ts';
 import { type Random, stream } from '../random.ts';
 import { type Duration, later, type TrueTime } from '../time.ts';
-import { directionsOf, type LinkFault, rulesOfFault } from './deeds.ts';
 import { applyLies, type Lie } from './lies.ts';
+import { applyLinkRules, type DropReason, type LinkRule, type LinkRuleState, newRuleState, type Packet } from './link-rules.ts';
 import { type ActiveFault, addFault, endTime, overlapOf, overriderOf } from './overlap.ts';
-import { applyLinkRules, type DropReason, type LinkRule, type LinkRuleState, newRuleState, type Packet } from './rules.ts';
+import { directionsOf, type LinkFault, rulesOfFault } from './types.ts';
 
 /**
  * Overrides the outcome of one frame. It runs after all random numbers for the frame were drawn, so the outcomes of other frames do not change.

@@ -4,7 +4,7 @@ import type { ClockFault } from '../clocks/oscillator.ts';
 import { log } from '../maths.ts';
 import { between, pick, type Random, stream } from '../random.ts';
 import { type Duration, microseconds, milliseconds, minus, ppm, seconds, shortest, sum } from '../time.ts';
-import type { FaultAction } from './deeds.ts';
+import type { FaultAction } from './types.ts';
 
 export interface NemesisPlan {
   readonly seed: number;

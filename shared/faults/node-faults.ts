@@ -1,8 +1,9 @@
 /**
  * Tracks the active faults of one incarnation of a node. The simulator and live nodes both use it to decide what to do when a timed fault expires.
  */
-import { type NodeFault, undoActionOf } from './deeds.ts';
+
 import { type ActiveFault, addFault, endTime, type FaultGroup, groupOf, overlapOf } from './overlap.ts';
+import { type NodeFault, undoActionOf } from './types.ts';
 
 interface Entry<N> extends ActiveFault {
   readonly group: FaultGroup;

@@ -2,7 +2,7 @@
  * How overlapping faults combine. A fault is active from its start until its own end, or until a command undoes it; the end of one fault never
  * ends another. Faults with different keys all apply. Of those with the same key, the newest one applies.
  */
-import { type FaultAction, isLinkFault, type LinkEnds, type LinkFault, type NodeFault } from './deeds.ts';
+import { type FaultAction, isLinkFault, type LinkEnds, type LinkFault, type NodeFault } from './types.ts';
 
 /** The groups of node faults that have a duration. One command, such as `resume`, undoes all faults of a group. */
 export type FaultGroup = 'down' | 'pause' | 'slow' | 'freeze' | 'wobble' | 'lie';

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { averages } from '../clocks/agreement.ts';
 import { parseDelay } from '../faults/delay.ts';
 import { anyNodeId, count, integer, offset } from '../model/schema.ts';
-import { choices, isVariant, whichIsSafe } from '../node/switching.ts';
+import { choices, isVariant, whichIsSafe } from '../node/switch-arguments.ts';
 import { nodeId } from '../protocol.ts';
 import { type Ppm, ppm, type TrueTime } from '../time.ts';
 import { setup } from '../wire/node-events.ts';

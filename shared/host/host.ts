@@ -7,8 +7,8 @@
  */
 import type { ClockFault } from '../clocks/oscillator.ts';
 import type { SyncState } from '../clocks/sync-state.ts';
-import type { LinkFault } from '../faults/deeds.ts';
 import { linkFaultRecordOf } from '../faults/link-event.ts';
+import type { LinkFault } from '../faults/types.ts';
 import type { EventBody } from '../history.ts';
 import { initialStamp, type Stamp } from '../logical/stamp.ts';
 import { carriedKind, isForwarded, type Node, syncStateOf, toRecordedMessage } from '../node.ts';
@@ -16,7 +16,7 @@ import type { ClockSegment } from '../oracle.ts';
 import type { Adjustment, ClockReadings, Input, NodeId, PersistentState } from '../protocol.ts';
 import { type Duration, elapsed, later, microseconds, type TrueTime } from '../time.ts';
 import { Driver, type DriverContext } from './driver.ts';
-import { NodeClocks } from './instruments.ts';
+import { NodeClocks } from './node-clocks.ts';
 import type { Arrival, Envelope, Ports, Sender } from './ports.ts';
 import { Recorder } from './recorder.ts';
 import type { HostSetup } from './setup.ts';

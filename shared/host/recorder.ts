@@ -10,7 +10,7 @@ import type { Node } from '../node.ts';
 import type { ClockSegment } from '../oracle.ts';
 import type { NodeId } from '../protocol.ts';
 import type { TrueTime } from '../time.ts';
-import type { NodeClocks } from './instruments.ts';
+import type { NodeClocks } from './node-clocks.ts';
 import type { Ports } from './ports.ts';
 import type { HostSetup } from './setup.ts';
 

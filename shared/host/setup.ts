@@ -3,7 +3,7 @@ import type { Links } from '../faults/links.ts';
 import type { Node } from '../node.ts';
 import type { Member, PersistentState, Protocol } from '../protocol.ts';
 import type { MessageCounter } from './counts.ts';
-import type { ClockSetup } from './instruments.ts';
+import type { ClockSetup } from './node-clocks.ts';
 
 export interface HostSetup extends ClockSetup {
   readonly member: Member;

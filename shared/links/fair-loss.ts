@@ -6,7 +6,7 @@
  * nothing to a peer without a session, and the session starts with the peer's first heartbeat or first message, whichever arrives first.
  */
 import { type Incarnation, incarnation, type NodeId } from '../protocol.ts';
-import { type Frame, findSession, type Links, newSession, putSession, type Sessions } from './links.ts';
+import { type Frame, findSession, type Links, newSession, putSession, type Sessions } from './types.ts';
 
 /** Messages do not carry the incarnation of their sender. This value is below every real one. */
 const unknownIncarnation = incarnation(-1);

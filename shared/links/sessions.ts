@@ -10,6 +10,7 @@
  */
 import type { Effect, Incarnation, NodeId } from '../protocol.ts';
 import { type Duration, elapsed, later, longest, type MonoTime, microseconds, milliseconds, shortest } from '../time.ts';
+import { initialTimeout, timeoutOf, updateRoundTrip } from './round-trip.ts';
 import {
   type Frame,
   findSession,
@@ -27,8 +28,7 @@ import {
   type SessionStart,
   type Sessions,
   type SessionTimer,
-} from './links.ts';
-import { initialTimeout, timeoutOf, updateRoundTrip } from './round-trip.ts';
+} from './types.ts';
 
 /** How long an acknowledgement waits to be piggybacked. Must be below the minimum of `timeoutOf`. */
 const ackDelay = milliseconds(40);

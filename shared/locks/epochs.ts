@@ -3,8 +3,8 @@
  * carries its epoch. A message of an earlier epoch is refused. A message of a later epoch is buffered until this node enters that epoch.
  */
 import { compareTerms, type FencingToken, type NodeId, type Term } from '../protocol.ts';
+import { appendDeferred } from './deferred-inputs.ts';
 import type { Context, Lock, LockEffect, Move } from './lock.ts';
-import { appendDeferred } from './waiting.ts';
 
 interface Message {
   readonly kind: string;

@@ -5,8 +5,8 @@
  */
 import type { NodeId } from '../protocol.ts';
 import type { Duration } from '../time.ts';
+import { appendDeferred } from './deferred-inputs.ts';
 import type { Lock, Move } from './lock.ts';
-import { appendDeferred } from './waiting.ts';
 
 export interface GraceState<S, M> {
   readonly inner: S;

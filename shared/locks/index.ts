@@ -2,18 +2,18 @@
 import { sessionKinds } from '../links/kinds.ts';
 import { type KindOf, kindFor } from '../model/descriptor.ts';
 import type { MessageOf } from '../model/schema.ts';
-import { central } from './central/about.ts';
-import { centralLease } from './central-lease/about.ts';
+import { central } from './central/descriptor.ts';
+import { centralLease } from './central-lease/descriptor.ts';
 import type { LockDescriptor } from './descriptor.ts';
-import { lamport } from './lamport/about.ts';
-import { maekawa } from './maekawa/about.ts';
+import { lamport } from './lamport/descriptor.ts';
+import { maekawa } from './maekawa/descriptor.ts';
 import type { lockMessages } from './messages.ts';
-import { raymond } from './raymond/about.ts';
-import { ricartAgrawala } from './ricart-agrawala/about.ts';
-import { roucairolCarvalho } from './roucairol-carvalho/about.ts';
-import { suzukiKasami } from './suzuki-kasami/about.ts';
+import { raymond } from './raymond/descriptor.ts';
+import { ricartAgrawala } from './ricart-agrawala/descriptor.ts';
+import { roucairolCarvalho } from './roucairol-carvalho/descriptor.ts';
+import { suzukiKasami } from './suzuki-kasami/descriptor.ts';
 import type { Upkeep } from './token/messages.ts';
-import { tokenRing } from './token-ring/about.ts';
+import { tokenRing } from './token-ring/descriptor.ts';
 
 const all = [central, centralLease, tokenRing, lamport, ricartAgrawala, roucairolCarvalho, maekawa, suzukiKasami, raymond] as const;
 

@@ -3,6 +3,7 @@
  * message from a node to itself bypasses the links and is delivered immediately.
  */
 import { fairLoss } from '../links/fair-loss.ts';
+import { perfectLinks } from '../links/sessions.ts';
 import {
   type Frame,
   findSession,
@@ -12,8 +13,7 @@ import {
   type Links,
   type Sessions,
   type SessionTimer,
-} from '../links/links.ts';
-import { perfectLinks } from '../links/sessions.ts';
+} from '../links/types.ts';
 import {
   chainTransition,
   type Effect,

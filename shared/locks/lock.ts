@@ -1,7 +1,7 @@
 /**
  * The interface of a mutual exclusion algorithm. As in the papers, an algorithm is a pure state machine that assumes perfect FIFO links, which
  * `shared/links/sessions.ts` provides. The papers also assume that no node restarts; one extra method, `onSessionStart`, handles restarts. The
- * workload and the critical section are the same for all locks: see `shared/locks/contention.ts`.
+ * workload and the critical section are the same for all locks: see `shared/locks/mutex-protocol.ts`.
  */
 import type { FencingToken, NodeId, Term } from '../protocol.ts';
 import type { Duration, MonoTime } from '../time.ts';

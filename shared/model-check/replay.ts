@@ -4,9 +4,10 @@
  * The model checker runs the algorithm alone, and a scenario runs whole nodes. So a timeline is only a candidate until it has been run
  * (`shared/model-check/reproduce.ts`).
  */
-import { formatLinkFaultArguments } from '../faults/deed-text.ts';
-import type { LinkFault } from '../faults/deeds.ts';
+
 import { constantDelay } from '../faults/delay.ts';
+import { formatLinkFaultArguments } from '../faults/link-fault-text.ts';
+import type { LinkFault } from '../faults/types.ts';
 import { type Duration, seconds } from '../time.ts';
 import { endsOf, type ModelTransition } from './explore.ts';
 import { schedule, tick } from './schedule.ts';

@@ -1,7 +1,7 @@
 /** Runs the candidate timelines of a counterexample until one violates the same invariant. */
 import type { Verdict } from '../checkers/verdict.ts';
 import { checkRun, type Scenario } from '../scenario/scenario.ts';
-import { runScenario } from '../sim/play.ts';
+import { runScenario } from '../sim/run-scenario.ts';
 import type { Timeline } from './replay.ts';
 
 /** The timed election draws its waits at random, and the seed decides them. */

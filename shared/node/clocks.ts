@@ -6,7 +6,7 @@ import type { Discipline } from '../clocks/disciplines/index.ts';
 import { clockAlgorithms } from '../clocks/index.ts';
 import { type Marzullo, marzullo, defaults as marzulloDefaults } from '../clocks/marzullo/marzullo.ts';
 import type { Effect, Input, Member, Reading } from '../protocol.ts';
-import type { Clock, Node, NodeConfig } from './words.ts';
+import type { Clock, Node, NodeConfig } from './types.ts';
 
 export interface ClockPartStep {
   readonly state: Clock;

@@ -3,9 +3,9 @@ import { type Discovery, discovery } from '../detector/discovery.ts';
 import { type Input, type Member, type Reading, unchanged } from '../protocol.ts';
 import { clocksByDiscipline } from './clocks.ts';
 import { andThen, ignoreInput, type Message, type NodeStep, relayEvents } from './composition.ts';
-import { tagMessage } from './marks.ts';
 import { partOf, switchedPartOf } from './routing.ts';
-import type { Clock, DeviceState, Node, NodeConfig } from './words.ts';
+import { tagMessage } from './setup-tags.ts';
+import type { Clock, DeviceState, Node, NodeConfig } from './types.ts';
 
 type DeviceStep = NodeStep<DeviceState>;
 

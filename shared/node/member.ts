@@ -17,7 +17,7 @@ import { partsOf } from './parts.ts';
 import { isCommand, isOfElection, partOf, timersOf } from './routing.ts';
 import { isSameClock, isSameLock, type Setup } from './setup.ts';
 import { type MemberNode, type SwitchableMember, switchable } from './switch.ts';
-import type { MemberState, Node, NodeConfig } from './words.ts';
+import type { MemberState, Node, NodeConfig } from './types.ts';
 
 type MemberStep = NodeStep<MemberState>;
 

@@ -8,12 +8,12 @@ import { type Detector, failureDetector } from '../detector/heartbeat.ts';
 import { type ElectionConfig, fixedLeaderConfig, manualElectionConfig } from '../elections/config.ts';
 import { type Election, type ElectionProtocol, election } from '../elections/election.ts';
 import { mutexDefaults } from '../locks/config.ts';
-import { type MutexProtocol, type MutexTypes, mutex } from '../locks/contention.ts';
+import { type MutexProtocol, type MutexTypes, mutex } from '../locks/mutex-protocol.ts';
 import { type Input, type Reading, type Signal, unchanged } from '../protocol.ts';
 import { clocksByDiscipline } from './clocks.ts';
 import { andThen, ignoreInput, type NodeStep, relayEvents } from './composition.ts';
 import type { Choice, Setup } from './setup.ts';
-import type { MemberState, Node, NodeConfig } from './words.ts';
+import type { MemberState, Node, NodeConfig } from './types.ts';
 
 type MemberStep = NodeStep<MemberState>;
 

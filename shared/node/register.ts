@@ -4,7 +4,7 @@ import type { Input, Member, PersistentState, Reading } from '../protocol.ts';
 import { type LedgerConfig, type LedgerTypes, ledger } from '../register/fenced-register.ts';
 import { ignoreInput, type NodeStep } from './composition.ts';
 import { partOf } from './routing.ts';
-import type { LedgerNodeState, Node } from './words.ts';
+import type { LedgerNodeState, Node } from './types.ts';
 
 export interface Register {
   start(member: Member, now: Reading, stored?: PersistentState): NodeStep<LedgerNodeState>;

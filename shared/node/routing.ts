@@ -8,7 +8,7 @@ import type { Algorithm } from '../elections/config.ts';
 import { electionDescriptorOf, electionOfName } from '../elections/index.ts';
 import { upkeepKinds } from '../locks/index.ts';
 import type { Choice, Since } from './setup.ts';
-import type { Node } from './words.ts';
+import type { Node } from './types.ts';
 
 type Message = Node['message']['kind'];
 type Timer = Node['timer'];

@@ -25,7 +25,6 @@ import {
 } from '../protocol.ts';
 import { milliseconds } from '../time.ts';
 import { andThen, emitEvent, type Message, type NodeStep, sendTo } from './composition.ts';
-import { newestSetup, tagOutgoing } from './marks.ts';
 import { switchedPartOf } from './routing.ts';
 import {
   type Choice,
@@ -40,7 +39,8 @@ import {
   type Switched,
   updateSince,
 } from './setup.ts';
-import type { MemberState, Node } from './words.ts';
+import { newestSetup, tagOutgoing } from './setup-tags.ts';
+import type { MemberState, Node } from './types.ts';
 
 type MemberStep = NodeStep<MemberState>;
 const remindAfter = milliseconds(250);

@@ -5,14 +5,14 @@
  * A duration may be given by `--for` or as the last argument, and `--message KIND` as `message=KIND`. Commands, options, and the names of nodes,
  * algorithms and messages match in any letter case.
  */
-import { durationError, isFaultDuration, type NameResolver, parseFailure, parseLinkFaultArguments } from '../faults/deed-text.ts';
-import { isLinkCommandName, type LinkCommandName, linkCommandNames } from '../faults/deeds.ts';
+import { durationError, isFaultDuration, type NameResolver, parseFailure, parseLinkFaultArguments } from '../faults/link-fault-text.ts';
 import { type NemesisKind, nemesisKinds } from '../faults/nemesis.ts';
-import { isNodeCommandName, type NodeCommandName, nodeCommandNames, parseNodeFaultArguments } from '../faults/node-deed-text.ts';
+import { isNodeCommandName, type NodeCommandName, nodeCommandNames, parseNodeFaultArguments } from '../faults/node-fault-text.ts';
 import { type Profile, profiles } from '../faults/profiles.ts';
-import { type ArgsAndOptions, splitOptions, tokenise } from '../faults/words.ts';
+import { type ArgsAndOptions, splitOptions, tokenise } from '../faults/tokeniser.ts';
+import { isLinkCommandName, type LinkCommandName, linkCommandNames } from '../faults/types.ts';
 import { didYouMean, listChoices, matchName } from '../names.ts';
-import { parseSwitch, switchable } from '../node/switching.ts';
+import { parseSwitch, switchable } from '../node/switch-arguments.ts';
 import { type Duration, parseDuration } from '../time.ts';
 import type { Action } from './scenario.ts';
 

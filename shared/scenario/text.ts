@@ -2,11 +2,12 @@
  * Formats a scenario as a scenario file (which `shared/scenario/file/reader.ts` reads), and its timeline entries as lines and as commands for a
  * running cluster.
  */
-import { formatLinkFaultArguments } from '../faults/deed-text.ts';
-import { isLinkFault } from '../faults/deeds.ts';
+
 import { formatDelay } from '../faults/delay.ts';
-import { formatNodeFault } from '../faults/node-deed-text.ts';
-import { switchArguments } from '../node/switching.ts';
+import { formatLinkFaultArguments } from '../faults/link-fault-text.ts';
+import { formatNodeFault } from '../faults/node-fault-text.ts';
+import { isLinkFault } from '../faults/types.ts';
+import { switchArguments } from '../node/switch-arguments.ts';
 import type { Duration } from '../time.ts';
 import { electionConfigOf, mutexConfigOf } from '../tuning.ts';
 import { type Action, isClusterRequest, type Scenario, type TimelineEntry } from './scenario.ts';

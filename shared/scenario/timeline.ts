@@ -1,10 +1,10 @@
 /** Parses the lines of a scenario's `timeline` and `links`: commands as on the command line, after a time in the case of a timeline. */
 
-import { type ParsedFault, parseFailure } from '../faults/deed-text.ts';
-import { isLinkFault } from '../faults/deeds.ts';
+import { type ParsedFault, parseFailure } from '../faults/link-fault-text.ts';
 import { type FaultSchedule, planNemesis } from '../faults/nemesis.ts';
 import { planProfile } from '../faults/profiles.ts';
-import { tokenise } from '../faults/words.ts';
+import { tokenise } from '../faults/tokeniser.ts';
+import { isLinkFault } from '../faults/types.ts';
 import { type Duration, explainDuration, minus, none, parseDuration, seconds, shortest, sum } from '../time.ts';
 import { type ClusterCommand, type CommandContext, type FaultPlan, parseClusterCommand } from './command-parser.ts';
 import type { Scenario, TimelineEntry } from './scenario.ts';

@@ -3,7 +3,7 @@ import { defaults as berkeleyDefaults } from '../clocks/berkeley/berkeley.ts';
 import { electionDefaults } from '../elections/config.ts';
 import { p90DelayOf } from '../faults/delay.ts';
 import { type Duration, seconds } from '../time.ts';
-import { type ClockExperiment, periodOf, spanOf } from './measure.ts';
+import { type ClockExperiment, periodOf, spanOf } from './measure-clocks.ts';
 import type { ElectionExperiment } from './measure-election.ts';
 import type { MutexExperiment } from './measure-mutex.ts';
 

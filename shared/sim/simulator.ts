@@ -4,14 +4,15 @@
  * True time starts at zero and jumps from one scheduled task to the next, so an hour of a small cluster takes well under a second. Tasks for the same
  * instant run in the order in which they were scheduled.
  */
-import type { LinkFault } from '../faults/deeds.ts';
+
 import type { Lie } from '../faults/lies.ts';
+import type { LinkRule } from '../faults/link-rules.ts';
 import { Links, type OutcomeOverride } from '../faults/links.ts';
-import type { LinkRule } from '../faults/rules.ts';
+import type { LinkFault } from '../faults/types.ts';
 import type { HistoryEvent, MessageCount } from '../history.ts';
-import { ScheduledTask, TaskQueue } from '../host/agenda.ts';
 import { MessageCounter } from '../host/counts.ts';
 import type { Envelope, Sender } from '../host/ports.ts';
+import { ScheduledTask, TaskQueue } from '../host/task-queue.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Duration, later, type TrueTime } from '../time.ts';
 import { FailPointCrash, Process, type ProcessEnvironment, type ProcessSpec } from './process.ts';

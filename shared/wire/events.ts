@@ -7,11 +7,11 @@ import { z } from 'zod';
 import type { EventBody, EventHeader, HistoryEvent } from '../history.ts';
 import { clockEvents } from './clock-events.ts';
 import { electionEvents } from './election-events.ts';
-import { dropUnknownFields } from './known.ts';
 import { mutexEvents } from './mutex-events.ts';
 import { nodeEvents } from './node-events.ts';
 import { findIdentityError, findImplausibleNumber, maxPlausibleNumber, type Roles } from './plausible.ts';
 import { tableOf } from './table.ts';
+import { dropUnknownFields } from './unknown-fields.ts';
 
 export const events = tableOf<EventBody, keyof EventHeader>()({ ...nodeEvents, ...clockEvents, ...electionEvents, ...mutexEvents });
 

@@ -1,6 +1,6 @@
 /** The wire schemas of all messages between nodes: one for each kind, checked against the protocols' types at compile time. */
 import { z } from 'zod';
-import type { Node } from '../node/words.ts';
+import type { Node } from '../node/types.ts';
 import { clockMessages } from './clock.ts';
 import { electionMessages } from './election.ts';
 import { mutexMessages } from './mutex.ts';

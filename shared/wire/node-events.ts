@@ -1,8 +1,8 @@
 /** The schemas of the events of a node and its runtime: starts and stops, clock segments, and the outcome of each message. */
 import { z } from 'zod';
-import { linkCommandNames } from '../faults/deeds.ts';
+import { linkCommandNames } from '../faults/types.ts';
 import { anyNodeId, count, id, integer, nullable, rate } from '../model/schema.ts';
-import { choices } from '../node/switching.ts';
+import { choices } from '../node/switch-arguments.ts';
 import { maxMembers } from '../protocol.ts';
 import { eventSchema, kindName, termText, text } from './event-schema.ts';
 import { message } from './messages.ts';

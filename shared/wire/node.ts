@@ -1,7 +1,7 @@
 /** The wire schemas of the messages for leader discovery and for switching algorithms. */
 import { z } from 'zod';
 import { count, messageSchema, nullable, term } from '../model/schema.ts';
-import { choices, isVariant, whichIsSafe } from '../node/switching.ts';
+import { choices, isVariant, whichIsSafe } from '../node/switch-arguments.ts';
 import { highestToken } from './mutex.ts';
 
 const algorithms = z.enum(choices.election);

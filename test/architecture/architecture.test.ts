@@ -48,16 +48,16 @@ const forPrograms = [
   'shared/model-check/',
   'shared/sim/',
   'shared/report/transcript.ts',
-  'shared/kept-lines.ts',
+  'shared/line-buffer.ts',
   'shared/backoff.ts',
   'shared/table.ts',
   'shared/formats/',
   'shared/replay/',
 ];
 /** What the control room and its page must mean the same by. */
-const forBoth = ['services/console/protocol/caveats.ts', 'services/console/protocol/curves.ts', 'services/console/protocol/fates.ts'];
+const forBoth = ['services/console/protocol/caveats.ts', 'services/console/protocol/curves.ts', 'services/console/protocol/message-outcomes.ts'];
 /** What the control room knows, and what it remembers of what was done: the page has a room of its own over a simulated cluster. */
-const room = ['services/console/monitor/', 'services/console/control/outside.ts'];
+const room = ['services/console/monitor/', 'services/console/control/process-control.ts'];
 
 const house: House = {
   'shared/': { says: 'The library: pure TypeScript that runs in a container, a simulator and a browser alike.' },
@@ -126,7 +126,7 @@ const house: House = {
     says: 'Events as they are stored and sent.',
     imports: [...foundations, 'shared/clocks/oscillator.ts', 'shared/faults/', 'shared/logical/', 'shared/node.ts', 'shared/oracle.ts'],
   },
-  'shared/kept-lines.ts': { says: 'The newest lines of a record, as many as a budget has room for.', imports: [] },
+  'shared/line-buffer.ts': { says: 'The newest lines of a record, as many as a budget has room for.', imports: [] },
   'shared/backoff.ts': { says: 'The delay before a client reconnects.', imports: [] },
   'shared/table.ts': { says: 'Aligns the columns of a text table.', imports: [] },
   'shared/oracle.ts': { says: 'What every clock truly shows.', imports: [...foundations, ...instruments, 'shared/clocks/'] },
@@ -325,14 +325,14 @@ const house: House = {
     imports: [...forPrograms, ...forBoth],
     typesAreFree: true,
   },
-  'services/console/control/outside.ts': {
+  'services/console/control/process-control.ts': {
     says: 'Who kills, pauses and restarts nodes, and what of it is in force.',
     imports: forPrograms,
     typesAreFree: true,
   },
   'services/console/protocol/curves.ts': { says: 'What charts draw, for console and page alike.', imports: [], typesAreFree: true },
   'services/console/protocol/caveats.ts': { says: 'What is to be known of all that is shown.', imports: [], typesAreFree: true },
-  'services/console/protocol/fates.ts': { says: 'What becomes of messages, for console and page alike.', imports: [] },
+  'services/console/protocol/message-outcomes.ts': { says: 'What becomes of messages, for console and page alike.', imports: [] },
   'services/web/': {
     says: 'The page, which also runs the library in the browser.',
     imports: [...forPrograms, ...forBoth, ...room, 'services/web/styles/hues.ts'],

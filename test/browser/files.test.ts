@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { encodeSharedRun } from '../../services/web/simulation/experiment/address.ts';
+import { encodeSharedRun } from '../../services/web/simulation/experiment/shared-run.ts';
 import { historyIn } from '../released-history.ts';
 import { lockstep, temporaryFolder } from '../run-command.ts';
 import { openPage, startChromium } from './chromium.ts';

@@ -6,7 +6,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { fetchHistory } from '../../services/lab/client/console-client.ts';
-import { prepareHistory } from '../../services/lab/runner/course.ts';
+import { prepareHistory } from '../../services/lab/runner/collected-history.ts';
 import { compareTerms } from '../../shared/protocol.ts';
 import { broken, commandsOf, lateSteps, lessons, reigns, termOf, verdictsOn } from '../integration/course.ts';
 import { type Cluster, claim, eventually, type Running, report, since as sinceThen, start, timed, type Watch } from './cluster.ts';

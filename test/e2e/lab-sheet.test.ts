@@ -1,6 +1,6 @@
 /** The lab sheet's elections in containers: ten and eight of them, of whom the highest is killed. They cost exactly what their closed forms say. */
 import { expect, it, vi } from 'vitest';
-import { runInRealTime } from '../../services/lab/runner/stage.ts';
+import { runInRealTime } from '../../services/lab/runner/real-time.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
 import { checkRun } from '../../shared/scenario/scenario.ts';
 

@@ -1,7 +1,7 @@
 /** `lab bench failover` and `lab bench clock` on real processes: what they say, not how fast or how right anything is. */
 import { expect, test } from 'vitest';
 import type { Accuracy } from '../../services/lab/bench/clock.ts';
-import type { ComparedCase } from '../../services/lab/bench/figures.ts';
+import type { ComparedCase } from '../../services/lab/bench/summary.ts';
 import { disciplineNames } from '../../shared/clocks/disciplines/index.ts';
 import { lab } from '../integration/lab/command-line.ts';
 

@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import type { ElectionView, StateView } from '../../services/console/protocol/live-frames.ts';
 import { fetchHistory, sendCommand } from '../../services/lab/client/console-client.ts';
-import { prepareHistory } from '../../services/lab/runner/course.ts';
+import { prepareHistory } from '../../services/lab/runner/collected-history.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { compareTerms, type Term } from '../../shared/protocol.ts';
 import { broken, commandsOf, type Held, lateSteps, lessons, reigns, termOf, verdictsOn } from '../integration/course.ts';

@@ -3,7 +3,7 @@
  * expectations judge them as judge the simulator, and each costs exactly what its closed form says.
  */
 import { describe, expect, it, vi } from 'vitest';
-import { runInRealTime } from '../../services/lab/runner/stage.ts';
+import { runInRealTime } from '../../services/lab/runner/real-time.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
 import { type CheckResult, checkRun, type Run, type Scenario } from '../../shared/scenario/scenario.ts';
 

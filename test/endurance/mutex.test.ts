@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { fetchHistory, sendCommand } from '../../services/lab/client/console-client.ts';
-import { prepareHistory } from '../../services/lab/runner/course.ts';
+import { prepareHistory } from '../../services/lab/runner/collected-history.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import { compareTokens, type FencingToken } from '../../shared/protocol.ts';

@@ -3,10 +3,10 @@
  * checkers and held to the same expectations.
  */
 import { describe, expect, it, vi } from 'vitest';
-import { runInRealTime } from '../../services/lab/runner/stage.ts';
+import { runInRealTime } from '../../services/lab/runner/real-time.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
 import { checkRun, type Run, type Scenario } from '../../shared/scenario/scenario.ts';
-import { runScenario } from '../../shared/sim/play.ts';
+import { runScenario } from '../../shared/sim/run-scenario.ts';
 
 const worlds: Readonly<Record<string, (scenario: Scenario) => Promise<Run>>> = {
   simulator: async (scenario) => runScenario(scenario),

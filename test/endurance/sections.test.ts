@@ -1,6 +1,6 @@
 /** Scenarios of mutual exclusion by real processes over real sockets, judged as in the simulator. */
 import { expect, it, vi } from 'vitest';
-import { runInRealTime } from '../../services/lab/runner/stage.ts';
+import { runInRealTime } from '../../services/lab/runner/real-time.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
 import { checkRun } from '../../shared/scenario/scenario.ts';
 

@@ -1,7 +1,7 @@
 /** A thousand members, as many as the simulator is asked for: one election and one round of Berkeley, each exactly what its paper says. */
 import { expect, test } from 'vitest';
 import { constantDelay, uniformDelay } from '../../shared/faults/delay.ts';
-import { measureClocks } from '../../shared/sim/measure.ts';
+import { measureClocks } from '../../shared/sim/measure-clocks.ts';
 import { measureElection } from '../../shared/sim/measure-election.ts';
 import { milliseconds, none, ppm, seconds } from '../../shared/time.ts';
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { formatRunReport } from '../../shared/report/report.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
 import { checkRun } from '../../shared/scenario/scenario.ts';
-import { runScenario } from '../../shared/sim/play.ts';
+import { runScenario } from '../../shared/sim/run-scenario.ts';
 
 it('the textbook average is printed as before, with its logical time', async () => {
   const run = runScenario(scenarios.find(({ name }) => name === 'lab-sheet-average') ?? expect.fail());

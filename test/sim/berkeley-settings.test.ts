@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { readScenario } from '../../shared/scenario/file/reader.ts';
 import { checkRun, finalClocks } from '../../shared/scenario/scenario.ts';
-import { runScenario } from '../../shared/sim/play.ts';
+import { runScenario } from '../../shared/sim/run-scenario.ts';
 
 function run(fields) {
   const read = readScenario({ lockstep: 1, name: 'test', ...fields });

@@ -5,7 +5,7 @@ import { mutexDefaults } from '../../shared/locks/config.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { checkRun, type Scenario, type TimelineEntry } from '../../shared/scenario/scenario.ts';
-import { runScenario } from '../../shared/sim/play.ts';
+import { runScenario } from '../../shared/sim/run-scenario.ts';
 import { milliseconds, ppm, seconds } from '../../shared/time.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];

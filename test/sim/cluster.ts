@@ -8,7 +8,7 @@ import { defaults as berkeleyDefaults } from '../../shared/clocks/berkeley/berke
 import { defaults as cristianDefaults } from '../../shared/clocks/cristian/cristian.ts';
 import { defaults as marzulloDefaults } from '../../shared/clocks/marzullo/marzullo.ts';
 import { type Delay, uniformDelay } from '../../shared/faults/delay.ts';
-import type { LinkRule } from '../../shared/faults/rules.ts';
+import type { LinkRule } from '../../shared/faults/link-rules.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { type ClockAlgorithmName, type Node, type NodeConfig, node, type Role } from '../../shared/node.ts';
 import type { ClockAt } from '../../shared/oracle.ts';

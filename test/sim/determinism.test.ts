@@ -1,7 +1,7 @@
 /** The same seed gives the same run, byte for byte; everything that is found in a simulation can be found again. */
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { measureClocks } from '../../shared/sim/measure.ts';
+import { measureClocks } from '../../shared/sim/measure-clocks.ts';
 import { microseconds } from '../../shared/time.ts';
 import { oneReading } from './experiment.ts';
 import { play } from './plan.ts';

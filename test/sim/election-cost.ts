@@ -1,9 +1,9 @@
 /** The cost of every election of a random cluster under a nemesis, judged as a control room does it. */
-import type { FinishedElection } from '../../shared/checkers/election/held.ts';
+import type { FinishedElection } from '../../shared/checkers/election/tracker.ts';
 import { ElectionChecker } from '../../shared/checkers/election.ts';
 import type { Algorithm } from '../../shared/elections/config.ts';
-import { randomCluster } from '../../shared/sim/any-cluster.ts';
-import { createScenarioSimulator } from '../../shared/sim/play.ts';
+import { randomCluster } from '../../shared/sim/random-cluster.ts';
+import { createScenarioSimulator } from '../../shared/sim/run-scenario.ts';
 import { electionConfigOf } from '../../shared/tuning.ts';
 
 /** `verdict: detail` of each. Even seeds run the safe variant, where there is one. */

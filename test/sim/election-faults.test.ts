@@ -1,7 +1,7 @@
 /** What happens to a cluster all day: the leader is killed, paused, cut off, and comes back. */
 import { describe, expect, it } from 'vitest';
 import type { Mode } from '../../shared/elections/config.ts';
-import { partitionRulesOf } from '../../shared/faults/rules.ts';
+import { partitionRulesOf } from '../../shared/faults/link-rules.ts';
 import { compareTerms, type NodeId } from '../../shared/protocol.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
 import { algorithms, Electorate, links } from './electorate.ts';

@@ -6,7 +6,7 @@ import { defaults as cristian } from '../../shared/clocks/cristian/cristian.ts';
 import { type ElectionConfig, electionDefaults } from '../../shared/elections/config.ts';
 import { electionDescriptorOf, electionNames } from '../../shared/elections/index.ts';
 import { uniformDelay } from '../../shared/faults/delay.ts';
-import type { LinkRule } from '../../shared/faults/rules.ts';
+import type { LinkRule } from '../../shared/faults/link-rules.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { type Choice, type ClockAlgorithmName, type Node, node, type Role } from '../../shared/node.ts';
 import { type NodeId, nodeId, type Protocol } from '../../shared/protocol.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { readScenario } from '../../shared/scenario/file/reader.ts';
 import { checkRun } from '../../shared/scenario/scenario.ts';
-import { runScenario } from '../../shared/sim/play.ts';
+import { runScenario } from '../../shared/sim/run-scenario.ts';
 
 function judged(fields: object) {
   const read = readScenario({ lockstep: 1, name: 'evidence', nodes: 3, ...fields });

@@ -1,5 +1,5 @@
 /** One reading of Cristian's, measured over many runs: what the tests of measurements begin with. */
-import type { ClockExperiment } from '../../shared/sim/measure.ts';
+import type { ClockExperiment } from '../../shared/sim/measure-clocks.ts';
 import { milliseconds, none, ppm } from '../../shared/time.ts';
 import { lan } from './cluster.ts';
 

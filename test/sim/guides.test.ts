@@ -3,10 +3,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
-import { activityOf, isLeading } from '../../services/web/analysis/standing.ts';
+import { activityOf, isLeading } from '../../services/web/analysis/activity.ts';
 import { prepareExperiment } from '../../services/web/simulation/experiment/experiment.ts';
 import { findStepTimes, guides, stepDelayUs } from '../../services/web/simulation/experiment/guides.ts';
-import { resultOf } from '../../services/web/simulation/experiment/outcome.ts';
+import { resultOf } from '../../services/web/simulation/experiment/result.ts';
 import { SimulatedCluster } from '../../services/web/simulation/worker/cluster.ts';
 import { createStore } from '../../services/web/state/store.ts';
 import { setCatalogue } from '../../services/web/text/algorithms.ts';

@@ -4,7 +4,7 @@ import { median } from '../../shared/clocks/agreement.ts';
 import { errorAt } from '../../shared/oracle.ts';
 import { readScenario } from '../../shared/scenario/file/reader.ts';
 import { Checkers } from '../../shared/scenario/scenario.ts';
-import { createScenarioSimulator } from '../../shared/sim/play.ts';
+import { createScenarioSimulator } from '../../shared/sim/run-scenario.ts';
 
 const members = {
   kmc: { offset: '480ms', drift: '80ppm' },

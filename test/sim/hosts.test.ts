@@ -8,7 +8,7 @@ import type { VerdictKind } from '../../shared/checkers/verdict.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { runScenario } from '../../shared/sim/play.ts';
+import { runScenario } from '../../shared/sim/run-scenario.ts';
 import { type Duration, later, milliseconds, minus, none, ppm, sum } from '../../shared/time.ts';
 
 const { history } = runScenario(scenarios.find(({ name }) => name === 'convergence') ?? expect.fail());

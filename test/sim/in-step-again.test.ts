@@ -1,7 +1,7 @@
 /** A group whose clocks came apart while nobody was to blame is brought together by its next leader. */
 import { describe, expect, it } from 'vitest';
 import { constantDelay } from '../../shared/faults/delay.ts';
-import { type LinkRule, partitionRulesOf } from '../../shared/faults/rules.ts';
+import { type LinkRule, partitionRulesOf } from '../../shared/faults/link-rules.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
 import { Electorate, links } from './electorate.ts';

@@ -8,7 +8,7 @@ import { uniformDelay } from '../../shared/faults/delay.ts';
 import type { MutexAlgorithm } from '../../shared/locks/config.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { Checkers, type Scenario, type TimelineEntry } from '../../shared/scenario/scenario.ts';
-import { createScenarioSimulator } from '../../shared/sim/play.ts';
+import { createScenarioSimulator } from '../../shared/sim/run-scenario.ts';
 import { milliseconds, none, ppm, seconds } from '../../shared/time.ts';
 
 interface Trouble {

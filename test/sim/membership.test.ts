@@ -11,7 +11,7 @@ import type { MemberState, Node } from '../../shared/node.ts';
 import { compareTokens, incarnation, nodeId, type PersistentState, type Protocol, type Register } from '../../shared/protocol.ts';
 import { pick, type Random, stream } from '../../shared/random.ts';
 import { Checkers, type Scenario } from '../../shared/scenario/scenario.ts';
-import { createScenarioSimulator } from '../../shared/sim/play.ts';
+import { createScenarioSimulator } from '../../shared/sim/run-scenario.ts';
 import { type ClockTime, milliseconds, none, ppm, seconds } from '../../shared/time.ts';
 import { readEvent } from '../../shared/wire/events.ts';
 import { type Frame, findImplausibility } from '../../shared/wire.ts';

@@ -4,8 +4,8 @@
  */
 import TinyQueue from 'tinyqueue';
 import { type MutexConfig, mutexDefaults, type Workload } from '../../shared/locks/config.ts';
-import { type MutexProtocol, type MutexState, type MutexTypes, mutex } from '../../shared/locks/contention.ts';
 import type { MutexEvent } from '../../shared/locks/events.ts';
+import { type MutexProtocol, type MutexState, type MutexTypes, mutex } from '../../shared/locks/mutex-protocol.ts';
 import { type Effect, type Input, incarnation, type NodeId, nodeId, type Reading, type Term } from '../../shared/protocol.ts';
 import { between, type Random, stream } from '../../shared/random.ts';
 import { type ClockTime, type MonoTime, milliseconds, none, ppm, type RawTime } from '../../shared/time.ts';

@@ -3,7 +3,7 @@ import type { Average } from '../../shared/clocks/agreement.ts';
 import type { Estimator } from '../../shared/clocks/cristian/estimators.ts';
 import { type Discipline, disciplineNames } from '../../shared/clocks/disciplines/index.ts';
 import type { Delay } from '../../shared/faults/delay.ts';
-import { partitionRulesOf } from '../../shared/faults/rules.ts';
+import { partitionRulesOf } from '../../shared/faults/link-rules.ts';
 import type { NodeId } from '../../shared/protocol.ts';
 import { between, pick, type Random, stream } from '../../shared/random.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds, sum } from '../../shared/time.ts';

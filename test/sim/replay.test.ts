@@ -8,7 +8,7 @@ import { writeHistorySpan } from '../../shared/formats/history.ts';
 import { between, pick, stream } from '../../shared/random.ts';
 import { checkReplay, replayOf } from '../../shared/replay/replay.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { randomCluster } from '../../shared/sim/any-cluster.ts';
+import { randomCluster } from '../../shared/sim/random-cluster.ts';
 import { historyIn, playInPage } from '../released-history.ts';
 import { lockstep, temporaryFolder } from '../run-command.ts';
 

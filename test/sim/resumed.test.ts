@@ -4,7 +4,7 @@ import { autoElectionScenario, typicalScenario } from '../../services/lab/mutant
 import { uniformDelay } from '../../shared/faults/delay.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import { checkRun } from '../../shared/scenario/scenario.ts';
-import { runScenario } from '../../shared/sim/play.ts';
+import { runScenario } from '../../shared/sim/run-scenario.ts';
 import { later, milliseconds, seconds, type TrueTime } from '../../shared/time.ts';
 
 it.each(lockNames)('under %s', (algorithm) => {

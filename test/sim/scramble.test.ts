@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { errorAt } from '../../shared/oracle.ts';
 import { readScenario } from '../../shared/scenario/file/reader.ts';
 import { Checkers } from '../../shared/scenario/scenario.ts';
-import { createScenarioSimulator } from '../../shared/sim/play.ts';
+import { createScenarioSimulator } from '../../shared/sim/run-scenario.ts';
 
 const nodes = {
   kmc: {},

@@ -6,7 +6,7 @@ import type { HistoryEvent } from '../../shared/history.ts';
 import type { Run, Scenario } from '../../shared/scenario/scenario.ts';
 import { checkRun } from '../../shared/scenario/scenario.ts';
 import { type MeasuredMutex, type MutexExperiment, measureMutex } from '../../shared/sim/measure-mutex.ts';
-import { runScenario } from '../../shared/sim/play.ts';
+import { runScenario } from '../../shared/sim/run-scenario.ts';
 import { milliseconds } from '../../shared/time.ts';
 
 type Asked = Pick<MutexExperiment, 'lock' | 'nodes' | 'entries'> & Partial<MutexExperiment>;

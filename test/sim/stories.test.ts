@@ -1,7 +1,7 @@
 /** Every story of the page comes to its end on a cluster as it is started, and says at each station what truly happened. */
 
 import { describe, expect, it } from 'vitest';
-import { eventsForViewers } from '../../services/console/monitor/shown.ts';
+import { eventsForViewers } from '../../services/console/monitor/viewer-data.ts';
 import type { ConsoleEvent } from '../../services/console/protocol/live-frames.ts';
 import { stories } from '../../services/web/stories/index.ts';
 import { assignRoles, type StepResult, type Story } from '../../services/web/stories/story.ts';

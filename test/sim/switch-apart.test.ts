@@ -1,7 +1,7 @@
 /** A change is ordered while not all can hear of it: once they can, all run the same and follow one leader, whoever ordered what. */
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, Mode } from '../../shared/elections/config.ts';
-import { partitionRulesOf } from '../../shared/faults/rules.ts';
+import { partitionRulesOf } from '../../shared/faults/link-rules.ts';
 import type { Choice, MemberState } from '../../shared/node.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { seconds } from '../../shared/time.ts';

@@ -5,7 +5,7 @@ import { defaults as berkeley } from '../../shared/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../shared/clocks/cristian/cristian.ts';
 import { electionDefaults } from '../../shared/elections/config.ts';
 import { uniformDelay } from '../../shared/faults/delay.ts';
-import { type LinkRule, partitionRulesOf } from '../../shared/faults/rules.ts';
+import { type LinkRule, partitionRulesOf } from '../../shared/faults/link-rules.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { mutexDefaults } from '../../shared/locks/config.ts';
 import { type Choice, type MemberState, node, type Role } from '../../shared/node.ts';

@@ -1,6 +1,6 @@
 /** The election of timed: whoever stands first leads, and leads on; of two who lead after a partition, one quits. */
 import { describe, expect, it } from 'vitest';
-import { partitionRulesOf } from '../../shared/faults/rules.ts';
+import { partitionRulesOf } from '../../shared/faults/link-rules.ts';
 import { seconds } from '../../shared/time.ts';
 import { Electorate, links } from './electorate.ts';
 

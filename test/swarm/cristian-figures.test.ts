@@ -1,9 +1,9 @@
 /** Cristian's algorithm in numbers: what theory says of its bounds and errors, measured over thousands of simulated readings. */
 import { describe, expect, it } from 'vitest';
 import { constantDelay, uniformDelay } from '../../shared/faults/delay.ts';
-import type { LinkRule } from '../../shared/faults/rules.ts';
+import type { LinkRule } from '../../shared/faults/link-rules.ts';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
-import { measureClocks } from '../../shared/sim/measure.ts';
+import { measureClocks } from '../../shared/sim/measure-clocks.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../../shared/time.ts';
 import { Cluster, delayed, lan } from '../sim/cluster.ts';
 import { oneReading as usual } from '../sim/experiment.ts';

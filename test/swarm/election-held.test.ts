@@ -3,7 +3,7 @@
  * over links whose delays are random.
  */
 import { describe, expect, it } from 'vitest';
-import type { FinishedElection } from '../../shared/checkers/election/held.ts';
+import type { FinishedElection } from '../../shared/checkers/election/tracker.ts';
 import { ElectionChecker } from '../../shared/checkers/election.ts';
 import { electionDefaults } from '../../shared/elections/config.ts';
 import { electionNames } from '../../shared/elections/index.ts';

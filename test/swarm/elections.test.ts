@@ -9,7 +9,7 @@ import { ClockChecker } from '../../shared/checkers/clock.ts';
 import type { Algorithm, Mode } from '../../shared/elections/config.ts';
 import { electionNames } from '../../shared/elections/index.ts';
 import { uniformDelay } from '../../shared/faults/delay.ts';
-import { type LinkRule, partitionRulesOf } from '../../shared/faults/rules.ts';
+import { type LinkRule, partitionRulesOf } from '../../shared/faults/link-rules.ts';
 import type { ClockAlgorithmName, MemberState } from '../../shared/node.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { between, pick, type Random, stream } from '../../shared/random.ts';

@@ -8,9 +8,9 @@ import { electionNames } from '../../shared/elections/index.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import { between, stream } from '../../shared/random.ts';
 import { Checkers } from '../../shared/scenario/scenario.ts';
-import { type RandomClusterOptions, randomCluster } from '../../shared/sim/any-cluster.ts';
-import { createScenarioSimulator } from '../../shared/sim/play.ts';
 import { failPoints } from '../../shared/sim/process.ts';
+import { type RandomClusterOptions, randomCluster } from '../../shared/sim/random-cluster.ts';
+import { createScenarioSimulator } from '../../shared/sim/run-scenario.ts';
 import { later, milliseconds, seconds, type TrueTime } from '../../shared/time.ts';
 import { isReplay, swarm } from './swarm.ts';
 

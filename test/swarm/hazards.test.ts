@@ -13,7 +13,7 @@ import type { MutexConfig } from '../../shared/locks/config.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
 import { manualMutex, mutexNodes, requestsAt } from '../../shared/scenario/catalog/mutex/cluster.ts';
 import { checkRun, type Scenario, type TimelineEntry } from '../../shared/scenario/scenario.ts';
-import { runScenario } from '../../shared/sim/play.ts';
+import { runScenario } from '../../shared/sim/run-scenario.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
 import { swarm } from './swarm.ts';
 

@@ -6,8 +6,8 @@ import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { Checkers, type Scenario } from '../../shared/scenario/scenario.ts';
-import { randomCluster } from '../../shared/sim/any-cluster.ts';
-import { createScenarioSimulator } from '../../shared/sim/play.ts';
+import { randomCluster } from '../../shared/sim/random-cluster.ts';
+import { createScenarioSimulator } from '../../shared/sim/run-scenario.ts';
 import type { Reached } from './marks.ts';
 
 /** The bugs that checkers find in a run, by their rules. */

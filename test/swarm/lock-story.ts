@@ -10,7 +10,7 @@ import { defaults as berkeley } from '../../shared/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../shared/clocks/cristian/cristian.ts';
 import { type Algorithm, electionDefaults, type Mode } from '../../shared/elections/config.ts';
 import { uniformDelay } from '../../shared/faults/delay.ts';
-import { type LinkRule, partitionRulesOf } from '../../shared/faults/rules.ts';
+import { type LinkRule, partitionRulesOf } from '../../shared/faults/link-rules.ts';
 import { type MutexAlgorithm, mutexDefaults } from '../../shared/locks/config.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import { type LockMutator, noMutation } from '../../shared/locks/options.ts';

@@ -5,7 +5,7 @@
 import { Cluster } from '../../shared/checkers/cluster.ts';
 import type { EventOf, HistoryEvent } from '../../shared/history.ts';
 import type { Scenario } from '../../shared/scenario/scenario.ts';
-import type { RandomClusterOptions } from '../../shared/sim/any-cluster.ts';
+import type { RandomClusterOptions } from '../../shared/sim/random-cluster.ts';
 import { ppm, seconds } from '../../shared/time.ts';
 
 type Kind = HistoryEvent['kind'];

@@ -4,7 +4,7 @@
  * for whoever knows all, and for a control room that hears nothing of a node as long as it is paused.
  */
 import { describe, expect, it } from 'vitest';
-import { Monitor } from '../../services/console/monitor/control-room.ts';
+import { Monitor } from '../../services/console/monitor/monitor.ts';
 import type { ConsoleEvent } from '../../services/console/protocol/live-frames.ts';
 import { ClockChecker } from '../../shared/checkers/clock.ts';
 import type { Verdict } from '../../shared/checkers/verdict.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { maxDelayOf, uniformDelay } from '../../shared/faults/delay.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
 import { checkRun, type Scenario } from '../../shared/scenario/scenario.ts';
-import { runScenario } from '../../shared/sim/play.ts';
+import { runScenario } from '../../shared/sim/run-scenario.ts';
 import { milliseconds, sum } from '../../shared/time.ts';
 import { swarm } from './swarm.ts';
 

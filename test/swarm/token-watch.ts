@@ -1,6 +1,6 @@
 /** Watches tokens: how many there are of each epoch, whether one comes twice, and whether two are inside with tokens of one epoch. */
-import type { MutexProtocol, MutexState, MutexTypes } from '../../shared/locks/contention.ts';
-import type { RegenerationState } from '../../shared/locks/token/one-token.ts';
+import type { MutexProtocol, MutexState, MutexTypes } from '../../shared/locks/mutex-protocol.ts';
+import type { RegenerationState } from '../../shared/locks/token/regeneration.ts';
 import { compareTerms, formatTerm, type NodeId, type Step, type Term } from '../../shared/protocol.ts';
 
 export class TokenWatch {

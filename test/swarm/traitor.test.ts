@@ -11,7 +11,7 @@ import { nodeId } from '../../shared/protocol.ts';
 import { pick, stream } from '../../shared/random.ts';
 import { mutexNodes } from '../../shared/scenario/catalog/mutex/cluster.ts';
 import type { Scenario } from '../../shared/scenario/scenario.ts';
-import { createScenarioSimulator } from '../../shared/sim/play.ts';
+import { createScenarioSimulator } from '../../shared/sim/run-scenario.ts';
 import type { Simulator } from '../../shared/sim/simulator.ts';
 import { type ClockTime, milliseconds, type RawTime, seconds } from '../../shared/time.ts';
 import { findImplausibility } from '../../shared/wire.ts';

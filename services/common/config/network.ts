@@ -1,8 +1,8 @@
 /** Reads the link delays and link faults from the environment. Timeouts are derived from the delays. */
 
-import { type NameResolver, type ParsedFault, parseLinkFaultArguments } from '../../../shared/faults/deed-text.ts';
-import { isLinkCommandName, type LinkFault, linkCommandNames, mapFaultNodes, rulesOfFault } from '../../../shared/faults/deeds.ts';
-import type { LinkRule } from '../../../shared/faults/rules.ts';
+import { type NameResolver, type ParsedFault, parseLinkFaultArguments } from '../../../shared/faults/link-fault-text.ts';
+import type { LinkRule } from '../../../shared/faults/link-rules.ts';
+import { isLinkCommandName, type LinkFault, linkCommandNames, mapFaultNodes, rulesOfFault } from '../../../shared/faults/types.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import { findNode, nameResolverOf } from '../../../shared/scenario/command-parser.ts';
 import type { Network } from '../../../shared/tuning.ts';

@@ -4,12 +4,12 @@
  * Every value is validated before the node opens a port. Each error names the variable, its value and the allowed values.
  */
 import { randomInt } from 'node:crypto';
-import type { LinkRule } from '../../../shared/faults/rules.ts';
+import type { LinkRule } from '../../../shared/faults/link-rules.ts';
 import type { NodeConfig } from '../../../shared/node.ts';
 import type { Duration, Ppm } from '../../../shared/time.ts';
 import { type Cluster, type Peer, parseCluster } from '../cluster.ts';
 import { checkWritable, readKey } from '../files.ts';
-import type { TrueTimeSource } from '../hosts.ts';
+import type { TrueTimeSource } from '../host-clock.ts';
 import { type LogFormat, sanitise } from '../log.ts';
 import { validateElection } from './elections.ts';
 import { validateQuorums } from './mutexes.ts';

@@ -7,7 +7,7 @@ import { type Duration, milliseconds, type Ppm, ppm } from '../../../shared/time
 import { mutexConfigOf, parseElectionStart } from '../../../shared/tuning.ts';
 import { choices } from '../../../shared/wire.ts';
 import { membersOf, parseCluster } from '../cluster.ts';
-import type { TrueTimeSource } from '../hosts.ts';
+import type { TrueTimeSource } from '../host-clock.ts';
 import { tuning } from './tuning.ts';
 
 /** Zod would otherwise probe for `eval`, which the image's options may forbid. */

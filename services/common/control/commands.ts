@@ -4,7 +4,8 @@
  * Faults act on the oscillator, the process, or the messages between the driver and the link. The algorithms are not notified of them.
  */
 import { randomInt } from 'node:crypto';
-import { isFaultDuration, parseLinkFaultArguments } from '../../../shared/faults/deed-text.ts';
+import { isFaultDuration, parseLinkFaultArguments } from '../../../shared/faults/link-fault-text.ts';
+import { isNodeCommandName, nodeCommandNames, parseNodeFaultArguments } from '../../../shared/faults/node-fault-text.ts';
 import {
   isLinkCommandName,
   type LinkCommandName,
@@ -12,15 +13,14 @@ import {
   linkCommandNames,
   mapFaultNodes,
   maxFaultDuration,
-} from '../../../shared/faults/deeds.ts';
-import { isNodeCommandName, nodeCommandNames, parseNodeFaultArguments } from '../../../shared/faults/node-deed-text.ts';
-import { parseSwitch } from '../../../shared/node/switching.ts';
+} from '../../../shared/faults/types.ts';
+import { parseSwitch } from '../../../shared/node/switch-arguments.ts';
 import type { Node } from '../../../shared/node.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import { findNode, nameResolverOf } from '../../../shared/scenario/command-parser.ts';
 import { type Duration, parseDuration } from '../../../shared/time.ts';
 import { messageKinds } from '../../../shared/wire.ts';
-import type { LocalFault } from './own-deeds.ts';
+import type { LocalFault } from './local-faults.ts';
 
 type Arguments = readonly (string | number)[];
 /** The nodes that a command can refer to. */

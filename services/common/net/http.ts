@@ -9,7 +9,7 @@ import express, { type Express } from 'express';
 import helmet from 'helmet';
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { Cluster } from '../cluster.ts';
-import { createHostCheck, type HostCheck } from './names.ts';
+import { createHostCheck, type HostCheck } from './host-header.ts';
 import { markAuthenticated, openPort, type Port } from './port.ts';
 import { socketLimits } from './socket-limits.ts';
 

@@ -1,23 +1,23 @@
 /**
  * Validates an operator's commands and routes each to the part that executes it.
  *
- * A command acts on a node's process (`services/console/control/outside.ts`), on a node's algorithms or clock, or on the links of the whole cluster.
+ * A command acts on a node's process (`services/console/control/process-control.ts`), on a node's algorithms or clock, or on the links of the whole cluster.
  * A command that arrives twice with the same id is executed once. A command that was meant for another term is not executed.
  */
 import { randomInt } from 'node:crypto';
 import { z } from 'zod';
-import { isLinkCommandName, type LinkCommandName, type LinkFault, linkCommandNames } from '../../../shared/faults/deeds.ts';
+import { isLinkCommandName, type LinkCommandName, type LinkFault, linkCommandNames } from '../../../shared/faults/types.ts';
 import type { Choice } from '../../../shared/node.ts';
 import { parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
 import type { Action } from '../../../shared/scenario/scenario.ts';
 import { commandOf, shortenDurations } from '../../../shared/scenario/text.ts';
 import { isVariant, whichIsSafe } from '../../../shared/wire.ts';
 import { localCommands } from '../../common/control/commands.ts';
-import type { Monitor } from '../monitor/control-room.ts';
-import type { NodeRecord } from '../monitor/watched.ts';
+import type { Monitor } from '../monitor/monitor.ts';
+import type { NodeRecord } from '../monitor/node-record.ts';
 import type { CommandExecutor } from '../protocol/live-frames.ts';
-import { type ProcessCommandName, type ProcessControl, processCommands, type Result, type SendCommand } from './outside.ts';
-import { recordNodeFault } from './own-faults.ts';
+import { recordNodeFault } from './node-faults.ts';
+import { type ProcessCommandName, type ProcessControl, processCommands, type Result, type SendCommand } from './process-control.ts';
 import { scramble } from './scramble.ts';
 import { isTimelineCommand, Timelines, timelineCommands } from './timelines.ts';
 

@@ -5,16 +5,16 @@
  * active faults when it reconnects. Each node ends a fault by itself after at most ten minutes, even if the console is gone by then.
  */
 
-import { formatLinkFaultArguments } from '../../../shared/faults/deed-text.ts';
-import { isLinkCommandName, type LinkCommandName, type LinkFault, maxFaultDuration } from '../../../shared/faults/deeds.ts';
+import { formatLinkFaultArguments } from '../../../shared/faults/link-fault-text.ts';
 import { overlapOf } from '../../../shared/faults/overlap.ts';
+import { isLinkCommandName, type LinkCommandName, type LinkFault, maxFaultDuration } from '../../../shared/faults/types.ts';
 import { parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
 import { messageKinds } from '../../../shared/wire.ts';
-import type { Monitor } from '../monitor/control-room.ts';
-import type { NodeRecord } from '../monitor/watched.ts';
+import type { Monitor } from '../monitor/monitor.ts';
+import type { NodeRecord } from '../monitor/node-record.ts';
 import type { FaultView } from '../protocol/live-frames.ts';
 import type { CommandOutcome } from './commands.ts';
-import type { SendCommand } from './outside.ts';
+import type { SendCommand } from './process-control.ts';
 
 type TimedLinkFault = Exclude<LinkFault<string>, { verb: 'heal' | 'break' }>;
 const isTimed = (linkFault: LinkFault<string>): linkFault is TimedLinkFault => linkFault.verb !== 'heal' && linkFault.verb !== 'break';

@@ -1,7 +1,7 @@
 /** The command `scramble`: one `step` for each node that `scrambleSteps` chooses. */
 import { scrambleSteps } from '../../../shared/faults/scramble.ts';
 import type { StateView } from '../protocol/live-frames.ts';
-import type { Result } from './outside.ts';
+import type { Result } from './process-control.ts';
 
 /** The result lists the steps that were taken, also if others failed. */
 export async function scramble({ nodes, leader, setup }: StateView, step: (node: string, offset: string) => Promise<Result>): Promise<Result> {

@@ -10,8 +10,8 @@ import { isClusterRequest, type TimelineEntry } from '../../../shared/scenario/s
 import { commandOf } from '../../../shared/scenario/text.ts';
 import { defaultPlanDuration, planFaults } from '../../../shared/scenario/timeline.ts';
 import type { Duration } from '../../../shared/time.ts';
-import type { Monitor } from '../monitor/control-room.ts';
-import type { Result } from './outside.ts';
+import type { Monitor } from '../monitor/monitor.ts';
+import type { Result } from './process-control.ts';
 
 export const timelineCommands = ['nemesis', 'profile', 'scenario', 'calm'] as const;
 export type TimelineCommandName = (typeof timelineCommands)[number];

@@ -1,6 +1,6 @@
 /** Groups the running nodes by build. More than one build means that the cluster is being upgraded. */
 import type { BuildView } from '../protocol/live-frames.ts';
-import type { NodeRecord } from './watched.ts';
+import type { NodeRecord } from './node-record.ts';
 
 export function buildsOf(nodes: readonly NodeRecord[], up: ReadonlySet<number>): readonly BuildView[] {
   const reported = nodes.flatMap(({ id, name, build }) => (build !== undefined && up.has(id) ? [{ name, ...build }] : []));

@@ -4,7 +4,7 @@
  * A cluster that runs overnight must not fill the console's memory. So events are stored as text within a byte budget, and are parsed only when a
  * reader requests them. The console numbers the events itself. A reader that passes the last number it has seen gets every later event exactly once.
  */
-import { LineBuffer, type LinePage } from '../../../shared/kept-lines.ts';
+import { LineBuffer, type LinePage } from '../../../shared/line-buffer.ts';
 import type { ConsoleEvent } from '../protocol/live-frames.ts';
 
 export interface HistoryPage {

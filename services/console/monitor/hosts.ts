@@ -1,6 +1,6 @@
 /** Groups the nodes by host, with each host's error bound on true time. */
 import type { HostView } from '../protocol/live-frames.ts';
-import type { NodeRecord } from './watched.ts';
+import type { NodeRecord } from './node-record.ts';
 
 export function hostsOf(nodes: readonly NodeRecord[]): readonly HostView[] {
   const hosts = Map.groupBy(

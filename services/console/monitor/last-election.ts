@@ -1,9 +1,9 @@
 /** Builds the view of the last election: its initiators, the crashed nodes, the winner, and the actual and expected message counts. */
 import { type Limits, totalDelivered } from '../../../shared/checkers/election/counts.ts';
-import type { FinishedElection } from '../../../shared/checkers/election/held.ts';
+import type { FinishedElection } from '../../../shared/checkers/election/tracker.ts';
 import { formatTerm, type NodeId } from '../../../shared/protocol.ts';
 import type { ElectionView, LimitsView, VerdictView } from '../protocol/live-frames.ts';
-import { type NodeRecord, sumMessageCounts } from './watched.ts';
+import { type NodeRecord, sumMessageCounts } from './node-record.ts';
 
 export function toElectionView(election: FinishedElection, nodes: readonly NodeRecord[], verdict: VerdictView): ElectionView {
   const nameOf = (id: NodeId): string => nodes.find((node) => node.id === id)?.name ?? `${id}`;

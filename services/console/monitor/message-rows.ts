@@ -5,8 +5,9 @@
  * message without an outcome after a short time is reported as in flight, and again when it has one. If there are too many messages to draw, rare
  * kinds have priority, and the omitted messages are counted per link.
  */
-import { type MessageRowOutcome, messageColumns, messageRowOutcomes } from '../protocol/fates.ts';
+
 import type { ConsoleEvent, MessagesFrame } from '../protocol/live-frames.ts';
+import { type MessageRowOutcome, messageColumns, messageRowOutcomes } from '../protocol/message-outcomes.ts';
 
 interface Message {
   readonly id: number;

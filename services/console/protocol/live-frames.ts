@@ -319,7 +319,7 @@ export interface MessagesFrame {
   /** All messages sent before this true time have been reported. Only their outcomes can still change. */
   readonly uptoUs: number;
   readonly kinds: readonly string[];
-  /** Seven integers for each message: see `services/console/protocol/fates.ts`. */
+  /** Seven integers for each message: see `services/console/protocol/message-outcomes.ts`. */
   readonly rows: readonly number[];
   /** Three numbers for each link with omitted messages: sender, receiver and count. */
   readonly more: readonly number[];

@@ -13,7 +13,7 @@ import { type EventOrigin, type EventRead, readEvent } from '../../../shared/wir
 import { setup } from '../../../shared/wire/node-events.ts';
 import { findImplausibleNumber } from '../../../shared/wire/plausible.ts';
 import { maxPlausibleNumber, messageKinds } from '../../../shared/wire.ts';
-import type { NodeFrame } from '../monitor/told.ts';
+import type { NodeFrame } from '../monitor/types.ts';
 
 /** The node that sent a frame, and the time of arrival. */
 export interface FrameSender extends EventOrigin {

@@ -5,7 +5,7 @@
  * (against DNS rebinding) and the Origin header (against cross-site requests and WebSockets). Commands also need the token from the start report.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
-import { parseHostHeader } from '../../common/net/names.ts';
+import { parseHostHeader } from '../../common/net/host-header.ts';
 
 export interface Access {
   /** The allowed values of the Host header, without ports. */

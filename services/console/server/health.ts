@@ -5,10 +5,10 @@
  * The console is live while it responds, and ready once at least one node is up. Before that it has nothing to show.
  */
 import type { Cluster } from '../../common/cluster.ts';
+import { createHostCheck } from '../../common/net/host-header.ts';
 import { createRoutes, type Scrape, type Target } from '../../common/net/http.ts';
-import { createHostCheck } from '../../common/net/names.ts';
 import { openPort, type Port } from '../../common/net/port.ts';
-import type { Monitor } from '../monitor/control-room.ts';
+import type { Monitor } from '../monitor/monitor.ts';
 
 /** The limit is low because only health checks and Prometheus use this port. */
 const maxAnonymousConnections = 64;

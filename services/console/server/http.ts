@@ -10,7 +10,7 @@ import helmet from 'helmet';
 import { markAuthenticated, openPort, type Port } from '../../common/net/port.ts';
 import { packageFolder } from '../../common/package.ts';
 import { type CommandRouter, parseCommand } from '../control/commands.ts';
-import type { Monitor } from '../monitor/control-room.ts';
+import type { Monitor } from '../monitor/monitor.ts';
 import { type Access, bearerTokenOf, isAllowedHost, isSameOriginOrNoBrowser, mayCommand, mayView, pathOf } from './access.ts';
 
 const webUiFolder = join(packageFolder, 'dist/page');

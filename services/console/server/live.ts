@@ -13,10 +13,10 @@ import { deflateRawSync } from 'node:zlib';
 import type { RawData, WebSocket } from 'ws';
 import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
 import { BoundedSockets, markAuthenticated } from '../../common/net/port.ts';
-import type { Monitor } from '../monitor/control-room.ts';
-import { eventsForViewers, splitState } from '../monitor/shown.ts';
+import type { Monitor } from '../monitor/monitor.ts';
+import { eventsForViewers, splitState } from '../monitor/viewer-data.ts';
 import type { HelloFrame, ServerFrame, ViewerFrame } from '../protocol/live-frames.ts';
-import { decodeViewerFrame } from '../protocol/page-frames.ts';
+import { decodeViewerFrame } from '../protocol/viewer-frames.ts';
 import { type Access, hasAllowedOrigin, mayCommand, mayView } from './access.ts';
 import type { SocketEndpoint } from './sockets.ts';
 

@@ -11,7 +11,7 @@ import type { CostEdge, MetricName } from '../../../shared/metrics.ts';
 import { wireVersions } from '../../../shared/wire.ts';
 import { createMeters } from '../../common/metrics.ts';
 import type { Scrape } from '../../common/net/http.ts';
-import type { Monitor } from '../monitor/control-room.ts';
+import type { Monitor } from '../monitor/monitor.ts';
 import { maxHostSkewUs } from '../protocol/caveats.ts';
 import type { ElectionView, VerdictName } from '../protocol/live-frames.ts';
 import type { Live } from './live.ts';

@@ -16,9 +16,9 @@ import { ConsoleTimeout, fetchHistory } from '../client/console-client.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { type Launcher, launch } from '../launcher/launcher.ts';
 import { type Chrony, startChrony } from './chronyd.ts';
-import { summariseTimes } from './figures.ts';
 import type { LinkDelays } from './relay.ts';
 import { trueNow } from './subject.ts';
+import { summariseTimes } from './summary.ts';
 import { startTimesync, type TimesyncPackage } from './timesync.ts';
 
 export interface ClockPlan {

@@ -11,7 +11,7 @@ import { formatClusterVariable } from '../compose/compose-file.ts';
 import { cannotStart } from '../failure.ts';
 import type { LabNode } from '../launcher/cluster.ts';
 import { findFreePort, loopback } from '../launcher/ports.ts';
-import type { RealCluster } from '../runner/places.ts';
+import type { RealCluster } from '../runner/runtimes.ts';
 import { pollUntil } from './subject.ts';
 
 /** Starts `nodes` and a console, each with `env`, and resolves when the console answers. `label` distinguishes the clusters of this process. */

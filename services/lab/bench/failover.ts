@@ -5,11 +5,11 @@
  * while the others are measured. All clusters stay up for the whole run, so each sees the same machine load.
  */
 
-import type { RealRuntime } from '../runner/places.ts';
+import type { RealRuntime } from '../runner/runtimes.ts';
 import { type Etcd, startEtcd } from './etcd.ts';
-import { type ComparedCase, compareWithEtcd, type FailoverCase } from './figures.ts';
 import { startLockstep, type timingSettings } from './lockstep.ts';
 import { type BenchSubject, type FailoverTrial, leaderFaults } from './subject.ts';
+import { type ComparedCase, compareWithEtcd, type FailoverCase } from './summary.ts';
 
 export interface FailoverPlan {
   /** The runtime of the Lockstep clusters. etcd always runs as processes. */

@@ -8,7 +8,7 @@ import { type ConsoleEndpoint, fetchHistory } from '../client/console-client.ts'
 import { Failure } from '../failure.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { launch } from '../launcher/launcher.ts';
-import type { RealCluster, RealRuntime } from '../runner/places.ts';
+import type { RealCluster, RealRuntime } from '../runner/runtimes.ts';
 import { agreementChanges, findSuccessor } from './agreement.ts';
 import { startContainers } from './containers.ts';
 import { type BenchSubject, type FailoverTrial, type LeaderFault, pollUntil, trueNow } from './subject.ts';

@@ -10,8 +10,8 @@ import { fetchHistory } from '../client/console-client.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { launch } from '../launcher/launcher.ts';
 import { measureEtcdLock } from './etcd-lock.ts';
-import { summariseTimes } from './figures.ts';
 import { pollUntil, type TimedSection } from './subject.ts';
+import { summariseTimes } from './summary.ts';
 
 const benchmarkedLocks = ['central', 'central-lease', 'token-ring'] as const;
 

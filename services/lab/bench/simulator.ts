@@ -1,7 +1,7 @@
 /** Measures how fast clusters are simulated and checked. It uses the random clusters of the swarm tests, with the same faults each time. */
 import { Checkers } from '../../../shared/scenario/scenario.ts';
-import { randomCluster } from '../../../shared/sim/any-cluster.ts';
-import { createScenarioSimulator } from '../../../shared/sim/play.ts';
+import { randomCluster } from '../../../shared/sim/random-cluster.ts';
+import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
 
 export interface SimulatorFigures {
   readonly clusterHours: number;

@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { consoleId, parseCluster } from '../../common/cluster.ts';
-import type { RunProcessCommand } from '../../console/control/outside.ts';
+import type { RunProcessCommand } from '../../console/control/process-control.ts';
 import { readTokenFile } from '../../console/server/token-file.ts';
 import { Failure, usageFailure } from '../failure.ts';
 import { type ConsoleEndpoint, sendCommand } from './console-client.ts';

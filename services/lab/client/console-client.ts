@@ -2,7 +2,7 @@
 import { parseJson } from '../../../shared/formats/json.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Command } from '../../console/control/commands.ts';
-import type { Result } from '../../console/control/outside.ts';
+import type { Result } from '../../console/control/process-control.ts';
 import type { HistoryResponse, StateView } from '../../console/protocol/live-frames.ts';
 import { Failure } from '../failure.ts';
 import { type HttpRequestOptions, type HttpResponse, sendRequest } from './request.ts';

@@ -2,7 +2,7 @@
  * Lists and controls the containers of the Compose projects on this machine. Docker reports each container's folder, project, service and published
  * port.
  */
-import type { ProcessCommandName, Result } from '../../console/control/outside.ts';
+import type { ProcessCommandName, Result } from '../../console/control/process-control.ts';
 import { runDocker, runDockerAsync } from './docker.ts';
 
 export interface Container {

@@ -8,15 +8,15 @@ import { realpathSync } from 'node:fs';
 import { findNode } from '../../../shared/scenario/command-parser.ts';
 import { consoleId } from '../../common/cluster.ts';
 import { isInstalled, packageFolder } from '../../common/package.ts';
-import type { RunProcessCommand } from '../../console/control/outside.ts';
+import type { RunProcessCommand } from '../../console/control/process-control.ts';
 import { Failure, usageFailure } from '../failure.ts';
 import { loopback, readPortVariable } from '../launcher/ports.ts';
 import { clusterOfService } from './compose-service.ts';
 import type { ConsoleEndpoint } from './console-client.ts';
 import { type Container, controlContainer, listContainers, readOperatorToken } from './containers.ts';
 import { createLauncherClient } from './launcher-client.ts';
-import { createTimedFaults, type ExpiryResult } from './passing.ts';
 import { findRuns, isAlive, type RunFile } from './run-file.ts';
+import { createTimedFaults, type ExpiryResult } from './timed-faults.ts';
 import { createFileUndoStore } from './undo-files.ts';
 
 /** A handle to a running cluster. */

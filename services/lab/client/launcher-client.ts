@@ -1,11 +1,11 @@
 /** The client for the launcher's control server, which kills, pauses and restarts the processes of a cluster. */
 import { parseJson } from '../../../shared/formats/json.ts';
-import { type ProcessCommandName, undoCommands } from '../../console/control/outside.ts';
+import { type ProcessCommandName, undoCommands } from '../../console/control/process-control.ts';
 import { Failure } from '../failure.ts';
-import type { LauncherRequest } from '../launcher/line.ts';
-import type { ExpiryResult, TimedFaults } from './passing.ts';
+import type { LauncherRequest } from '../launcher/control-server.ts';
 import { sendRequest } from './request.ts';
 import type { RunFile } from './run-file.ts';
+import type { ExpiryResult, TimedFaults } from './timed-faults.ts';
 
 /** The launcher answers a restart only when the node listens again. */
 const timeoutMs = 30_000;

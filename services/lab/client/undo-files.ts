@@ -1,8 +1,8 @@
 /** Stores the pending undo of each node in a file, so that concurrent commands see each other's faults. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { PendingUndo, UndoStore } from './passing.ts';
 import { privateFolder } from './run-file.ts';
+import type { PendingUndo, UndoStore } from './timed-faults.ts';
 
 /** `idOf` gives a key that is unique to the node and its cluster, so that a new cluster starts without faults. */
 export function createFileUndoStore(idOf: (node: string) => string): UndoStore {

@@ -18,13 +18,15 @@ const sources: Readonly<Record<string, readonly (readonly [names: string, regist
     ['elect', async () => (await import('./cluster/elect.ts')).registerElect],
     ['enter', async () => (await import('./cluster/enter.ts')).registerEnter],
     ['switch', async () => (await import('./cluster/switch.ts')).registerSwitch],
-    ['agent', async () => (await import('./cluster/hands.ts')).registerAgent],
+    ['agent', async () => (await import('./cluster/agent.ts')).registerAgent],
   ],
-  'Fault injection: processes': [['kill wipe stop restart pause resume', async () => (await import('./faults/act.ts')).registerProcessCommands]],
+  'Fault injection: processes': [
+    ['kill wipe stop restart pause resume', async () => (await import('./faults/processes.ts')).registerProcessCommands],
+  ],
   'Fault injection: inside a node (clocks, stalls, crashes)': [
     [
       'step strobe drift wander sine leap flip steady freeze thaw lie stall slow crash',
-      async () => (await import('./faults/disturb.ts')).registerNodeFaults,
+      async () => (await import('./faults/nodes.ts')).registerNodeFaults,
     ],
     ['scramble', async () => (await import('./faults/scramble.ts')).registerScramble],
   ],

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Command } from 'commander';
 import { findNode } from '../../../shared/scenario/command-parser.ts';
-import type { Result } from '../../console/control/outside.ts';
+import type { Result } from '../../console/control/process-control.ts';
 import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, sendCommand } from '../client/console-client.ts';
 import { findCluster, type RunningCluster } from '../client/find.ts';

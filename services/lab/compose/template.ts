@@ -1,7 +1,7 @@
 /** Reads, edits and prints the checked-in Compose and stack files as YAML documents, which keeps their anchors and comments. */
 import { type Document, isMap, isScalar, type Node, Pair, parseDocument, Scalar, visit, type YAMLMap } from 'yaml';
 import { clusterOf, type LabNode, maxLabMembers } from '../launcher/cluster.ts';
-import { scaleIntervals } from '../launcher/stretch.ts';
+import { scaleIntervals } from '../launcher/scaled-intervals.ts';
 
 export type Mapping = YAMLMap<Scalar<string>, Node>;
 

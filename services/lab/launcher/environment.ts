@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import type { Algorithm, Mode } from '../../../shared/elections/config.ts';
 import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
 import { consoleId } from '../../common/cluster.ts';
-import { publicUrl } from './address.ts';
 import type { LabNode } from './cluster.ts';
 import { loopback, type Ports } from './ports.ts';
+import { publicUrl } from './public-url.ts';
 
 /** An omitted setting comes from the launcher's own environment, or else from the program's default. */
 export interface LaunchSettings {

@@ -7,7 +7,7 @@ import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Node } from '../../../shared/node.ts';
 import type { Protocol } from '../../../shared/protocol.ts';
 import { checkRun, type Scenario } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 
 export interface Mutant {
   /** The mutated part and the bug, such as `lamport/does-not-queue`. */

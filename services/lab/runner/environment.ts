@@ -1,6 +1,7 @@
 /** Converts a scenario to environment variables, for both processes and containers. */
-import { formatLinkFaultArguments } from '../../../shared/faults/deed-text.ts';
+
 import { formatDelay } from '../../../shared/faults/delay.ts';
+import { formatLinkFaultArguments } from '../../../shared/faults/link-fault-text.ts';
 import type { MutexConfig } from '../../../shared/locks/config.ts';
 import type { Scenario } from '../../../shared/scenario/scenario.ts';
 import { type Duration, milliseconds } from '../../../shared/time.ts';

@@ -7,7 +7,7 @@
 import { ActiveNodeFaults } from '../../../shared/faults/node-faults.ts';
 import { isClusterRequest, type TimelineEntry, withExpiries } from '../../../shared/scenario/scenario.ts';
 import { type Duration, minus, sum } from '../../../shared/time.ts';
-import { processCommands } from '../../console/control/outside.ts';
+import { processCommands } from '../../console/control/process-control.ts';
 
 export const nodeOf = (entry: TimelineEntry): string | undefined => ('node' in entry ? entry.node : undefined);
 

@@ -3,7 +3,7 @@ import { getHeapStatistics } from 'node:v8';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { estimateRunSize } from '../../../shared/scenario/file/size.ts';
 import type { Run, Scenario } from '../../../shared/scenario/scenario.ts';
-import { createScenarioSimulator, labSheetEpoch } from '../../../shared/sim/play.ts';
+import { createScenarioSimulator, labSheetEpoch } from '../../../shared/sim/run-scenario.ts';
 import { none, type TrueTime } from '../../../shared/time.ts';
 import { type Failure, usageFailure } from '../failure.ts';
 

@@ -10,7 +10,7 @@ import type { TimelineEntry } from '../../../shared/scenario/scenario.ts';
 import { commandOf } from '../../../shared/scenario/text.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../shared/time.ts';
 import { trueNow } from '../../common/clock.ts';
-import { type ProcessCommandName, processCommands, type Result, undoCommands } from '../../console/control/outside.ts';
+import { type ProcessCommandName, processCommands, type Result, undoCommands } from '../../console/control/process-control.ts';
 import { type ConsoleEndpoint, fetchState, sendCommand } from '../client/console-client.ts';
 import { waitForResult } from '../client/wait.ts';
 import { nodeOf, scheduleSteps } from './schedule.ts';

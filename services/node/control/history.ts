@@ -4,7 +4,7 @@
  * Each event is serialised once, regardless of the number of consoles.
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
-import { LineBuffer, type LinePage } from '../../../shared/kept-lines.ts';
+import { LineBuffer, type LinePage } from '../../../shared/line-buffer.ts';
 
 /** About ten minutes of a typical cluster's events, which is more than a console requests when it connects late. */
 const maxRetainedCharacters = 4 * 1024 * 1024;

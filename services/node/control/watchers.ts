@@ -10,10 +10,10 @@ import type { Choice } from '../../../shared/node.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import { trueNow } from '../../common/clock.ts';
-import type { HostClock } from '../../common/hosts.ts';
+import type { HostClock } from '../../common/host-clock.ts';
 import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
-import { TokenBucket } from '../mesh/flow.ts';
 import { closeCodes } from '../mesh/link.ts';
+import { TokenBucket } from '../mesh/rate-limit.ts';
 import { decodeConsoleFrame } from './console-frames.ts';
 import type { History } from './history.ts';
 

@@ -9,7 +9,7 @@ import { decode, type Frame } from '../../../shared/wire.ts';
 import { trueNow } from '../../common/clock.ts';
 import type { Session } from '../../common/net/handshake.ts';
 import { fastKeepAlive, keepAlive } from '../../common/net/liveness.ts';
-import type { Inbox, TokenBucket } from './flow.ts';
+import type { Inbox, TokenBucket } from './rate-limit.ts';
 
 export type RejectedFrame = 'malformed' | 'implausible' | 'unknown_kind' | 'rate' | 'overflow';
 

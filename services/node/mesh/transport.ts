@@ -23,8 +23,8 @@ import {
   type Session,
 } from '../../common/net/handshake.ts';
 import { connectTimeoutMs, dialLimits } from '../../common/net/socket-limits.ts';
-import { Inbox, TokenBucket } from './flow.ts';
 import { closeCodes, Link, type LinkHandlers, type RejectedFrame } from './link.ts';
+import { Inbox, TokenBucket } from './rate-limit.ts';
 import { connectWithin, Redial } from './redial.ts';
 
 /** The callbacks of the transport. */

@@ -4,7 +4,7 @@
  */
 
 import type { Oscillator } from '../../../shared/clocks/oscillator.ts';
-import type { LinkRule } from '../../../shared/faults/rules.ts';
+import type { LinkRule } from '../../../shared/faults/link-rules.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { type ActiveFaultLabel, clockStates } from '../../../shared/metrics.ts';
 import { syncStateOf } from '../../../shared/node.ts';

@@ -13,7 +13,7 @@ import { syncStateOf } from '../../../shared/node.ts';
 import { elapsed, magnitude, minus, none, sum, type TrueTime } from '../../../shared/time.ts';
 import { trueNow } from '../../common/clock.ts';
 import { WallAnchor } from '../../common/wall-anchor.ts';
-import { TokenBucket } from '../mesh/flow.ts';
+import { TokenBucket } from '../mesh/rate-limit.ts';
 import type { LocalSnapshot } from '../runtime.ts';
 import { encodeReply, parseRequest, rateKissOfDeath, type ServerState } from './ntp-packet.ts';
 

@@ -8,13 +8,13 @@ import { Help } from './help.tsx';
 import { Operate } from './operate/operate.tsx';
 import { Caveats } from './panels/caveats.tsx';
 import { LabErrors } from './panels/lab-errors.tsx';
+import { PlaybackControls } from './panels/playback-controls.tsx';
 import { Predict } from './panels/predict.tsx';
-import { SpaceTimeDiagram } from './panels/strip.tsx';
-import { PlaybackControls } from './panels/transport.tsx';
+import { SpaceTimeDiagram } from './panels/space-time-diagram.tsx';
 import { Story, viewDefinitions, waitingText } from './views.tsx';
 import { lazy } from './widgets/lazy.tsx';
 
-const StoryChoice = lazy(async () => (await import('./soon.tsx')).StoryChoice, true);
+const StoryChoice = lazy(async () => (await import('./prefetched.tsx')).StoryChoice, true);
 
 export function App() {
   const help = useRef<HTMLDialogElement>(null);

@@ -1,10 +1,10 @@
 /** The header: the view tabs, the leader, the clock spread and the connection status. It is readable from the back of a lecture hall. */
 
 import { convergenceOf } from '../analysis/spread.ts';
-import { recording } from '../playback/reach.ts';
+import { recording } from '../playback/run-progress.ts';
 import { store, view } from '../state/model.ts';
-import { views } from '../state/place.ts';
 import { isSimulated } from '../state/simulated.ts';
+import { views } from '../state/url-state.ts';
 import * as format from '../text/format.ts';
 import { OperateSwitch } from './operate/switch.tsx';
 import { viewDefinitions } from './views.tsx';

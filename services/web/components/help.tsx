@@ -2,7 +2,7 @@
 import type { RefObject } from 'preact';
 import { lazy } from './widgets/lazy.tsx';
 
-const Legend = lazy(async () => (await import('./soon.tsx')).Legend, true);
+const Legend = lazy(async () => (await import('./prefetched.tsx')).Legend, true);
 
 export const Help = ({ dialog }: { readonly dialog: RefObject<HTMLDialogElement | null> }) => (
   <dialog ref={dialog} class="help" aria-labelledby="help-title">

@@ -1,15 +1,15 @@
 /** The table of views. Every view shows the cluster at the time of the playhead. */
 import type { ComponentType } from 'preact';
 import { store } from '../state/model.ts';
-import type { View } from '../state/place.ts';
 import { isSimulated } from '../state/simulated.ts';
-import { storyProgress } from '../stories/telling.ts';
+import type { View } from '../state/url-state.ts';
+import { storyProgress } from '../stories/progress.ts';
 import { Inspector } from './panels/inspector.tsx';
-import { StatusPanel } from './panels/now.tsx';
-import { Topology } from './topology/stage.tsx';
+import { StatusPanel } from './panels/status-panel.tsx';
+import { Topology } from './topology/topology.tsx';
 import { lazy } from './widgets/lazy.tsx';
 
-export const Story = lazy(async () => (await import('./soon.tsx')).Story, true);
+export const Story = lazy(async () => (await import('./prefetched.tsx')).Story, true);
 
 const Overview = () => (
   <div class="with-stage">
@@ -25,16 +25,16 @@ const Overview = () => (
 /** The title and component of each view. */
 export const viewDefinitions: Readonly<Record<View, { readonly title: string; readonly Content: ComponentType }>> = {
   room: { title: 'Overview', Content: Overview },
-  clocks: { title: 'Clocks', Content: lazy(async () => (await import('./further.tsx')).Clocks) },
-  elections: { title: 'Elections', Content: lazy(async () => (await import('./further.tsx')).Elections) },
-  lock: { title: 'Lock', Content: lazy(async () => (await import('./further.tsx')).Lock) },
-  verdicts: { title: 'Verdicts', Content: lazy(async () => (await import('./further.tsx')).Verdicts) },
-  history: { title: 'History', Content: lazy(async () => (await import('./further.tsx')).History) },
+  clocks: { title: 'Clocks', Content: lazy(async () => (await import('./lazy-views.tsx')).Clocks) },
+  elections: { title: 'Elections', Content: lazy(async () => (await import('./lazy-views.tsx')).Elections) },
+  lock: { title: 'Lock', Content: lazy(async () => (await import('./lazy-views.tsx')).Lock) },
+  verdicts: { title: 'Verdicts', Content: lazy(async () => (await import('./lazy-views.tsx')).Verdicts) },
+  history: { title: 'History', Content: lazy(async () => (await import('./lazy-views.tsx')).History) },
   lab: {
     title: 'Lab',
     // Testing the build mode lets the bundler drop the live variant from the static site.
     Content: lazy(async () =>
-      import.meta.env.MODE === 'site' || isSimulated ? (await import('./lab/lab.tsx')).Lab : (await import('./lab/otherwise.tsx')).LiveLab,
+      import.meta.env.MODE === 'site' || isSimulated ? (await import('./lab/lab.tsx')).Lab : (await import('./lab/live-lab.tsx')).LiveLab,
     ),
   },
 };

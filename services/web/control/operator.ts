@@ -7,7 +7,7 @@ import { computed, effect, signal } from '@preact/signals';
 import { type CommandResponse, simulatorApi } from '../connection/api.ts';
 import { storedToken } from '../connection/token.ts';
 import { store } from '../state/model.ts';
-import { type OperatorCommand, warningFor } from './deeds.ts';
+import { type OperatorCommand, warningFor } from './commands.ts';
 
 /** How the console executes each command. `null` if the user may only watch. */
 export const operatorCapabilities = computed(() => store.hello.value?.can ?? null);

@@ -5,7 +5,7 @@
  * follows it.
  */
 
-import type { Sentence } from '../text/words.ts';
+import type { Sentence } from '../text/event-sentences.ts';
 import { retentionUs, Series } from './series.ts';
 
 export interface LogEntry extends Sentence {

@@ -2,8 +2,8 @@
 
 import { replayOf } from '../playback/replay.ts';
 import { xOf, zoomViewport } from '../playback/viewport.ts';
+import { requestRepaint } from '../state/animation.ts';
 import { store, strip } from '../state/model.ts';
-import { requestRepaint } from '../state/motion.ts';
 
 const { playback } = store;
 const now = (): number => performance.now();

@@ -2,10 +2,10 @@
 
 import { speeds } from '../playback/playback.ts';
 import { clocks, isLecture, isPredicting, showsExplanations, store, story, view } from '../state/model.ts';
-import { views } from '../state/place.ts';
-import { storyProgress } from '../stories/telling.ts';
+import { views } from '../state/url-state.ts';
+import { storyProgress } from '../stories/progress.ts';
 import { movePlayhead, stepToEvent, zoomDiagram } from './actions.ts';
-import { selectMessage } from './choice.ts';
+import { selectMessage } from './message-selection.ts';
 
 const inputSelector = 'input, textarea, select, [contenteditable], dialog[open] *';
 /** Elements that handle the space bar themselves. */
@@ -21,7 +21,7 @@ const neighbourOf = <T>(list: readonly T[], current: T, by: number): T =>
 const { playback } = store;
 const now = (): number => performance.now();
 
-const loadStoryPlayer = () => import('../stories/teller.ts');
+const loadStoryPlayer = () => import('../stories/player.ts');
 /** Page Up and Page Down scroll as usual if no story is running and the view is taller than the window. */
 const shouldScroll = (): boolean => storyProgress.peek() === undefined && document.documentElement.scrollHeight > innerHeight + 1;
 const startWorstCase = (): void => {

@@ -1,5 +1,5 @@
 /** The first script of the static site. It starts the worker, which computes the landing page's run while the browser loads the rest. */
-import { landingExperiment, landingSpeed, landingStartUs, requiredUntilUs } from './experiment/front.ts';
+import { landingExperiment, landingSpeed, landingStartUs, requiredUntilUs } from './experiment/landing.ts';
 import type { ToWorker } from './experiment/messages.ts';
 import { firstWorker } from './workers.ts';
 

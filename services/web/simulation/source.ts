@@ -8,11 +8,15 @@ import type { HistoryFile } from '../../../shared/formats/history.ts';
 import { fileTooLarge, maxHistoryBytes } from '../../../shared/formats/limits.ts';
 import { decodeText } from '../../../shared/formats/text.ts';
 import { simulatorApi } from '../connection/api.ts';
-import { recording, runProgress } from '../playback/reach.ts';
+import { recording, runProgress } from '../playback/run-progress.ts';
+import { requestRepaint } from '../state/animation.ts';
 import { runText, store, utcOffsetMinutes } from '../state/model.ts';
-import { requestRepaint } from '../state/motion.ts';
-import { parseUrlState } from '../state/place.ts';
+import { parseUrlState } from '../state/url-state.ts';
 import { labErrors } from './errors.ts';
+import type { Experiment } from './experiment/experiment.ts';
+import { requiredUntilUs } from './experiment/landing.ts';
+import type { FromWorker, RunRequest, ToWorker } from './experiment/messages.ts';
+import type { RunResult } from './experiment/result.ts';
 import {
   compareWithRecorded,
   decodeSharedRun,
@@ -21,11 +25,7 @@ import {
   provenanceOf,
   readSavedRun,
   type SharedRun,
-} from './experiment/address.ts';
-import type { Experiment } from './experiment/experiment.ts';
-import { requiredUntilUs } from './experiment/front.ts';
-import type { FromWorker, RunRequest, ToWorker } from './experiment/messages.ts';
-import type { RunResult } from './experiment/outcome.ts';
+} from './experiment/shared-run.ts';
 import { firstWorker } from './workers.ts';
 
 export const experiment = signal<Experiment>({ scenario: 'split-classic', edits: [] });

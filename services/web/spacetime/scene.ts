@@ -4,7 +4,7 @@
  */
 import type { Bar, BarKind, Lanes } from '../history/lanes.ts';
 import type { Message, Messages } from '../history/messages.ts';
-import type { SnapshotHistory } from '../history/moments.ts';
+import type { SnapshotHistory } from '../history/snapshots.ts';
 import { instantAt, type Viewport, xOf } from '../playback/viewport.ts';
 
 export interface Row {

@@ -1,12 +1,12 @@
 /** The web UI's store, and the state that it takes from the browser and the URL. */
 import { computed, effect, signal } from '@preact/signals';
 import { createSimulationPlayback } from '../playback/playhead.ts';
-import { runProgress } from '../playback/reach.ts';
+import { runProgress } from '../playback/run-progress.ts';
 import type { Viewport as StripView } from '../playback/viewport.ts';
 import { assignHues, ledgerHue } from '../styles/hues.ts';
-import { formatUrlState, parseUrlState, type UrlState, type View } from './place.ts';
 import { isSimulated } from './simulated.ts';
 import { createStore } from './store.ts';
+import { formatUrlState, parseUrlState, type UrlState, type View } from './url-state.ts';
 
 export const store = createStore(isSimulated ? () => createSimulationPlayback(runProgress) : undefined);
 /** The run that is simulated in the browser, as encoded in the URL. */

@@ -11,14 +11,14 @@ import { Events } from '../history/events.ts';
 import { Lanes } from '../history/lanes.ts';
 import { type LogEntry, LogHistory } from '../history/log.ts';
 import { Messages } from '../history/messages.ts';
-import { SnapshotHistory, type TimedState } from '../history/moments.ts';
 import { createRing, mergeBacklog, pushSample, type Ring } from '../history/ring.ts';
-import { shareStructure } from '../history/same.ts';
+import { SnapshotHistory, type TimedState } from '../history/snapshots.ts';
+import { shareStructure } from '../history/structural-sharing.ts';
 import { createPlayback, type Playback } from '../playback/playback.ts';
 import { createTrueTimeEstimator, type TrueTimeEstimator } from '../playback/true-time.ts';
 import { setCatalogue } from '../text/algorithms.ts';
 import { type Change, changesBetween } from '../text/changes.ts';
-import { toLogSentence } from '../text/words.ts';
+import { toLogSentence } from '../text/event-sentences.ts';
 
 export type Connection = { readonly is: 'connecting' | 'live' | 'refused' } | { readonly is: 'reconnecting'; readonly attempt: number };
 

@@ -1,8 +1,8 @@
 /** Hooks for components that show the exact instant of the playhead. The numbers in `store.shown` may be half a second older. */
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
+import { everyFrame, isThrottled } from './animation.ts';
 import { store } from './model.ts';
-import { everyFrame, isThrottled } from './motion.ts';
 
 /** Calls `read` on every frame, and renders the component again only if the result changes. `dependencies` lists the other inputs of `read`. */
 export function usePlayhead<T extends string | number | boolean>(read: (atUs: number) => T, dependencies: readonly unknown[]): T {

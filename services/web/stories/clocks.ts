@@ -1,7 +1,7 @@
 /** Stories about clock faults: a clock that jumps, and a frozen clock. */
 
 import { questionByTitle } from '../analysis/questions.ts';
-import { freezeCommand, stepCommand } from '../control/deeds.ts';
+import { freezeCommand, stepCommand } from '../control/commands.ts';
 import { formatSigned, formatTimeSpan } from '../text/format.ts';
 import { findFirstEvent, immediateStep, resultAt, type Story } from './story.ts';
 

@@ -1,10 +1,10 @@
 /** Stories about leader election: a crashed leader, a paused leader, split brain, and the majority votes that prevent it. */
 
 import { allowsAnyLeader, questionByTitle } from '../analysis/questions.ts';
-import { killCommand, partitionCommand, pauseCommand, restartCommand, switchCommand } from '../control/deeds.ts';
+import { killCommand, partitionCommand, pauseCommand, restartCommand, switchCommand } from '../control/commands.ts';
 import { findAlgorithm } from '../text/algorithms.ts';
+import { withNames } from '../text/event-sentences.ts';
 import { formatTimeSpan } from '../text/format.ts';
-import { withNames } from '../text/words.ts';
 import { findFirstEvent, immediateStep, resultAt, type StepContext, type Story, type StoryRoles, type StoryStep, termNumber } from './story.ts';
 
 /** Returns the first event in which a node other than `except` becomes leader. */

@@ -3,7 +3,7 @@ import { clockJumpStory, frozenClockStory } from './clocks.ts';
 import { leaderCrashStory, leaderPauseStory, majorityStory, splitBrainStory } from './elections.ts';
 import { contentionStory, permissionStory } from './locks.ts';
 import type { Story } from './story.ts';
-import { worstCaseStory } from './worst.ts';
+import { worstCaseStory } from './worst-case.ts';
 
 export const stories: readonly Story[] = [
   clockJumpStory,

@@ -2,7 +2,7 @@
 
 import { describeLockCost } from '../analysis/lock-cost.ts';
 import { questionByTitle } from '../analysis/questions.ts';
-import { enterCommand, killCommand, restartCommand, switchCommand } from '../control/deeds.ts';
+import { enterCommand, killCommand, restartCommand, switchCommand } from '../control/commands.ts';
 import { formatTimeSpan } from '../text/format.ts';
 import { findFirstEvent, resultAt, type StepContext, type Story } from './story.ts';
 

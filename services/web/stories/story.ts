@@ -4,8 +4,8 @@
  */
 import type { ConsoleEvent, SetupView, StateView } from '../../console/protocol/live-frames.ts';
 import type { Question } from '../analysis/questions.ts';
-import type { OperatorCommand } from '../control/deeds.ts';
-import type { View } from '../state/place.ts';
+import type { OperatorCommand } from '../control/commands.ts';
+import type { View } from '../state/url-state.ts';
 
 /** The nodes that the story refers to. They are chosen at its start and do not change. */
 export interface StoryRoles {

@@ -3,8 +3,8 @@
  * states and not from the history, because a killed node emits no event.
  */
 import type { StateView } from '../../console/protocol/live-frames.ts';
+import type { Tone } from './event-sentences.ts';
 import { formatTermNumber } from './format.ts';
-import type { Tone } from './words.ts';
 
 export interface Change {
   readonly text: string;

@@ -10,11 +10,11 @@ import type { Assumption } from '../../model/assumptions.ts';
 import { type ClockSegment, errorAt, pendingAt } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, formatOffset, longest, minus, none, shortest, sum } from '../../time.ts';
-import { forever } from '../breaches.ts';
+import { forever } from '../broken-assumptions.ts';
 import { type Hosts, hostClockUncertainty } from '../hosts.ts';
+import { clockAssumptions } from '../invariant-assumptions.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import { clockAssumptions } from '../rests.ts';
-import type { InvariantChecker } from '../rule.ts';
 import type { SegmentEvent, SegmentsByNode } from './bound.ts';
 
 /** The assumptions that a clock must satisfy to count as correct. */

@@ -11,9 +11,9 @@ import { type ClockAt, type ClockSegment, clockAt, isWithinBound } from '../../o
 import type { NodeId } from '../../protocol.ts';
 import { formatBound, formatOffset, minus, none, sum, type TrueTime } from '../../time.ts';
 import { type Hosts, hostClockUncertainty } from '../hosts.ts';
+import { clockAssumptions } from '../invariant-assumptions.ts';
+import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import { clockAssumptions } from '../rests.ts';
-import type { EventHandlers } from '../rule.ts';
 import type { Verdict } from '../verdict.ts';
 
 export type SegmentEvent = EventOf<'clock.line'>;

@@ -2,10 +2,10 @@
 import type { EventOf } from '../../history.ts';
 import { errorAt } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
-import { formatMs } from '../breaches.ts';
+import { formatMs } from '../broken-assumptions.ts';
+import { clockAssumptions } from '../invariant-assumptions.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import { clockAssumptions } from '../rests.ts';
-import type { InvariantChecker } from '../rule.ts';
 import type { SegmentsByNode } from './bound.ts';
 
 const rounding = 3;

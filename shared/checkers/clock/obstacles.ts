@@ -8,10 +8,10 @@ import { isClockKind } from '../../clocks/index.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Duration, TrueTime } from '../../time.ts';
-import { type BrokenAssumption, formatMs } from '../breaches.ts';
+import { type BrokenAssumption, formatMs } from '../broken-assumptions.ts';
+import type { clockAssumptions } from '../invariant-assumptions.ts';
+import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import type { clockAssumptions } from '../rests.ts';
-import type { EventHandlers } from '../rule.ts';
 import type { SegmentsByNode } from './bound.ts';
 
 export interface Obstacle extends Pick<BrokenAssumption, 'description'> {

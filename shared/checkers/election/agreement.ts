@@ -2,15 +2,16 @@
  * Agreement: once the cluster has been quiet for the settling time, all live nodes follow the highest live node, or the same node if the algorithm
  * lets any node lead. In the safe variant this needs a live majority; without one, no node may lead. Also checks that there is no election storm.
  */
+
+import { maxElectionBackoff } from '../../elections/backoff.ts';
 import type { ElectionConfig } from '../../elections/config.ts';
 import { electionDescriptorOf } from '../../elections/index.ts';
-import { maxElectionBackoff } from '../../elections/may-call.ts';
 import { majority } from '../../elections/safe-bully/votes.ts';
 import type { EventOf } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import type { InvariantChecker } from '../rule.ts';
 import type { Verdict } from '../verdict.ts';
 
 /** More elections than this on one node within a minute are a storm. */

@@ -3,13 +3,13 @@
  * the checker of the failure detector takes these faults from the scenario.
  */
 import { type DetectorConfig, detectorTimeout } from '../../detector/heartbeat.ts';
-import { type FaultAction as Fault, isLinkCommandName, isLinkFault, type LinkFault, mapFaultNodes, rulesOfFault } from '../../faults/deeds.ts';
 import { type Delay, maxDelayOf } from '../../faults/delay.ts';
-import type { LinkRule } from '../../faults/rules.ts';
+import type { LinkRule } from '../../faults/link-rules.ts';
+import { type FaultAction as Fault, isLinkCommandName, isLinkFault, type LinkFault, mapFaultNodes, rulesOfFault } from '../../faults/types.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, later, none, type TrueTime } from '../../time.ts';
-import { type BrokenAssumption, forever } from '../breaches.ts';
+import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
 
 interface Entry {
   readonly at: Duration;

@@ -6,9 +6,9 @@ import type { HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import { compareTerms } from '../../protocol.ts';
 import { type Duration, elapsed, longest, none, type TrueTime } from '../../time.ts';
-import { formatMs } from '../breaches.ts';
+import { formatMs } from '../broken-assumptions.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import type { InvariantChecker } from '../rule.ts';
 
 export function oneLeader(observer: Observer, safety: readonly Assumption[], settle: () => Duration): InvariantChecker {
   const { cluster } = observer;

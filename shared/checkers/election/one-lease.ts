@@ -6,8 +6,8 @@ import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
 import { later, microseconds, type TrueTime } from '../../time.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import type { InvariantChecker } from '../rule.ts';
 import { commandTermOf } from './terms.ts';
 
 type Lease = EventOf<'election.lease'>;

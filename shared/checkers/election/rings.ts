@@ -7,8 +7,8 @@ import { electionOfKind } from '../../elections/index.ts';
 import type { HistoryEvent } from '../../history.ts';
 import { kindFor, type Purpose } from '../../model/descriptor.ts';
 import { formatTerm, type NodeId, type Term } from '../../protocol.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import type { InvariantChecker } from '../rule.ts';
 
 /** The fields that identify a ring message and stay the same from hop to hop. */
 interface RingMessage {

@@ -5,12 +5,12 @@
 import { type DetectorConfig, maxDetectorTimeout } from '../../detector/heartbeat.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
-import type { BrokenAssumption } from '../breaches.ts';
+import type { BrokenAssumption } from '../broken-assumptions.ts';
+import { detectorAssumptions } from '../invariant-assumptions.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import { detectorAssumptions } from '../rests.ts';
-import type { InvariantChecker } from '../rule.ts';
 import { moreSevere, type Verdict } from '../verdict.ts';
-import type { RecordedLinkFaults } from './shaped-links.ts';
+import type { RecordedLinkFaults } from './link-faults.ts';
 
 /** `unrecorded` lists the faults that affect heartbeats and that the history does not show; `linkFaults` has those that it shows. */
 export function detectorInvariant(

@@ -9,8 +9,8 @@ import { elections } from '../../elections/index.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import { compareTerms, formatTerm, type NodeId, type Term } from '../../protocol.ts';
 import type { Elected } from '../cluster.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import type { InvariantChecker } from '../rule.ts';
 
 type Accepted = EventOf<'election.elected' | 'election.granted'>;
 

@@ -7,7 +7,7 @@
 import type { EventOf } from '../../history.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
-import { linkFaultCause } from '../rests.ts';
+import { linkFaultCause } from '../invariant-assumptions.ts';
 import type { Entered, LockRun, Requested } from './run.ts';
 
 interface Wait {

@@ -1,14 +1,14 @@
 /**
  * Compares the message cost of entries with the formula in the lock's descriptor. Delivered messages count, except those from a node to itself.
- * Entries are checked one by one (`shared/checkers/mutex/bills.ts`), or together if one message can serve several requests. Disturbed entries are not
+ * Entries are checked one by one (`shared/checkers/mutex/entry-costs.ts`), or together if one message can serve several requests. Disturbed entries are not
  * checked.
  */
 import type { MutexAlgorithm } from '../../locks/config.ts';
 import type { Cost, CostOptions } from '../../locks/descriptor.ts';
 import { locks } from '../../locks/index.ts';
 import type { TrueTime } from '../../time.ts';
-import type { EventHandlers } from '../rule.ts';
-import { trackEntryCosts } from './bills.ts';
+import type { EventHandlers } from '../invariant-checker.ts';
+import { trackEntryCosts } from './entry-costs.ts';
 import type { LockRun } from './run.ts';
 import type { TokenTracker } from './tokens.ts';
 

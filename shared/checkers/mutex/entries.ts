@@ -1,6 +1,6 @@
 /** Checks that entries are well formed: a node enters only after a request, exits only after an entry, and earlier incarnations emit no events. */
 import type { HistoryEvent } from '../../history.ts';
-import type { InvariantChecker } from '../rule.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { LockRun } from './run.ts';
 
 export function checkEntries({ observer, cluster, waiting }: LockRun): InvariantChecker {

@@ -13,11 +13,11 @@ import type { Assumption } from '../../model/assumptions.ts';
 import { kindFor } from '../../model/descriptor.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { elapsed, milliseconds, minus, type TrueTime } from '../../time.ts';
-import { type Cause, formatMs, sortedPair } from '../breaches.ts';
+import { type Cause, formatMs, sortedPair } from '../broken-assumptions.ts';
 import type { Elected } from '../cluster.ts';
+import { assumptionsOf, linkFaultCause, switchAssumptions } from '../invariant-assumptions.ts';
+import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import { assumptionsOf, linkFaultCause, switchAssumptions } from '../rests.ts';
-import type { EventHandlers } from '../rule.ts';
 import type { Entered } from './run.ts';
 import { hiddenHolderCause, type TokenTracker } from './tokens.ts';
 

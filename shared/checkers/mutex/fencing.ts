@@ -10,9 +10,9 @@
 import type { EventOf } from '../../history.ts';
 import { compareTokens, type FencingToken, formatToken, type NodeId } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
-import type { Cause } from '../breaches.ts';
+import type { Cause } from '../broken-assumptions.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import type { InvariantChecker } from '../rule.ts';
 import { type Entered, recoveryTime, sectionKey } from './run.ts';
 
 interface AcceptedWrite {

@@ -3,8 +3,8 @@
  * id. The order can break if a node restarts and counts from zero, or if a suspected node is skipped.
  */
 import type { TrueTime } from '../../time.ts';
-import { assumptionsOf, linkFaultCause } from '../rests.ts';
-import type { InvariantChecker } from '../rule.ts';
+import { assumptionsOf, linkFaultCause } from '../invariant-assumptions.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { LockRun } from './run.ts';
 
 export function checkRequestOrder({ lock, observer, cluster, waiting }: LockRun): InvariantChecker {

@@ -8,10 +8,10 @@ import { pathBetween } from '../../locks/raymond/trees.ts';
 import { kindFor } from '../../model/descriptor.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, longest as longer, microseconds, seconds, type TrueTime } from '../../time.ts';
-import type { Cause } from '../breaches.ts';
-import { formatMs } from '../breaches.ts';
-import { assumptionsOf, linkFaultCause } from '../rests.ts';
-import type { InvariantChecker } from '../rule.ts';
+import type { Cause } from '../broken-assumptions.ts';
+import { formatMs } from '../broken-assumptions.ts';
+import { assumptionsOf, linkFaultCause } from '../invariant-assumptions.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { LockRun, Requested } from './run.ts';
 import type { TokenTracker } from './tokens.ts';
 

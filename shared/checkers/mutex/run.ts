@@ -7,8 +7,8 @@ import type { MutexConfig } from '../../locks/config.ts';
 import { locks } from '../../locks/index.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds } from '../../time.ts';
+import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import type { EventHandlers } from '../rule.ts';
 
 export type Requested = EventOf<'mutex.requested'>;
 export type Entered = EventOf<'mutex.entered'>;

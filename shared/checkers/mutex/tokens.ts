@@ -9,9 +9,9 @@
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import { compareTerms, formatTerm, type NodeId, type Term } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
-import type { Cause } from '../breaches.ts';
-import { assumptionsOf, linkFaultCause } from '../rests.ts';
-import type { InvariantChecker } from '../rule.ts';
+import type { Cause } from '../broken-assumptions.ts';
+import { assumptionsOf, linkFaultCause } from '../invariant-assumptions.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import { type LockRun, recoveryTime } from './run.ts';
 
 interface Regeneration {

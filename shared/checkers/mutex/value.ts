@@ -6,9 +6,9 @@
 import type { EventOf } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import { seconds } from '../../time.ts';
-import type { Cause } from '../breaches.ts';
+import type { Cause } from '../broken-assumptions.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import type { InvariantChecker } from '../rule.ts';
 import type { Violation } from '../verdict.ts';
 import type { ExclusionChecker } from './exclusion.ts';
 import { sectionKey } from './run.ts';

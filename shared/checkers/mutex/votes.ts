@@ -11,9 +11,9 @@
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
-import type { Cause } from '../breaches.ts';
-import { assumptionsOf, linkFaultCause } from '../rests.ts';
-import type { InvariantChecker } from '../rule.ts';
+import type { Cause } from '../broken-assumptions.ts';
+import { assumptionsOf, linkFaultCause } from '../invariant-assumptions.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { LockRun } from './run.ts';
 
 /** A wait cycle younger than this may still be resolved by INQUIRE and YIELD. */

@@ -2,9 +2,9 @@
 import { maxSteadyWander, steadyWindow } from '../../clocks/estimation/steady-rates.ts';
 import type { NodeId } from '../../protocol.ts';
 import { elapsed, later, type Ppm, type TrueTime } from '../../time.ts';
-import { forever, formatMs } from '../breaches.ts';
-import type { EventHandlers } from '../rule.ts';
-import type { AssumptionTracker } from './monitor.ts';
+import { forever, formatMs } from '../broken-assumptions.ts';
+import type { EventHandlers } from '../invariant-checker.ts';
+import type { AssumptionTracker } from './assumption-tracker.ts';
 
 /** A rate that a clock had until the given time. */
 interface PastRate {

@@ -1,9 +1,9 @@
 /** Tracks the links that a partition has cut, so that the description of a broken assumption can name the cut that caused it. */
 import type { NodeId } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
-import { forever } from '../breaches.ts';
-import type { EventHandlers } from '../rule.ts';
-import type { AssumptionTracker } from './monitor.ts';
+import { forever } from '../broken-assumptions.ts';
+import type { EventHandlers } from '../invariant-checker.ts';
+import type { AssumptionTracker } from './assumption-tracker.ts';
 
 export type Cuts = ReturnType<typeof trackCuts>;
 

@@ -4,9 +4,9 @@ import type { EventOf } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
 import { none } from '../../time.ts';
-import { forever, formatMs } from '../breaches.ts';
-import type { EventHandlers } from '../rule.ts';
-import type { AssumptionTracker } from './monitor.ts';
+import { forever, formatMs } from '../broken-assumptions.ts';
+import type { EventHandlers } from '../invariant-checker.ts';
+import type { AssumptionTracker } from './assumption-tracker.ts';
 
 /** After this many consecutive losses, a link counts as delivering nothing. */
 const deadLinkLosses = 4;

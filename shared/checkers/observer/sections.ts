@@ -3,10 +3,10 @@ import type { EventOf, HistoryEvent } from '../../history.ts';
 import { isLease } from '../../locks/index.ts';
 import type { NodeId } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
-import { forever } from '../breaches.ts';
-import type { EventHandlers } from '../rule.ts';
+import { forever } from '../broken-assumptions.ts';
+import type { EventHandlers } from '../invariant-checker.ts';
+import type { AssumptionTracker } from './assumption-tracker.ts';
 import type { Cuts } from './cuts.ts';
-import type { AssumptionTracker } from './monitor.ts';
 
 export function observeSections(tracker: AssumptionTracker, cuts: Cuts): EventHandlers {
   const { cluster, brokenAssumptions } = tracker;

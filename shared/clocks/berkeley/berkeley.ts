@@ -6,15 +6,15 @@
  * adjustment. It sends differences, not times, so the delay of that last message does not matter. It also corrects its own clock.
  */
 import type { Protocol } from '../../protocol.ts';
-import { createClockProtocol, handleSilenceTimer } from '../rule.ts';
+import { createClockProtocol, handleSilenceTimer } from '../handlers.ts';
 import { initialSyncState } from '../sync-state.ts';
 import { endRound, handleReport, handleRoundTimer } from './coordinator.ts';
 import { handleDeposed, handleLeader } from './leader-change.ts';
 import { handleAdjust, handlePoll } from './peer.ts';
-import { sendNextProbe } from './steady.ts';
-import { type Berkeley, type Config, defaults } from './vocabulary.ts';
+import { sendNextProbe } from './spread-rounds.ts';
+import { type Berkeley, type Config, defaults } from './types.ts';
 
-export { type Berkeley, type Config, defaults } from './vocabulary.ts';
+export { type Berkeley, type Config, defaults } from './types.ts';
 
 export const berkeley = (config: Config = defaults): Protocol<Berkeley> =>
   createClockProtocol<Berkeley>({

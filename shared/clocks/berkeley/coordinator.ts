@@ -11,8 +11,8 @@ import { decideRound } from './decision.ts';
 import type { CoordinatorClock, Report } from './messages.ts';
 import { exclusionEvents, type Trusts, updateTrusts } from './outliers.ts';
 import { addProbeReply, type PeerReading, peerReading } from './probes.ts';
-import * as spread from './steady.ts';
-import { type Berkeley, type Config, ignoreMessage, noPeerAnswered, type State } from './vocabulary.ts';
+import * as spread from './spread-rounds.ts';
+import { type Berkeley, type Config, ignoreMessage, noPeerAnswered, type State } from './types.ts';
 
 /** Ends the current round if its probes were spread over the period, and starts the next one. */
 export function handleRoundTimer(config: Config, state: State, now: Reading): Step<Berkeley> {

@@ -4,7 +4,7 @@ import { type Duration, driftOver, elapsed, magnitude, none, sum } from '../../t
 import { type Agreement, type Average, averageOffsets, median, minClocksFor } from '../agreement.ts';
 import { eligibleClocks, type Voter } from './eligible.ts';
 import type { PeerReading } from './probes.ts';
-import type { Config, State } from './vocabulary.ts';
+import type { Config, State } from './types.ts';
 
 export interface Decision {
   readonly voters: readonly Voter[];

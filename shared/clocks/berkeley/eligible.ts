@@ -11,7 +11,7 @@ import { elapsed, magnitude, maxDriftOver, none, sum } from '../../time.ts';
 import { maxRelativeDrift, type Round, type SyncState, withLeader } from '../sync-state.ts';
 import { isExcluded } from './outliers.ts';
 import type { PeerReading } from './probes.ts';
-import type { Config, State } from './vocabulary.ts';
+import type { Config, State } from './types.ts';
 
 export type Voter = Pick<PeerReading, 'of' | 'offset'>;
 

@@ -3,7 +3,7 @@ import { compareTerms, type Reading } from '../../protocol.ts';
 import type { FittedLine } from '../disciplines/descriptor.ts';
 import { type ClockEstimate, type Evidence, evidenceOf, medianEstimate, ownEstimate, remoteEstimate } from '../holdover.ts';
 import type { Round } from '../sync-state.ts';
-import type { Config, State, TrackedPeer } from './vocabulary.ts';
+import type { Config, State, TrackedPeer } from './types.ts';
 
 /** The clock that the group had under the previous coordinator. */
 export interface GroupClock {

@@ -2,11 +2,11 @@
 import type { Reading, Step } from '../../protocol.ts';
 import { elapsed } from '../../time.ts';
 import { resetFrequency } from '../correction.ts';
+import type { Leader } from '../handlers.ts';
 import { holdoverOf } from '../holdover.ts';
-import type { Leader } from '../rule.ts';
 import { asReference, isNewer, type SyncState, settleDelay, statusChange, withoutLeader } from '../sync-state.ts';
 import { inSyncSince, syncUnderLeader } from './eligible.ts';
-import type { Berkeley, Config, State } from './vocabulary.ts';
+import type { Berkeley, Config, State } from './types.ts';
 
 export function handleLeader(config: Config, state: State, { leader, term }: Leader, now: Reading): Step<Berkeley> {
   const underLeader = syncUnderLeader(config, state, leader, term, now);

@@ -4,7 +4,7 @@ import { minus, none, sum } from '../../time.ts';
 import { alterSentMessages, type Mutant, mutateSteps, withoutCorrections } from '../mutant.ts';
 import { targetOf } from '../sync-state.ts';
 import type { Adjust } from './messages.ts';
-import type { Berkeley } from './vocabulary.ts';
+import type { Berkeley } from './types.ts';
 
 const alterAdjust = (input: Input<Berkeley>, change: (adjust: Adjust) => Adjust): Input<Berkeley> =>
   input.kind === 'message' && input.message.kind === 'berkeley.adjust' ? { ...input, message: change(input.message) } : input;

@@ -16,7 +16,7 @@ import {
 } from '../sync-state.ts';
 import { inSyncSince, syncUnderLeader } from './eligible.ts';
 import type { Adjust, Poll } from './messages.ts';
-import { type Berkeley, type Config, ignoreMessage, type State } from './vocabulary.ts';
+import { type Berkeley, type Config, ignoreMessage, type State } from './types.ts';
 
 export function handlePoll(
   config: Config,

@@ -4,9 +4,9 @@ import { type Duration, minus } from '../../time.ts';
 import { beyondPanicLimit, planCorrection, withFrequency } from '../correction.ts';
 import { fittedEvent } from '../disciplines/index.ts';
 import { acceptSample, markDisrupted, recordCorrection, statusChange, targetOf } from '../sync-state.ts';
-import * as fittedReading from './along-line.ts';
+import * as fittedReading from './fitted-reading.ts';
 import { type Contradiction, compareEstimators, concludeFromSamples, type Samples, smallestRoundTrip } from './reading.ts';
-import type { Config, Cristian, CurrentReading, Event, State } from './vocabulary.ts';
+import type { Config, Cristian, CurrentReading, Event, State } from './types.ts';
 
 export function completeReading(
   config: Config,

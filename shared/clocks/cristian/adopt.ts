@@ -7,16 +7,16 @@
 import { type NodeId, peers, type Reading, type Step, unchanged } from '../../protocol.ts';
 import { type Duration, elapsed, longest, microseconds, minus, none, ppm, type RawTime, shortest, sum } from '../../time.ts';
 import { planCorrection, withFrequency } from '../correction.ts';
-import { fitLine } from '../estimation/along.ts';
+import { fitLine } from '../estimation/fit.ts';
+import { ageBounds } from '../estimation/offset-bounds.ts';
 import { exchangeOf, maxTargetError, targetClockOf } from '../estimation/remote-target.ts';
-import { ageBounds } from '../estimation/sure.ts';
 import { addExchange, emptyTrack, maxExchanges } from '../estimation/track.ts';
+import type { ClockHandlers } from '../handlers.ts';
 import { medianEstimate, remoteEstimate } from '../holdover.ts';
-import type { ClockHandlers } from '../rule.ts';
 import { recordCorrection, statusChange, targetOf } from '../sync-state.ts';
 import type { Reply } from './messages.ts';
 import { startServing } from './time-server.ts';
-import type { Adoption, Config, Cristian, State } from './vocabulary.ts';
+import type { Adoption, Config, Cristian, State } from './types.ts';
 
 /** The first reading is short, because no client is served until it ends. Its requests take one `answerWithin`, and the last replies another. */
 const firstReading = ({ answerWithin }: Config): Duration => (2 * answerWithin) as Duration;

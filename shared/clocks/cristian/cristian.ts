@@ -6,14 +6,14 @@
  */
 import { chainTransition, type Protocol, type Reading, type Step, unchanged } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
-import { type ClockHandlers, createClockProtocol, handleSilenceTimer } from '../rule.ts';
+import { type ClockHandlers, createClockProtocol, handleSilenceTimer } from '../handlers.ts';
 import { completeReading } from './adjust.ts';
 import { withAdoption } from './adopt.ts';
 import { handleDeposed, handleLeader } from './leader-change.ts';
 import { recordReply, rejectReply } from './samples.ts';
-import { type Config, type Cristian, defaults, initialState, type State } from './vocabulary.ts';
+import { type Config, type Cristian, defaults, initialState, type State } from './types.ts';
 
-export { type Config, type Cristian, defaults } from './vocabulary.ts';
+export { type Config, type Cristian, defaults } from './types.ts';
 
 /** After the first reading, which is done at once, requests are spread evenly over the period to improve the fit. */
 const isSpread = ({ track }: State): boolean => track !== undefined && (track.line !== undefined || track.probation > 0);

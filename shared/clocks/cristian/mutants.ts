@@ -3,7 +3,7 @@ import { type Duration, elapsed, half, microseconds, none, ppm } from '../../tim
 import type { FittedLine } from '../disciplines/descriptor.ts';
 import { type Mutant, mutateSteps, withoutCorrections } from '../mutant.ts';
 import type { ErrorBound } from '../sync-state.ts';
-import type { Cristian } from './vocabulary.ts';
+import type { Cristian } from './types.ts';
 
 export const mutants: readonly Mutant<Cristian>[] = [
   {

@@ -2,12 +2,12 @@
 import { type NodeId, type Reading, type Step, unchanged } from '../../protocol.ts';
 import { none, type RawTime } from '../../time.ts';
 import { isNewer, isStale, statusChange } from '../sync-state.ts';
-import * as fittedReading from './along-line.ts';
 import { roundTrip, type Sample } from './estimators.ts';
+import * as fittedReading from './fitted-reading.ts';
 import { applyTerm, handleUnsynchronisedReply } from './leader-change.ts';
 import type { Reply } from './messages.ts';
 import { disprovesMinDelay } from './reading.ts';
-import type { Config, Cristian, CurrentReading, Event, State } from './vocabulary.ts';
+import type { Config, Cristian, CurrentReading, Event, State } from './types.ts';
 
 /** Handles a reply that is unexpected or gives no information about the leader's clock. Returns `undefined` if the reply is usable. */
 export function rejectReply(config: Config, state: State, from: NodeId, reply: Reply, now: Reading): Step<Cristian> | undefined {

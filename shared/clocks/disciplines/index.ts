@@ -3,9 +3,9 @@ import type { NodeId } from '../../protocol.ts';
 import { type Duration, microseconds, type Ppm, type RawTime } from '../../time.ts';
 import type { Exchange } from '../estimation/exchange.ts';
 import type { DisciplineDescriptor, FittedLine } from './descriptor.ts';
-import { kalman } from './kalman/about.ts';
-import { regression } from './regression/about.ts';
-import { strip } from './strip/about.ts';
+import { kalman } from './kalman/descriptor.ts';
+import { regression } from './regression/descriptor.ts';
+import { strip } from './strip/descriptor.ts';
 
 export const disciplines = { strip, regression, kalman } as const satisfies Readonly<Record<string, DisciplineDescriptor>>;
 

@@ -7,8 +7,8 @@
 import { type ClockTime, type Duration, elapsed, later, type Ppm, ppm, type RawTime } from '../../time.ts';
 import type { SteadyBound } from '../sync-state.ts';
 import type { Exchange } from './exchange.ts';
+import { maxDivergenceRate, type OffsetBounds } from './offset-bounds.ts';
 import { ageSteadyBounds, rateRangeOf, type SteadyOffsetBounds } from './steady-rates.ts';
-import { maxDivergenceRate, type OffsetBounds } from './sure.ts';
 
 /** When the other raw clock read `asOf`, its target clock was `corrected` ahead of it, and was gaining on it at `frequency`. */
 export interface TargetClock {

@@ -9,7 +9,7 @@
 import { elapsed, type Ppm, ppm, type RawTime, seconds } from '../../time.ts';
 import { findMaximum, lowerEdge, lowerHull, type Point } from '../disciplines/edges.ts';
 import type { Exchange } from './exchange.ts';
-import { maxDivergenceRate, type OffsetBounds } from './sure.ts';
+import { maxDivergenceRate, type OffsetBounds } from './offset-bounds.ts';
 
 /** The maximum change of one oscillator's rate, in ppm per square root of a second. The relative rate of two changes by twice as much. */
 export const maxSteadyWander = ppm(4);

@@ -9,8 +9,8 @@
 import type { Ppm, RawTime } from '../../time.ts';
 import type { FittedLine } from '../disciplines/descriptor.ts';
 import type { Exchange } from './exchange.ts';
+import { ageBounds, type OffsetBounds } from './offset-bounds.ts';
 import type { SteadyOffsetBounds } from './steady-rates.ts';
-import { ageBounds, type OffsetBounds } from './sure.ts';
 
 export interface Track {
   /** The most recent exchanges that are consistent with each other, in order of completion. */

@@ -4,7 +4,7 @@ import { type Duration, half, longest, maxDriftOver, minus, type Ppm, ppm, type 
 import { beyondPanicLimit, planCorrection } from '../correction.ts';
 import { acceptSample, findContradiction, markDisrupted, maxRelativeDrift, statusChange, targetOf } from '../sync-state.ts';
 import { selectInterval } from './selection.ts';
-import type { Config, Marzullo, State } from './vocabulary.ts';
+import type { Config, Marzullo, State } from './types.ts';
 
 export function completeSurvey(config: Config, state: State, now: Reading): Step<Marzullo> {
   const { survey, sync, member } = state;

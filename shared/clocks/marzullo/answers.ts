@@ -4,7 +4,7 @@ import { type Duration, maxDriftOver, minus, ppm, sum } from '../../time.ts';
 import { type Estimate, estimateSingle, roundTrip, type Sample } from '../cristian/estimators.ts';
 import type { Reply } from '../cristian/messages.ts';
 import { isNewer, isStale, maxRelativeDrift, statusChange, targetOf, withLeader } from '../sync-state.ts';
-import type { Answer, Config, Event, Marzullo, State } from './vocabulary.ts';
+import type { Answer, Config, Event, Marzullo, State } from './types.ts';
 
 export function recordReply(config: Config, state: State, from: NodeId, reply: Reply, now: Reading): Step<Marzullo> {
   const { survey, sync } = state;

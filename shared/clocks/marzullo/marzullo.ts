@@ -6,13 +6,13 @@
  */
 import { chainTransition, type Protocol, peers, type Reading, type Step, unchanged } from '../../protocol.ts';
 import { resetFrequency } from '../correction.ts';
-import { createClockProtocol, handleSilenceTimer, type Leader } from '../rule.ts';
+import { createClockProtocol, handleSilenceTimer, type Leader } from '../handlers.ts';
 import { asReference, initialSyncState, settleDelay, statusChange, withLeader } from '../sync-state.ts';
 import { completeSurvey } from './adjust.ts';
 import { recordReply } from './answers.ts';
-import { type Config, defaults, type Marzullo, type State } from './vocabulary.ts';
+import { type Config, defaults, type Marzullo, type State } from './types.ts';
 
-export { type Config, defaults, type Marzullo } from './vocabulary.ts';
+export { type Config, defaults, type Marzullo } from './types.ts';
 
 export function marzullo(config: Config = defaults): Protocol<Marzullo> {
   /** 1. Each period the client queries all servers at once. This is called a survey. */

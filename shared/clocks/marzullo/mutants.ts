@@ -1,6 +1,6 @@
 /** Mutants of Marzullo's algorithm. */
 import { type Mutant, mutateSteps, withoutCorrections } from '../mutant.ts';
-import type { Marzullo } from './vocabulary.ts';
+import type { Marzullo } from './types.ts';
 
 export const mutants: readonly Mutant<Marzullo>[] = [
   {

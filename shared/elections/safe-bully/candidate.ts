@@ -4,10 +4,10 @@ import { type NodeId, peers, type Reading, type Term } from '../../protocol.ts';
 import { elapsed, later, type MonoTime, microseconds, shortest } from '../../time.ts';
 import type { ElectionOptions } from '../options.ts';
 import { andThen, isSameTerm, noEffects } from '../variant.ts';
-import { resetToIdle } from './beneath.ts';
+import { resetToIdle } from './adapter.ts';
 import type { Refusal } from './messages.ts';
+import type { Context, SafeBully, SafeBullyStep } from './types.ts';
 import { findRefusal, grantVote, leaseEnd, majority, recordVote, type Votes } from './votes.ts';
-import type { Context, SafeBully, SafeBullyStep } from './words.ts';
 
 /** Jitter as a fraction of T_ok, so that candidates that wait for the same grants do not propose at the same moment. */
 const jitterFraction = 0.5;

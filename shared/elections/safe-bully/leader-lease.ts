@@ -5,9 +5,9 @@ import type { NodeId, Reading } from '../../protocol.ts';
 import { elapsed, longest, microseconds } from '../../time.ts';
 import type { ElectionOptions } from '../options.ts';
 import { isSameTerm, noEffects } from '../variant.ts';
-import { resetToIdle } from './beneath.ts';
+import { resetToIdle } from './adapter.ts';
+import type { Context, SafeBullyStep } from './types.ts';
 import { leaseEnd, recordVote } from './votes.ts';
-import type { Context, SafeBullyStep } from './words.ts';
 
 /** Emits the remaining duration of the lease and sets the lease timer. */
 export function leaseEffects({ leadership, progress: { votes } }: Context, now: Reading): SafeBullyStep['effects'] {

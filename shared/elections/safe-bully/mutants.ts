@@ -1,7 +1,7 @@
 /** Mutants of safe Bully. They change the votes and leases, not the underlying Bully algorithm. */
 import type { Mutant } from '../mutant.ts';
 import type { Variant } from '../variant.ts';
-import type { SafeBully } from './words.ts';
+import type { SafeBully } from './types.ts';
 
 export const mutants: readonly Mutant<Variant<SafeBully>>[] = [
   {

@@ -10,8 +10,8 @@ import type { Reading } from '../../protocol.ts';
 import { elapsed } from '../../time.ts';
 import type { Algorithm, Move } from '../algorithm.ts';
 import type { ElectionOptions } from '../options.ts';
+import type { Context, SafeBully } from './types.ts';
 import { majority } from './votes.ts';
-import type { Context, SafeBully } from './words.ts';
 
 type Progress = SafeBully['state'];
 

@@ -14,13 +14,13 @@ import type { Algorithm, Move } from '../algorithm.ts';
 import type { Bully } from '../bully/bully.ts';
 import type { ElectionOptions } from '../options.ts';
 import { andThen, applyLeadership, applyMove, learnHighestTerm, noEffects, type Variant } from '../variant.ts';
-import { answerElection, awaitVotes, withVotes } from './beneath.ts';
+import { answerElection, awaitVotes, withVotes } from './adapter.ts';
 import { createCandidate } from './candidate.ts';
 import { expireLease, handleLeaseAck, isLeaseExpired, leaseEffects } from './leader-lease.ts';
 import { clearUnanswered, expireAnswerTimer, trustsMajority } from './one-way-links.ts';
+import type { Context, SafeBully, SafeBullyStep } from './types.ts';
 import { createVoter } from './voter.ts';
 import { initialVotes } from './votes.ts';
-import type { Context, SafeBully, SafeBullyStep } from './words.ts';
 
 export function safe(bully: Algorithm<Bully>, config: ElectionOptions): Variant<SafeBully> {
   const plain = withVotes(bully, config);

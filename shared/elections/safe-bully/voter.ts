@@ -6,8 +6,8 @@ import type { NodeId, Reading, Term } from '../../protocol.ts';
 import { elapsed, sum } from '../../time.ts';
 import type { ElectionOptions } from '../options.ts';
 import { isSameTerm, noEffects } from '../variant.ts';
+import type { Context, SafeBullyStep } from './types.ts';
 import { findRefusal, grantVote, leaseEnd, type RefusalReason, staleTermRefusal } from './votes.ts';
-import type { Context, SafeBullyStep } from './words.ts';
 
 /** `endElection` ends any election that is running on this node. */
 export function createVoter(config: ElectionOptions, endElection: (context: Context, now: Reading) => SafeBullyStep) {

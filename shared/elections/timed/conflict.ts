@@ -7,7 +7,7 @@ import type { NodeId } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
 import type { ElectionAction, Move, View } from '../algorithm.ts';
 import type { Message } from './messages.ts';
-import type { State, Timed } from './words.ts';
+import type { State, Timed } from './types.ts';
 
 export const broadcast = ({ member }: View, message: Message): readonly ElectionAction<Timed>[] =>
   member.members.filter((id) => id !== member.self).map((to) => ({ to, message }));

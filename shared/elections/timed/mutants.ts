@@ -1,7 +1,7 @@
 /** Mutants of the timed election. */
 import type { Algorithm } from '../algorithm.ts';
 import type { Mutant } from '../mutant.ts';
-import type { Timed } from './words.ts';
+import type { Timed } from './types.ts';
 
 export const mutants: readonly Mutant<Algorithm<Timed>>[] = [
   {

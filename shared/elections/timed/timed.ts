@@ -10,7 +10,7 @@ import type { NodeId } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
 import type { Algorithm, ElectionAction, Move } from '../algorithm.ts';
 import { broadcast, handleRival, resolveConflict } from './conflict.ts';
-import type { State, Timed, TimedTimeouts } from './words.ts';
+import type { State, Timed, TimedTimeouts } from './types.ts';
 
 export function timed({ answerWithin, yieldsFor, maxCandidacyDelay: standsWithin }: TimedTimeouts): Algorithm<Timed> {
   const finish = (s: State, ...acts: readonly ElectionAction<Timed>[]): Move<Timed> => [

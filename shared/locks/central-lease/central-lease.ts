@@ -9,7 +9,7 @@ import type { Lock } from '../lock.ts';
 import { grantNext, releaseLease, sendGrant } from './coordinator.ts';
 import { expireLease, handleGrant, toCoordinator } from './holder.ts';
 import type { Message } from './messages.ts';
-import type { LeaseTiming, State, Timer } from './words.ts';
+import type { LeaseTiming, State, Timer } from './types.ts';
 
 export function centralLease(timing: LeaseTiming): Lock<State, Message, Timer> {
   return {

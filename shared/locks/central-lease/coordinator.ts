@@ -2,7 +2,7 @@
 import type { NodeId } from '../../protocol.ts';
 import type { LockEffect } from '../lock.ts';
 import type { Message } from './messages.ts';
-import { type LeaseTiming, leaseTimeout, type Next, type State, type Timer } from './words.ts';
+import { type LeaseTiming, leaseTimeout, type Next, type State, type Timer } from './types.ts';
 
 /** Sends a grant or a renewal. In both cases the coordinator waits for the lease duration plus the margin from now. */
 export const sendGrant = (timing: LeaseTiming, s: State, to: NodeId): Next => [

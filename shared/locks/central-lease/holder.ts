@@ -2,7 +2,7 @@
 import { half, later, maxDriftOver, minus, ppm } from '../../time.ts';
 import type { Context, LockEffect } from '../lock.ts';
 import type { Message } from './messages.ts';
-import type { LeaseTiming, Next, State, Timer } from './words.ts';
+import type { LeaseTiming, Next, State, Timer } from './types.ts';
 
 export const toCoordinator = (s: State, kind: 'central-lease.request' | 'central-lease.release'): LockEffect<Message, Timer> => ({
   to: s.coordinator,

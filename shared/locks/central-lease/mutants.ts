@@ -1,7 +1,7 @@
 /** Mutants of the central lock with leases. */
 import type { Mutant } from '../lock.ts';
 import type { Message } from './messages.ts';
-import type { State, Timer } from './words.ts';
+import type { State, Timer } from './types.ts';
 
 export const mutants: readonly Mutant<State, Message, Timer>[] = [
   {

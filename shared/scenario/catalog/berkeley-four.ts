@@ -1,6 +1,6 @@
 /** The lab sheet's third program: a master and four named slaves, KMC, MIT, TAPMI and SOLS. */
 import { defaults } from '../../clocks/berkeley/berkeley.ts';
-import { noPeerAnswered } from '../../clocks/berkeley/vocabulary.ts';
+import { noPeerAnswered } from '../../clocks/berkeley/types.ts';
 import { uniformDelay } from '../../faults/delay.ts';
 import { nodeId } from '../../protocol.ts';
 import { milliseconds, ppm, seconds } from '../../time.ts';

@@ -4,7 +4,7 @@ import { berkeleyClient, berkeleyFour, berkeleyJoining } from './berkeley-four.t
 import { convergence, labSheetAverage, majorityGate, majorityGateOff, outlier, outlierByMean } from './clock/averaging.ts';
 import { slewBackward, slewForward } from './clock/correction.ts';
 import { asymmetry, asymmetryAssumed, containment, holdover, intersections, noWidening, threshold } from './clock/estimation.ts';
-import { driftChange, leaderChangeKeepsRate, stripTail, stripUniform } from './clock/lines.ts';
+import { driftChange, leaderChangeKeepsRate, stripTail, stripUniform } from './clock/fitting.ts';
 import { asymmetryStrip, berkeleyRates, frequency, sawtooth } from './clock/rates.ts';
 import { falsetickers, noMajority } from './clock/selection.ts';
 import { commitWait } from './clock/transactions.ts';

@@ -5,7 +5,7 @@ import { type WebSocket, WebSocketServer } from 'ws';
 import { type Cluster, fingerprint, type Peer, parseCluster } from '../../../services/common/cluster.ts';
 import { createAcceptor, runHandshake, SeenNonces } from '../../../services/common/net/handshake.ts';
 import { type Collector, startCollector } from '../../../services/console/collector.ts';
-import { Monitor } from '../../../services/console/monitor/control-room.ts';
+import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { ppm } from '../../../shared/time.ts';
 import { lineTo } from '../line.ts';

@@ -3,15 +3,15 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Agent } from '../../../services/console/control/agent.ts';
 import { createCommandRouter } from '../../../services/console/control/commands.ts';
-import { Agent } from '../../../services/console/control/hands.ts';
-import { createProcessControl } from '../../../services/console/control/outside.ts';
-import type { Monitor } from '../../../services/console/monitor/control-room.ts';
+import { createProcessControl } from '../../../services/console/control/process-control.ts';
+import type { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { type Access, loopbackHosts } from '../../../services/console/server/access.ts';
 import { createApp, createHttpPort } from '../../../services/console/server/http.ts';
 import { type Live, serveLive } from '../../../services/console/server/live.ts';
 import { routeWebSockets } from '../../../services/console/server/sockets.ts';
-import { switchable } from '../../../shared/node/switching.ts';
+import { switchable } from '../../../shared/node/switch-arguments.ts';
 import { newRoom } from '../../unit/console/cast.ts';
 
 export interface Served {

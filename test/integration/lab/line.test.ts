@@ -1,7 +1,7 @@
 /** The launcher's own line, over which processes are killed and started although the control room is gone. */
 import { connect } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import { openControlServer } from '../../../services/lab/launcher/line.ts';
+import { openControlServer } from '../../../services/lab/launcher/control-server.ts';
 
 it('is open to who holds the token, beside a hundred who say nothing', async () => {
   const line = await openControlServer('token-token-token', async ({ verb, node }) => ({ ok: false, error: `${verb} ${node}` }));

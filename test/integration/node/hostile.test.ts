@@ -1,7 +1,7 @@
 /** Whoever is hostile to a node is refused and counted, and the node keeps time all the while. */
 import { connect as connectTcp } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { TokenBucket } from '../../../services/node/mesh/flow.ts';
+import { TokenBucket } from '../../../services/node/mesh/rate-limit.ts';
 import { ask } from '../console/browser-like.ts';
 import { connect, type Guest, identityOf, join } from './guests.ts';
 import { type Lab, lab, synchronized, until } from './lab.ts';

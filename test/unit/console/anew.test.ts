@@ -3,8 +3,8 @@
  * and finds nobody guilty of having been heard late.
  */
 import { describe, expect, it } from 'vitest';
-import { Monitor } from '../../../services/console/monitor/control-room.ts';
-import type { NodeRecord } from '../../../services/console/monitor/watched.ts';
+import { Monitor } from '../../../services/console/monitor/monitor.ts';
+import type { NodeRecord } from '../../../services/console/monitor/node-record.ts';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
 import { uniformDelay } from '../../../shared/faults/delay.ts';
@@ -13,7 +13,7 @@ import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
 import { lockNames } from '../../../shared/locks/index.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import type { TimelineEntry } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 import { milliseconds, ppm, seconds } from '../../../shared/time.ts';
 import { mutexConfigOf } from '../../../shared/tuning.ts';
 

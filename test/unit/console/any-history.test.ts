@@ -1,7 +1,7 @@
 /** Nodes that tell anything that an event may say, in any order: whatever the rules make of it, the control room goes on. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { Monitor } from '../../../services/console/monitor/control-room.ts';
+import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { decodeNodeFrame } from '../../../services/console/protocol/node-frames.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
 import { mutexDefaults } from '../../../shared/locks/config.ts';

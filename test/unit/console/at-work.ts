@@ -1,6 +1,6 @@
 /** A simulated cluster whose nodes tell the control room what they do, as real ones would. */
 import { expect } from 'vitest';
-import { Monitor } from '../../../services/console/monitor/control-room.ts';
+import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 import { defaults as berkeley } from '../../../shared/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../shared/clocks/cristian/cristian.ts';

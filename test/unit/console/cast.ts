@@ -1,7 +1,7 @@
 /** A small cluster for the tests of the control room, and how its nodes speak. */
 
-import { Monitor } from '../../../services/console/monitor/control-room.ts';
-import type { NodeRecord } from '../../../services/console/monitor/watched.ts';
+import { Monitor } from '../../../services/console/monitor/monitor.ts';
+import type { NodeRecord } from '../../../services/console/monitor/node-record.ts';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 import type { ClockSegment } from '../../../shared/oracle.ts';
 import { nodeId } from '../../../shared/protocol.ts';

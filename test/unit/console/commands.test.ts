@@ -1,9 +1,9 @@
 /** What an operator may ask for, who does it, and what is answered where nobody can. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createCommandRouter as operate, parseCommand } from '../../../services/console/control/commands.ts';
-import { createProcessControl, type RunProcessCommand, type SendCommand } from '../../../services/console/control/outside.ts';
+import { createProcessControl, type RunProcessCommand, type SendCommand } from '../../../services/console/control/process-control.ts';
 import { runnableScenarios } from '../../../services/console/control/timelines.ts';
-import { Monitor } from '../../../services/console/monitor/control-room.ts';
+import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { ppm } from '../../../shared/time.ts';
 import { cluster, newRoom, steady } from './cast.ts';
 

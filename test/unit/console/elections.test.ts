@@ -1,6 +1,6 @@
 /** What the live judge finds of elections, of nodes that are killed and of nodes that are silent for a while. */
 import { describe, expect, it } from 'vitest';
-import type { Monitor } from '../../../services/console/monitor/control-room.ts';
+import type { Monitor } from '../../../services/console/monitor/monitor.ts';
 import type { VerdictView } from '../../../services/console/protocol/live-frames.ts';
 import { newRoom, type Speaker, speaker } from './cast.ts';
 

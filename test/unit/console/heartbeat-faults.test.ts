@@ -1,6 +1,6 @@
 /** A lasting suspicion of a running member is a bug only if nothing kept its heartbeats from arriving. */
 import { expect, it } from 'vitest';
-import type { Monitor } from '../../../services/console/monitor/control-room.ts';
+import type { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { newRoom, speaker } from './cast.ts';
 
 /** kmc and master suspect mit from 5 s on. `disturb` runs at 4 s. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ActiveFaults } from '../../../services/console/monitor/in-force.ts';
+import { ActiveFaults } from '../../../services/console/monitor/active-faults.ts';
 
 describe('a node that was paused', () => {
   const paused = (): ActiveFaults => {

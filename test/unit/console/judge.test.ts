@@ -1,6 +1,6 @@
 /** What the live judge finds, and when it says that it cannot know. */
 import { describe, expect, it } from 'vitest';
-import type { Monitor } from '../../../services/console/monitor/control-room.ts';
+import type { Monitor } from '../../../services/console/monitor/monitor.ts';
 import type { VerdictView } from '../../../services/console/protocol/live-frames.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { newRoom, type Speaker, steady } from './cast.ts';

@@ -1,7 +1,7 @@
 /** What is done to the links of a whole cluster reaches every node, also those that were away meanwhile. */
 import { expect, it } from 'vitest';
 import { LinkFaults } from '../../../services/console/control/link-faults.ts';
-import type { SendCommand } from '../../../services/console/control/outside.ts';
+import type { SendCommand } from '../../../services/console/control/process-control.ts';
 import { newRoom } from './cast.ts';
 
 const room = newRoom();

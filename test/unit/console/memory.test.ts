@@ -2,8 +2,8 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { Monitor } from '../../../services/console/monitor/control-room.ts';
 import { HistoryRing } from '../../../services/console/monitor/history-ring.ts';
+import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { decodeNodeFrame } from '../../../services/console/protocol/node-frames.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
 import { mutexDefaults } from '../../../shared/locks/config.ts';

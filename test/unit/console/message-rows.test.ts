@@ -1,8 +1,8 @@
 /** Single messages in short: what each row says, when it is said, and what is left out where there are too many. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { MessageRows } from '../../../services/console/monitor/message-rows.ts';
-import { messageColumns, messageRowOutcomes } from '../../../services/console/protocol/fates.ts';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
+import { messageColumns, messageRowOutcomes } from '../../../services/console/protocol/message-outcomes.ts';
 
 let rows: MessageRows;
 let id = 0;

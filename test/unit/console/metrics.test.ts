@@ -1,6 +1,6 @@
 /** What the console exports is what its page shows: the same picture, the same verdicts, at the same instant. */
 import { describe, expect, it } from 'vitest';
-import { Monitor } from '../../../services/console/monitor/control-room.ts';
+import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { consoleMetrics } from '../../../services/console/server/metrics.ts';
 import { electionDefaults } from '../../../shared/elections/config.ts';
 import { ppm } from '../../../shared/time.ts';

@@ -1,8 +1,8 @@
 /** What the console keeps for pages that are opened later. */
 import { describe, expect, it } from 'vitest';
-import type { Monitor } from '../../../services/console/monitor/control-room.ts';
-import { RecentCurves } from '../../../services/console/monitor/past.ts';
-import type { Snapshot } from '../../../services/console/monitor/picture.ts';
+import type { Monitor } from '../../../services/console/monitor/monitor.ts';
+import { RecentCurves } from '../../../services/console/monitor/recent-curves.ts';
+import type { Snapshot } from '../../../services/console/monitor/snapshot.ts';
 import type { NodeView } from '../../../services/console/protocol/live-frames.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import { newRoom, type Speaker, steady } from './cast.ts';

@@ -1,6 +1,6 @@
 /** Who is inside the critical section at the instant of a picture, for whom the others wait, and what the ledger holds. */
 import { describe, expect, it } from 'vitest';
-import { Monitor } from '../../../services/console/monitor/control-room.ts';
+import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { mutexDefaults } from '../../../shared/locks/config.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { ppm } from '../../../shared/time.ts';

@@ -1,6 +1,6 @@
 /** The switches that a console reports for saved histories. */
 import { expect, it } from 'vitest';
-import { Monitor } from '../../../services/console/monitor/control-room.ts';
+import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { cluster, speaker } from './cast.ts';
 
 const choice = { election: 'ring', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'raymond' };

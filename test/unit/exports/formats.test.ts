@@ -7,7 +7,7 @@ import { maxMermaidLength } from '../../../shared/exports/mermaid.ts';
 import { lightPalette } from '../../../shared/exports/palette.ts';
 import { plotWidth } from '../../../shared/exports/svg.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 
 function excerptOf(name) {
   const scenario = scenarios.find((one) => one.name === name);

@@ -6,7 +6,7 @@ import { formatRunReport } from '../../../shared/report/report.ts';
 import { printable } from '../../../shared/report/transcript.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { checkRun } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 
 const run = runScenario(scenarios.find(({ name }) => name === 'lab-sheet-average'));
 const judgement = checkRun(run);

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { digestOf, proseFields } from '../../../shared/sim/digest.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 import { text } from '../../../shared/wire/event-schema.ts';
 import { events } from '../../../shared/wire/events.ts';
 

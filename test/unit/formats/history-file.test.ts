@@ -7,7 +7,7 @@ import { checkReplay, replayOf } from '../../../shared/replay/replay.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { readScenario } from '../../../shared/scenario/file/reader.ts';
 import { checkRun } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 import { historyIn } from '../../released-history.ts';
 
 const named = (name) => runScenario(scenarios.find((scenario) => scenario.name === name));

@@ -2,7 +2,7 @@
 import { truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { decodeSharedRun, encodeSharedRun, readSavedRun, writeSavedRun } from '../../../services/web/simulation/experiment/address.ts';
+import { decodeSharedRun, encodeSharedRun, readSavedRun, writeSavedRun } from '../../../services/web/simulation/experiment/shared-run.ts';
 import { Recording } from '../../../services/web/simulation/worker/recording.ts';
 import { exportFormats } from '../../../shared/exports/formats.ts';
 import { readHistory } from '../../../shared/formats/history-reader.ts';

@@ -2,9 +2,9 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { compareWithRecorded, decodeSharedRun, readSavedRun } from '../../../services/web/simulation/experiment/address.ts';
 import { prepareExperiment } from '../../../services/web/simulation/experiment/experiment.ts';
-import { parseUrlState } from '../../../services/web/state/place.ts';
+import { compareWithRecorded, decodeSharedRun, readSavedRun } from '../../../services/web/simulation/experiment/shared-run.ts';
+import { parseUrlState } from '../../../services/web/state/url-state.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { expectOpensWhole, historyIn } from '../../released-history.ts';
 import { lockstep } from '../../run-command.ts';

@@ -1,6 +1,6 @@
 /** Where browsers are sent to look for the control room. */
 import { expect, it } from 'vitest';
-import { publicUrl } from '../../../services/lab/launcher/address.ts';
+import { publicUrl } from '../../../services/lab/launcher/public-url.ts';
 
 const codespace = { CODESPACE_NAME: 'silver-train', GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN: 'app.github.dev' };
 

@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { agreementChanges, findSuccessor } from '../../../services/lab/bench/agreement.ts';
 import { parseStatus, updateLeaderReport } from '../../../services/lab/bench/etcd-status.ts';
-import { compareWithEtcd, formatFailoverTable, summariseTimes } from '../../../services/lab/bench/figures.ts';
 import { summariseSections } from '../../../services/lab/bench/mutex.ts';
+import { compareWithEtcd, formatFailoverTable, summariseTimes } from '../../../services/lab/bench/summary.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Incarnation, NodeId, Term } from '../../../shared/protocol.ts';
 

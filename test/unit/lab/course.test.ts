@@ -1,12 +1,12 @@
 /** Where the end of a node that could not tell of it is put. */
 import { expect, it } from 'vitest';
-import { commonSpan, prepareHistory } from '../../../services/lab/runner/course.ts';
+import { commonSpan, prepareHistory } from '../../../services/lab/runner/collected-history.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { guessScenario } from '../../../shared/replay/guess.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { checkRun } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 
 const at = (trueUs: number, node: number, incarnation: number, kind = 'heartbeat.stalled', more: object = {}) =>
   ({ trueUs, node, incarnation, kind, seq: trueUs, ...more }) as unknown as HistoryEvent;

@@ -8,7 +8,7 @@ import { formatShivizLog } from '../../../shared/exports/shiviz.ts';
 import { readHistory } from '../../../shared/formats/history-reader.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { namesOf } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 
 const scenario = scenarios.find(({ name }) => name === 'lab-sheet-average') ?? expect.fail();
 const { history } = runScenario(scenario);

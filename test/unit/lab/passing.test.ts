@@ -1,6 +1,6 @@
 /** Timed `kill`, `wipe` and `pause`: each is undone when its time is over, and the last of several ends them. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { createTimedFaults } from '../../../services/lab/client/passing.ts';
+import { createTimedFaults } from '../../../services/lab/client/timed-faults.ts';
 import { seconds } from '../../../shared/time.ts';
 
 beforeEach(() => void vi.useFakeTimers());

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { findRuns, privateFolder } from '../../../services/lab/client/run-file.ts';
-import { summariseBuildError } from '../../../services/lab/launcher/page-build.ts';
+import { summariseBuildError } from '../../../services/lab/launcher/web-build.ts';
 import { openOutput } from '../../../services/lab/output.ts';
 import { runLab } from '../../../services/lab/program.ts';
 import { isForegroundStat, isInteractive } from '../../../services/lab/terminal/terminal.ts';

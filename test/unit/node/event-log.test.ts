@@ -5,7 +5,7 @@ import { eventLogger } from '../../../services/node/log/event-log.ts';
 import { initialSyncState, withLeader } from '../../../shared/clocks/sync-state.ts';
 import { electionNames, isElectionKind } from '../../../shared/elections/index.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const nameOf = (id) => names[id - 1] ?? 'other';

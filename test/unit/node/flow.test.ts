@@ -1,6 +1,6 @@
 /** How a flood is kept away: so many frames a second from one socket, so many in one turn of the event loop. */
 import { describe, expect, it } from 'vitest';
-import { Inbox, TokenBucket } from '../../../services/node/mesh/flow.ts';
+import { Inbox, TokenBucket } from '../../../services/node/mesh/rate-limit.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 
 const taken = (allowance: TokenBucket, at: number, tries: number): number =>

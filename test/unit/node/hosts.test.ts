@@ -1,6 +1,6 @@
 /** What a host's own clock is known to be worth: as its daemon says, as the kernel does, or not at all. */
 import { describe, expect, it } from 'vitest';
-import { parseAdjtimex, parseChronyTracking } from '../../../services/common/hosts.ts';
+import { parseAdjtimex, parseChronyTracking } from '../../../services/common/host-clock.ts';
 
 describe("a host's clock", () => {
   it('is as good as chronyd says: the last correction, the dispersion and half the delay together', () => {

@@ -1,8 +1,8 @@
 /** One link: what it answers, when it gives up, and that it queues no more than it may. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { trueNow } from '../../../services/common/clock.ts';
-import { Inbox, TokenBucket } from '../../../services/node/mesh/flow.ts';
 import { Link } from '../../../services/node/mesh/link.ts';
+import { Inbox, TokenBucket } from '../../../services/node/mesh/rate-limit.ts';
 import { FakeSocket } from './socket.ts';
 
 let socket: FakeSocket;

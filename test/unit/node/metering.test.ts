@@ -1,6 +1,6 @@
 /** What a node is measured by follows what it runs, whom it suspects, and what is done to it. */
 import { expect, it } from 'vitest';
-import { createNodeMetrics } from '../../../services/node/metrics/metering.ts';
+import { createNodeMetrics } from '../../../services/node/metrics/node-metrics.ts';
 import type { LocalSnapshot } from '../../../services/node/runtime.ts';
 import { applyClockFault, createOscillator, wander } from '../../../shared/clocks/oscillator.ts';
 import { initialSyncState, type SyncState } from '../../../shared/clocks/sync-state.ts';

@@ -1,7 +1,7 @@
 /** By which names a program of the cluster may be asked: its own and addresses, and no name that anybody else may have lead there. */
 import { expect, it } from 'vitest';
 import { parseCluster } from '../../../services/common/cluster.ts';
-import { createHostCheck } from '../../../services/common/net/names.ts';
+import { createHostCheck } from '../../../services/common/net/host-header.ts';
 
 const parsed = parseCluster('1=kmc@kmc.lab:4100,2=mit@mit:4100');
 const knows = createHostCheck(parsed.ok ? parsed.cluster : []);

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { version } from '../../../services/common/package.ts';
+import { faultLevels } from '../../../services/web/simulation/experiment/presets.ts';
 import {
   compareWithRecorded,
   decodeSharedRun,
@@ -9,8 +10,7 @@ import {
   readSavedRun,
   type SharedRun,
   writeSavedRun,
-} from '../../../services/web/simulation/experiment/address.ts';
-import { faultLevels } from '../../../services/web/simulation/experiment/presets.ts';
+} from '../../../services/web/simulation/experiment/shared-run.ts';
 import { between, pick, stream } from '../../../shared/random.ts';
 import { release } from '../../../shared/release.ts';
 

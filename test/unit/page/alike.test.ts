@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { experimentFromLiveCluster } from '../../../services/web/simulation/experiment/alike.ts';
 import { prepareExperiment } from '../../../services/web/simulation/experiment/experiment.ts';
+import { experimentFromLiveCluster } from '../../../services/web/simulation/experiment/from-live-cluster.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { hello, stateView } from './frames.ts';
 

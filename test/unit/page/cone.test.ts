@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 import { coneAround } from '../../../services/web/analysis/cone.ts';
 import type { Message } from '../../../services/web/history/messages.ts';
-import { randomCluster } from '../../../shared/sim/any-cluster.ts';
 import { computeVectors, coneByVectors, coneOf, createHostNamer } from '../../../shared/sim/causality.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { randomCluster } from '../../../shared/sim/random-cluster.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 import { seconds } from '../../../shared/time.ts';
 
 let seq = 0;

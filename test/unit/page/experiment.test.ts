@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { type Experiment, type PreparedExperiment, prepareExperiment } from '../../../services/web/simulation/experiment/experiment.ts';
-import { landingExperiment, landingSpeed, landingStartUs, requiredUntilUs } from '../../../services/web/simulation/experiment/front.ts';
+import { landingExperiment, landingSpeed, landingStartUs, requiredUntilUs } from '../../../services/web/simulation/experiment/landing.ts';
 import { SimulatedCluster } from '../../../services/web/simulation/worker/cluster.ts';
-import { StandbyRun, standbyLagUs } from '../../../services/web/simulation/worker/ready.ts';
 import { Recording } from '../../../services/web/simulation/worker/recording.ts';
+import { StandbyRun, standbyLagUs } from '../../../services/web/simulation/worker/standby-run.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { digestOf } from '../../../shared/sim/digest.ts';

@@ -1,7 +1,7 @@
 /** The pictures of how a clock follows another, from events and errors that are known. */
 import { describe, expect, it } from 'vitest';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
-import { allanDeviationOf, fitResidualsOf, histogramOf, ratesOf, uncorrectedErrors } from '../../../services/web/analysis/following.ts';
+import { allanDeviationOf, fitResidualsOf, histogramOf, ratesOf, uncorrectedErrors } from '../../../services/web/analysis/clock-statistics.ts';
 
 const fitted = (node: number, of: number, at: number, over: object = {}): ConsoleEvent =>
   ({

@@ -1,6 +1,6 @@
 /** What nodes are at, read off events and pictures: in whichever order they come, and also where a node says nothing more. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { activityOf } from '../../../services/web/analysis/standing.ts';
+import { activityOf } from '../../../services/web/analysis/activity.ts';
 import { type BarKind, Lanes } from '../../../services/web/history/lanes.ts';
 import { event, nodeView, stateView } from './frames.ts';
 

@@ -1,7 +1,7 @@
 /** The one sentence about the cluster: all is well only where nothing is wrong, and the gravest thing is said first. */
 import { expect, it } from 'vitest';
 import type { MutexView, StateView } from '../../../services/console/protocol/live-frames.ts';
-import { statusLineOf } from '../../../services/web/analysis/now.ts';
+import { statusLineOf } from '../../../services/web/analysis/status-line.ts';
 import { nodeView, stateView } from './frames.ts';
 
 const wants = (...waitingFor: readonly string[]): Partial<ReturnType<typeof nodeView>> => {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseCluster } from '../../../services/common/cluster.ts';
 import { parseNodeCommand } from '../../../services/common/control/commands.ts';
-import * as deeds from '../../../services/web/control/deeds.ts';
+import * as deeds from '../../../services/web/control/commands.ts';
 import { countLinksBetween, defaultSecondSide } from '../../../services/web/control/sides.ts';
 import { interpretStroke } from '../../../services/web/control/stroke.ts';
 import { nodeView, stateView } from './frames.ts';

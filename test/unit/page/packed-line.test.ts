@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { deflateRawSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { openCompressedSocket } from '../../../services/web/connection/compressed-socket.ts';
 import type { Socket } from '../../../services/web/connection/live.ts';
-import { openCompressedSocket } from '../../../services/web/connection/packed-line.ts';
 
 class Given {
   static readonly OPEN = WebSocket.OPEN;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { formatUrlState, parseUrlState, views } from '../../../services/web/state/place.ts';
+import { formatUrlState, parseUrlState, views } from '../../../services/web/state/url-state.ts';
 
 it('says in an address where the viewer is, and goes back there', () => {
   const place = fc.record({

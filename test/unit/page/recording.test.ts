@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { writeHistorySpan } from '../../../shared/formats/history.ts';
 import { scenarioConfigOf } from '../../../shared/formats/run-record.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 import { historyIn, playInPage } from '../../released-history.ts';
 
 it('keeps every switch from before its first event', () => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { shareStructure } from '../../../services/web/history/same.ts';
+import { shareStructure } from '../../../services/web/history/structural-sharing.ts';
 
 describe('what is shared with what came before', () => {
   it('says the same as it was told', () => {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { ConsoleEvent } from '../../../services/console/protocol/live-frames.ts';
 import { Lanes } from '../../../services/web/history/lanes.ts';
 import { Messages } from '../../../services/web/history/messages.ts';
-import { SnapshotHistory } from '../../../services/web/history/moments.ts';
+import { SnapshotHistory } from '../../../services/web/history/snapshots.ts';
 import { type Source, sceneOf } from '../../../services/web/spacetime/scene.ts';
 
 const rows = [1, 2, 3].map((id) => ({ id, name: `p${id}`, hue: id, y: 20 * id }));

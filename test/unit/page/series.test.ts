@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { StateView } from '../../../services/console/protocol/live-frames.ts';
-import { SnapshotHistory } from '../../../services/web/history/moments.ts';
 import { packed } from '../../../services/web/history/packed.ts';
 import { Series } from '../../../services/web/history/series.ts';
+import { SnapshotHistory } from '../../../services/web/history/snapshots.ts';
 
 const awkward = [
   0,

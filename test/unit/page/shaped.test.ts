@@ -1,6 +1,6 @@
 /** Which links the stage draws as cut or worse, for deeds as they are written. */
 import { expect, it } from 'vitest';
-import { findFaultyLinks } from '../../../services/web/topology/shaped.ts';
+import { findFaultyLinks } from '../../../services/web/topology/faulty-links.ts';
 
 const nodes = ['kmc', 'mit', 'tapmi', 'sols'].map((name, i) => ({ id: i + 1, name, role: 'member' as const }));
 const shaped = (verb: string, ...args: string[]) =>

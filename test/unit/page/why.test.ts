@@ -1,7 +1,7 @@
 /** Every kind of event has a reason, or none on purpose; and the papers named are those that the algorithms themselves name. */
 
 import { describe, expect, it } from 'vitest';
-import { explainEvent, reasons } from '../../../services/web/analysis/why.ts';
+import { explainEvent, reasons } from '../../../services/web/analysis/explanations.ts';
 import type { Message } from '../../../services/web/history/messages.ts';
 import { setCatalogue } from '../../../services/web/text/algorithms.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';

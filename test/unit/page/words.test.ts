@@ -1,6 +1,6 @@
 /** What the log says of events that are worth a line, and that it is silent about the others. */
 import { describe, expect, it } from 'vitest';
-import { toLogSentence as describeEvent, type Sentence } from '../../../services/web/text/words.ts';
+import { toLogSentence as describeEvent, type Sentence } from '../../../services/web/text/event-sentences.ts';
 import { event } from './frames.ts';
 
 const names = ['nobody', 'kmc', 'mit', 'tapmi', 'sols', 'master'];

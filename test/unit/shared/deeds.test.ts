@@ -1,11 +1,11 @@
 /** Deeds on links: what they read as, what they do, and when they end. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatLinkFaultArguments, parseLinkFaultArguments } from '../../../shared/faults/deed-text.ts';
-import { type LinkCommandName, type LinkFault, mapFaultNodes, rulesOfFault } from '../../../shared/faults/deeds.ts';
 import { constantDelay, type Delay } from '../../../shared/faults/delay.ts';
+import { describeLinkFault } from '../../../shared/faults/descriptions.ts';
+import { formatLinkFaultArguments, parseLinkFaultArguments } from '../../../shared/faults/link-fault-text.ts';
 import { Links } from '../../../shared/faults/links.ts';
-import { describeLinkFault } from '../../../shared/faults/sentences.ts';
+import { type LinkCommandName, type LinkFault, mapFaultNodes, rulesOfFault } from '../../../shared/faults/types.ts';
 import { type NodeId, nodeId } from '../../../shared/protocol.ts';
 import { type Duration, milliseconds, seconds, type TrueTime } from '../../../shared/time.ts';
 

@@ -6,7 +6,7 @@ import { electionDescriptorOf, electionNames } from '../../../shared/elections/i
 import { constantDelay } from '../../../shared/faults/delay.ts';
 import { readScenario } from '../../../shared/scenario/file/reader.ts';
 import { checkRun } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 import { milliseconds } from '../../../shared/time.ts';
 import { electionConfigOf } from '../../../shared/tuning.ts';
 

@@ -6,7 +6,7 @@ import { bully9Crashed } from '../../../shared/scenario/catalog/election/lab-she
 import { splitClassic, splitSafe } from '../../../shared/scenario/catalog/election/split.ts';
 import { memberReturns } from '../../../shared/scenario/catalog/member-returns.ts';
 import type { Run, Scenario } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 import { milliseconds, seconds } from '../../../shared/time.ts';
 
 /** Whether `scenario` finds what it `says` in its own course, and in another that is made of it. */

@@ -6,7 +6,7 @@ import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { readScenario } from '../../../shared/scenario/file/reader.ts';
 import { checkRun } from '../../../shared/scenario/scenario.ts';
 import { measureMutex } from '../../../shared/sim/measure-mutex.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 import { milliseconds } from '../../../shared/time.ts';
 
 const played = (name: string) => {

@@ -1,7 +1,7 @@
 /** The section `As on the lab sheet`: its numbers are those of the run, and add up as the sheet says. */
 import { describe, expect, it } from 'vitest';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 
 const sheetOf = (name: string, seed: number): readonly string[] => {
   const scenario = scenarios.find((s) => s.name === name) ?? expect.fail(`no scenario ${name}`);

@@ -1,9 +1,9 @@
 /** What links do to single messages and to runs of them: bursts, holds, broken connections, and this one message. */
 import { describe, expect, it } from 'vitest';
-import { parseLinkFaultArguments } from '../../../shared/faults/deed-text.ts';
-import { mapFaultNodes } from '../../../shared/faults/deeds.ts';
 import { linkFaultRecordOf } from '../../../shared/faults/link-event.ts';
+import { parseLinkFaultArguments } from '../../../shared/faults/link-fault-text.ts';
 import { Links } from '../../../shared/faults/links.ts';
+import { mapFaultNodes } from '../../../shared/faults/types.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 

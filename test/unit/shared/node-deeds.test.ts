@@ -1,8 +1,8 @@
 /** Deeds to nodes and their clocks: what they read as, what is refused, and what undoes them. */
 import { describe, expect, it } from 'vitest';
-import { type NodeFault, undoActionOf } from '../../../shared/faults/deeds.ts';
-import { formatNodeFault, isNodeCommandName, parseNodeFaultArguments } from '../../../shared/faults/node-deed-text.ts';
-import { describeNodeFault } from '../../../shared/faults/sentences.ts';
+import { describeNodeFault } from '../../../shared/faults/descriptions.ts';
+import { formatNodeFault, isNodeCommandName, parseNodeFaultArguments } from '../../../shared/faults/node-fault-text.ts';
+import { type NodeFault, undoActionOf } from '../../../shared/faults/types.ts';
 
 const known = (text: string) => ['kmc', 'mit', 'mobile'].find((name) => name === text);
 const read = (line: string) => {

@@ -1,12 +1,12 @@
 /** Every pair of overlapping faults, in both orders. */
 import { expect, it } from 'vitest';
 import { scheduleSteps } from '../../../services/lab/runner/schedule.ts';
-import { mapFaultNodes } from '../../../shared/faults/deeds.ts';
 import { Links } from '../../../shared/faults/links.ts';
+import { mapFaultNodes } from '../../../shared/faults/types.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { readScenario } from '../../../shared/scenario/file/reader.ts';
 import type { Scenario } from '../../../shared/scenario/scenario.ts';
-import { createScenarioSimulator, runScenario } from '../../../shared/sim/play.ts';
+import { createScenarioSimulator, runScenario } from '../../../shared/sim/run-scenario.ts';
 import { milliseconds, type TrueTime } from '../../../shared/time.ts';
 
 function read(timeline: readonly string[]): Scenario {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { constantDelay, uniformDelay } from '../../../shared/faults/delay.ts';
-import { applyLinkRules, type LinkRule, partitionRulesOf } from '../../../shared/faults/rules.ts';
+import { applyLinkRules, type LinkRule, partitionRulesOf } from '../../../shared/faults/link-rules.ts';
 import { type NodeId, nodeId } from '../../../shared/protocol.ts';
 import { stream } from '../../../shared/random.ts';
 import { milliseconds } from '../../../shared/time.ts';

@@ -9,9 +9,9 @@ import { readScenario } from '../../../shared/scenario/file/reader.ts';
 import { checkRun, type Scenario, withExpiries } from '../../../shared/scenario/scenario.ts';
 import { commandOf, toScenarioFile } from '../../../shared/scenario/text.ts';
 import { parseTimelineLine } from '../../../shared/scenario/timeline.ts';
-import { randomCluster } from '../../../shared/sim/any-cluster.ts';
 import { digestOf } from '../../../shared/sim/digest.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { randomCluster } from '../../../shared/sim/random-cluster.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 import { none, seconds } from '../../../shared/time.ts';
 
 const read = (value: object): Scenario => {

@@ -6,7 +6,7 @@ import * as vector from '../../../shared/logical/vector.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { namesOf } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 
 /** What ShiViz reads a file by whose first line is empty. */
 const usual = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;

@@ -5,7 +5,7 @@ import { constantDelay, p90DelayOf, uniformDelay } from '../../../shared/faults/
 import { errorAt } from '../../../shared/oracle.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { checkRun, configOf, type Scenario } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/play.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 import { milliseconds, ppm, seconds, type TrueTime } from '../../../shared/time.ts';
 import { delaysOf, tuneForDelays } from '../../../shared/tuning.ts';
 

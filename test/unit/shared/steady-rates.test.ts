@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Exchange } from '../../../shared/clocks/estimation/exchange.ts';
+import { ageBounds } from '../../../shared/clocks/estimation/offset-bounds.ts';
 import { ageSteadyBounds, steadyOffsetBounds } from '../../../shared/clocks/estimation/steady-rates.ts';
-import { ageBounds } from '../../../shared/clocks/estimation/sure.ts';
 import { addExchange, emptyTrack } from '../../../shared/clocks/estimation/track.ts';
 import { type Duration, ppm, type RawTime } from '../../../shared/time.ts';
 

@@ -1,7 +1,7 @@
 /** What is sure of another clock: that it contains the truth whatever happens within rho, and what a contradiction leaves of it. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ageBounds } from '../../../shared/clocks/estimation/sure.ts';
+import { ageBounds } from '../../../shared/clocks/estimation/offset-bounds.ts';
 import { addExchange, emptyTrack, type Track } from '../../../shared/clocks/estimation/track.ts';
 import { type Duration, ppm, type RawTime } from '../../../shared/time.ts';
 

@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { events } from '../../../shared/wire/events.ts';
-import { dropUnknownFields } from '../../../shared/wire/known.ts';
 import { message, messages } from '../../../shared/wire/messages.ts';
+import { dropUnknownFields } from '../../../shared/wire/unknown-fields.ts';
 import { negotiateVersion, wireVersions } from '../../../shared/wire/version.ts';
 import { decode, frame } from '../../../shared/wire.ts';
 

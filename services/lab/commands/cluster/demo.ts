@@ -12,7 +12,7 @@ import { exitCodes } from '../../failure.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
 import { clusterOf } from '../../launcher/cluster.ts';
 import { type Launcher, launch } from '../../launcher/launcher.ts';
-import { buildWebUi } from '../../launcher/page-build.ts';
+import { buildWebUi } from '../../launcher/web-build.ts';
 
 const examples = `
 Examples:

@@ -10,8 +10,8 @@ import { runDocker } from '../../client/docker.ts';
 import { findRuns } from '../../client/run-file.ts';
 import { exitCodes } from '../../failure.ts';
 import { clusterOf } from '../../launcher/cluster.ts';
-import { webBuildState } from '../../launcher/page-build.ts';
 import { defaultConsolePort, defaultPortBase, findPortProblems, readPortVariable } from '../../launcher/ports.ts';
+import { webBuildState } from '../../launcher/web-build.ts';
 
 type CheckStatus = 'ok' | 'warning' | 'problem';
 

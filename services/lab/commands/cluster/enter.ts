@@ -7,7 +7,7 @@ import { type ConsoleEndpoint, fetchHistory, fetchNewestSeq, fetchState } from '
 import { waitForResult } from '../../client/wait.ts';
 import { Failure } from '../../failure.ts';
 import { addLiveOptions, type CommandOutput, executeCommand, type LiveFlags, requireNodeView, runOnCluster } from '../live.ts';
-import { parseCommandLine } from '../typed-command.ts';
+import { parseCommandLine } from '../parse-command-line.ts';
 
 const examples = `
 Examples:

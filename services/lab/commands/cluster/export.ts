@@ -11,7 +11,7 @@ import { findCluster } from '../../client/find.ts';
 import { Failure, usageFailure } from '../../failure.ts';
 import { parseDurationOption } from '../../options.ts';
 import { openOutput, refuseToOverwrite } from '../../output.ts';
-import { commonSpan } from '../../runner/course.ts';
+import { commonSpan } from '../../runner/collected-history.ts';
 import { loadHistory } from '../../runner/history-file.ts';
 
 type FormatName = ExportFormatName | 'jsonl';

@@ -1,13 +1,13 @@
 /** `lockstep switch`: changes the election, clock or mutual exclusion algorithm of the running cluster. */
 import { type Command, Option } from 'commander';
 import type { Choice } from '../../../../shared/node/setup.ts';
-import { switchArguments, switchable } from '../../../../shared/node/switching.ts';
+import { switchArguments, switchable } from '../../../../shared/node/switch-arguments.ts';
 import type { SetupView } from '../../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { waitForResult } from '../../client/wait.ts';
 import { usageFailure } from '../../failure.ts';
 import { addLiveOptions, executeCommand, type LiveFlags, runOnCluster } from '../live.ts';
-import { parseCommandLine } from '../typed-command.ts';
+import { parseCommandLine } from '../parse-command-line.ts';
 
 const examples = `
 Examples:

@@ -3,13 +3,13 @@ import { randomInt } from 'node:crypto';
 import { type Command, Option } from 'commander';
 import { etcdVersion } from '../../bench/etcd.ts';
 import { type FailoverResult, runFailoverBench } from '../../bench/failover.ts';
-import { formatFailoverTable } from '../../bench/figures.ts';
 import { timingSettings } from '../../bench/lockstep.ts';
 import { formatLockTable, type LockResult, runMutexBench } from '../../bench/mutex.ts';
 import { runSimulatorBench, warmUpClusters } from '../../bench/simulator.ts';
+import { formatFailoverTable } from '../../bench/summary.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
 import { integerIn, parseSeedOption } from '../../options.ts';
-import type { RealRuntime } from '../../runner/places.ts';
+import type { RealRuntime } from '../../runner/runtimes.ts';
 import { registerClockBench } from './bench-clock.ts';
 import { describeMachine } from './machine.ts';
 

@@ -9,7 +9,7 @@ import { formatComparison } from '../../../../shared/report/side-by-side.ts';
 import type { Run } from '../../../../shared/scenario/scenario.ts';
 import { exitCodes } from '../../failure.ts';
 import { loadHistory } from '../../runner/history-file.ts';
-import { loadScenario, parseScenarioArgument } from '../../runner/named.ts';
+import { loadScenario, parseScenarioArgument } from '../../runner/scenario-argument.ts';
 
 interface Flags {
   readonly of?: string;

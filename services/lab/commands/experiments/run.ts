@@ -12,9 +12,9 @@ import { exitCodes } from '../../failure.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
 import { parseSeedOption } from '../../options.ts';
 import { type Output, openOutput, refuseToOverwrite } from '../../output.ts';
-import { loadScenario, parseScenarioArgument } from '../../runner/named.ts';
+import { runInRealTime } from '../../runner/real-time.ts';
+import { loadScenario, parseScenarioArgument } from '../../runner/scenario-argument.ts';
 import { simulateWithinLimits } from '../../runner/simulated.ts';
-import { runInRealTime } from '../../runner/stage.ts';
 
 interface Flags {
   readonly on: 'simulator' | 'processes' | 'docker';

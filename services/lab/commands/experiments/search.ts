@@ -20,7 +20,7 @@ import { readScenario } from '../../../../shared/scenario/file/reader.ts';
 import { milliseconds } from '../../../../shared/time.ts';
 import { choices, isVariant, whichIsSafe } from '../../../../shared/wire.ts';
 import { exitCodes, Failure, reasonOf, usageFailure } from '../../failure.ts';
-import { findLockMutation, mutantNamesOf } from '../../mutants/planted.ts';
+import { findLockMutation, mutantNamesOf } from '../../mutants/lock-lookup.ts';
 import { integerIn, parseQuorumsOption, unusedOptionWarnings } from '../../options.ts';
 
 const examples = `

@@ -7,7 +7,7 @@ import { type Delay, uniformDelay } from '../../../../shared/faults/delay.ts';
 import { fifoLocks, locksWithTopology } from '../../../../shared/node/catalogue.ts';
 import type { ClockAlgorithmName } from '../../../../shared/node.ts';
 import { estimateClockSteps } from '../../../../shared/sim/experiment-size.ts';
-import { type MeasuredClocks, measureClocks } from '../../../../shared/sim/measure.ts';
+import { type MeasuredClocks, measureClocks } from '../../../../shared/sim/measure-clocks.ts';
 import { type Duration, milliseconds, none, ppm } from '../../../../shared/time.ts';
 import { choices } from '../../../../shared/wire.ts';
 import { exitCodeOf, exitCodes, Failure } from '../../failure.ts';

@@ -1,8 +1,8 @@
 /** Commands for link faults on a running cluster: `lockstep partition`, `delay`, `lose` and others. `heal` undoes them. */
 import type { Command } from 'commander';
-import { formatLinkFaultArguments } from '../../../../shared/faults/deed-text.ts';
-import type { LinkCommandName, LinkFault } from '../../../../shared/faults/deeds.ts';
-import { describeLinkFault } from '../../../../shared/faults/sentences.ts';
+import { describeLinkFault } from '../../../../shared/faults/descriptions.ts';
+import { formatLinkFaultArguments } from '../../../../shared/faults/link-fault-text.ts';
+import type { LinkCommandName, LinkFault } from '../../../../shared/faults/types.ts';
 import { optionsOf, parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
 import { messageKinds } from '../../../../shared/wire.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';

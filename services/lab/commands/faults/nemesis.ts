@@ -2,10 +2,10 @@
  * `lockstep nemesis` injects random faults into the running cluster. `lockstep profile` injects the faults that are typical of a phone or a laptop.
  */
 import { Argument, type Command, Option } from 'commander';
-import { isLinkFault } from '../../../../shared/faults/deeds.ts';
+import { describeLinkFault, describeNodeFault } from '../../../../shared/faults/descriptions.ts';
 import { nemesisKinds } from '../../../../shared/faults/nemesis.ts';
 import { profiles } from '../../../../shared/faults/profiles.ts';
-import { describeLinkFault, describeNodeFault } from '../../../../shared/faults/sentences.ts';
+import { isLinkFault } from '../../../../shared/faults/types.ts';
 import type { FaultPlan } from '../../../../shared/scenario/command-parser.ts';
 import { isClusterRequest, type TimelineEntry } from '../../../../shared/scenario/scenario.ts';
 import { defaultPlanDuration, planFaults } from '../../../../shared/scenario/timeline.ts';
@@ -15,7 +15,7 @@ import type { RunningCluster } from '../../client/find.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
 import { executeTimeline } from '../../runner/timeline.ts';
 import { addLiveOptions, type CommandOutput, type LiveFlags, requireNodeView, runOnCluster } from '../live.ts';
-import { parseCommandLine } from '../typed-command.ts';
+import { parseCommandLine } from '../parse-command-line.ts';
 
 interface Flags extends LiveFlags {
   readonly plan?: boolean;

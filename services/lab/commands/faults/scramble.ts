@@ -1,7 +1,7 @@
 /** `lockstep scramble`: steps the clocks of the running cluster apart, so that they must synchronise again. */
 import type { Command } from 'commander';
 import { addLiveOptions, executeCommand, type LiveFlags, runOnCluster } from '../live.ts';
-import { parseCommandLine } from '../typed-command.ts';
+import { parseCommandLine } from '../parse-command-line.ts';
 
 const examples = `
 Examples:

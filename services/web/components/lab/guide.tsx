@@ -2,12 +2,12 @@
 import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { useFocus } from '../../input/focus.ts';
-import { recording } from '../../playback/reach.ts';
+import { recording } from '../../playback/run-progress.ts';
 import { findStepTimes, type Guide, guides, stepDelayUs } from '../../simulation/experiment/guides.ts';
 import { experiment, openRun, runResult } from '../../simulation/source.ts';
+import { everyFrame } from '../../state/animation.ts';
 import { store, view } from '../../state/model.ts';
-import { everyFrame } from '../../state/motion.ts';
-import { toLogSentence } from '../../text/words.ts';
+import { toLogSentence } from '../../text/event-sentences.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 
 interface GuideProgress {

@@ -2,13 +2,13 @@
 
 import { comparedExperiment } from '../../simulation/source.ts';
 import { isLecture } from '../../state/model.ts';
-import { StatusPanel } from '../panels/now.tsx';
-import { Topology } from '../topology/stage.tsx';
+import { StatusPanel } from '../panels/status-panel.tsx';
+import { Topology } from '../topology/topology.tsx';
 import { ComparisonTable, SideBySide } from './compare.tsx';
-import { EditList } from './done.tsx';
+import { EditList } from './edit-list.tsx';
 import { GuideList, GuidePanel, guideProgress } from './guide.tsx';
-import { RunResultPanel } from './outcome.tsx';
-import { ModelCheckPanel } from './search.tsx';
+import { ModelCheckPanel } from './model-check.tsx';
+import { RunResultPanel } from './run-result.tsx';
 import { SetUp } from './set-up.tsx';
 import './lab.css';
 

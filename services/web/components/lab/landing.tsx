@@ -1,10 +1,10 @@
 /** The landing page, shown if the URL has no fragment: a running cluster and one button. */
 import { useSignal } from '@preact/signals';
-import { landingSpeed, landingStartUs } from '../../simulation/experiment/front.ts';
+import { landingSpeed, landingStartUs } from '../../simulation/experiment/landing.ts';
 import { addEdit } from '../../simulation/source.ts';
 import { store } from '../../state/model.ts';
-import { StatusPanel } from '../panels/now.tsx';
-import { Topology } from '../topology/stage.tsx';
+import { StatusPanel } from '../panels/status-panel.tsx';
+import { Topology } from '../topology/topology.tsx';
 import { GuideList } from './guide.tsx';
 import './landing.css';
 

@@ -4,7 +4,7 @@ import { useEffect } from 'preact/hooks';
 import { runResult } from '../../simulation/source.ts';
 import { store } from '../../state/model.ts';
 import type { PlayheadMessage } from './compare.tsx';
-import { RunPane } from './seen.tsx';
+import { RunPane } from './run-pane.tsx';
 import './lab.css';
 
 /** The playhead is not corrected if it is this close to the parent's playhead (at normal speed). */

@@ -1,13 +1,13 @@
 /** The set-up form of a simulated run: a built-in scenario or a custom cluster, and its algorithms. Every change restarts the run. */
 import type { ComponentChildren } from 'preact';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
-import { recording } from '../../playback/reach.ts';
+import { recording } from '../../playback/run-progress.ts';
+import type { CustomCluster } from '../../simulation/experiment/custom-cluster.ts';
 import type { Experiment } from '../../simulation/experiment/experiment.ts';
 import { faultLevels, fiveMembers } from '../../simulation/experiment/presets.ts';
-import type { CustomCluster } from '../../simulation/experiment/setup.ts';
 import { builtInScenarios, experiment, openFile, openRun } from '../../simulation/source.ts';
 import { store } from '../../state/model.ts';
-import { Field } from '../widgets/ask.tsx';
+import { Field } from '../widgets/form-dialog.tsx';
 
 const customOption = '';
 const settingLabels = { election: 'Elections', mode: 'Mode', clock: 'Clocks', mutex: 'Lock' } as const;

@@ -1,9 +1,9 @@
 /** The dialog that switches the algorithms of a running cluster. The leader sends the change to all nodes. */
 import { useSignal } from '@preact/signals';
-import { switchCommand } from '../../control/deeds.ts';
+import { switchCommand } from '../../control/commands.ts';
 import { sendCommand } from '../../control/operator.ts';
 import { store } from '../../state/model.ts';
-import { Field, FormDialog } from '../widgets/ask.tsx';
+import { Field, FormDialog } from '../widgets/form-dialog.tsx';
 
 const settingLabels = { election: 'Elections', mode: 'Mode', clock: 'Clocks', discipline: 'Discipline', mutex: 'Lock' } as const;
 type Setting = keyof typeof settingLabels;

@@ -1,9 +1,9 @@
 /** The dialog that injects a fault into a node's raw clock: a step, a drift or a freeze. The algorithms are not notified. */
 import { useSignal } from '@preact/signals';
-import { driftCommand, freezeCommand, type OperatorCommand, stepCommand } from '../../control/deeds.ts';
+import { driftCommand, freezeCommand, type OperatorCommand, stepCommand } from '../../control/commands.ts';
 import { requestCommand } from '../../control/operator.ts';
 import { store } from '../../state/model.ts';
-import { Field, FormDialog } from '../widgets/ask.tsx';
+import { Field, FormDialog } from '../widgets/form-dialog.tsx';
 
 const faults = {
   step: { text: 'step (ms)', initial: 500, limit: 3_600_000 },

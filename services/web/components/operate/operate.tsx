@@ -13,19 +13,19 @@ import {
   restartCommand,
   resumeCommand,
   scrambleCommand,
-} from '../../control/deeds.ts';
+} from '../../control/commands.ts';
 import { isOperating, openDialog, operatorCapabilities, pendingConfirmation, requestCommand, sendCommand } from '../../control/operator.ts';
 import { store } from '../../state/model.ts';
 import { isPaused } from '../../text/faults.ts';
-import { FormDialog } from '../widgets/ask.tsx';
+import { FormDialog } from '../widgets/form-dialog.tsx';
+import { ActiveFaultList, undoAll } from './active-faults.tsx';
 import { AlgorithmsDialog } from './algorithms.tsx';
 import { ClockDialog } from './clock.tsx';
-import { ActiveFaultList, undoAll } from './in-force.tsx';
 import { listenToOperateKeys } from './keys.ts';
 import { LinksDialog } from './links.tsx';
+import { NemesisDialog } from './nemesis.tsx';
 import { PartitionDialog } from './partition.tsx';
 import { Toasts } from './toasts.tsx';
-import { NemesisDialog } from './trouble.tsx';
 import './operate.css';
 
 export function Operate() {

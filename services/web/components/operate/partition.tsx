@@ -1,10 +1,10 @@
 /** The partition dialog. Each node has a checkbox that moves it to the other side. */
 import { useSignal } from '@preact/signals';
-import { faultDurations, partitionCommand } from '../../control/deeds.ts';
+import { faultDurations, partitionCommand } from '../../control/commands.ts';
 import { requestCommand } from '../../control/operator.ts';
 import { countLinksBetween, defaultSecondSide } from '../../control/sides.ts';
 import { store } from '../../state/model.ts';
-import { Field, FormDialog } from '../widgets/ask.tsx';
+import { Field, FormDialog } from '../widgets/form-dialog.tsx';
 
 export function PartitionDialog({ initialSide, onClose }: { readonly initialSide?: readonly string[] | undefined; readonly onClose: () => void }) {
   const nodes = store.hello.value?.cluster ?? [];

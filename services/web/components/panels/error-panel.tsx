@@ -2,11 +2,11 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { type Chart, createChart } from '../../charts/chart.ts';
-import { redrawOnChange } from '../../charts/news.ts';
+import { redrawOnChange } from '../../charts/redraw.ts';
 import { extent, type Range } from '../../charts/scale.ts';
 import { newestTime, samplesSince } from '../../history/ring.ts';
+import { everyFrame } from '../../state/animation.ts';
 import { clocks, store } from '../../state/model.ts';
-import { everyFrame } from '../../state/motion.ts';
 import * as format from '../../text/format.ts';
 import { Choice } from '../widgets/choice.tsx';
 

@@ -5,7 +5,7 @@ import { sectionsAt, usePlayhead } from '../../state/use-playhead.ts';
 import { formatCount, formatTermNumber } from '../../text/format.ts';
 import { quorumOf } from '../../topology/structure.ts';
 import { ClockFacts, Fact } from '../widgets/clock-facts.tsx';
-import { RecentEvents } from './deeds.tsx';
+import { RecentEvents } from './recent-events.tsx';
 
 export function Inspector() {
   const selected = store.selected.value;

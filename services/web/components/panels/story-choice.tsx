@@ -2,8 +2,8 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { store } from '../../state/model.ts';
 import { stories } from '../../stories/index.ts';
-import { startStory } from '../../stories/teller.ts';
-import { isStoryListOpen } from '../../stories/telling.ts';
+import { startStory } from '../../stories/player.ts';
+import { isStoryListOpen } from '../../stories/progress.ts';
 
 export function StoryChoice() {
   const dialog = useRef<HTMLDialogElement>(null);

@@ -3,8 +3,8 @@
 import { isOperating, operatorCapabilities, setOperating } from '../../control/operator.ts';
 import { useFocus } from '../../input/focus.ts';
 import { store } from '../../state/model.ts';
-import { advanceStory, endStory, nextStoryStep, recordPrediction, rewindStory, runStoryStep } from '../../stories/teller.ts';
-import { type StoryProgress, storyProgress } from '../../stories/telling.ts';
+import { advanceStory, endStory, nextStoryStep, recordPrediction, rewindStory, runStoryStep } from '../../stories/player.ts';
+import { type StoryProgress, storyProgress } from '../../stories/progress.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 import { PredictionResult, useAnswer } from './predict.tsx';
 

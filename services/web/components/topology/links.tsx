@@ -1,9 +1,9 @@
 /** Draws the links between nodes. All links are faint, the links that the algorithms use are stronger, and links with faults are marked. */
 import { computed } from '@preact/signals';
 import { store } from '../../state/model.ts';
+import { type FaultyLink, findFaultyLinks } from '../../topology/faulty-links.ts';
 import { hullPath } from '../../topology/hull.ts';
 import { type Layout, type Point, segmentBetween } from '../../topology/layout.ts';
-import { type FaultyLink, findFaultyLinks } from '../../topology/shaped.ts';
 import { algorithmLinks, everyPair, type Pair, quorumOf, treeOf } from '../../topology/structure.ts';
 
 /** Degraded links get labels only if there are at most this many. More labels would overlap. */

@@ -1,9 +1,9 @@
 /** The Clocks view: each node's clock, its true error and its error bound. */
 import { clocks } from '../../state/model.ts';
-import { ErrorBoundPanel } from '../panels/claim-panel.tsx';
+import { ClockTracking } from '../panels/clock-tracking.tsx';
+import { ErrorBoundPanel } from '../panels/error-bound-panel.tsx';
 import { ErrorPanel } from '../panels/error-panel.tsx';
 import { EventLog } from '../panels/event-log.tsx';
-import { ClockTracking } from '../panels/following.tsx';
 import { ClockCard } from '../widgets/clock-card.tsx';
 import { NumbersTable } from '../widgets/numbers-table.tsx';
 

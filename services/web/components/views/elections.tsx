@@ -4,7 +4,7 @@ import { replaySlowly } from '../../input/actions.ts';
 import { nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
 import { useInstant } from '../../state/use-playhead.ts';
 import { formatCount, formatTermNumber, formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
-import { BarTimeline } from '../widgets/ribbons.tsx';
+import { BarTimeline } from '../widgets/bar-timeline.tsx';
 import { Messages } from './messages.tsx';
 
 const maxElections = 10;

@@ -2,15 +2,15 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
-import { explainEvent } from '../../analysis/why.ts';
+import { explainEvent } from '../../analysis/explanations.ts';
 import type { Message } from '../../history/messages.ts';
 import { type Row, rowsOf } from '../../history/rows.ts';
-import { selectMessage } from '../../input/choice.ts';
+import { selectMessage } from '../../input/message-selection.ts';
+import { everyInterval } from '../../state/animation.ts';
 import { allNodes, nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
-import { everyInterval } from '../../state/motion.ts';
+import { toLogSentence } from '../../text/event-sentences.ts';
 import { formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
-import { toLogSentence } from '../../text/words.ts';
-import { explainWithCause } from '../panels/deeds.tsx';
+import { explainWithCause } from '../panels/recent-events.tsx';
 import { SaveHistory } from '../panels/save-history.tsx';
 
 const rowHeights = { phone: 44, desktop: 26 };

@@ -6,8 +6,8 @@ import { allNodes, nameOf, store, utcOffsetMinutes } from '../../state/model.ts'
 import { formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
 import { usesTopology } from '../../topology/structure.ts';
 import { MutexPanel } from '../panels/mutex-panel.tsx';
-import { WaitForGraph } from '../panels/waits.tsx';
-import { BarTimeline } from '../widgets/ribbons.tsx';
+import { WaitForGraph } from '../panels/wait-for-graph.tsx';
+import { BarTimeline } from '../widgets/bar-timeline.tsx';
 
 const maxHolders = 12;
 const lookBackUs = 60_000_000;

@@ -2,7 +2,7 @@
 import type { EvidenceView } from '../../../console/protocol/live-frames.ts';
 import { nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
 import { formatTimeOfDay, shortenTerms } from '../../text/format.ts';
-import { invariantDescriptions } from '../../text/rules.ts';
+import { invariantDescriptions } from '../../text/invariants.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 
 /** The icon and label of each verdict, most severe first. */

@@ -1,6 +1,6 @@
 /** The card of one node in the Clocks view: its clock, its true error and its error bound. */
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
-import { isLeading } from '../../analysis/standing.ts';
+import { isLeading } from '../../analysis/activity.ts';
 import { store, utcOffsetMinutes } from '../../state/model.ts';
 import * as format from '../../text/format.ts';
 import { ClockFace } from './clock-face.tsx';

@@ -8,8 +8,8 @@
  */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { arcPath, gaugeAngle, onCircle } from '../../charts/scale.ts';
+import { everyFrame } from '../../state/animation.ts';
 import { prefersReducedMotion, store, utcOffsetMinutes } from '../../state/model.ts';
-import { everyFrame } from '../../state/motion.ts';
 import { sinceMidnightUs } from '../../text/format.ts';
 
 const gaugeRadius = 90;

@@ -2,8 +2,8 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
+import { everyInterval } from '../../state/animation.ts';
 import { clocks, store } from '../../state/model.ts';
-import { everyInterval } from '../../state/motion.ts';
 import * as format from '../../text/format.ts';
 
 export function NumbersTable() {

@@ -5,12 +5,12 @@
  * drops the message that was sent at 3204113 µs and would have taken 3112 µs.
  */
 import type { OutcomeOverride } from '../../../../shared/faults/links.ts';
-import { parseSwitch } from '../../../../shared/node/switching.ts';
+import { parseSwitch } from '../../../../shared/node/switch-arguments.ts';
 import type { Choice, Node } from '../../../../shared/node.ts';
 import type { Scenario, TimelineEntry } from '../../../../shared/scenario/scenario.ts';
 import { parseTimelineLine } from '../../../../shared/scenario/timeline.ts';
 import { type Duration, later, parseDuration, type TrueTime } from '../../../../shared/time.ts';
-import { type CustomCluster, scenarioOf } from './setup.ts';
+import { type CustomCluster, scenarioOf } from './custom-cluster.ts';
 
 export interface Experiment {
   /** The name of a built-in scenario, or a custom cluster. */

@@ -6,7 +6,7 @@
 import type { ConsoleEvent, StateView } from '../../../console/protocol/live-frames.ts';
 import { findAlgorithm, senderOf } from '../../text/algorithms.ts';
 import { formatTimeSpan } from '../../text/format.ts';
-import type { RunResult } from './outcome.ts';
+import type { RunResult } from './result.ts';
 
 export interface GuidedRunResult {
   readonly outcome: RunResult;

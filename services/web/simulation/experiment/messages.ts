@@ -3,7 +3,7 @@ import type { HistoryFile, HistoryHeader } from '../../../../shared/formats/hist
 import type { RunInfo } from '../../../../shared/formats/run-record.ts';
 import type { ConsoleEvent, ServerFrame } from '../../../console/protocol/live-frames.ts';
 import type { Experiment } from './experiment.ts';
-import type { RunResult } from './outcome.ts';
+import type { RunResult } from './result.ts';
 import type { SearchOutcome, SearchRequest } from './search.ts';
 
 export interface RunRequest {

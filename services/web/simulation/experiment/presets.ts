@@ -1,6 +1,7 @@
 /** Ready-made experiments for the Lab view. */
+
+import type { CustomCluster } from './custom-cluster.ts';
 import type { Experiment } from './experiment.ts';
-import type { CustomCluster } from './setup.ts';
 
 /** Five members that now and then request the critical section to write to the ledger. */
 export const fiveMembers: CustomCluster = { nodes: 5, thinkMs: 1_500 };

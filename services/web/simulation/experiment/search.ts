@@ -7,7 +7,7 @@ import type { SearchResult } from '../../../../shared/model-check/explore.ts';
 import { modelCheckLock } from '../../../../shared/model-check/locks.ts';
 import type { Timeline } from '../../../../shared/model-check/replay.ts';
 import { reproduce } from '../../../../shared/model-check/reproduce.ts';
-import { choices } from '../../../../shared/node/switching.ts';
+import { choices } from '../../../../shared/node/switch-arguments.ts';
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import { type Experiment, prepareExperiment } from './experiment.ts';
 

@@ -13,17 +13,17 @@ import {
   type TimelineEntry,
 } from '../../../../shared/scenario/scenario.ts';
 import { commandOf, shortenDurations } from '../../../../shared/scenario/text.ts';
-import { createScenarioSimulator, labSheetEpoch, scheduleEntries } from '../../../../shared/sim/play.ts';
+import { createScenarioSimulator, labSheetEpoch, scheduleEntries } from '../../../../shared/sim/run-scenario.ts';
 import type { Simulator } from '../../../../shared/sim/simulator.ts';
 import { elapsed, later, none, type TrueTime } from '../../../../shared/time.ts';
 import { mutexConfigOf } from '../../../../shared/tuning.ts';
 import { awaitedBy } from '../../../../shared/view.ts';
-import { processCommands, recordProcessFault } from '../../../console/control/outside.ts';
+import { processCommands, recordProcessFault } from '../../../console/control/process-control.ts';
 import type { ServerFrame, SetupView } from '../../../console/protocol/live-frames.ts';
 import { createMessageHook, type Edit, type MessageFault, type PreparedExperiment } from '../experiment/experiment.ts';
-import type { RunSource } from '../experiment/played.ts';
-import { simulatedCommands } from '../experiment/ways.ts';
-import { MonitorFeed, needsSnapshot, nextTickTime } from './listener.ts';
+import type { RunSource } from '../experiment/run-source.ts';
+import { simulatedCommands } from '../experiment/supported-commands.ts';
+import { MonitorFeed, needsSnapshot, nextTickTime } from './monitor-feed.ts';
 
 export class SimulatedCluster implements RunSource {
   readonly history: HistoryEvent[] = [];

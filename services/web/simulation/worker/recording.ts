@@ -8,8 +8,8 @@ import { type CheckResult, configOf, type Run } from '../../../../shared/scenari
 import { type Duration, elapsed, later, type TrueTime } from '../../../../shared/time.ts';
 import { electionConfigOf } from '../../../../shared/tuning.ts';
 import type { ServerFrame, SetupView } from '../../../console/protocol/live-frames.ts';
-import type { RunSource } from '../experiment/played.ts';
-import { MonitorFeed, needsSnapshot, nextTickTime } from './listener.ts';
+import type { RunSource } from '../experiment/run-source.ts';
+import { MonitorFeed, needsSnapshot, nextTickTime } from './monitor-feed.ts';
 
 export class Recording implements RunSource {
   readonly run: Run;

@@ -3,11 +3,11 @@ import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import type { ServerFrame } from '../../../console/protocol/live-frames.ts';
 import { type Experiment, prepareExperiment } from '../experiment/experiment.ts';
 import type { FromWorker, RunRequest, ToWorker } from '../experiment/messages.ts';
-import { resultOf } from '../experiment/outcome.ts';
-import type { RunSource } from '../experiment/played.ts';
+import { resultOf } from '../experiment/result.ts';
+import type { RunSource } from '../experiment/run-source.ts';
 import { SimulatedCluster } from './cluster.ts';
-import { RunCache } from './finished.ts';
-import { StandbyRun, standbyLagUs } from './ready.ts';
+import { RunCache } from './run-cache.ts';
+import { StandbyRun, standbyLagUs } from './standby-run.ts';
 
 /** The worker checks for new messages after computing for this long. */
 const sliceMs = 16;
@@ -20,7 +20,7 @@ const standbyFromUs = 2_000_000;
 /** The built-in scenarios, loaded on demand. A custom cluster does not need them. */
 let scenarios: readonly Scenario[] = [];
 const loadScenarios = async (): Promise<readonly Scenario[]> => {
-  ({ scenarios } = await import('./later.ts'));
+  ({ scenarios } = await import('./on-demand.ts'));
   return scenarios;
 };
 
@@ -49,7 +49,7 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
   }
   if (data.is === 'search') {
     const { wanted: request } = data;
-    void import('./later.ts').then(({ search }) => send({ is: 'searched', found: search(request) }));
+    void import('./on-demand.ts').then(({ search }) => send({ is: 'searched', found: search(request) }));
     return;
   }
   if (data.is === 'drawn') {
@@ -72,7 +72,7 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
   if (before !== undefined) return sendCachedRun(data, before);
   if (data.is === 'recording') {
     const { file } = data;
-    void import('./later.ts').then(({ Recording }) => withErrorReport(run, () => startRun(data, new Recording(file))));
+    void import('./on-demand.ts').then(({ Recording }) => withErrorReport(run, () => startRun(data, new Recording(file))));
     return;
   }
   if (typeof data.experiment.scenario === 'string' && scenarios.length === 0) void loadScenarios().then(() => runExperiment(data));

@@ -11,7 +11,7 @@ import { nodeId } from '../../../protocol.ts';
 import { half, milliseconds, ppm, seconds } from '../../../time.ts';
 import { electionConfigOf } from '../../../tuning.ts';
 import type { Expectation, Run, Scenario } from '../../scenario.ts';
-import { finalLeaderEvent } from './followed.ts';
+import { finalLeaderEvent } from './final-leader.ts';
 import { formatBullySheet, formatRingSheet } from './sheet.ts';
 
 /** The five default members, and five more. */

@@ -7,7 +7,7 @@ import { uniformDelay } from '../../../faults/delay.ts';
 import { nodeId } from '../../../protocol.ts';
 import { later, milliseconds, ppm, seconds } from '../../../time.ts';
 import type { Run, Scenario } from '../../scenario.ts';
-import { finalLeaderEvent } from './followed.ts';
+import { finalLeaderEvent } from './final-leader.ts';
 
 const majority = ['kmc', 'mit', 'tapmi'];
 const minority = ['sols', 'master'];

@@ -1,7 +1,7 @@
 /** A cut is named where there is one, and nowhere else. */
 import { expect, it } from 'vitest';
+import type { AssumptionTracker } from '../../../../shared/checkers/observer/assumption-tracker.ts';
 import { trackCuts } from '../../../../shared/checkers/observer/cuts.ts';
-import type { AssumptionTracker } from '../../../../shared/checkers/observer/monitor.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import type { TrueTime } from '../../../../shared/time.ts';
 

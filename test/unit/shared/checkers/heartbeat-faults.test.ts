@@ -4,7 +4,7 @@ import { heartbeatFaults } from '../../../../shared/checkers/election/heartbeat-
 import { ElectionChecker } from '../../../../shared/checkers/election.ts';
 import { detectorDefaults } from '../../../../shared/detector/heartbeat.ts';
 import { readScenario } from '../../../../shared/scenario/file/reader.ts';
-import { runScenario } from '../../../../shared/sim/play.ts';
+import { runScenario } from '../../../../shared/sim/run-scenario.ts';
 import type { TrueTime } from '../../../../shared/time.ts';
 
 function scenarioWith(fields: object) {

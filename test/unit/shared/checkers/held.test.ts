@@ -1,7 +1,7 @@
 /** What an election cost, told by hand: when it is over, and which courses the closed forms say nothing about. */
 import { describe, expect, it } from 'vitest';
 import { checkElectionCounts } from '../../../../shared/checkers/election/counts.ts';
-import type { FinishedElection } from '../../../../shared/checkers/election/held.ts';
+import type { FinishedElection } from '../../../../shared/checkers/election/tracker.ts';
 import { ElectionChecker } from '../../../../shared/checkers/election.ts';
 import { lowerLeaderReason } from '../../../../shared/detector/events.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';

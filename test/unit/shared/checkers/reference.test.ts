@@ -1,9 +1,9 @@
 /** docs/reference/invariants.md lists every verdict, invariant and assumption. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { invariantDescriptions } from '../../../../services/web/text/rules.ts';
+import { invariantDescriptions } from '../../../../services/web/text/invariants.ts';
+import { clockAssumptions, detectorAssumptions } from '../../../../shared/checkers/invariant-assumptions.ts';
 import { invariants } from '../../../../shared/checkers/invariants.ts';
-import { clockAssumptions, detectorAssumptions } from '../../../../shared/checkers/rests.ts';
 import { locks } from '../../../../shared/locks/index.ts';
 import { assumptions } from '../../../../shared/model/assumptions.ts';
 

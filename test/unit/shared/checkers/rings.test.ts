@@ -1,8 +1,8 @@
 /** What goes round a ring, told by hand: what a process sent before it crashed is not what it sends after it has started anew. */
 import { describe, expect, it } from 'vitest';
 import { ringInvariants } from '../../../../shared/checkers/election/rings.ts';
+import { dispatchTo } from '../../../../shared/checkers/invariant-checker.ts';
 import { Observer } from '../../../../shared/checkers/observer.ts';
-import { dispatchTo } from '../../../../shared/checkers/rule.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
 import { incarnation, nodeId, type Term } from '../../../../shared/protocol.ts';
 import { none, type TrueTime } from '../../../../shared/time.ts';

@@ -1,6 +1,6 @@
 /** How verdicts are made: from violations, from breaches of what a rule rests on, and from nothing else. */
 import { describe, expect, it } from 'vitest';
-import { BrokenAssumptions, forever } from '../../../../shared/checkers/breaches.ts';
+import { BrokenAssumptions, forever } from '../../../../shared/checkers/broken-assumptions.ts';
 import { Findings, mergeVerdicts, pastViolations, type Verdict, type Violation } from '../../../../shared/checkers/verdict.ts';
 import type { Assumption } from '../../../../shared/model/assumptions.ts';
 import { nodeId } from '../../../../shared/protocol.ts';

@@ -1,7 +1,7 @@
 /** Sessions between two processes, a frame at a time: each is delivered, lost, doubled or kept back by hand. */
 import { describe, expect, it } from 'vitest';
-import { type Frame, findSession, initialSessions, type LinkNotification, type LinkReceipt, type Sessions } from '../../../../shared/links/links.ts';
 import { maxPending, maxWindow, perfectLinks } from '../../../../shared/links/sessions.ts';
+import { type Frame, findSession, initialSessions, type LinkNotification, type LinkReceipt, type Sessions } from '../../../../shared/links/types.ts';
 import { incarnation, type NodeId, nodeId } from '../../../../shared/protocol.ts';
 import { later, type MonoTime, milliseconds } from '../../../../shared/time.ts';
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Context } from '../../../../shared/locks/lock.ts';
 import { raymond } from '../../../../shared/locks/raymond/raymond.ts';
 import { suzukiKasami } from '../../../../shared/locks/suzuki-kasami/suzuki-kasami.ts';
-import { withTokenRegeneration } from '../../../../shared/locks/token/one-token.ts';
+import { withTokenRegeneration } from '../../../../shared/locks/token/regeneration.ts';
 import { type NodeId, nodeId } from '../../../../shared/protocol.ts';
 import { type MonoTime, milliseconds } from '../../../../shared/time.ts';
 import { one, term, three, two } from '../given.ts';

@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { mutexDefaults } from '../../../../shared/locks/config.ts';
+import { maxDeferred } from '../../../../shared/locks/deferred-inputs.ts';
 import { type LockMessage, lockNames, locks } from '../../../../shared/locks/index.ts';
 import { type Context, noNodes } from '../../../../shared/locks/lock.ts';
-import { maxDeferred } from '../../../../shared/locks/waiting.ts';
 import { incarnation, nodeId, type Term } from '../../../../shared/protocol.ts';
 import type { MonoTime } from '../../../../shared/time.ts';
 import { messages } from '../../../../shared/wire/messages.ts';

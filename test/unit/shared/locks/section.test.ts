@@ -1,8 +1,8 @@
 /** What a process does once it wants the critical section, and inside: it asks once, and writes what it read plus one. */
 import { describe, expect, it } from 'vitest';
 import { mutexDefaults } from '../../../../shared/locks/config.ts';
-import { type MutexTypes, mutex } from '../../../../shared/locks/contention.ts';
 import { handleHoldExpired, handleLedgerReply, openSection, resendWrite, type SectionStep } from '../../../../shared/locks/critical-section.ts';
+import { type MutexTypes, mutex } from '../../../../shared/locks/mutex-protocol.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { milliseconds } from '../../../../shared/time.ts';
 import { Bench, member, one, three, two } from '../given.ts';

@@ -8,7 +8,7 @@ import { modelCheckRegister } from '../../../../shared/model-check/register.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { readScenario } from '../../../../shared/scenario/file/reader.ts';
 import { checkRun } from '../../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../../shared/sim/play.ts';
+import { runScenario } from '../../../../shared/sim/run-scenario.ts';
 
 const bounds = { nodes: 3, crashes: 0, losses: 0, timers: 0, mostStates: 30_000 };
 const sound = { complete: true, violation: null };

@@ -1,0 +1,36 @@
+/**
+ * The IPC channel to the launcher that started this process, if there is one. The launcher kills and restarts the nodes, which has to be done from
+ * outside their processes.
+ *
+ * If the launcher dies, the channel closes and this process exits too, so that no orphan processes remain.
+ */
+import type { Duration } from '../../../shared/time.ts';
+import { createProcessChannel } from './process-channel.ts';
+import type { ProcessCommandName, Result, RunProcessCommand } from './process-control.ts';
+
+/** Reports a process command that the launcher received directly, not from the console. */
+export interface DoneMessage extends Result {
+  readonly type: 'done';
+  readonly verb: ProcessCommandName;
+  readonly node: string;
+  /** The launcher undoes the command after this time. */
+  readonly lasts?: Duration | undefined;
+}
+
+export interface LauncherChannel {
+  readonly act: RunProcessCommand;
+  ready(): void;
+}
+
+/** Returns `undefined` if no launcher started this process. */
+export function connectToLauncher(onDisconnect: () => void, onDone: (message: DoneMessage) => void): LauncherChannel | undefined {
+  const send = process.send?.bind(process);
+  if (send === undefined) return undefined;
+  const { act, handleMessage } = createProcessChannel('the launcher', (message) => void send(message));
+  process.on('disconnect', onDisconnect);
+  process.on('message', (message) => {
+    if ((message as { readonly type?: unknown }).type === 'done') onDone(message as DoneMessage);
+    else handleMessage(message);
+  });
+  return { act, ready: () => void send({ type: 'ready' }) };
+}

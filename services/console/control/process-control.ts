@@ -1,0 +1,117 @@
+/**
+ * Kills, restarts, pauses and resumes a node's process. A command goes to the launcher if there is one, otherwise to the agent on the Docker host,
+ * otherwise to the node itself if the node can execute it. If none of them can, the error contains the shell command for the user to run.
+ */
+
+import { overlapOf } from '../../../shared/faults/overlap.ts';
+import { maxFaultDuration, type NodeFault } from '../../../shared/faults/types.ts';
+import { type Duration, later, type TrueTime } from '../../../shared/time.ts';
+import type { Monitor } from '../monitor/monitor.ts';
+import type { NodeRecord } from '../monitor/node-record.ts';
+import type { CommandExecutor } from '../protocol/live-frames.ts';
+
+export interface Result {
+  readonly ok: boolean;
+  readonly error?: string;
+  /** The fault's number, which `heal` takes to revert it. */
+  readonly fault?: number;
+  /** The clock steps that `scramble` took. */
+  readonly steps?: readonly { readonly node: string; readonly byUs: number }[];
+}
+
+export const processCommands = ['kill', 'wipe', 'stop', 'restart', 'pause', 'resume'] as const;
+export type ProcessCommandName = (typeof processCommands)[number];
+
+/** The command that undoes each command that can have a duration. */
+export const undoCommands: Readonly<Partial<Record<ProcessCommandName, ProcessCommandName>>> = { kill: 'restart', wipe: 'restart', pause: 'resume' };
+
+/** Executes a process command, and undoes it after the duration `lasts`. */
+export type RunProcessCommand = (verb: ProcessCommandName, node: string, lasts?: Duration) => Promise<Result>;
+/** Sends a command to the node itself. */
+export type SendCommand = (node: NodeRecord, verb: string, args: readonly (string | number)[]) => Promise<Result>;
+
+export interface ProcessControl {
+  /** Returns how each command would be executed now. */
+  executors(): Readonly<Record<ProcessCommandName, CommandExecutor>>;
+  act(verb: ProcessCommandName, node: NodeRecord, lasts?: Duration): Promise<Result>;
+}
+
+/** The commands that a node in a container can execute on itself. */
+const selfCommands: readonly ProcessCommandName[] = ['kill', 'restart', 'pause'];
+
+/** The shell command for each process command. Compose has no equivalent of `wipe`. */
+const shellCommands: Readonly<Record<ProcessCommandName, string>> = {
+  kill: 'docker compose kill',
+  wipe: 'npx lockstep wipe',
+  stop: 'docker compose stop',
+  restart: 'docker compose restart',
+  pause: 'docker compose pause',
+  resume: 'docker compose unpause',
+};
+
+const restartRetryMs = 500;
+const maxRestartRetries = 20;
+
+/** `launcher` is `undefined` if there is no launcher. `agent` returns `undefined` while no agent is connected. */
+export function createProcessControl(
+  monitor: Monitor,
+  nowUs: () => number,
+  sendCommand: SendCommand,
+  launcher: RunProcessCommand | undefined,
+  agent: () => RunProcessCommand | undefined,
+): ProcessControl {
+  const executorOf = (verb: ProcessCommandName): CommandExecutor => {
+    if (launcher !== undefined) return 'launcher';
+    if (agent() !== undefined) return 'hands';
+    return monitor.runtime === 'docker' && selfCommands.includes(verb) ? 'inside' : 'line';
+  };
+
+  async function execute(verb: ProcessCommandName, node: NodeRecord, lasts: Duration | undefined): Promise<Result> {
+    const act = launcher ?? agent();
+    if (act !== undefined) return act(verb, node.name, lasts);
+    if (executorOf(verb) === 'line') return manualCommandError(monitor, verb, node.name);
+    if (monitor.activeFaults.isPaused(node.name))
+      return { ok: false, error: `${node.name} is paused and cannot receive commands. To resume it, ${resumeHint(node.name)}` };
+    const send = (): Promise<Result> => sendCommand(node, verb, lasts === undefined ? [] : [`${lasts}us`]);
+    let result = await send();
+    // After a `kill` command, Docker takes a moment to start the container again. Retry until the container responds.
+    for (let left = maxRestartRetries; verb === 'restart' && !result.ok && left > 0 && monitor.activeFaults.isKilled(node.name); left -= 1) {
+      await new Promise((resolve) => setTimeout(resolve, restartRetryMs));
+      result = await send();
+    }
+    // The container is not running, so it cannot restart the node.
+    return verb === 'restart' && !result.ok ? manualCommandError(monitor, verb, node.name) : result;
+  }
+
+  return {
+    executors: () => Object.fromEntries(processCommands.map((verb) => [verb, executorOf(verb)])) as Record<ProcessCommandName, CommandExecutor>,
+    async act(verb, node, requestedDuration) {
+      // A pause from inside the container gets no default duration: no command could end it early, so the user must state one.
+      const lasts =
+        requestedDuration ??
+        (undoCommands[verb] !== undefined && !(verb === 'pause' && executorOf(verb) === 'inside') ? maxFaultDuration : undefined);
+      const result = await execute(verb, node, lasts);
+      if (result.ok) recordProcessFault(monitor, verb, node.name, lasts === undefined ? null : later(nowUs() as TrueTime, lasts));
+      return result;
+    },
+  };
+}
+
+/** Records a process command in the active faults. The fault stays active until it is undone or expires. */
+export function recordProcessFault({ activeFaults: inForce }: Monitor, verb: ProcessCommandName, node: string, untilUs: number | null): void {
+  const inverse = undoCommands[verb];
+  // When a process ends, its pause and its clock faults end too. Only a restart ends a kill.
+  const isEnded = (undo: string): boolean => (verb === 'resume' ? undo === verb : verb !== 'pause' && (undo !== 'restart' || verb === 'restart'));
+  inForce.end(({ args, undo }) => args[0] === node && undo.verb !== 'heal' && undo.verb !== 'calm' && isEnded(undo.verb));
+  if (inverse !== undefined)
+    inForce.begin({ verb, args: [node], untilUs, undo: { verb: inverse, args: [node] } }, overlapOf({ verb, node } as NodeFault<string>));
+}
+
+/** The shell command that ends a pause. It kills the helper process that the paused node waits for. */
+const resumeHint = (node: string): string => `run: docker compose exec ${node} sh -c 'kill $(cat /tmp/paused)'`;
+
+function manualCommandError({ runtime: world, activeFaults: inForce }: Monitor, verb: ProcessCommandName, node: string): Result {
+  if (world !== 'docker') return { ok: false, error: `cannot ${verb} a node: the nodes were not started by a launcher` };
+  const error = verb === 'resume' && inForce.isPaused(node) ? resumeHint(node) : `run: ${shellCommands[verb]} ${node}`;
+  return { ok: false, error };
+}

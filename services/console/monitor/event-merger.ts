@@ -1,0 +1,259 @@
+/**
+ * Merges the events of all nodes into the order of true time, which the checkers require.
+ *
+ * Events are buffered until the snapshot's time has passed them. Nothing is delivered until every node has sent its backlog or a timeout expires,
+ * because a console that joins a running cluster receives one backlog after another. The time before all backlogs overlap is delivered as a summary
+ * (`services/console/monitor/history-summary.ts`). While a node is silent, delivery lags a little, so that the events of a late or restarted node can
+ * still be put in order.
+ *
+ * A killed node cannot report its end. The console detects that it is gone, and inserts a crash event after its last event. If a node's events arrive
+ * too late or are lost, the history is incomplete.
+ */
+
+import { type EventBody, type HistoryEvent, isClockEvent, isElectionEvent, isMessageEvent, isNote } from '../../../shared/history.ts';
+import type { ClockSegment } from '../../../shared/oracle.ts';
+import { type NodeId, parseTerm } from '../../../shared/protocol.ts';
+import type { TrueTime } from '../../../shared/time.ts';
+import { summariseHistory } from './history-summary.ts';
+import { clockSegmentAt, type NodeRecord } from './node-record.ts';
+import { clockSegmentOf } from './types.ts';
+
+/** How long to wait at the start for nodes that do not respond. */
+const startupTimeoutUs = 5_000_000;
+/** How far delivery lags while a node is silent. A restart on a busy machine takes less than this. */
+const lagUs = 2_000_000;
+
+/** `missing` events of `node` were lost. `before` is the first event received after them. */
+interface Gap {
+  readonly node: NodeId;
+  readonly incarnation: number;
+  readonly before: HistoryEvent;
+  readonly missing: number;
+}
+
+/** Reports that events of the nodes `of` were lost or arrived too late, between `from` and `until`. */
+type OnMissed = (assumption: 'complete-history' | 'awake-observer', of: readonly NodeId[], why: string, from: TrueTime, until: TrueTime) => void;
+
+export class EventMerger {
+  readonly #observe: (event: HistoryEvent) => void;
+  readonly #onMissed: OnMissed;
+  #buffer: HistoryEvent[] = [];
+  readonly #lastReceived = new Map<NodeId, { readonly incarnation: number; readonly seq: number }>();
+  /** The incarnation of each node whose start was reported or detected, and whose end was not. */
+  readonly #starts = new Map<NodeId, number>();
+  /** The gaps in the buffered events that are not yet handled. */
+  #gaps: Gap[] = [];
+  #up = new Map<NodeId, number>();
+  #firstSnapshotAt: TrueTime | undefined;
+  #begun = false;
+  /** The snapshot's time when delivery began. */
+  #beganAt = 0 as TrueTime;
+  #at = 0 as TrueTime;
+
+  /** `onMissed` is called for lost or late events, before any event that may depend on them is delivered. */
+  constructor(observe: (event: HistoryEvent) => void, onMissed: OnMissed) {
+    this.#observe = observe;
+    this.#onMissed = onMissed;
+  }
+
+  /** All events up to this time have been delivered. */
+  get at(): TrueTime {
+    return this.#at;
+  }
+
+  add(event: HistoryEvent): void {
+    if (isNote(event.kind)) return;
+    const { node, incarnation, seq } = event;
+    const before = this.#lastReceived.get(node);
+    if (before?.incarnation === incarnation && seq > before.seq + 1)
+      this.#gaps.push({ node, incarnation, before: event, missing: seq - before.seq - 1 });
+    this.#lastReceived.set(node, { incarnation, seq });
+    if (event.kind === 'node.started') this.#starts.set(node, incarnation);
+    this.#buffer.push(event);
+  }
+
+  /** Adds a synthetic event: one that no node emitted. */
+  insert(event: HistoryEvent): void {
+    this.#buffer.push(event);
+  }
+
+  /** Delivers the events that are due at the snapshot time `at`. `living` holds the nodes in `up` and those that may only be silent. */
+  advanceTo(nodes: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>, living: ReadonlySet<NodeId> = up): void {
+    const members = nodes.filter(({ role }) => role !== 'device');
+    const allUp = members.every((node) => up.has(node.id) && this.#isKnown(node, at));
+    if (!this.#begun && !this.#tryBegin(members, at, up, allUp)) return;
+    const incarnations = new Map(
+      members.flatMap((node) => (living.has(node.id) && this.#isKnown(node, at) ? [[node.id, node.incarnation as number]] : [])),
+    );
+    for (const node of members) {
+      const before = this.#up.get(node.id);
+      const now = incarnations.get(node.id);
+      if (before === now) continue;
+      if (before !== undefined) this.#insertCrash(node, before);
+      if (now !== undefined) this.#insertStart(node, now, at);
+    }
+    this.#up = incarnations;
+    for (const gap of this.#gaps.splice(0)) this.#handleGap(nodes, gap);
+    this.#deliverUpTo(nodes, allUp ? at : (Math.max(this.#at, at - lagUs) as TrueTime));
+  }
+
+  /** A node's leader is unknown until the node has reported its start or a clock segment. */
+  #isKnown({ id, incarnation, segments: lines }: NodeRecord, at: TrueTime): boolean {
+    return incarnation !== undefined && (this.#starts.get(id) === incarnation || lines.some(({ trueUs }) => trueUs <= at));
+  }
+
+  #tryBegin(members: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>, allUp: boolean): boolean {
+    if (up.size === 0) return false;
+    this.#firstSnapshotAt ??= at;
+    if (!allUp && at - this.#firstSnapshotAt < startupTimeoutUs) return false;
+    this.#begun = true;
+    this.#beganAt = at;
+    const events = sortByTime(this.#buffer);
+    // The first event of each node. If its number is above 1, the node no longer retains its whole history.
+    const firstEvents = new Map(events.toReversed().map((event) => [event.node, event]));
+    const since = Math.max(0, ...[...firstEvents.values()].map(({ seq, trueUs }) => (seq > 1 ? trueUs : 0)));
+    const [before, rest] = [events.filter(({ trueUs }) => trueUs < since), events.filter(({ trueUs }) => trueUs >= since)];
+    // A configured node that is down still belongs to the cluster.
+    const absent = members.filter((node) => !(up.has(node.id) && this.#isKnown(node, at)) && !this.#starts.has(node.id));
+    this.#buffer = [
+      ...absent.map((node) => syntheticEvent(node, 0, since, { kind: 'node.started', name: node.name, role: node.role })),
+      ...absent.map((node) => syntheticEvent(node, 0, since, { kind: 'node.stopped', how: 'crashed' })),
+      ...summariseHistory(before, since),
+      ...rest,
+    ];
+    return true;
+  }
+
+  #deliverUpTo(nodes: readonly NodeRecord[], to: TrueTime): void {
+    const due = sortByTime(this.#buffer.filter(({ trueUs }) => trueUs <= to));
+    this.#buffer = this.#buffer.filter(({ trueUs }) => trueUs > to);
+    const late = due.filter((event) => this.#isLate(event));
+    if (late.length > 0) this.#handleLateEvents(nodes, late);
+    for (const event of due) if (!this.#isLate(event)) this.#observe(event.trueUs < this.#at ? { ...event, trueUs: this.#at } : event);
+    this.#at = to;
+  }
+
+  /** Clock events are never late: a clock segment is valid whenever it arrives. */
+  #isLate({ trueUs, kind }: HistoryEvent): boolean {
+    return trueUs < this.#at && !isClockEvent(kind);
+  }
+
+  /** Handles late events. A member counts as restarted, with a summary of its late events. The late events of other nodes are delivered first. */
+  #handleLateEvents(nodes: readonly NodeRecord[], late: readonly HistoryEvent[]): void {
+    const isDevice = (id: NodeId): boolean => nodes.some((node) => node.id === id && node.role === 'device');
+    // Delivery does not wait for devices, so their events from before it began are late, but no checker needs them.
+    const relevant = late.filter(({ node, kind, trueUs }) => !(isDevice(node) && (isStartOrMessage(kind) || trueUs <= this.#beganAt)));
+    const [first, latest] = [relevant[0], relevant.at(-1)];
+    if (first !== undefined && latest !== undefined) {
+      const name = nodes.find(({ id }) => id === latest.node)?.name ?? `node ${latest.node}`;
+      const why = `events of ${name} arrived ${((this.#at - latest.trueUs) / 1e3).toFixed(1)} ms too late`;
+      this.#onMissed('awake-observer', [...new Set(relevant.map(({ node }) => node))], why, first.trueUs, this.#at);
+    }
+    for (const node of nodes) {
+      const own = late.filter((event) => event.node === node.id);
+      const last = own.at(-1);
+      if (last === undefined) continue;
+      if (node.role !== 'member') for (const event of own) this.#observe({ ...event, trueUs: this.#at });
+      else {
+        const summary = summariseHistory(own, this.#at);
+        if (last.kind !== 'node.stopped') this.#observe(syntheticEvent(node, last.incarnation, this.#at, { kind: 'node.stopped', how: 'crashed' }));
+        if (!summary.some(({ kind }) => kind === 'node.started' || kind === 'node.stopped'))
+          this.#observe(syntheticEvent(node, last.incarnation, this.#at, { kind: 'node.started', name: node.name, role: node.role }));
+        const leaderEvents = summary.some(({ kind }) => isElectionEvent(kind))
+          ? undefined
+          : this.#leaderEvents(node, last.incarnation, this.#at, segmentAtOrFirst(node, this.#at), []);
+        for (const event of [...summary, ...(leaderEvents ?? [])]) this.#observe(event);
+      }
+    }
+  }
+
+  /** After lost events a node's state is unknown. The node counts as restarted, with the leader that its clock segment names. */
+  #handleGap(nodes: readonly NodeRecord[], { node: id, incarnation, before, missing }: Gap): void {
+    const node = nodes.find((one) => one.id === id);
+    if (node === undefined) return;
+    const at = Math.max(this.#at, before.trueUs) as TrueTime;
+    this.#onMissed(
+      'complete-history',
+      [id],
+      `${missing === 1 ? 'one event' : `${missing} events`} of ${node.name} ${missing === 1 ? 'was' : 'were'} never received`,
+      at,
+      at,
+    );
+    const index = this.#buffer.indexOf(before);
+    if (node.role !== 'member' || index === -1) return;
+    this.#buffer = this.#buffer.toSpliced(
+      index,
+      0,
+      syntheticEvent(node, incarnation, at, { kind: 'node.stopped', how: 'crashed' }),
+      syntheticEvent(node, incarnation, at, { kind: 'node.started', name: node.name, role: node.role }),
+      ...this.#leaderEvents(node, incarnation, at, segmentAtOrFirst(node, at), []),
+    );
+  }
+
+  #insertCrash(node: NodeRecord, incarnation: number): void {
+    const last = this.#buffer.findLast((e) => e.node === node.id && e.incarnation === incarnation);
+    if (this.#starts.get(node.id) === incarnation) this.#starts.delete(node.id);
+    // The crash goes after the node's last buffered event, or before all buffered events if it has none.
+    const end = syntheticEvent(node, incarnation, last?.trueUs ?? this.#at, { kind: 'node.stopped', how: 'crashed' });
+    this.#buffer = last === undefined ? [end, ...this.#buffer] : [...this.#buffer, end];
+  }
+
+  /** Inserts a start event if the node reported none, because it was only silent for a while or started long ago. */
+  #insertStart(node: NodeRecord, incarnation: number, at: TrueTime): void {
+    // If the node's crash is still buffered, withdraw it. A start before that crash would leave the node down for ever.
+    const isEnd = (e: HistoryEvent): boolean => e.kind === 'node.stopped' && e.seq === 0 && e.node === node.id && e.incarnation === incarnation;
+    if (this.#buffer.some(isEnd)) {
+      this.#buffer = this.#buffer.filter((e) => !isEnd(e));
+      this.#starts.set(node.id, incarnation);
+      return;
+    }
+    const own = this.#buffer.filter((e) => e.node === node.id && e.incarnation === incarnation);
+    const [first] = own;
+    // Late events are handled on delivery.
+    if (this.#starts.get(node.id) === incarnation || own.some((event) => this.#isLate(event))) return;
+    this.#starts.set(node.id, incarnation);
+    const since = Math.max(this.#at, first?.trueUs ?? at);
+    const start = syntheticEvent(node, incarnation, since, { kind: 'node.started', name: node.name, role: node.role });
+    const index = first === undefined ? this.#buffer.length : this.#buffer.indexOf(first);
+    this.#buffer = this.#buffer.toSpliced(index, 0, start, ...this.#leaderEvents(node, incarnation, since, segmentAtOrFirst(node, at), own));
+  }
+
+  /** Returns an election event for the node's first leader, taken from its clock segment, unless the node reported one itself. */
+  #leaderEvents(
+    node: NodeRecord,
+    incarnation: number,
+    since: number,
+    newest: ClockSegment | undefined,
+    own: readonly HistoryEvent[],
+  ): readonly HistoryEvent[] {
+    const first = own.find(({ kind }) => kind === 'election.elected' || kind === 'clock.line');
+    if (first?.kind === 'election.elected') return [];
+    const segment = first === undefined ? newest : clockSegmentOf(first);
+    const term = segment?.term == null ? undefined : parseTerm(segment.term);
+    return segment?.leader == null || term === undefined
+      ? []
+      : [syntheticEvent(node, incarnation, since, { kind: 'election.elected', leader: segment.leader, term })];
+  }
+}
+
+/** Returns the clock segment at `at`, or the oldest retained one. After a long silence, the older segments have been dropped. */
+const segmentAtOrFirst = (node: NodeRecord, at: TrueTime): ClockSegment | undefined => clockSegmentAt(node, at) ?? node.segments[0];
+
+/** Only a device's clock segments are checked. Its start and its messages prove nothing, so they may arrive late. */
+const isStartOrMessage = (kind: HistoryEvent['kind']): boolean => kind === 'node.started' || isMessageEvent(kind);
+
+const sortByTime = (events: readonly HistoryEvent[]): readonly HistoryEvent[] => events.toSorted((a, b) => a.trueUs - b.trueUs);
+
+/** Creates an event that the node did not emit. Such events have `seq` 0. */
+const syntheticEvent = ({ id }: NodeRecord, incarnation: number, trueUs: number, fields: EventBody): HistoryEvent =>
+  ({
+    seq: 0,
+    node: id,
+    incarnation,
+    trueUs,
+    clockUs: trueUs,
+    lamport: 0,
+    vector: {},
+    hybrid: { l: trueUs, c: 0 },
+    ...fields,
+  }) as HistoryEvent;

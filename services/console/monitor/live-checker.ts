@@ -1,0 +1,176 @@
+/**
+ * Checks the running cluster with the same checkers that check recorded runs. They get the events of all nodes in order of true time
+ * (`services/console/monitor/event-merger.ts`).
+ *
+ * The limits of the console's own observation are reported to the checkers as broken assumptions: lost events, hosts with separate clocks, and a
+ * stall of the console itself.
+ */
+
+import type { BrokenAssumption } from '../../../shared/checkers/broken-assumptions.ts';
+import { type ClockAssumptions, ClockChecker } from '../../../shared/checkers/clock.ts';
+import { ElectionChecker } from '../../../shared/checkers/election.ts';
+import { MutexChecker, type MutexCheckerConfig } from '../../../shared/checkers/mutex.ts';
+import type { Observer } from '../../../shared/checkers/observer.ts';
+import type { Verdict } from '../../../shared/checkers/verdict.ts';
+import type { ElectionConfig } from '../../../shared/elections/config.ts';
+import type { HistoryEvent } from '../../../shared/history.ts';
+import type { Assumption } from '../../../shared/model/assumptions.ts';
+import type { NodeId } from '../../../shared/protocol.ts';
+import { type Duration, elapsed, later, type TrueTime } from '../../../shared/time.ts';
+import type { ElectionView } from '../protocol/live-frames.ts';
+import { EventMerger } from './event-merger.ts';
+import { toElectionView } from './last-election.ts';
+import { type NodeRecord, segmentEventAt } from './node-record.ts';
+import { trueTimeScopeOf } from './snapshot.ts';
+
+const forever = Number.POSITIVE_INFINITY as TrueTime;
+/** After a stall, the console waits this long for the nodes that disconnected in the meantime. */
+const catchUpTimeoutUs = 5_000_000;
+const crashDetectionUs = 500_000;
+
+export class LiveChecker {
+  readonly #clocks: ClockChecker;
+  readonly #elections: ElectionChecker;
+  readonly #exclusion: MutexChecker;
+  readonly #observers: readonly Observer[];
+  readonly #merger: EventMerger;
+  /** The nodes that were up in the last snapshot. `#silent` holds those that no longer are; their error bounds are not checked. */
+  #up: ReadonlySet<NodeId> = new Set();
+  readonly #silent: Set<NodeId>;
+  /** The nodes that are silent but not known to have crashed. */
+  readonly #presumedPaused = new Set<NodeId>();
+  /** When the console's last stall ended; `undefined` once it has caught up. */
+  #stallEndedAt: TrueTime | undefined;
+  #severalHosts = false;
+
+  constructor(
+    clocks: ClockAssumptions,
+    nodes: readonly NodeRecord[],
+    election?: ElectionConfig,
+    mutex?: MutexCheckerConfig,
+    heartbeatFaults?: readonly BrokenAssumption[],
+  ) {
+    const members = nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
+    // The console does not wait for devices to start, so their first clock segments arrive late.
+    this.#silent = new Set(nodes.flatMap(({ id, role }) => (role === 'device' ? [id] : [])));
+    this.#clocks = new ClockChecker(clocks);
+    this.#elections = new ElectionChecker(election, { equalDelays: false, members }, heartbeatFaults);
+    this.#exclusion = new MutexChecker(mutex, election?.detector.every);
+    this.#observers = [this.#clocks, this.#elections, this.#exclusion].map(({ observer }) => observer);
+    for (const { cluster } of this.#observers) for (const { id, name } of nodes) cluster.setName(id, name);
+    this.#merger = new EventMerger(
+      (event) => this.#observe(event),
+      (assumption, of, why, from, until) => this.#reportBrokenAssumption(assumption, of, why, from, until),
+    );
+  }
+
+  /** The number of critical sections that overlapped another. */
+  get overlaps(): number {
+    return this.#exclusion.overlaps;
+  }
+
+  /** Why the collected events cannot prove a bug when they are checked again from a file. */
+  get caveats(): readonly string[] {
+    const { brokenAssumptions: breaches } = this.#elections.observer;
+    return [breaches.findFirst('complete-history'), breaches.findFirst('common-time')].flatMap((broken) => broken?.description ?? []);
+  }
+
+  addEvent(event: HistoryEvent): void {
+    this.#merger.add(event);
+  }
+
+  /** The console stalled for `gapUs`. Missing events from that time say nothing about the cluster. */
+  handleStall(gapUs: number): void {
+    const { at } = this.#merger;
+    this.#stallEndedAt = later(at, gapUs as Duration);
+    this.#reportBrokenAssumption('awake-observer', [], `the console stalled for ${(gapUs / 1e6).toFixed(1)} s`, at, forever);
+  }
+
+  /** Checks all events up to the snapshot time `at`. `up` holds the nodes that are up in that snapshot. */
+  checkUpTo(nodes: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>): void {
+    this.#trackHosts(nodes, at);
+    if (this.#stallEndedAt !== undefined && !this.#hasCaughtUp(nodes, at, up)) return;
+    for (const id of this.#up)
+      if (!up.has(id)) {
+        this.#silent.add(id);
+        this.#clocks.bound.forget(id);
+      }
+    const returned = nodes.filter(({ id }) => up.has(id) && this.#silent.has(id));
+    // A crash ends a critical section, but a pause does not. So a silent node counts as alive until it is known to be gone.
+    const living = new Set([...up, ...nodes.flatMap(({ id, gone }) => (gone ? [] : [id]))]);
+    this.#trackSilence(nodes, at, up, living);
+    for (const node of returned) {
+      const segment = segmentEventAt(node, at);
+      if (segment !== undefined) this.#merger.insert(segment);
+    }
+    this.#merger.advanceTo(nodes, at, up, living);
+    this.#up = up;
+  }
+
+  /** An invariant with nothing to check yet has no verdict. */
+  verdicts(): readonly Verdict[] {
+    const { at } = this.#merger;
+    this.#clocks.bound.check(at);
+    return [...this.#clocks.verdicts(at), ...this.#elections.verdicts(at), ...this.#exclusion.verdicts(at)];
+  }
+
+  /** Returns the last finished election, or `null` if there is none. */
+  lastElection(nodes: readonly NodeRecord[]): ElectionView | null {
+    const election = this.#elections.last(this.#merger.at);
+    return election === undefined ? null : toElectionView(election, nodes, election.verdict);
+  }
+
+  #observe(event: HistoryEvent): void {
+    // Skip the late clock segments of a silent node. One synthetic segment replaces them when the node is back.
+    if (event.kind === 'clock.line' && this.#silent.has(event.node)) {
+      if (event.seq !== 0) return;
+      this.#silent.delete(event.node);
+    }
+    for (const checker of [this.#clocks, this.#elections, this.#exclusion]) checker.observe(event);
+  }
+
+  /** Whether the console has caught up after a stall: every node that was up is up again, or the wait has timed out. */
+  #hasCaughtUp(nodes: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>): boolean {
+    const since = this.#stallEndedAt ?? at;
+    const areAllBack = nodes.every(({ id }) => !this.#up.has(id) || up.has(id));
+    if (!areAllBack && at - since < catchUpTimeoutUs) return false;
+    for (const { brokenAssumptions: breaches } of this.#observers) breaches.end('awake-observer', [], at);
+    this.#stallEndedAt = undefined;
+    return true;
+  }
+
+  /** A node that is alive but silent counts as paused. When it is back, its own events show whether it really was. */
+  #trackSilence(nodes: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>, living: ReadonlySet<NodeId>): void {
+    for (const { id, name, role, watermark: upto } of nodes) {
+      const isSilent = role !== 'device' && upto !== undefined && living.has(id) && !up.has(id);
+      // Wait briefly, because a crash is detected a moment after the node falls silent.
+      const isPaused = isSilent && (this.#presumedPaused.has(id) || elapsed(upto, at) > crashDetectionUs);
+      if (isPaused === this.#presumedPaused.has(id)) continue;
+      if (isPaused) {
+        this.#presumedPaused.add(id);
+        this.#reportBrokenAssumption('no-long-pause', [id], `${name} is silent`, upto, forever);
+      } else {
+        this.#presumedPaused.delete(id);
+        for (const { brokenAssumptions: breaches } of this.#observers) breaches.end('no-long-pause', [id], this.#merger.at);
+      }
+    }
+  }
+
+  #trackHosts(nodes: readonly NodeRecord[], at: TrueTime): void {
+    for (const { id, bootId, host } of nodes)
+      if (bootId !== undefined) this.#clocks.hosts.setHost(id, { host: bootId, within: (host?.maximumUs ?? Number.POSITIVE_INFINITY) as Duration });
+    const several = trueTimeScopeOf(nodes) === 'several-hosts';
+    if (several === this.#severalHosts) return;
+    this.#severalHosts = several;
+    // The clock checker allows for the hosts' clock errors. The other checkers need the order of events, which is unknown across hosts.
+    for (const observer of this.#observers.filter((one) => one !== this.#clocks.observer)) {
+      const why = 'the nodes run on several hosts, so the order of their events is not known exactly';
+      if (several) observer.recordExternal('common-time', [], why, 0 as TrueTime, forever);
+      else observer.brokenAssumptions.end('common-time', [], at);
+    }
+  }
+
+  #reportBrokenAssumption(assumption: Assumption, of: readonly NodeId[], why: string, from: TrueTime, until: TrueTime = from): void {
+    for (const observer of this.#observers) observer.recordExternal(assumption, of, why, from, until);
+  }
+}

@@ -1,0 +1,212 @@
+/**
+ * The console's state: a record of each node, the cluster's history, the newest snapshot and the verdicts.
+ *
+ * The monitor has no sockets and no clock. The collector passes it the nodes' frames and the current time, so it can be tested without a cluster.
+ */
+import type { BrokenAssumption } from '../../../shared/checkers/broken-assumptions.ts';
+import type { ClockAssumptions } from '../../../shared/checkers/clock.ts';
+import type { MutexCheckerConfig } from '../../../shared/checkers/mutex.ts';
+import type { ElectionConfig } from '../../../shared/elections/config.ts';
+import type { RunInfo } from '../../../shared/formats/run-record.ts';
+import type { HistoryEvent, Note } from '../../../shared/history.ts';
+import type { MutexConfig } from '../../../shared/locks/config.ts';
+import type { RunningAlgorithms } from '../../../shared/metrics/kinds.ts';
+import type { Incarnation, NodeId } from '../../../shared/protocol.ts';
+import type { TrueTime } from '../../../shared/time.ts';
+import { mutexConfigOf } from '../../../shared/tuning.ts';
+import type { Role, RuntimeName, SetupView, StateView, VerdictName } from '../protocol/live-frames.ts';
+import { ActiveFaults } from './active-faults.ts';
+import { HistoryRing, type HistoryStore } from './history-ring.ts';
+import { LiveChecker } from './live-checker.ts';
+import { MessageRows } from './message-rows.ts';
+import { createNodeRecord, type NodeRecord, recordEvent, recordHello, recordWatermark } from './node-record.ts';
+import { RecentCurves } from './recent-curves.ts';
+import { sectionStateAt } from './sections.ts';
+import { type Snapshot, takeSnapshot } from './snapshot.ts';
+import { Suspicions } from './suspicions.ts';
+import { SwitchLog } from './switch-log.ts';
+import type { NodeFrame } from './types.ts';
+
+export interface MonitoredNode {
+  readonly id: NodeId;
+  readonly name: string;
+  readonly role: Role;
+}
+
+interface Options {
+  readonly history?: HistoryStore;
+  /** Written into the histories that are saved from this cluster. */
+  readonly origin?: Pick<RunInfo, 'release' | 'config'>;
+  /** The configured losses and delays that can keep heartbeats from arriving. */
+  readonly heartbeatFaults?: readonly BrokenAssumption[];
+}
+
+export class Monitor {
+  readonly history: HistoryStore;
+  readonly recentCurves = new RecentCurves();
+  readonly messages = new MessageRows();
+  readonly suspicions = new Suspicions();
+  readonly activeFaults = new ActiveFaults();
+  readonly runtime: RuntimeName;
+  readonly nodes: readonly NodeRecord[];
+  /** The configured lock settings. They apply to whichever lock algorithm runs. */
+  readonly lock: MutexConfig;
+  readonly #checker: LiveChecker;
+  /** The nodes that were up and are now silent. */
+  readonly #silent = new Set<NodeRecord>();
+  readonly #violations = new Map<string, number>();
+  readonly #origin: Options['origin'];
+  readonly #switches = new SwitchLog();
+  #snapshot: Snapshot;
+  /** The algorithms that the members last reported to run. */
+  #running: RunningAlgorithms;
+
+  constructor(
+    cluster: readonly MonitoredNode[],
+    runtime: RuntimeName,
+    clocks: ClockAssumptions,
+    election?: ElectionConfig,
+    mutex?: MutexConfig & MutexCheckerConfig,
+    { history = new HistoryRing(), origin, heartbeatFaults }: Options = {},
+  ) {
+    this.#origin = origin;
+    this.history = history;
+    this.runtime = runtime;
+    this.nodes = cluster.map(({ id, name, role }) => createNodeRecord(id, name, role));
+    this.lock = mutex ?? mutexConfigOf({});
+    this.#running = { clock: 'berkeley', election, mutex: mutex?.algorithm };
+    this.#checker = new LiveChecker(clocks, this.nodes, election, mutex, heartbeatFaults);
+    this.#snapshot = takeSnapshot(this.nodes, 0 as TrueTime, 0, runtime, this.#checker.verdicts());
+  }
+
+  /** The newest snapshot. */
+  get snapshot(): Snapshot {
+    return this.#snapshot;
+  }
+
+  get running(): RunningAlgorithms {
+    return this.#running;
+  }
+
+  get runInfo(): RunInfo | undefined {
+    return this.#origin && { ...this.#origin, runtime: this.runtime, switches: this.#switches.all, caveats: this.#checker.caveats };
+  }
+
+  /** Handles a frame from a node. `nowUs` is the console's monotonic clock. */
+  handleFrame(node: NodeRecord, frame: Exclude<NodeFrame, { type: 'result' }>, nowUs: number): void {
+    switch (frame.type) {
+      case 'hello': {
+        const previousIncarnation = node.incarnation;
+        recordHello(node, frame.bootId, frame.incarnation as Incarnation);
+        node.setup = frame.setup ?? node.setup;
+        if (frame.setup !== undefined && frame.generation !== undefined) this.#switches.announce({ ...frame.setup, generation: frame.generation });
+        node.host = frame.host;
+        node.build = { version: frame.version ?? 'unknown', wire: frame.wire ?? 0 };
+        if (previousIncarnation === node.incarnation) break;
+        this.suspicions.recordRestart(node.id, frame.trueUs);
+        this.activeFaults.handleRestart(node.name);
+        break;
+      }
+      case 'events':
+        node.unreadable += frame.unreadable?.length ?? 0;
+        for (const event of frame.events) {
+          if (!recordEvent(node, event)) continue;
+          this.#checker.addEvent(event);
+          this.#trackEvent(node, event);
+          this.history.append(event);
+          this.messages.addEvent(event, this.history.newest);
+        }
+        break;
+      case 'upto':
+        recordWatermark(node, frame, nowUs);
+        this.suspicions.recordSignOfLife(node.id, frame.trueUs);
+        this.activeFaults.handleWatermark(node.name, frame.trueUs);
+        break;
+      case 'down':
+        this.activeFaults.begin({ verb: 'kill', args: [node.name], untilUs: nowUs + frame.forUs, undo: { verb: 'restart', args: [node.name] } });
+        break;
+    }
+  }
+
+  /** Records that the connection to a node closed. `isGone` is `false` if the process may still exist. */
+  handleDisconnect(node: NodeRecord, isGone = true): void {
+    node.connected = false;
+    node.gone = isGone;
+  }
+
+  /** Adds an event of the console's own to the history: a command for a node, or an observation of it. */
+  recordNote(node: NodeRecord, kind: Note, fields: Readonly<Record<string, unknown>>, atUs: number = this.#snapshot.atUs): void {
+    this.history.append({
+      ...fields,
+      seq: 0,
+      node: node.id,
+      incarnation: node.incarnation ?? 0,
+      trueUs: atUs,
+      clockUs: null,
+      lamport: 0,
+      vector: {},
+      hybrid: { l: atUs, c: 0 },
+      kind,
+    });
+  }
+
+  /** Records that the console itself stalled for `gapUs` microseconds. */
+  handleStall(gapUs: number): void {
+    this.#checker.handleStall(gapUs);
+  }
+
+  /** Takes the next snapshot and checks the history up to its time. */
+  tick(nowUs: number): Snapshot {
+    const snapshot = takeSnapshot(this.nodes, this.#snapshot.atUs, nowUs, this.runtime, []);
+    // A crashed node cannot report its end, so it counts as silent from its last watermark on.
+    for (const node of this.nodes) {
+      const isUp = snapshot.up.has(node.id);
+      if (this.#snapshot.up.has(node.id) && !isUp) {
+        this.#silent.add(node);
+        this.recordNote(node, 'node.silent', {}, node.watermark ?? snapshot.atUs);
+      } else if (isUp && this.#silent.delete(node)) this.recordNote(node, 'node.heard', {}, snapshot.atUs);
+    }
+    this.#checker.checkUpTo(this.nodes, snapshot.atUs, snapshot.up);
+    this.suspicions.classifyDue(snapshot.atUs);
+    this.#running = runningOf(snapshot.state.setup) ?? this.#running;
+    const verdicts = this.#checker.verdicts();
+    for (const { rule, verdict } of verdicts) {
+      const before = this.#snapshot.state.verdicts.find((v) => v.rule === rule)?.verdict;
+      if (verdict !== before) this.#violations.set(`${rule} ${verdict}`, this.violations(rule, verdict) + 1);
+    }
+    const elections = { last: this.#checker.lastElection(this.nodes) };
+    this.#snapshot = {
+      ...snapshot,
+      state: { ...snapshot.state, verdicts, elections, faults: this.activeFaults.at(nowUs), ...this.#mutexState(snapshot) },
+    };
+    this.recentCurves.addSnapshot(this.#snapshot);
+    this.messages.tick(this.#snapshot.atUs);
+    return this.#snapshot;
+  }
+
+  #trackEvent(node: NodeRecord, event: HistoryEvent): void {
+    this.suspicions.recordSignOfLife(node.id, event.trueUs);
+    if (event.kind === 'node.switched') this.#switches.observe(event);
+    if (event.kind === 'heartbeat.suspected') this.suspicions.recordSuspicion(event.peer, event.trueUs);
+  }
+
+  /** Returns the nodes in the critical section and the state of the ledger. */
+  #mutexState({ atUs, state }: Snapshot): Pick<StateView, 'mutex' | 'ledger'> {
+    const { mutex: algorithm } = this.running;
+    const holders = state.nodes.flatMap(({ name, mutex }) => (mutex?.state === 'held' ? [name] : []));
+    const entries = this.nodes.reduce((sum, { sections }) => sum + sectionStateAt(sections, atUs).entries, 0);
+    const ledger = this.nodes.find(({ role }) => role === 'ledger')?.ledger;
+    return {
+      mutex: algorithm === undefined ? null : { algorithm, holders, entries },
+      ledger: ledger === undefined ? null : { ...ledger, overlaps: this.#checker.overlaps },
+    };
+  }
+
+  /** Returns how often the invariant's verdict has changed to `verdict`. */
+  violations(rule: string, verdict: VerdictName): number {
+    return this.#violations.get(`${rule} ${verdict}`) ?? 0;
+  }
+}
+
+const runningOf = (setup: SetupView | null): RunningAlgorithms | undefined =>
+  setup === null ? undefined : { clock: setup.clock, election: { algorithm: setup.election, mode: setup.mode }, mutex: setup.mutex ?? undefined };

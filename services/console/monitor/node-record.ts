@@ -1,0 +1,180 @@
+/**
+ * The console's record of one node: its newest clock segments, its watermark and its counters.
+ *
+ * A node regularly sends a watermark: the time up to which it has sent all its events. Before the watermark, the segments describe the node's clock
+ * exactly. After it, the clock's rate may already have changed. So a snapshot is never taken later than the watermark of a node that is up.
+ */
+import type { HistoryEvent } from '../../../shared/history.ts';
+import { type ClockSegment, clockAt, pendingAt } from '../../../shared/oracle.ts';
+import type { Incarnation, NodeId } from '../../../shared/protocol.ts';
+import type { TrueTime } from '../../../shared/time.ts';
+import type { HostClockView, MessageCount, Role, SetupView } from '../protocol/live-frames.ts';
+import {
+  applyLedgerEvent,
+  emptySectionLog,
+  noWrites,
+  pruneSectionLog,
+  recordSectionEvent,
+  type SectionLog,
+  sectionLogAfterRestart,
+} from './sections.ts';
+import { clockSegmentOf, setupOf, type Watermark } from './types.ts';
+
+export interface NodeRecord {
+  readonly id: NodeId;
+  readonly name: string;
+  readonly role: Role;
+  connected: boolean;
+  /** The node's address is unreachable. A node that is only disconnected may be paused or busy, or the console may have been. */
+  gone: boolean;
+  bootId: string | undefined;
+  /** The error bound of the host's true time. */
+  host: HostClockView | undefined;
+  /** The node's release and wire version. */
+  build: { readonly version: string; readonly wire: number } | undefined;
+  incarnation: Incarnation | undefined;
+  /** The number of the newest event received from this incarnation. */
+  seq: number;
+  /** The number of events that were received but could not be read. They leave gaps in the event numbers. */
+  unreadable: number;
+  watermark: TrueTime | undefined;
+  /** When the watermark was received, in microseconds on the console's monotonic clock. */
+  watermarkReceivedUs: number;
+  /** The smallest lag of a watermark on arrival. It is the network delay plus the difference between the two monotonic clocks. */
+  minLagUs: number;
+  /** In order of true time. Segments that end long before the watermark are dropped. */
+  segments: readonly ClockSegment[];
+  /** The last clock status that the node reported, and the reason. */
+  lastStatus: { readonly status: string; readonly why: string } | undefined;
+  /** The algorithms that the node runs; `undefined` if it is not a member. */
+  setup: SetupView | undefined;
+  sections: SectionLog;
+  /** The nodes whose permission it needs to enter the critical section, as of its watermark. */
+  awaits: readonly number[];
+  /** The write totals, if the node is the ledger. */
+  ledger: typeof noWrites;
+  messages: MessageCounts;
+  /** The final message counts of its earlier incarnations. */
+  earlierMessages: MessageCounts;
+}
+
+export type MessageCounts = Readonly<Record<string, MessageCount>>;
+
+export const createNodeRecord = (id: NodeId, name: string, role: Role): NodeRecord => ({
+  id,
+  name,
+  role,
+  connected: false,
+  gone: true,
+  bootId: undefined,
+  host: undefined,
+  build: undefined,
+  incarnation: undefined,
+  seq: 0,
+  unreadable: 0,
+  watermark: undefined,
+  watermarkReceivedUs: Number.NEGATIVE_INFINITY,
+  minLagUs: Number.POSITIVE_INFINITY,
+  segments: [],
+  lastStatus: undefined,
+  setup: undefined,
+  sections: emptySectionLog(),
+  awaits: [],
+  ledger: noWrites,
+  messages: {},
+  earlierMessages: {},
+});
+
+const retentionUs = 5_000_000;
+/**
+ * A node whose watermark lags more than this counts as down, even if it is connected: a paused process closes no connection. Without this limit, one
+ * stuck or slow watermark would hold back the snapshot of all nodes.
+ */
+const maxWatermarkLagUs = 1_500_000;
+/** The monotonic clocks of two machines drift apart by less than this fraction. */
+const maxRelativeDrift = 1e-3;
+
+/** Handles a node's hello. A new incarnation invalidates everything known about its clock. */
+export function recordHello(node: NodeRecord, bootId: string, incarnation: Incarnation): void {
+  node.connected = true;
+  node.gone = false;
+  if (node.bootId !== bootId) node.minLagUs = Number.POSITIVE_INFINITY;
+  node.bootId = bootId;
+  if (node.incarnation === incarnation) return;
+  node.incarnation = incarnation;
+  node.seq = 0;
+  node.watermark = undefined;
+  node.segments = [];
+  node.lastStatus = undefined;
+  node.sections = sectionLogAfterRestart(node.sections);
+  node.awaits = [];
+  node.earlierMessages = sumMessageCounts([node.earlierMessages, node.messages]);
+  node.messages = {};
+}
+
+/** No node emits this many events while it is disconnected. A larger jump means that the event number is wrong. */
+const maxSeqJump = 1e8;
+
+/** Watermarks normally prune the segments. This limit applies if a node sends none, or sends a long backlog first. */
+const maxSegments = 1_000;
+
+/** Records an event and returns whether it is new. An event of another incarnation than the connected one is ignored. */
+export function recordEvent(node: NodeRecord, event: HistoryEvent): boolean {
+  if (event.incarnation !== node.incarnation || event.seq <= node.seq) return false;
+  if (node.seq > 0 && event.seq > node.seq + maxSeqJump) return false;
+  node.seq = event.seq;
+  const segment = event.kind === 'clock.line' ? clockSegmentOf(event) : undefined;
+  if (segment !== undefined) node.segments = [...node.segments.slice(-maxSegments), segment];
+  node.setup = setupOf(event) ?? node.setup;
+  recordSectionEvent(node.sections, event);
+  node.ledger = applyLedgerEvent(node.ledger, event);
+  if (event.kind === 'clock.status') node.lastStatus = { status: event.status, why: event.why };
+  return true;
+}
+
+export function recordWatermark(node: NodeRecord, { trueUs, messages, awaits, host }: Watermark, nowUs: number): void {
+  const upto = trueUs as TrueTime;
+  node.watermark = upto;
+  node.minLagUs = Math.min(nowUs - upto, node.minLagUs + (nowUs - node.watermarkReceivedUs) * maxRelativeDrift);
+  node.watermarkReceivedUs = nowUs;
+  node.messages = messages;
+  node.awaits = awaits;
+  node.host = host ?? node.host;
+  pruneSectionLog(node.sections, upto - retentionUs);
+  const current = node.segments.findLastIndex((segment) => segment.trueUs <= upto - retentionUs);
+  if (current > 0) node.segments = node.segments.slice(current);
+}
+
+/** Whether the node is connected, still reports, and has a known clock at `at`. A node that is still catching up is not up yet. */
+export const isUp = (node: NodeRecord, at: number, nowUs: number): boolean =>
+  node.connected && node.watermark !== undefined && node.watermark >= at && nowUs - node.watermark - node.minLagUs <= maxWatermarkLagUs;
+
+/** Returns the clock segment that applies at `at`. If several begin at the same instant, the last one applies. */
+export const clockSegmentAt = (node: NodeRecord, at: TrueTime): ClockSegment | undefined => node.segments.findLast((segment) => segment.trueUs <= at);
+
+/** Returns the clock segment at `at` as an event that begins there. It has `seq` 0, because the node did not emit it. */
+export function segmentEventAt(node: NodeRecord, at: TrueTime): HistoryEvent | undefined {
+  const segment = clockSegmentAt(node, at);
+  if (segment === undefined) return undefined;
+  const { trueOffsetUs: _, ...now } = clockAt(segment, undefined, at);
+  // The node recorded no logical time for this event, so true time stands in for its hybrid clock.
+  const hybrid: { readonly l: number; readonly c: number } = { l: at, c: 0 };
+  const header = { seq: 0, node: node.id, incarnation: node.incarnation, clockUs: at + now.errorUs, lamport: 0, vector: {}, hybrid };
+  return { ...segment, ...header, kind: 'clock.line', trueUs: at, ...now, pendingUs: pendingAt(segment, at) } as HistoryEvent;
+}
+
+export function sumMessageCounts(counts: readonly MessageCounts[]): MessageCounts {
+  const sums: Record<string, MessageCount> = {};
+  for (const count of counts) {
+    for (const [kind, { attempted, delivered, dropped, unanswered }] of Object.entries(count)) {
+      const sum = sums[kind] ?? { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };
+      sums[kind] = {
+        attempted: sum.attempted + attempted,
+        delivered: sum.delivered + delivered,
+        dropped: sum.dropped + dropped,
+        unanswered: sum.unanswered + unanswered,
+      };
+    }
+  }
+  return sums;
+}

@@ -1,0 +1,136 @@
+/**
+ * Computes a snapshot: the state of the whole cluster at one instant, from the nodes' clock segments.
+ *
+ * All values in a snapshot belong to the same instant of true time. Clocks that are read one after another cannot be compared, because their spread
+ * would mostly be the time between the readings. The instant is the smallest watermark of the nodes that are up, so no segment is extrapolated beyond
+ * what its node has reported.
+ */
+import { clockAt } from '../../../shared/oracle.ts';
+import { compareTerms, type NodeId, parseTerm } from '../../../shared/protocol.ts';
+import { type Duration, later, type TrueTime } from '../../../shared/time.ts';
+import type { ClockView, MutexView, NodeView, RuntimeName, SetupView, StateView, VerdictView } from '../protocol/live-frames.ts';
+import { buildsOf } from './builds.ts';
+import { hostsOf } from './hosts.ts';
+import { clockSegmentAt, isUp, type NodeRecord, sumMessageCounts } from './node-record.ts';
+import { sectionStateAt } from './sections.ts';
+
+export interface Snapshot {
+  readonly atUs: TrueTime;
+  /** The nodes that were up at that instant. */
+  readonly up: ReadonlySet<NodeId>;
+  readonly state: StateView;
+}
+
+/** Returns the time of the next snapshot: not before the last one, and not after the watermark of any node that is up. */
+function nextSnapshotTime(nodes: readonly NodeRecord[], last: TrueTime, nowUs: number): TrueTime {
+  const watermarks = nodes.flatMap((node) => (isUp(node, last, nowUs) && node.watermark !== undefined ? [node.watermark] : []));
+  return watermarks.length === 0 ? last : (Math.min(...watermarks) as TrueTime);
+}
+
+export function takeSnapshot(
+  nodes: readonly NodeRecord[],
+  last: TrueTime,
+  nowUs: number,
+  runtime: RuntimeName,
+  verdicts: readonly VerdictView[],
+): Snapshot {
+  const atUs = nextSnapshotTime(nodes, last, nowUs);
+  const up = new Set(nodes.flatMap((node) => (isUp(node, atUs, nowUs) ? [node.id] : [])));
+  const views = nodes.map((node) => toNodeView(node, nodes, up, atUs));
+  const highestTerm = viewWithHighestTerm(views);
+  // A node that is down or has stepped down is not the leader, even if its followers still believe so.
+  const followed = views.some(({ name, leader }) => leader === name && name === highestTerm?.leader) ? highestTerm : undefined;
+  const state: StateView = {
+    world: runtime,
+    leader: followed?.leader ?? null,
+    term: followed?.term ?? null,
+    truth: trueTimeScopeOf(nodes),
+    hosts: hostsOf(nodes),
+    builds: buildsOf(nodes, up),
+    nodes: views,
+    spreadUs: spread(views),
+    setup: newestSetup(nodes, up),
+    verdicts,
+    messages: sumMessageCounts(nodes.flatMap(({ earlierMessages: earlier, messages }) => [earlier, messages])),
+    elections: { last: null },
+    mutex: null,
+    ledger: null,
+    faults: [],
+  };
+  return { atUs, up, state };
+}
+
+/** Whether all nodes share one source of true time, or run on several machines. */
+export const trueTimeScopeOf = (nodes: readonly NodeRecord[]): 'one-host' | 'several-hosts' =>
+  new Set(nodes.flatMap(({ bootId }) => bootId ?? [])).size > 1 ? 'several-hosts' : 'one-host';
+
+/** In microseconds. A node whose estimated offset from the leader is larger is still catching up, however small its error bound is. */
+const maxSynchronisedOffsetUs = 100_000;
+
+function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: ReadonlySet<NodeId>, at: TrueTime): NodeView {
+  const { id, name, role } = node;
+  const segment = up.has(id) ? clockSegmentAt(node, at) : undefined;
+  if (segment === undefined) return { id, name, role, up: up.has(id), leader: null, term: null, incarnation: null, clock: unknownClock, mutex: null };
+  const leader = nodes.find((n) => n.id === segment.leader);
+  const reference = leader === undefined || !up.has(leader.id) ? undefined : clockSegmentAt(leader, at);
+  const reading = clockAt(segment, reference, at);
+  const clock: ClockView = {
+    ...reading,
+    status: segment.status === 'synchronized' && Math.abs(reading.offsetUs ?? 0) > maxSynchronisedOffsetUs ? 'catching-up' : segment.status,
+    // The status event may come just before or after this instant, so use its reason only if the status matches.
+    why: node.lastStatus?.status === segment.status ? node.lastStatus.why : null,
+    driftPpm: segment.driftPpm,
+    slewing: segment.slewing,
+    clockUs: null,
+  };
+  const clockUs = clock.errorUs === null ? null : later(at, clock.errorUs as Duration);
+  return {
+    id,
+    name,
+    role,
+    up: true,
+    leader: leader?.name ?? null,
+    term: segment.term,
+    incarnation: node.incarnation ?? null,
+    clock: { ...clock, clockUs },
+    mutex: role === 'member' ? toMutexView(node, nodes, at) : null,
+  };
+}
+
+function toMutexView({ sections, awaits }: NodeRecord, nodes: readonly NodeRecord[], at: TrueTime): MutexView {
+  const section = sectionStateAt(sections, at);
+  // `awaits` comes with the watermark, so it can lag behind the state.
+  const waitingFor = section.state === 'wanted' ? nodes.flatMap(({ id, name }) => (awaits.includes(id) ? [name] : [])) : [];
+  return { ...section, waitingFor };
+}
+
+/** The clock of a node that is down or has not reported yet. */
+const unknownClock: ClockView = {
+  errorUs: null,
+  offsetUs: null,
+  trueOffsetUs: null,
+  boundUs: null,
+  status: 'unknown',
+  why: null,
+  driftPpm: null,
+  slewing: false,
+  clockUs: null,
+};
+
+/** Returns the view of a running node that follows the leader of the highest term. */
+function viewWithHighestTerm(views: readonly NodeView[]): NodeView | undefined {
+  const following = views.flatMap((v) => {
+    const term = v.term === null ? undefined : parseTerm(v.term);
+    return v.leader === null || term === undefined ? [] : [{ v, term }];
+  });
+  return following.sort((a, b) => compareTerms(b.term, a.term))[0]?.v;
+}
+
+/** Returns the newest setup among the running nodes. A node that missed a switch learns of it from the others. */
+const newestSetup = (nodes: readonly NodeRecord[], up: ReadonlySet<NodeId>): SetupView | null =>
+  nodes.flatMap((node) => (up.has(node.id) && node.setup !== undefined ? [node.setup] : [])).toSorted((a, b) => b.number - a.number)[0] ?? null;
+
+function spread(views: readonly NodeView[]): number | null {
+  const errors = views.flatMap(({ role, clock }) => (role === 'member' && clock.errorUs !== null ? [clock.errorUs] : []));
+  return errors.length < 2 ? null : Math.max(...errors) - Math.min(...errors);
+}

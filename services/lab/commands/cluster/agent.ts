@@ -1,0 +1,94 @@
+/**
+ * `lockstep agent`: runs on the Docker host, and stops, starts and pauses containers for the console.
+ *
+ * No container has access to the Docker engine, so without the agent a node can only kill or pause itself. While the agent runs, the console sends
+ * these commands to it instead: whole containers stop and start, and a paused node can be resumed early.
+ */
+import type { Command } from 'commander';
+import { WebSocket } from 'ws';
+import { backoffMs, clusterBackoff } from '../../../../shared/backoff.ts';
+import type { ActedMessage, ActMessage } from '../../../console/control/process-channel.ts';
+import { processCommands } from '../../../console/control/process-control.ts';
+import { findCluster, type RunningCluster } from '../../client/find.ts';
+import type { TimedFaults } from '../../client/timed-faults.ts';
+import { exitCodes, Failure, usageFailure } from '../../failure.ts';
+import { createInterruptSignal } from '../../interrupts.ts';
+
+const examples = `
+Examples:
+  npx lockstep agent
+  npx lockstep agent --project lockstep
+  npx lockstep kill master       the same from the command line, without the agent
+`;
+
+const goingAwayCode = 1001;
+
+export function registerAgent(program: Command): void {
+  program
+    .command('agent')
+    .alias('hands')
+    .description('let the web UI kill, restart, pause and resume containers while this command runs')
+    .addHelpText('before', examples)
+    .option('--project <name>', 'use this Compose project (default: the cluster started from this folder)')
+    .action(({ project }: { readonly project?: string }) => runAgent(project));
+}
+
+async function runAgent(project: string | undefined): Promise<void> {
+  const cluster = findCluster(project);
+  if (cluster.runtime !== 'docker') throw usageFailure(`${cluster.name} runs as processes, so it needs no agent: its launcher does this job`);
+  const { control, undoTimedFaults } = cluster;
+  const stopSignal = createInterruptSignal();
+  for (let failures = 0; !stopSignal.aborted; ) {
+    const wasConnected = await serve(findCluster(project), control, stopSignal);
+    failures = wasConnected ? 0 : failures + 1;
+    if (!stopSignal.aborted) await sleep(backoffMs(failures, Math.random, clusterBackoff), stopSignal);
+  }
+  console.log('ending timed faults: paused nodes resume and killed nodes restart');
+  await undoTimedFaults?.();
+  process.exit(stopSignal.reason === 'SIGTERM' ? exitCodes.success : exitCodes.interrupted);
+}
+
+/** Executes the console's commands until the connection closes. Resolves to whether the connection was ever open. */
+function serve(cluster: RunningCluster, control: TimedFaults['control'], stopSignal: AbortSignal, route = '/agent'): Promise<boolean> {
+  const { consoleUrl, token } = cluster.console;
+  const socket = new WebSocket(`${consoleUrl.replace(/^http/, 'ws')}${route}`, {
+    headers: { authorization: `Bearer ${token}` },
+    perMessageDeflate: false,
+  });
+  const close = (): void => socket.close(goingAwayCode);
+  stopSignal.addEventListener('abort', close, { once: true });
+  let wasConnected = false;
+  socket.on('open', () => {
+    wasConnected = true;
+    console.log(`the console can now ${processCommands.join(', ')} the containers of the ${cluster.name}; press Ctrl-C to stop`);
+  });
+  socket.on('message', async (data) => {
+    const { id, verb: command, node, lasts: duration } = JSON.parse(String(data)) as ActMessage;
+    const result = await control(command, node, duration as Parameters<TimedFaults['control']>[2]).catch((error: Error) => ({
+      ok: false,
+      error: error.message,
+    }));
+    console.log(`${command} ${node}: ${result.ok ? 'done' : result.error}`);
+    socket.send(JSON.stringify({ type: 'acted', id, ...result } satisfies ActedMessage), () => undefined);
+  });
+  return new Promise((resolve, reject) => {
+    socket.once('unexpected-response', (_, { statusCode }) => {
+      // A console of version 0.1.0 has only the route /hands.
+      if (statusCode === 404 && route === '/agent') resolve(serve(cluster, control, stopSignal, '/hands'));
+      else reject(new Failure(`the console refused the agent (status ${statusCode})`));
+      socket.terminate();
+    });
+    socket.on('error', () => undefined);
+    socket.once('close', (code, reason) => {
+      stopSignal.removeEventListener('abort', close);
+      if (wasConnected && code === goingAwayCode && String(reason).startsWith('another')) reject(new Failure('another agent replaced this one'));
+      else resolve(wasConnected);
+    });
+  });
+}
+
+const sleep = (ms: number, stopSignal: AbortSignal): Promise<void> =>
+  new Promise((resolve) => {
+    const timer = setTimeout(resolve, ms);
+    stopSignal.addEventListener('abort', () => resolve(clearTimeout(timer)), { once: true });
+  });

@@ -1,0 +1,112 @@
+/** Commands for faults that a running node applies to itself: faults of its clock, of the time that it reports, and of its CPU time. */
+import type { Command } from 'commander';
+import { describeNodeFault } from '../../../../shared/faults/descriptions.ts';
+import type { NodeFault } from '../../../../shared/faults/types.ts';
+import { optionsOf, parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
+import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
+import { usageFailure } from '../../failure.ts';
+import { addLiveOptions, type CommandOutput, executeCommand, type LiveFlags, requireNodeView, runOnCluster } from '../live.ts';
+
+interface CommandHelp {
+  readonly description: string;
+  /** The arguments after the node, in Commander's syntax. */
+  readonly args: string;
+  readonly examples: readonly string[];
+}
+
+const nodeFaultCommands: Readonly<Record<string, CommandHelp>> = {
+  step: {
+    description: "make a node's raw clock jump by this amount",
+    args: '<duration>',
+    examples: ['step kmc 500ms', 'step 3 -2s', 'step master 20ms'],
+  },
+  strobe: {
+    description: "make a node's raw clock jump forwards and back, twice a second",
+    args: '<duration> [for]',
+    examples: ['strobe kmc 50ms', 'strobe 3 200ms 30s', 'steady kmc'],
+  },
+  drift: {
+    description: "set the drift rate of a node's raw clock",
+    args: '<rate>',
+    examples: ['drift kmc 200ppm', 'drift 3 -50ppm', 'drift mit 1200ppm'],
+  },
+  wander: {
+    description: "make a node's clock rate follow a random walk, with one step of this standard deviation per second",
+    args: '<rate> [for]',
+    examples: ['wander kmc 5ppm', 'wander 3 20ppm 1min', 'steady kmc'],
+  },
+  sine: {
+    description: "vary a node's clock rate as a sine wave, as temperature cycles do",
+    args: '<rate> [period] [for]',
+    examples: ['sine kmc 50ppm', 'sine 3 100ppm 1min', 'steady kmc'],
+  },
+  leap: {
+    description: 'insert a leap second: the raw clock of a node repeats one second',
+    args: '',
+    examples: ['leap kmc', 'leap 3', 'leap master'],
+  },
+  flip: {
+    description: "flip one bit of a raw clock's microsecond count; bit 17 causes a jump of 131 ms",
+    args: '<bit>',
+    examples: ['flip kmc 17', 'flip 3 10', 'flip master 20'],
+  },
+  steady: {
+    description: 'end wander, sine and strobe, so that the clock runs at a steady rate again',
+    args: '',
+    examples: ['steady kmc', 'steady 3', 'steady mit'],
+  },
+  freeze: { description: "freeze a node's raw clock", args: '[for]', examples: ['freeze kmc', 'freeze 3 10s', 'thaw kmc'] },
+  thaw: { description: 'let a frozen clock run again', args: '', examples: ['thaw kmc', 'thaw 3', 'thaw mit'] },
+  lie: {
+    description: 'make a node add this offset to the time that it reports, to all nodes or only to those named; 0ms ends the fault',
+    args: '<duration> [listeners...]',
+    examples: ['lie kmc 500ms', 'lie kmc 500ms mobile laptop', 'lie kmc 0ms'],
+  },
+  stall: { description: "block a node's event loop for this long", args: '<time>', examples: ['stall kmc 3s', 'stall 3 500ms'] },
+  slow: {
+    description: 'slow a node down by this factor; 1 is normal speed',
+    args: '<factor> [for]',
+    examples: ['slow kmc 4', 'slow 3 10 30s', 'slow kmc 1'],
+  },
+  crash: {
+    description: 'make a node exit immediately by itself; works in every runtime',
+    args: '',
+    examples: ['crash kmc', 'crash 3', 'restart kmc'],
+  },
+};
+
+export function registerNodeFaults(program: Command): void {
+  for (const [commandName, { description, args, examples }] of Object.entries(nodeFaultCommands)) {
+    const command = program
+      .command(`${commandName} <node> ${args}`.trim())
+      .description(description)
+      .addHelpText('before', `\nExamples:\n${examples.map((e) => `  npx lockstep ${e}`).join('\n')}\n`)
+      // Commander would treat a negative value as an option.
+      .allowUnknownOption();
+    if (optionsOf(commandName).includes('for')) command.option('--for <time>', 'how long, up to ten minutes, such as 30s');
+    addLiveOptions(command).action(async (node: string) => {
+      const values = command.args.slice(1);
+      const unknown = values.find((value) => /^-\D/.test(value));
+      if (unknown !== undefined) command.error(`error: unknown option '${unknown}'`);
+      const flags = command.opts<LiveFlags & { readonly for?: string }>();
+      await runOnCluster(flags, ({ console }) => injectNodeFault(console, commandName, node, values, flags.for));
+    });
+  }
+}
+
+async function injectNodeFault(
+  console: ConsoleEndpoint,
+  commandName: string,
+  nameOrId: string,
+  values: readonly string[],
+  time: string | undefined,
+): Promise<CommandOutput> {
+  const state = await fetchState(console);
+  const { name } = requireNodeView(state, nameOrId);
+  const args = time === undefined ? values : [...values, `--for=${time}`];
+  const parsed = parseClusterCommand([commandName, name, ...args], { nodes: state.nodes, seed: 0 });
+  if (!parsed.ok) throw usageFailure(parsed.error);
+  await executeCommand(console, commandName, [name, ...args]);
+  const summary = commandName === 'crash' ? 'crashes' : describeNodeFault(parsed.command as NodeFault<string>);
+  return { fields: { verb: commandName, node: name, args }, text: `${name}: ${summary}` };
+}

@@ -1,0 +1,72 @@
+/**
+ * The launcher's control server. It accepts commands to kill, pause and restart processes, even if the console is the target or is down. Every
+ * request needs the operator token.
+ */
+import type { Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { json } from 'node:stream/consumers';
+import { isFaultDuration } from '../../../shared/faults/link-fault-text.ts';
+import type { Duration } from '../../../shared/time.ts';
+import { markAuthenticated, openPort } from '../../common/net/port.ts';
+import { type ProcessCommandName, processCommands, type Result } from '../../console/control/process-control.ts';
+import { type Access, bearerTokenOf, isAllowedHost, loopbackHosts, mayCommand } from '../../console/server/access.ts';
+import { loopback } from './ports.ts';
+
+export interface LauncherRequest {
+  readonly verb: ProcessCommandName;
+  readonly node: string;
+  /** The launcher undoes the fault after this time. */
+  readonly lasts?: Duration | undefined;
+  /** With `restart` or `resume`: ends a timed fault, unless another lasts beyond this wall-clock time in milliseconds. */
+  readonly deadline?: number;
+}
+
+export interface ControlServer {
+  readonly url: string;
+  close(): void;
+}
+
+/** The limit on unauthenticated connections. Each command sends one request and disconnects. */
+const maxUnauthenticated = 64;
+
+/** Listens on a free port of loopback. */
+export async function openControlServer(operatorToken: string, handleRequest: (request: LauncherRequest) => Promise<Result>): Promise<ControlServer> {
+  const access: Access = { hosts: new Set(loopbackHosts), origins: new Set(), basePath: '', operatorToken, viewerToken: undefined };
+  const { server, closeConnections: cutOff } = openPort((request, response) => {
+    const respond = (status: number, result: Result): void =>
+      void response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(result));
+    if (!isAllowedHost(access, request.headers) || !mayCommand(access, bearerTokenOf(request.headers)))
+      return respond(401, { ok: false, error: 'this request needs the operator token' });
+    markAuthenticated(request.socket);
+    // On a busy machine a node may take a minute to start.
+    response.setTimeout(0);
+    json(request)
+      .then((body) => (isLauncherRequest(body) ? handleRequest(body) : { ok: false, error: 'this is not a valid request' }))
+      .then((result) => respond(200, result))
+      .catch(() => respond(400, { ok: false, error: 'this is not a valid request' }));
+  }, maxUnauthenticated);
+  await listen(server);
+  return {
+    url: `http://${loopback}:${(server.address() as AddressInfo).port}`,
+    close: () => {
+      server.close();
+      cutOff();
+    },
+  };
+}
+
+const listen = (server: Server): Promise<void> =>
+  new Promise((resolve, reject) => {
+    server.once('error', reject);
+    server.listen(0, loopback, resolve);
+  });
+
+const isLauncherRequest = (body: unknown): body is LauncherRequest =>
+  typeof body === 'object' &&
+  body !== null &&
+  'verb' in body &&
+  'node' in body &&
+  typeof body.node === 'string' &&
+  (!('lasts' in body) || (typeof body.lasts === 'number' && isFaultDuration(body.lasts as Duration))) &&
+  (!('deadline' in body) || typeof body.deadline === 'number') &&
+  processCommands.includes(body.verb as ProcessCommandName);

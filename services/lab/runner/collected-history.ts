@@ -1,0 +1,27 @@
+/** Prepares the events that a console has collected for the checkers. */
+import type { Switch } from '../../../shared/formats/run-record.ts';
+import { type HistoryEvent, isNote } from '../../../shared/history.ts';
+import { addStarts, addStops, firstEvents } from '../../../shared/replay/inferred-events.ts';
+import { summariseHistory } from '../../console/monitor/history-summary.ts';
+import type { NodeView } from '../../console/protocol/live-frames.ts';
+
+/** Returns the events ordered by true time, without the console's notes. `killed` are the nodes that are down at the end. */
+export function prepareHistory(collected: readonly HistoryEvent[], killed: ReadonlySet<number>): readonly HistoryEvent[] {
+  const ordered = collected.filter(({ kind }) => !isNote(kind)).toSorted((a, b) => a.trueUs - b.trueUs);
+  return addStops(ordered, killed);
+}
+
+/**
+ * The console retains only the newest part of a long history, and that part begins at a different time for each node. This returns the span that is
+ * complete for every node, preceded by the state of the cluster at its start. A history that contains every node's start is returned whole.
+ */
+export function commonSpan(
+  history: readonly HistoryEvent[],
+  nodes: readonly Pick<NodeView, 'id' | 'name' | 'role'>[],
+  switches: readonly Switch[] = [],
+): readonly HistoryEvent[] {
+  const first = [...firstEvents(history).values()];
+  const since = Math.max(0, ...first.map(({ kind, trueUs }) => (kind === 'node.started' ? 0 : trueUs)));
+  const before = history.filter(({ trueUs }) => trueUs < since);
+  return addStarts([...summariseHistory(before, since), ...history.slice(before.length)], nodes, switches);
+}

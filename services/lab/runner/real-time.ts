@@ -1,0 +1,136 @@
+/**
+ * Runs a scenario in a real runtime: starts its nodes as processes or containers, executes the timeline from outside, and returns the history that
+ * the console collected.
+ *
+ * A simulated cluster starts instantly, but a real one takes a varying number of seconds. So the scenario begins at an instant when all nodes are up,
+ * and timeline entries are scheduled from then on the host's monotonic clock.
+ */
+
+import { maxDelayOf } from '../../../shared/faults/delay.ts';
+import { type HistoryEvent, isMessageEvent } from '../../../shared/history.ts';
+import { partOf } from '../../../shared/node/routing.ts';
+import type { Run, Scenario, TimelineEntry } from '../../../shared/scenario/scenario.ts';
+import { commandOf } from '../../../shared/scenario/text.ts';
+import { type Duration, later, longest, milliseconds, seconds, sum, type TrueTime } from '../../../shared/time.ts';
+import { trueNow, wallNow } from '../../common/clock.ts';
+import { type ConsoleEndpoint, fetchHistory, fetchState } from '../client/console-client.ts';
+import { waitForResult } from '../client/wait.ts';
+import { cannotStart, Failure } from '../failure.ts';
+import { prepareHistory } from './collected-history.ts';
+import { simulatorOnlySettings } from './environment.ts';
+import { type RealRuntime, startRealCluster } from './runtimes.ts';
+import { executeTimeline } from './timeline.ts';
+
+const startTimeoutMs = 60_000;
+/**
+ * The cluster is stable if no suspicion changed and no message was slow for `stableUs`. A message is slow if it took longer than both
+ * `slowUs` and twice the slowest link's delay.
+ */
+const slowUs = 50_000;
+const stableUs = 1_000_000;
+const stableWithinMs = 20_000;
+/** How long the first clock correction waits for all nodes to start. If a wait was too short, the run is repeated with the next one. */
+const startUpWaits: Readonly<Record<RealRuntime, readonly Duration[]>> = {
+  processes: [seconds(4), seconds(12), seconds(30)],
+  docker: [seconds(12), seconds(30), seconds(50)],
+};
+/** The time from a node's start to its first clock correction in the simulator. */
+const defaultSettle = milliseconds(500);
+/** The delay that the timers of an idle machine occasionally add. */
+const minJitter = milliseconds(2);
+
+/** Runs the scenario in real time, and returns when its span has passed and the cluster has stopped. */
+export async function runInRealTime(scenario: Scenario, on: RealRuntime, seed: number): Promise<Run> {
+  const unsupported = simulatorOnlySettings(scenario);
+  if (unsupported.length > 0)
+    throw cannotStart(`${scenario.name} uses settings that only the simulator supports (${unsupported.join(', ')}): run it --on simulator`);
+  for (const startUpWait of startUpWaits[on]) {
+    const run = await attemptRun(scenario, on, seed, scenario.election === undefined ? startUpWait : milliseconds(0));
+    if (run !== undefined) return run;
+  }
+  throw new Failure(`not every node of ${scenario.name} started in time: this machine is too busy`);
+}
+
+/** Returns `undefined` if clock corrections began before all nodes were up. */
+async function attemptRun(scenario: Scenario, on: RealRuntime, seed: number, startUpWait: Duration): Promise<Run | undefined> {
+  const cluster = await startRealCluster(scenario, on, seed, sum(defaultSettle, startUpWait));
+  try {
+    await waitUntilAllUp(cluster.console);
+    const hasElections = scenario.election !== undefined;
+    const from = hasElections
+      ? await waitUntilAllTrusted(scenario, cluster.console)
+      : later(await fetchLeaderStart(scenario, cluster.console), startUpWait);
+    if (!hasElections && trueNow() > from) return undefined;
+    const onStep = (entry: TimelineEntry, error: string | undefined): void => {
+      // A switch or a scramble that the cluster declines is a result of the run, as in the simulator.
+      if (error === undefined || entry.verb === 'switch' || entry.verb === 'scramble') return;
+      const { verb, args } = commandOf(entry);
+      throw new Failure(`${[verb, ...args].join(' ')}: ${error}`);
+    };
+    const down = await executeTimeline({ ...scenario, from, onStep }, cluster);
+    const killed = new Set(scenario.nodes.flatMap(({ id, name }) => (down.has(name) ? [id] : [])));
+    const collected = prepareHistory(await fetchHistory(cluster.console), killed);
+    const history = hasElections ? collected.filter((event) => event.trueUs > from || !isStartUpNoise(event)) : collected;
+    return { scenario, history, from, epoch: wallNow() - trueNow(), jitter: jitterOf(scenario, history, from) };
+  } finally {
+    await cluster.stop();
+  }
+}
+
+const slowestLink = ({ delay, links = [] }: Scenario): Duration =>
+  longest(maxDelayOf(delay), ...links.flatMap((entry) => (entry.verb === 'delay' ? [maxDelayOf(entry.delay)] : [])));
+
+/** Returns the most by which a message exceeded the configured maximum delay. A busy machine adds to all delays, and only the oracle sees that. */
+function jitterOf(scenario: Scenario, history: readonly HistoryEvent[], from: TrueTime): Duration {
+  const maxDelay = slowestLink(scenario);
+  const excesses = history.flatMap((e) => (e.kind === 'message.received' && e.trueUs > from ? [e.delayUs - maxDelay] : []));
+  return excesses.reduce<number>((max, excess) => Math.max(max, excess), minJitter) as Duration;
+}
+
+/** Waits until the console reports every node as up. */
+const waitUntilAllUp = (endpoint: ConsoleEndpoint): Promise<true> =>
+  waitForResult(
+    startTimeoutMs,
+    'not every node came up',
+    async () => (await fetchState(endpoint).catch(() => undefined))?.nodes.every((n) => n.up) === true,
+  );
+
+/** Returns the start time of the highest member, which leads from then on. */
+async function fetchLeaderStart({ nodes }: Scenario, endpoint: ConsoleEndpoint): Promise<TrueTime> {
+  const leader = Math.max(...nodes.flatMap(({ id, role }) => (role === 'member' ? [id] : [])));
+  const event = (await fetchHistory(endpoint)).find(({ kind, node }) => kind === 'node.started' && node === leader);
+  if (event === undefined) throw new Failure(`node ${leader} did not report its start`);
+  return event.trueUs;
+}
+
+/**
+ * Waits until every member trusts every other, because a message to a node that is not yet reachable would count as unanswered. Also waits, for at
+ * most `stableWithinMs`, until the start-up load has passed. Returns the time at which the cluster was ready.
+ */
+async function waitUntilAllTrusted(scenario: Scenario, endpoint: ConsoleEndpoint): Promise<TrueTime> {
+  const slowFrom = Math.max(slowUs, 2 * slowestLink(scenario));
+  const members = scenario.nodes.filter(({ role }) => role === 'member').length;
+  const deadline = performance.now() + stableWithinMs;
+  let readyAt = 0 as TrueTime;
+  await waitForResult(startTimeoutMs, 'not every member received a heartbeat from every other', async () => {
+    const latestByPair = new Map<string, HistoryEvent>();
+    const history = await fetchHistory(endpoint);
+    for (const e of history) if (e.kind === 'heartbeat.trusted' || e.kind === 'heartbeat.suspected') latestByPair.set(`${e.node} ${e.peer}`, e);
+    const lastSlowUs = history.findLast((e) => e.kind === 'message.received' && e.delayUs > slowFrom)?.trueUs ?? 0;
+    const lastUnstableUs = Math.max(lastSlowUs, ...[...latestByPair.values()].map(({ trueUs }) => trueUs));
+    readyAt = history.reduce((latest, { trueUs }) => Math.max(latest, trueUs), 0) as TrueTime;
+    const allTrusted = [...latestByPair.values()].filter(({ kind }) => kind === 'heartbeat.trusted').length === members * (members - 1);
+    return allTrusted && (readyAt - lastUnstableUs > stableUs || performance.now() > deadline);
+  });
+  return readyAt;
+}
+
+/**
+ * Processes that start together are slow and miss each other's messages at first. That breaks no assumption of the scenario, which begins later.
+ * Trust events and lock messages are kept, because the checkers need them from the start.
+ */
+function isStartUpNoise(event: HistoryEvent): boolean {
+  if (event.kind === 'heartbeat.suspected' || event.kind === 'heartbeat.stalled') return true;
+  const isLockMessage = 'message' in event && typeof event.message === 'object' && partOf(event.message.kind) === 'mutex';
+  return isMessageEvent(event.kind) && !isLockMessage;
+}

@@ -1,0 +1,80 @@
+/** Starts a scenario's cluster in a real runtime: as processes on loopback, or in containers. */
+import { randomBytes } from 'node:crypto';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Scenario } from '../../../shared/scenario/scenario.ts';
+import type { Duration } from '../../../shared/time.ts';
+import type { ProcessCommandName, Result } from '../../console/control/process-control.ts';
+import type { ConsoleEndpoint } from '../client/console-client.ts';
+import { controlContainer, listContainers } from '../client/containers.ts';
+import { composeProject } from '../client/docker.ts';
+import { cannotStart } from '../failure.ts';
+import type { LabNode } from '../launcher/cluster.ts';
+import { launch } from '../launcher/launcher.ts';
+import { findFreePort, loopback } from '../launcher/ports.ts';
+import { nodesEnvironment, sharedEnvironment } from './environment.ts';
+
+export type RealRuntime = 'processes' | 'docker';
+
+export interface RealCluster {
+  readonly console: ConsoleEndpoint;
+  control(command: ProcessCommandName, node: string): Promise<Result>;
+  stop(): Promise<void>;
+}
+
+/** Starts the scenario's cluster. Each clock is first corrected `settle` after its node starts. */
+export const startRealCluster = (scenario: Scenario, on: RealRuntime, seed: number, settle: Duration): Promise<RealCluster> =>
+  on === 'processes' ? startAsProcesses(scenario, seed, settle) : startAsContainers(scenario, seed, settle);
+
+const labNodes = ({ nodes }: Scenario): readonly LabNode[] =>
+  nodes.map(({ id, name, role, offset, drift }) => ({ id, name, role, offsetMs: offset / 1_000, driftPpm: drift }));
+
+async function startAsProcesses(scenario: Scenario, seed: number, settle: Duration): Promise<RealCluster> {
+  const launcher = await launch({ nodes: labNodes(scenario), env: nodesEnvironment(scenario, seed, settle), ports: { base: 0, console: 0 } });
+  return {
+    console: { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token },
+    control: (command, node) => launcher.control(command, node),
+    stop: () => launcher.stop(),
+  };
+}
+
+/** Compose service names are in lower case, but a scenario may write KMC. */
+const serviceOf = (node: string): string => node.toLowerCase();
+
+/** Uses the project's Compose file, with a separate project name and the scenario's settings. */
+async function startAsContainers(scenario: Scenario, seed: number, settle: Duration): Promise<RealCluster> {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-scenario-'));
+  const override = join(folder, 'override.json');
+  const token = randomBytes(16).toString('hex');
+  const port = await findFreePort();
+  const cluster = scenario.nodes.map(({ id, name, role }) => `${id}=${name}:${role}@${serviceOf(name)}:4100`).join(',');
+  const nodeServices = labNodes(scenario).map(({ name, offsetMs, driftPpm }) => {
+    const environment = { CLUSTER: cluster, ...nodesEnvironment(scenario, seed, settle), OFFSET_MS: `${offsetMs}`, DRIFT_PPM: `${driftPpm}` };
+    return [serviceOf(name), { environment }] as const;
+  });
+  const console = { environment: { CLUSTER: cluster, ...sharedEnvironment(scenario), OPERATOR_TOKEN: token } };
+  writeFileSync(override, JSON.stringify({ services: { ...Object.fromEntries(nodeServices), console } }));
+  const project = `lockstep-${scenario.name.toLowerCase()}`;
+  const compose = composeProject(project, override, { CONSOLE_PORT: `${port}`, WAIT_FOR_PROMETHEUS: 'off' });
+  const cleanUp = (): void => {
+    compose('down', '--volumes');
+    rmSync(folder, { recursive: true, force: true });
+  };
+  process.once('exit', cleanUp);
+  const stop = async (): Promise<void> => {
+    process.off('exit', cleanUp);
+    cleanUp();
+  };
+  const { ok, error } = compose('up', '--detach', '--build', 'console', ...scenario.nodes.map(({ name }) => serviceOf(name)));
+  if (!ok) {
+    await stop();
+    throw cannotStart(`docker compose up failed: ${error ?? 'no reason given'}`);
+  }
+  const nodes = listContainers().filter((container) => container.project === project);
+  const control = async (command: ProcessCommandName, name: string): Promise<Result> => {
+    const node = nodes.find(({ service }) => service === serviceOf(name));
+    return node === undefined ? { ok: false, error: `there is no container for ${name}` } : controlContainer(node, command);
+  };
+  return { console: { consoleUrl: `http://${loopback}:${port}`, token }, control, stop };
+}

@@ -1,0 +1,44 @@
+/**
+ * Lets a node pause, kill or restart its own process on the operator's command. No other program can, because no container has access to the
+ * container engine.
+ *
+ * A stopped process cannot resume itself, so a separate shell does it. The file `paused` holds the id of the `sleep` process that the shell waits
+ * for. Killing that process ends the pause. Each pause has its own `sleep`, so the end of an earlier pause never shortens a later one.
+ */
+import { spawn } from 'node:child_process';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { maxFaultDuration } from '../../../shared/faults/types.ts';
+import type { Duration } from '../../../shared/time.ts';
+import type { LocalProcessFault } from '../../common/control/commands.ts';
+import { describeFileError } from '../../common/files.ts';
+import { writeKillMarker } from './kill-marker.ts';
+
+/** The action to run after the response has been sent to the operator, or the reason why the fault cannot be injected. */
+export type PreparedFault = { readonly ok: true; readonly afterwards: () => void } | { readonly ok: false; readonly error: string };
+
+const pauseScript = `kill -STOP "$1"; sleep "$2" & echo $! >"$3"; wait; kill -CONT "$1"; rm -f "$3"`;
+
+export function prepareProcessFault({ action: fault, duration }: LocalProcessFault, stateDir: string): PreparedFault {
+  // The kernel ignores SIGSTOP and SIGKILL that are sent to a container's first process from inside the container.
+  if (process.pid === 1) return { ok: false, error: 'this node is the first process of its container, which cannot stop itself: set init: true' };
+  if (process.platform === 'win32') return { ok: false, error: 'Windows does not support signals' };
+  if (fault === 'pause') {
+    if (duration === undefined) return { ok: false, error: 'a paused container cannot receive resume: give a duration, such as pause kmc 5s' };
+    return { ok: true, afterwards: () => pauseProcess(duration) };
+  }
+  if (fault === 'kill') {
+    try {
+      writeKillMarker(stateDir, duration ?? maxFaultDuration);
+    } catch (error) {
+      return { ok: false, error: `STATE_DIR=${stateDir} ${describeFileError(error)}` };
+    }
+  }
+  // SIGKILL runs no handler, so the node sends no goodbye, as in a real crash.
+  return { ok: true, afterwards: () => process.kill(process.pid, 'SIGKILL') };
+}
+
+function pauseProcess(duration: Duration): void {
+  const args = ['-c', pauseScript, 'pause', `${process.pid}`, `${duration / 1e6}`, join(tmpdir(), 'paused')];
+  spawn('/bin/sh', args, { detached: true, stdio: 'ignore' }).once('error', () => undefined);
+}

@@ -1,0 +1,153 @@
+/**
+ * Explains an event: the rule of the algorithm that the node followed, the message that triggered it, and the paper that describes the rule.
+ *
+ * A step takes no time, so a message triggered the event if it arrived at the same instant. Otherwise the trigger was a timer, a command or the
+ * failure detector. Every event kind has an entry here; `null` means that it needs no explanation.
+ */
+
+import type { ConsoleEvent, SetupView } from '../../console/protocol/live-frames.ts';
+import type { Message } from '../history/messages.ts';
+import { findAlgorithm } from '../text/algorithms.ts';
+import { withNames } from '../text/event-sentences.ts';
+import { formatSigned, formatTimeSpan } from '../text/format.ts';
+
+export interface EventContext {
+  readonly nameOf: (id: unknown) => string;
+  /** The message that arrived at the instant of the event. */
+  readonly cause: Message | undefined;
+  readonly setup: SetupView | null;
+}
+
+type Reason = (event: ConsoleEvent, nameOf: EventContext['nameOf']) => string;
+
+const withoutHyphens = (value: unknown): string => (typeof value === 'string' ? value.replaceAll(/(?<=[a-z])-(?=[a-z])/g, ' ') : '');
+/** Formats a reason that the node itself recorded as a sentence. */
+const toSentence = (value: unknown): string => `${withoutHyphens(value).charAt(0).toUpperCase()}${withoutHyphens(value).slice(1)}.`;
+const toNumber = (value: unknown): number | null => (typeof value === 'number' ? value : null);
+const formatNames = (ids: unknown, nameOf: EventContext['nameOf']): string => (Array.isArray(ids) ? ids.map(nameOf).join(', ') : '');
+const fixed =
+  (text: string): Reason =>
+  () =>
+    text;
+
+export const reasons: Readonly<Record<string, Reason | null>> = {
+  'node.started': fixed('A node starts as a new incarnation. It knows only what an earlier incarnation wrote to disk.'),
+  'node.stopped': (e) =>
+    e.how === 'left'
+      ? 'The node was asked to stop, and notified its peers.'
+      : 'A crashed node sends nothing. This is the time of its last known event.',
+  'node.silent': fixed('The node’s connection closed, or it sent nothing for 1.5 seconds. A killed node cannot report its own end.'),
+  'node.heard': fixed('The node reports again after a pause, a lost connection to the console, or a restart.'),
+  'node.ignored': (e) =>
+    `${e.message} belongs to an algorithm that this node does not run now. Every message carries the number of the switch that started its algorithm.`,
+  'node.switched': fixed(
+    'The leader asked all nodes to switch algorithms. If there are two switches, the later one replaces the earlier one completely.',
+  ),
+  'node.opened': fixed('All nodes have left the old lock. With two locks at once, two nodes could be in the critical section.'),
+  'node.unswitched': (e) => `The node did not switch algorithms: ${withoutHyphens(e.why)}.`,
+  'node.lies': fixed('An operator injected this fault. Agreement among several clocks protects against a node that reports a false time.'),
+  'link.shaped': fixed('An operator changed the node’s links. Each node applies link faults to the messages that it sends.'),
+  'command.result': fixed('An operator sent this command.'),
+  'clock.line': null,
+  'clock.fault': fixed('An operator changed the node’s oscillator. The node itself does not know this.'),
+  'clock.fitted': fixed('The node fitted a line to its readings of the leader’s clock, so it follows that clock’s rate as well as its time.'),
+  'clock.status': (e) => toSentence(e.why),
+  'transaction.stamped': fixed('The timestamp is the latest possible current time, given the clock’s error bound.'),
+  'transaction.committed': fixed('Commit wait: the node waited until its timestamp was certainly in the past on every clock.'),
+  'message.sent': null,
+  'message.received': null,
+  'message.dropped': (e) => (e.why === 'cut' ? 'The link is cut.' : 'The link loses a fraction of its messages.'),
+  'message.unanswered': (e, nameOf) => `${nameOf(e.to)} has no open connection: it is down or still starting.`,
+  'cristian.sampled': fixed(
+    'The server read its clock between the request and the reply. Half the round-trip time is the best estimate of the delay.',
+  ),
+  'cristian.read': (e) =>
+    `The node combined ${e.samples} replies into one reading that fits them all. Its error is at most ${formatTimeSpan(toNumber(e.error))}.`,
+  'cristian.compared': fixed('For comparison, the node estimates the offset from one reply, from the fastest reply, and from all replies.'),
+  'cristian.failed': (e) => `The node could not read the remote clock: ${withoutHyphens(e.reason)}.`,
+  'cristian.ignored': (e) => `The node ignored a reply (${withoutHyphens(e.reason)}). A late or unrequested reply would give a wrong time.`,
+  'cristian.disproved': fixed('A reply arrived faster than the assumed minimum delay allows, so that assumption is false.'),
+  'berkeley.round-started': fixed('In each round, the leader polls the clock of every member.'),
+  'berkeley.sampled': (e) =>
+    `The round trip took ${formatTimeSpan(toNumber(e.roundTrip))}. A member’s fastest reply gives the most accurate reading.`,
+  'berkeley.round-finished': (e) => `A majority of ${e.agreeing} clocks agree. The leader averages them and sends each member its adjustment.`,
+  'berkeley.round-refused': (e) => `An average needs a majority of clocks that agree: ${withoutHyphens(e.reason)}.`,
+  'berkeley.adjusted': (e) =>
+    e.how === 'step'
+      ? `A correction of ${formatSigned(toNumber(e.by))} is too large to slew, so the node stepped its clock.`
+      : `The clock slews: it runs slightly fast or slow until it has moved by ${formatSigned(toNumber(e.by))}, so it never goes backwards.`,
+  'berkeley.ignored': (e) => `The node ignored an adjustment (${withoutHyphens(e.reason)}).`,
+  'berkeley.excluded': (e) =>
+    e.why === 'frozen'
+      ? 'The member’s clock showed the same time again.'
+      : 'The member’s clock was too far from the others in three rounds in a row.',
+  'berkeley.readmitted': fixed('The member’s clock is close to the others again.'),
+  'marzullo.sampled': fixed('Each reply gives an interval that contains the true time, if the server is correct.'),
+  'marzullo.selected': (e, nameOf) => {
+    const falsetickers = formatNames(e.falsetickers, nameOf);
+    return `The node chose the interval on which most servers agree${falsetickers === '' ? '' : `, which excludes ${falsetickers}`}.`;
+  },
+  'marzullo.refused': (e) => `No majority of servers agrees: ${withoutHyphens(e.reason)}.`,
+  'marzullo.ignored': (e) => `The node ignored a reply (${withoutHyphens(e.reason)}).`,
+  'heartbeat.trusted': (e, nameOf) => `A heartbeat from ${nameOf(e.peer)} arrived.`,
+  'heartbeat.suspected': (e, nameOf) =>
+    e.why === 'unreachable'
+      ? `The connection to ${nameOf(e.peer)} closed, and could not be opened again.`
+      : `${nameOf(e.peer)} was silent for ${formatTimeSpan(toNumber(e.silent))}, longer than its heartbeats usually take.`,
+  'heartbeat.stalled': fixed('The node’s timers fired late: the process was paused, or its machine was busy.'),
+  'election.started': fixed('A node starts an election when it knows no running leader, on a command, or on another node’s election message.'),
+  'election.elected': (e, nameOf) =>
+    e.leader === e.node
+      ? 'No other participant beat this node, so it won and announces that it is the leader.'
+      : `${nameOf(e.leader)} announced that it is the leader, in the newest term that this node knows.`,
+  'election.forgotten': fixed('No member knows that term any more: all of them have restarted.'),
+  'election.stepped-down': (e) => toSentence(e.why),
+  'election.stale': fixed('A node ignores messages from a term older than the newest one that it has accepted.'),
+  'election.skipped': (e, nameOf) => `${nameOf(e.past)} is unreachable, so the ring skips it.`,
+  'election.orphan': fixed('The node that started this message is gone, so the message would go round the ring for ever.'),
+  'election.granted': fixed('The node has not voted for another candidate whose lease is still valid.'),
+  'election.refused': (e) => toSentence(e.why),
+  'election.lease': fixed('A majority granted the node a lease: it may be the leader until the lease expires.'),
+  'mutex.requested': fixed('The node wants to write to the ledger, so it requests the critical section.'),
+  'mutex.entered': (e) => `After ${formatTimeSpan(toNumber(e.waited))} the node had every permission that it needed.`,
+  'mutex.exited': (e) => `The node was in the critical section for ${formatTimeSpan(toNumber(e.held))}. Now the next node can enter.`,
+  'mutex.blocked': (e, nameOf) =>
+    formatNames(e.on, nameOf) === ''
+      ? 'All nodes whose permission it needs are up again.'
+      : `The node needs permission from ${formatNames(e.on, nameOf)}, and no other node can give it.`,
+  'mutex.skipped': (e, nameOf) => `${nameOf(e.past)} is suspected to have crashed, so its permission is not needed.`,
+  'mutex.lapsed': fixed('The node’s lease expired in the critical section. Now only fencing at the ledger can stop its write.'),
+  'mutex.reclaimed': (e, nameOf) =>
+    e.why === 'crashed' ? `${nameOf(e.from)} held the lock and is suspected to have crashed.` : `The lease of ${nameOf(e.from)} has expired.`,
+  'mutex.regenerated': fixed('No node that replied had the token, so the token was lost in a crash.'),
+  'mutex.refused': (e) => `The node ignored a lock message (${withoutHyphens(e.why)}).`,
+  'mutex.recovered': fixed('A node restarted or missed a message, so the message was resent.'),
+  'mutex.written': fixed('The ledger accepted the write.'),
+  'mutex.fenced': fixed('The ledger has seen a newer fencing token: another node has entered in the meantime.'),
+  'mutex.unwritten': fixed('The ledger did not answer in time.'),
+  'ledger.recovered': fixed('The ledger restored its state from disk.'),
+  'ledger.accepted': (e) =>
+    e.stale === true
+      ? 'Fencing is off, so the ledger also accepts older tokens.'
+      : 'The fencing token is not older than the newest one that the ledger has seen.',
+  'ledger.refused': fixed('The fencing token is older than one that the ledger has already seen.'),
+};
+
+/** The sources for the components that are not in the algorithm catalogue. */
+const papers: Readonly<Record<string, string>> = {
+  heartbeat: 'Chandra and Toueg 1996',
+  transaction: 'Corbett et al. 2012',
+  ledger: 'Kleppmann 2016',
+};
+
+/** Returns the explanation in a few sentences, or `undefined` if the event has none. */
+export function explainEvent(event: ConsoleEvent, { nameOf, cause, setup }: EventContext): string | undefined {
+  const reason = Object.hasOwn(reasons, event.kind) ? reasons[event.kind]?.(event, nameOf) : undefined;
+  if (reason === undefined) return undefined;
+  const trigger =
+    cause === undefined ? '' : ` ${nameOf(cause.from)}’s ${cause.kind} had just arrived, with a delay of ${formatTimeSpan(cause.delayUs)}.`;
+  const [part = ''] = event.kind.split('.');
+  const name = part === 'election' || part === 'mutex' ? setup?.[part] : part;
+  const paper = findAlgorithm(name)?.paper ?? papers[part];
+  return `${withNames(reason, nameOf)}${trigger}${paper === undefined ? '' : ` ${paper}.`}`;
+}

@@ -1,0 +1,105 @@
+/** The result of a simulated run: its verdicts, whether it matches the shared run, and a button to share it. */
+import { useSignal } from '@preact/signals';
+import { recording, runProgress } from '../../playback/run-progress.ts';
+import { comparisons } from '../../simulation/experiment/presets.ts';
+import { encodeSharedRun, maxUrlLength, provenanceOf, writeSavedRun } from '../../simulation/experiment/shared-run.ts';
+import { comparison, experiment, openRun, runResult } from '../../simulation/source.ts';
+import { currentUrlState, runText } from '../../state/model.ts';
+import { formatUrlState } from '../../state/url-state.ts';
+import { statusIcons } from '../widgets/icons.tsx';
+import { CompareMenu, compareWith } from './compare.tsx';
+
+export function RunResultPanel() {
+  const result = runResult.value;
+  if (result === undefined) return <p class="soft">The simulation is still running…</p>;
+  const problems = result.verdicts.filter(({ verdict }) => verdict !== 'holds' && verdict !== 'at-risk');
+  return (
+    <section aria-label="Result">
+      <h3>Result</h3>
+      <ul class="findings">
+        {result.expectations.map(({ says, met }) => (
+          <li key={says} class={met ? 'good' : 'bad'}>
+            {met ? <statusIcons.good /> : <statusIcons.bad />}
+            {says}
+          </li>
+        ))}
+        {problems.map(({ rule, verdict, detail }) => (
+          <li key={rule} class={verdict === 'bug' ? 'bad' : 'warn'}>
+            {verdict === 'bug' ? <statusIcons.bad /> : <statusIcons.warn />}
+            <span>
+              <strong>{rule}</strong> {detail}
+            </span>
+          </li>
+        ))}
+        {problems.length === 0 && (
+          <li class="good">
+            <statusIcons.good />
+            all {result.verdicts.length} invariants held
+          </li>
+        )}
+      </ul>
+      {recording.value === undefined && (
+        <>
+          <Share digest={result.digest} />
+          <CompareMenu />
+        </>
+      )}
+      <details>
+        <summary>Compare a broken algorithm with a correct one</summary>
+        {comparisons.map(({ title, names, runs: [broken, correct] }) => (
+          <button
+            key={title}
+            type="button"
+            onClick={() => {
+              openRun(broken);
+              compareWith(correct, names);
+            }}
+          >
+            {title}: {names.join(' vs. ')}
+          </button>
+        ))}
+      </details>
+    </section>
+  );
+}
+
+function Share({ digest }: { readonly digest: string }) {
+  /** The result of the last copy attempt, and the digest of the run that it was for. */
+  const copied = useSignal<{ readonly run: string; readonly text: string } | undefined>(undefined);
+  const urlOf = (run = ''): string => {
+    const { atUs = 0, ...place } = currentUrlState(run);
+    // Leave the playhead position out of the URL if it is at the start or the end of the run.
+    const isMidRun = atUs > 0 && atUs < runProgress.uptoUs;
+    return location.href.replace(/#.*/, '') + formatUrlState(isMidRun ? { ...place, atUs } : place);
+  };
+  const shared = { ...experiment.value, recorded: provenanceOf(digest) };
+  const isTooLong = urlOf(runText.value).length > maxUrlLength;
+
+  async function copy(): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(urlOf(await encodeSharedRun(shared)));
+      copied.value = { run: digest, text: 'URL copied' };
+    } catch {
+      // The Clipboard API is available only on loopback or over TLS.
+      copied.value = { run: digest, text: 'No clipboard access: copy the URL from the address bar' };
+    }
+  }
+
+  return (
+    <p class="share">
+      {isTooLong ? (
+        <a download="run.json" href={`data:application/json,${encodeURIComponent(writeSavedRun(shared))}`}>
+          Save this run: it is too long for a URL
+        </a>
+      ) : (
+        <button type="button" onClick={() => void copy()}>
+          {copied.value?.run === digest ? copied.value.text : 'Copy the URL of this run'}
+        </button>
+      )}{' '}
+      <span class={comparison.value?.isWarning ? 'warn' : 'soft'} title="A digest of the run’s history. Runs with the same digest are identical.">
+        {comparison.value && `${comparison.value.text}, `}
+        {digest}
+      </span>
+    </p>
+  );
+}

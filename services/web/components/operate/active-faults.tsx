@@ -1,0 +1,55 @@
+/** Lists the active faults. Each is a button that shows the remaining time and undoes the fault. */
+import type { FaultView } from '../../../console/protocol/live-frames.ts';
+import type { OperatorCommand } from '../../control/commands.ts';
+import { operatorCapabilities, requestCommand } from '../../control/operator.ts';
+import { store } from '../../state/model.ts';
+import { describeFault } from '../../text/faults.ts';
+
+/** Returns the command that undoes a fault, or `undefined` if the console cannot run that command. */
+const undoCommandOf = ({ undo }: FaultView): OperatorCommand | undefined =>
+  undo.verb === 'resume' && operatorCapabilities.peek()?.resume === 'line'
+    ? undefined
+    : { ...undo, summary: `${undo.verb} ${undo.args.join(' ')}: done` };
+
+/** Undoes every fault that can be undone. */
+export function undoAll(): void {
+  for (const fault of store.shown.peek()?.faults ?? []) {
+    const undoCommand = undoCommandOf(fault);
+    if (undoCommand !== undefined) requestCommand(undoCommand);
+  }
+}
+
+export function ActiveFaultList() {
+  const faults = store.shown.value?.faults ?? [];
+  return (
+    <fieldset class="in-force" aria-label="Active faults">
+      {faults.map((fault) => {
+        const undoCommand = undoCommandOf(fault);
+        return (
+          <button
+            key={fault.id}
+            type="button"
+            disabled={undoCommand === undefined}
+            onClick={() => undoCommand && requestCommand(undoCommand)}
+            title={`${fault.verb} ${fault.args.join(' ')}: ${undoCommand === undefined ? 'expires automatically' : 'click to undo'}`}
+          >
+            <span class="what">{describeFault(fault, store.shown.value?.leader)}</span> <span class="left">{formatRemaining(fault)}</span>
+            {undoCommand !== undefined && <span aria-hidden="true">×</span>}
+          </button>
+        );
+      })}
+      {faults.length > 0 && (
+        <button type="button" onClick={undoAll} aria-keyshortcuts="b">
+          Undo all <kbd>b</kbd>
+        </button>
+      )}
+    </fieldset>
+  );
+}
+
+/** Formats the remaining time as `8 s` or `9:42`. */
+function formatRemaining({ untilUs }: FaultView): string {
+  if (untilUs === null) return '';
+  const seconds = Math.max(0, Math.ceil((untilUs - store.shownUs()) / 1e6));
+  return seconds < 60 ? `${seconds}\u00a0s` : `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+}

@@ -1,0 +1,25 @@
+/** Buttons that inject a fault into a single message. The simulation runs again with that one change. */
+import { simulatorApi } from '../../connection/api.ts';
+import type { Message } from '../../history/messages.ts';
+import { selectMessage } from '../../input/message-selection.ts';
+import { allNodes } from '../../state/model.ts';
+
+const faultLabels = { drop: 'Drop it', delay: 'Delay it', duplicate: 'Duplicate it' } as const;
+
+export function MessageFaultButtons({ message: { kind, from, to, sentUs, delayUs, outcome: fate } }: { readonly message: Message }) {
+  const nameOf = (id: number): string => allNodes.value.find((node) => node.id === id)?.name ?? `${id}`;
+  if (fate !== 'received') return null;
+  const injectFault = (command: string): void => {
+    simulatorApi.command?.({ verb: command, args: [kind, `${nameOf(from)}:${nameOf(to)}`, `${delayUs}us`], atUs: sentUs });
+    void selectMessage(undefined);
+  };
+  return (
+    <>
+      {Object.entries(faultLabels).map(([command, text]) => (
+        <button key={command} type="button" onClick={() => injectFault(command)}>
+          {text}
+        </button>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,123 @@
+/** The playback controls: pause, step, speed, and the displayed time. */
+import { useSignal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
+import { stepToEvent } from '../../input/actions.ts';
+import { speeds } from '../../playback/playback.ts';
+import { everyFrame } from '../../state/animation.ts';
+import { isLecture, isPredicting, store, utcOffsetMinutes } from '../../state/model.ts';
+import { isStoryListOpen, storyProgress } from '../../stories/progress.ts';
+import { dashboardUrl } from '../../text/dashboards.ts';
+import * as format from '../../text/format.ts';
+import { Choice } from '../widgets/choice.tsx';
+
+/** Formats a speed as `1/50`, `1` or `10`. */
+const formatSpeed = (speed: number): string => (speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}`);
+const options = speeds.map((value) => ({ value, text: formatSpeed(value) }));
+
+export function PlaybackControls() {
+  const { playback } = store;
+  const isPaused = playback.motion.value === 'still';
+  return (
+    <div class="transport" role="toolbar" aria-label="Playback">
+      <button type="button" class="play" aria-pressed={isPaused} onClick={() => playback.toggle(performance.now())} title="Space">
+        {isPaused ? 'Resume' : 'Pause'}
+      </button>
+      <button type="button" class="sign" onClick={() => stepToEvent('before')} aria-label="Previous event" title=",">
+        ‹
+      </button>
+      <button type="button" class="sign" onClick={() => stepToEvent('after')} aria-label="Next event" title="/">
+        ›
+      </button>
+      <Choice label="Speed" options={options} chosen={playback.speed.value} choose={(speed) => playback.setSpeed(speed, performance.now())} />
+      <button type="button" aria-pressed={storyProgress.value !== undefined} onClick={() => (isStoryListOpen.value = true)} title="Page down">
+        Stories
+      </button>
+      <button
+        type="button"
+        class="predict-switch"
+        aria-pressed={isPredicting.value}
+        onClick={() => (isPredicting.value = !isPredicting.peek())}
+        title="q"
+      >
+        Predict
+      </button>
+      <button type="button" class="lecture-switch" aria-pressed={isLecture.value} onClick={() => (isLecture.value = !isLecture.peek())} title="l">
+        Lecture
+      </button>
+      <Dashboards />
+      <PlayheadTime />
+    </div>
+  );
+}
+
+/** A link to Grafana, if the cluster has one. */
+function Dashboards() {
+  const hello = store.hello.value;
+  const isLive = store.playback.motion.value === 'live';
+  // Subscribe to the displayed snapshot, which changes as the playhead moves.
+  store.shown.value;
+  if (!hello?.grafana) return null;
+  const until = isLive ? undefined : store.shownUs() + hello.wallUs;
+  return (
+    <a
+      class="dashboards"
+      href={dashboardUrl(hello.grafana, until, store.chosen.value)}
+      target="_blank"
+      rel="noopener"
+      title="The same minute in Grafana"
+    >
+      Dashboards
+    </a>
+  );
+}
+
+/** The refresh interval of the displayed time. In live mode it is instead refreshed with each snapshot, in the same frame as the other numbers. */
+const refreshMs = 100;
+/** A lag below this counts as live. */
+const minLagUs = 50_000;
+
+/** Shows the playhead's time of day, and a button that returns to live. */
+function PlayheadTime() {
+  const { playback, hello } = store;
+  const shown = useSignal({ atUs: -1, behindUs: 0 });
+  useEffect(() => {
+    let refreshedMs = 0;
+    let lastSnapshot: unknown;
+    let moved = 0;
+    return everyFrame((nowMs) => {
+      const snapshot = store.shown.peek();
+      const isDue = playback.motion.peek() === 'live' ? snapshot !== lastSnapshot : nowMs - refreshedMs >= refreshMs;
+      if (!isDue && moved === playback.moved.peek()) return;
+      moved = playback.moved.peek();
+      refreshedMs = nowMs;
+      lastSnapshot = snapshot;
+      const atUs = playback.at(nowMs);
+      shown.value = { atUs, behindUs: playback.live(nowMs) - atUs };
+    });
+  }, []);
+  const { atUs, behindUs } = shown.value;
+  return (
+    <p class="instant">
+      <time>{atUs < 0 ? '–' : format.formatTimeOfDay((hello.value?.wallUs ?? 0) + atUs, utcOffsetMinutes())}</time>
+      {store.connection.value.is === 'reconnecting' ? (
+        <LastUpdate />
+      ) : playback.motion.value === 'live' || behindUs < minLagUs ? (
+        <span class="soft">{playback.motion.value === 'still' ? 'paused' : 'live'}</span>
+      ) : (
+        <button type="button" class="to-live" onClick={() => playback.toLive()} title="End">
+          {format.formatRoughDuration(behindUs)} behind · go live
+        </button>
+      )}
+    </p>
+  );
+}
+
+/** Shows the time since the connection was lost, which is the age of the displayed data. */
+function LastUpdate() {
+  const since = useSignal({ lostMs: performance.now(), nowMs: performance.now() });
+  useEffect(() => {
+    const timer = setInterval(() => (since.value = { ...since.peek(), nowMs: performance.now() }), 1_000);
+    return () => clearInterval(timer);
+  }, []);
+  return <span class="unheard">last update {format.formatRoughDuration((since.value.nowMs - since.value.lostMs) * 1_000)} ago</span>;
+}

@@ -1,0 +1,47 @@
+/** Lists the selected node's last events up to the playhead, and explains the newest one. */
+import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import { explainEvent } from '../../analysis/explanations.ts';
+import { nameOf, showsExplanations, store, utcOffsetMinutes } from '../../state/model.ts';
+import { useInstant } from '../../state/use-playhead.ts';
+import { toLogSentence } from '../../text/event-sentences.ts';
+import { formatTimeOfDay } from '../../text/format.ts';
+
+const maxEvents = 5;
+/** A running node records at least one event in this time. */
+const lookBackUs = 10_000_000;
+
+/** Explains an event, using the message that the node received at the same instant, if any. */
+export function explainWithCause(event: ConsoleEvent): string | undefined {
+  const { node, trueUs } = event;
+  const cause = store.messages
+    .between(trueUs, trueUs)
+    .findLast(({ to, sentUs, delayUs, outcome: fate }) => to === node && sentUs + delayUs === trueUs && fate === 'received');
+  return explainEvent(event, { nameOf, cause, setup: store.shown.peek()?.setup ?? null });
+}
+
+export function RecentEvents() {
+  const selected = store.hello.value?.cluster.find(({ name }) => name === store.selected.value);
+  const atUs = useInstant();
+  const wallUs = store.hello.value?.wallUs ?? 0;
+  const recent = store.events
+    .between(atUs - lookBackUs, atUs)
+    .flatMap((event) => {
+      const sentence = event.node === selected?.id ? toLogSentence(event, nameOf) : undefined;
+      return sentence === undefined ? [] : [{ event, text: sentence.text }];
+    })
+    .slice(-maxEvents)
+    .reverse();
+  return (
+    <ol class="deeds" aria-label="Recent events of this node">
+      {recent.map(({ event, text }, i) => (
+        <li key={event.seq}>
+          <time>{formatTimeOfDay(wallUs + event.trueUs, utcOffsetMinutes()).slice(0, 8)}</time>
+          <p>
+            {text}
+            {i === 0 && showsExplanations.value && <span class="why">{explainWithCause(event)}</span>}
+          </p>
+        </li>
+      ))}
+    </ol>
+  );
+}

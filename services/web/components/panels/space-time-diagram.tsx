@@ -1,0 +1,221 @@
+/**
+ * The space-time diagram below the topology.
+ *
+ * It scrolls with the playhead, and dragging moves the playhead. Clicking a message shows its causal past and future. The mouse wheel scrolls, and
+ * zooms with Ctrl. The History view has the same data as a table.
+ */
+import { type ReadonlySignal, type Signal, useSignal } from '@preact/signals';
+import { useEffect, useRef } from 'preact/hooks';
+import type { Cone } from '../../analysis/cone.ts';
+import type { Message } from '../../history/messages.ts';
+import { useFocus } from '../../input/focus.ts';
+import { isDrawnOnly, selectedCone, selectedMessage, selectMessage } from '../../input/message-selection.ts';
+import { defaultUsPerPx, followPlayhead, instantAt, xOf, zoomViewport } from '../../playback/viewport.ts';
+import { type Layers, StripCanvas } from '../../spacetime/canvas.ts';
+import { everyFrame, requestRepaint } from '../../state/animation.ts';
+import { allNodes, prefersReducedMotion, store, strip, utcOffsetMinutes, view } from '../../state/model.ts';
+import { isSimulated } from '../../state/simulated.ts';
+import { formatCount, formatTimeSpan } from '../../text/format.ts';
+import { FutureMask } from '../widgets/future-mask.tsx';
+import { MessageFaultButtons } from './message-faults.tsx';
+
+/** On a phone, time runs downwards. The breakpoint must match services/web/styles/overview.css. */
+const phone = matchMedia('(max-width: 560px)');
+
+/** The pointer's position in the diagram, and the message under it. */
+interface Hover {
+  readonly x: number;
+  readonly y: number;
+  /** The horizontal position from 0 to 1. The tooltip is shifted left by this fraction of its width, so it stays inside the diagram. */
+  readonly xFraction: number;
+  readonly message: Message;
+}
+
+export function SpaceTimeDiagram() {
+  const diagram = useRef<HTMLDivElement>(null);
+  const hover = useSignal<Hover | undefined>(undefined);
+  /** Whether the axis shows Lamport time instead of true time. */
+  const isLogical = useSignal(false);
+  const nodes = allNodes.value;
+  const names = nodes.map(({ name }) => name).join();
+  // In the Lab view, the focus moves to the list of changes instead.
+  const host = useFocus(view.value === 'lab' || selectedMessage.value);
+
+  useEffect(() => {
+    store.wantsMessages.value = true;
+    return diagram.current === null ? undefined : attachDiagram(diagram.current, hover, isLogical);
+  }, [names]);
+
+  return (
+    <section class="strip" aria-label="Space-time diagram" ref={host}>
+      <button
+        type="button"
+        class="axis-choice"
+        aria-pressed={isLogical.value}
+        onClick={() => {
+          isLogical.value = !isLogical.value;
+          requestRepaint();
+        }}
+        title="Switch the axis between true time and Lamport time"
+      >
+        {isLogical.value ? 'Lamport' : 'true time'}
+      </button>
+      <ol class="lanes">
+        {nodes.map(({ name, hue }) => (
+          <li key={name} class={`hue-${hue}`}>
+            {name}
+          </li>
+        ))}
+      </ol>
+      <div class="diagram">
+        <div ref={diagram} class="picture" role="img" aria-label="Messages between the nodes over time, also listed in the History view.">
+          <div class="layers">
+            <div class="sheet" />
+            <canvas />
+            <div class="playhead" />
+          </div>
+        </div>
+        {(isSimulated || store.playback.motion.value !== 'live') && <FutureMask />}
+        {hover.value !== undefined && <Tooltip {...hover.value} />}
+        <CausalitySummary />
+      </div>
+    </section>
+  );
+}
+
+/** If the pointer is closer to the top than this, in pixels, the tooltip goes below it. */
+const tooltipClearance = 40;
+
+function Tooltip({ x, y, xFraction, message: { kind, from, to, outcome: fate, delayUs } }: Hover) {
+  const nameOf = (id: number): string => allNodes.value.find((node) => node.id === id)?.name ?? `${id}`;
+  return (
+    <p class={y < tooltipClearance ? 'tip beneath' : 'tip'} style={{ left: `${x}px`, top: `${y}px`, translate: `${-100 * xFraction}%` }}>
+      <strong>{kind}</strong> {nameOf(from)} → {nameOf(to)}, {fate === 'received' ? formatTimeSpan(delayUs) : fate}
+    </p>
+  );
+}
+
+/** Summarises the causal past and future of the selected message. */
+function CausalitySummary() {
+  const cone = selectedCone.value;
+  const message = selectedMessage.value?.message;
+  if (message === undefined) return null;
+  return (
+    <p class="caused" role="status">
+      <strong>{message.kind}</strong>:{' '}
+      {cone === undefined ? 'the surrounding events could not be fetched; old events are discarded' : <Counts {...cone} />}
+      {isSimulated && <MessageFaultButtons message={message} />}
+      <button type="button" onClick={() => void selectMessage(undefined)} title="Esc">
+        Close
+      </button>
+    </p>
+  );
+}
+
+const Counts = ({ counts: { past, future, concurrent }, hiddenEntries: ghosts }: Cone) => (
+  <>
+    <span class="past">{formatCount(past)} events happened before it</span>, <span class="future">{formatCount(future)} after it</span>,{' '}
+    {formatCount(concurrent)} are concurrent
+    <button
+      type="button"
+      aria-pressed={!ghosts}
+      disabled={!ghosts && !isDrawnOnly.value}
+      onClick={() => {
+        isDrawnOnly.value = !isDrawnOnly.value;
+        requestRepaint();
+      }}
+    >
+      Drawn messages only
+    </button>
+  </>
+);
+
+function layersOf(diagram: HTMLElement): Layers {
+  const find = <E extends HTMLElement>(selector: string): E => diagram.querySelector(selector) as E;
+  return { frame: find('.layers'), sheet: find('.sheet'), canvas: find('.layers > canvas'), playhead: find('.playhead') };
+}
+
+/** Draws on every frame and handles pointer events. Returns a function that stops both. */
+function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, isLogical: ReadonlySignal<boolean>): () => void {
+  const { playback, messages, lanes, snapshots: moments } = store;
+  const drawing = new StripCanvas(layersOf(diagram), () => ({ messages, lanes, moments, wallUs: store.hello.peek()?.wallUs ?? 0 }));
+  let pace = 1;
+  let shownUs = 0;
+  let isScrubbing = false;
+
+  const resizeObserver = new ResizeObserver(() => {
+    const width = drawing.resize(diagram, allNodes.peek(), phone.matches);
+    strip.view = { ...strip.view, width, usPerPx: strip.view.usPerPx || defaultUsPerPx(width) };
+    // Force a scroll to the playhead, so that it stays visible in a smaller diagram.
+    shownUs = 0;
+    requestRepaint();
+  });
+  resizeObserver.observe(diagram);
+
+  const draw = (nowMs: number): void => {
+    const atUs = playback.at(nowMs);
+    if (strip.view.width === 0 || atUs < 0) return;
+    const isLive = playback.motion.peek() === 'live';
+    const nextPace = Math.min(1, playback.speed.peek());
+    if (nextPace !== pace) strip.view = zoomViewport(strip.view, nextPace / pace, xOf(strip.view, atUs));
+    pace = nextPace;
+    // For users who prefer reduced motion, scroll only once a second.
+    const toUs = isLive && prefersReducedMotion() ? Math.ceil(atUs / 1e6) * 1e6 : atUs;
+    if (toUs !== shownUs) strip.view = followPlayhead(strip.view, toUs, isLive);
+    shownUs = toUs;
+    drawing.isLogical = isLogical.peek();
+    drawing.isLive = isLive;
+    drawing.draw(strip.view, atUs, utcOffsetMinutes(), selectedCone.peek());
+  };
+  const stop = everyFrame(draw);
+
+  const positionOf = ({ offsetX, offsetY }: MouseEvent): readonly [number, number] => drawing.toDrawingPosition(offsetX, offsetY);
+  const messageUnder = (event: MouseEvent): Message | undefined =>
+    drawing.messageAt(strip.view, playback.at(performance.now()), ...positionOf(event));
+  const scrub = (event: PointerEvent): void => playback.seek(Math.min(instantAt(strip.view, positionOf(event)[0]), playback.live(performance.now())));
+
+  const listeners = new AbortController();
+  const listen = <K extends keyof HTMLElementEventMap>(kind: K, listener: (event: HTMLElementEventMap[K]) => void): void =>
+    diagram.addEventListener(kind, listener, { passive: false, signal: listeners.signal });
+  listen('pointerdown', (event) => {
+    // The diagram may have scrolled under a resting pointer. A click selects the message that the tooltip shows.
+    const message = hover.peek()?.message ?? messageUnder(event);
+    // On the Lamport axis, a position does not correspond to one true time.
+    isScrubbing = message === undefined && !isLogical.peek();
+    if (message !== undefined) {
+      playback.seek(message.sentUs + message.delayUs);
+      void selectMessage(message);
+    } else if (isScrubbing) {
+      diagram.setPointerCapture(event.pointerId);
+      scrub(event);
+    }
+  });
+  listen('pointermove', (event) => {
+    if (event.buttons === 1) {
+      if (isScrubbing) scrub(event);
+      return;
+    }
+    const message = messageUnder(event);
+    hover.value = message && { x: event.offsetX, y: event.offsetY, xFraction: event.offsetX / diagram.clientWidth, message };
+  });
+  listen('pointerleave', () => {
+    hover.value = undefined;
+  });
+  listen('wheel', (event) => {
+    event.preventDefault();
+    hover.value = undefined;
+    if (event.ctrlKey) strip.view = zoomViewport(strip.view, Math.exp(event.deltaY / 200), positionOf(event)[0]);
+    else {
+      if (playback.motion.peek() !== 'still') playback.toggle(performance.now());
+      shownUs = playback.at(0);
+      strip.view = { ...strip.view, fromUs: strip.view.fromUs + (event.deltaX || event.deltaY) * strip.view.usPerPx };
+    }
+    requestRepaint();
+  });
+
+  return () => {
+    stop();
+    resizeObserver.disconnect();
+    listeners.abort();
+  };
+}

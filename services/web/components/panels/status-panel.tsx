@@ -1,0 +1,59 @@
+/** The cluster's status in one sentence, and its latest changes. Each change can be replayed in slow motion. */
+
+import { notableEntries, type StatusLine as Sentence, statusLineOf } from '../../analysis/status-line.ts';
+import { replaySlowly } from '../../input/actions.ts';
+import { store, utcOffsetMinutes } from '../../state/model.ts';
+import { usePlayhead } from '../../state/use-playhead.ts';
+import { formatTimeOfDay } from '../../text/format.ts';
+import { statusIcons } from '../widgets/icons.tsx';
+
+const tones = { plain: statusIcons.plain, good: statusIcons.good, warn: statusIcons.warn, bad: statusIcons.bad } as const;
+const maxChanges = 3;
+
+const disconnected: Sentence = { text: 'The connection to the console is lost. This is the last known state.', tone: 'warn' };
+
+/** Snapshots start when the web UI is opened, but events and messages go back further. */
+const noSnapshot: Sentence = { text: 'Only events and messages are available for this time. The numbers are from a later time.', tone: 'plain' };
+
+/** Returns the status sentence for the displayed time. */
+export function currentStatusSentence(): Sentence | undefined {
+  const state = store.shown.value;
+  if (state === undefined) return undefined;
+  const atUs = store.shownUs();
+  const waitingSince = (id: number): number | undefined => store.lanes.at(id, 'wanted', atUs)?.fromUs;
+  return store.connection.value.is === 'reconnecting' ? disconnected : statusLineOf(state, waitingSince, atUs);
+}
+
+export function StatusPanel() {
+  const isBeforeFirstSnapshot = usePlayhead((atUs) => store.playback.motion.peek() !== 'live' && atUs < store.snapshots.sinceUs, []);
+  const sentence = isBeforeFirstSnapshot ? noSnapshot : currentStatusSentence();
+  const changes = notableEntries(store.log.value).slice(0, maxChanges);
+  const wallUs = store.hello.value?.wallUs ?? 0;
+  if (sentence === undefined) return null;
+  const { text, tone } = sentence;
+  const Shape = tones[tone];
+  return (
+    <section class="panel now" aria-labelledby="now-title">
+      <h2 id="now-title" class="unseen">
+        Now
+      </h2>
+      <p class={`sentence ${tone}`}>
+        <Shape />
+        {text}
+      </p>
+      <ul>
+        {changes.map((change) => (
+          <li key={change.id} class={change.tone}>
+            <time>{formatTimeOfDay(wallUs + change.atUs, utcOffsetMinutes()).slice(0, 8)}</time>
+            <span class="text" title={change.text}>
+              {change.text}
+            </span>
+            <button type="button" onClick={() => replaySlowly(change.atUs)} aria-label={`Replay slowly: ${change.text}`}>
+              Replay
+            </button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,104 @@
+/** Draws the messages that are in transit at the playhead, and lists them for screen readers. Every drawn message is a real event of the history. */
+import { useSignal } from '@preact/signals';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { everyFrame, isThrottled } from '../../state/animation.ts';
+import { prefersReducedMotion, store } from '../../state/model.ts';
+import { formatCount, formatTimeSpan } from '../../text/format.ts';
+import { flightAt } from '../../topology/flight.ts';
+import type { Layout } from '../../topology/layout.ts';
+import { type DrawnMessage, maxDrawnMessages, messagePathOf, paintFlights } from '../../topology/paint.ts';
+
+/** At this playback speed or slower, messages get labels. */
+const maxLabelledSpeed = 0.05;
+/** At normal speed or slower, a message older than this is no longer visible. */
+const lookBackUs = 1_000_000;
+/** The interval between updates of the list, in milliseconds. In live mode, a reader could not follow faster updates. */
+const listIntervalMs = { live: 1_000, playing: 250, still: 0 } as const;
+
+interface VisibleMessages {
+  readonly drawn: readonly DrawnMessage[];
+  readonly atUs: number;
+  /** Set if messages were omitted: how many messages of the last second the web UI received, and how many were sent. */
+  readonly sample?: readonly [known: number, sent: number] | undefined;
+}
+
+export function MessageLayer({ layout, width, height }: { readonly layout: Layout; readonly width: number; readonly height: number }) {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const visible = useSignal<VisibleMessages>({ drawn: [], atUs: 0 });
+
+  // A layout effect, so that the messages appear in the same frame as the nodes.
+  useLayoutEffect(() => {
+    const ctx = canvas.current?.getContext('2d');
+    if (canvas.current === null || ctx === null || ctx === undefined) return;
+    const ratio = devicePixelRatio;
+    canvas.current.width = width * ratio;
+    canvas.current.height = height * ratio;
+    let listedMs = Number.NEGATIVE_INFINITY;
+    let wasEmpty = false;
+    let snapshotUs = 0;
+    return everyFrame((nowMs) => {
+      const { playback, messages } = store;
+      const atUs = playback.at(nowMs);
+      const speed = playback.speed.peek();
+      const motion = playback.motion.peek();
+      const isPaused = motion === 'still';
+      const drawn: DrawnMessage[] = [];
+      for (const message of messages.between(atUs - lookBackUs * Math.max(1, speed), atUs)) {
+        const flight = flightAt(message, atUs, speed, isPaused);
+        if (flight !== undefined) drawn.push({ message, flight });
+      }
+      if (drawn.length === 0 && wasEmpty) return;
+      wasEmpty = drawn.length === 0;
+      ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
+      ctx.clearRect(0, 0, width, height);
+      const shown = drawn.slice(-maxDrawnMessages);
+      paintFlights(ctx, layout, prefersReducedMotion() ? shown.map(withoutFade) : shown, speed <= maxLabelledSpeed);
+      const hasNewSnapshot = snapshotUs !== store.shownUs();
+      snapshotUs = store.shownUs();
+      if (nowMs - listedMs < listIntervalMs[motion] || (isThrottled() && !hasNewSnapshot)) return;
+      listedMs = nowMs;
+      const omitted = messages.omittedBefore(atUs);
+      const known = messages.between(atUs - 1e6, atUs).filter(({ sentUs }) => sentUs > atUs - 1e6).length;
+      visible.value = { drawn: shown, atUs, sample: omitted > 0 ? [known, known + omitted] : undefined };
+    });
+  }, [layout, width, height]);
+
+  return (
+    <>
+      <canvas ref={canvas} class="flights" />
+      {visible.value.sample !== undefined && (
+        <p class="crowd">
+          showing {formatCount(visible.value.sample[0])} of {formatCount(visible.value.sample[1])} messages a second
+        </p>
+      )}
+      <MessageList visible={visible.value} layout={layout} />
+    </>
+  );
+}
+
+/** For users who prefer reduced motion: a message is fully visible or hidden, and does not fade. */
+const withoutFade = (drawn: DrawnMessage): DrawnMessage => ({ ...drawn, flight: { ...drawn.flight, opacity: 1 } });
+
+function MessageList({ visible: { drawn, atUs }, layout }: { readonly visible: VisibleMessages; readonly layout: Layout }) {
+  const nameOf = (id: number): string => store.hello.value?.cluster.find((node) => node.id === id)?.name ?? `${id}`;
+  return (
+    <ul class="unseen" aria-label="Messages in transit">
+      {drawn.map((item, i) => {
+        const { message, flight } = item;
+        const { x, y } = messagePathOf(layout, item)?.at ?? {};
+        const progress =
+          flight.is === 'dot'
+            ? `${Math.round(flight.progress * 100)} % of the way`
+            : flight.is === 'streak'
+              ? `arrived after ${formatTimeSpan(message.delayUs)}`
+              : flight.is;
+        // Use one text node per item and reuse the elements. The layout of this hidden list costs as much as that of everything visible.
+        return (
+          <li key={i} data-id={message.id} data-part={flight.progress} data-at={atUs} data-x={x} data-y={y}>
+            {`${message.kind} from ${nameOf(message.from)} to ${nameOf(message.to)}: ${progress}`}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

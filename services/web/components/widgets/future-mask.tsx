@@ -1,0 +1,19 @@
+/** Hides the future part of the space-time diagram. Open bars have no end yet, and a simulated run is computed before it is shown. */
+import { useEffect, useRef } from 'preact/hooks';
+import { xOf } from '../../playback/viewport.ts';
+import { everyFrame } from '../../state/animation.ts';
+import { store, strip } from '../../state/model.ts';
+import './future-mask.css';
+
+export function FutureMask() {
+  const cover = useRef<HTMLDivElement>(null);
+  useEffect(
+    () =>
+      everyFrame((nowMs) => {
+        const x = xOf(strip.view, store.playback.live(nowMs));
+        cover.current?.style.setProperty('--seen', `${Math.max(0, x)}px`);
+      }),
+    [],
+  );
+  return <div ref={cover} class="ahead" />;
+}

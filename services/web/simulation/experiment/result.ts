@@ -1,0 +1,21 @@
+/** The result of a finished run. */
+
+import { type Figures, figuresOf } from '../../../../shared/report/figures.ts';
+import type { CheckResult } from '../../../../shared/scenario/scenario.ts';
+import { digestOf } from '../../../../shared/sim/digest.ts';
+import type { RunSource } from './run-source.ts';
+
+export interface RunResult extends CheckResult {
+  readonly title: string;
+  readonly spanUs: number;
+  /** The digest of the whole history. Equal digests mean equal runs. */
+  readonly digest: string;
+  readonly figures: Figures;
+}
+
+export function resultOf(source: Pick<RunSource, 'run' | 'judge'>): RunResult {
+  const { run } = source;
+  const checked = source.check();
+  const { title, span } = run.scenario;
+  return { title, spanUs: span, digest: digestOf(run.history), figures: figuresOf(run, checked), ...checked };
+}

@@ -1,0 +1,158 @@
+/** Feeds a history into a monitor, as real nodes would, and builds the same frames that the live console sends to the web UI. */
+import type { ElectionConfig } from '../../../../shared/elections/config.ts';
+import { scenarioConfigOf } from '../../../../shared/formats/run-record.ts';
+import { type HistoryEvent, isNote, type MessageCount, type Note } from '../../../../shared/history.ts';
+import { catalogue } from '../../../../shared/node/catalogue.ts';
+import { switchable } from '../../../../shared/node/switch-arguments.ts';
+import { release } from '../../../../shared/release.ts';
+import { clockAssumptionsOf, type Scenario } from '../../../../shared/scenario/scenario.ts';
+import { type Duration, later, milliseconds, type TrueTime } from '../../../../shared/time.ts';
+import { delaysOf, electionConfigOf, mutexConfigOf } from '../../../../shared/tuning.ts';
+import { structureOf } from '../../../../shared/view.ts';
+import { Monitor } from '../../../console/monitor/monitor.ts';
+import type { NodeRecord } from '../../../console/monitor/node-record.ts';
+import { eventsForViewers, splitState } from '../../../console/monitor/viewer-data.ts';
+import type { ConsoleEvent, HelloFrame, ServerFrame, SetupView, VerdictView } from '../../../console/protocol/live-frames.ts';
+import { WholeHistory } from './whole-history.ts';
+
+/** The longest time between two snapshots. */
+const tickUs = milliseconds(100);
+export const nextTickTime = (now: TrueTime): TrueTime => later(now, (tickUs - (now % tickUs)) as Duration);
+
+/** Events that get a snapshot of their own, so that slow or stepwise playback shows each change at its exact time. */
+const snapshotKinds = new Set<HistoryEvent['kind']>([
+  'node.started',
+  'node.stopped',
+  'election.elected',
+  'election.stepped-down',
+  'mutex.entered',
+  'mutex.exited',
+  'link.shaped',
+  'clock.status',
+  'clock.fault',
+  'heartbeat.stalled',
+]);
+export const needsSnapshot = (event: HistoryEvent): boolean =>
+  snapshotKinds.has(event.kind) && (event.kind !== 'election.elected' || event.leader === event.node);
+
+/** Every tenth frame carries the full state, including the parts that change slowly. */
+const fullStateInterval = 10;
+/**
+ * The monitor waits a little longer than this before it treats a node as silent. A simulated node is never late, so its watermarks are backdated by
+ * this much and a paused node shows at once.
+ */
+const backdateUs = 1_450_000;
+const maxEvents = 10_000;
+/** The run starts at midnight in the user's time zone. */
+const midnight = 86_400_000_000;
+
+type Qualify = (verdicts: readonly VerdictView[]) => readonly VerdictView[];
+
+export class MonitorFeed {
+  readonly monitor: Monitor;
+  readonly #scenario: Scenario;
+  readonly #qualify: Qualify;
+  /** The position in the monitor's history, and the time of the last message, that have been sent to the web UI. */
+  #sentSeq = 0;
+  #messagesUs = 0;
+  #frameCount = 0;
+  #lastSummary = '';
+
+  /** `qualify` weakens the verdicts that a recorded history cannot prove. */
+  constructor(scenario: Scenario, qualify: Qualify = (verdicts) => verdicts) {
+    const { nodes, election, mutex, fencing = true } = scenario;
+    const electionConfig: ElectionConfig | undefined = election && electionConfigOf(scenario);
+    this.#scenario = scenario;
+    this.#qualify = qualify;
+    this.monitor = new Monitor(
+      nodes,
+      'browser',
+      clockAssumptionsOf(scenario),
+      electionConfig,
+      mutex && { ...mutexConfigOf(mutex, delaysOf(scenario)), fencing },
+      {
+        history: new WholeHistory(),
+        origin: { release, config: scenarioConfigOf(scenario) },
+      },
+    );
+  }
+
+  /** `setup` holds the node's algorithms, for a `node.started` event. */
+  deliver(event: HistoryEvent, setup?: SetupView): void {
+    const { monitor } = this;
+    const node = monitor.nodes.find(({ id }) => id === event.node);
+    if (node === undefined) return;
+    const { incarnation, trueUs } = event;
+    if (isNote(event.kind)) {
+      monitor.recordNote(node, event.kind as Note, { ...event }, trueUs);
+      return;
+    }
+    if (event.kind === 'node.started') {
+      const { name, role } = node;
+      monitor.handleFrame(node, { type: 'hello', bootId: 'browser', name, role, incarnation, trueUs, ...(setup && { setup }) }, trueUs);
+    }
+    // The simulator numbers events across all nodes, but the monitor expects each node to number its own.
+    monitor.handleFrame(node, { type: 'events', events: [{ ...event, seq: node.seq + 1 }] }, trueUs);
+    if (event.kind !== 'node.stopped') return;
+    this.reportWatermark(node, trueUs);
+    monitor.handleDisconnect(node);
+  }
+
+  /** Reports that all events of the node up to `trueUs` have been delivered. `awaits` are the nodes whose replies it waits for. */
+  reportWatermark(node: NodeRecord, trueUs: TrueTime, awaits: readonly number[] = []): void {
+    this.monitor.handleFrame(node, { type: 'upto', trueUs, messages: {}, awaits }, trueUs - backdateUs);
+  }
+
+  hello(epoch: number, eastMinutes: number, can: HelloFrame['can']): ServerFrame {
+    const cluster = this.#scenario.nodes.map(({ id, name, role }) => ({ id, name, role }));
+    const wallUs = midnight - eastMinutes * 60_000_000;
+    const structure = structureOf(
+      this.monitor.lock,
+      this.#scenario.nodes.flatMap(({ id, role }) => (role === 'member' ? [id] : [])),
+    );
+    const fields = {
+      cluster,
+      world: 'browser',
+      wallUs,
+      grafana: null,
+      epoch,
+      can,
+      choices: switchable,
+      catalogue,
+      scenarios: [],
+      structure,
+    } as const;
+    return this.#frame({ type: 'hello', ...fields });
+  }
+
+  /** Returns the snapshot at `now` and the events since the last call. `counts` are the message totals up to `now`. */
+  frames(now: TrueTime, counts: ReadonlyMap<string, MessageCount>): readonly ServerFrame[] {
+    const { monitor } = this;
+    const { atUs, state: snapshotState } = monitor.tick(now);
+    const state = { ...snapshotState, verdicts: this.#qualify(snapshotState.verdicts), messages: Object.fromEntries(counts) };
+    const summary = JSON.stringify([state.nodes.map(({ up }) => up), state.faults.length]);
+    const isFullState = summary !== this.#lastSummary || this.#frameCount % fullStateInterval === 0 || now >= this.#scenario.span;
+    this.#lastSummary = summary;
+    const { events, next } = monitor.history.after(this.#sentSeq, maxEvents);
+    this.#sentSeq = next;
+    const messages = monitor.messages.after(this.#messagesUs);
+    this.#messagesUs = messages?.uptoUs ?? this.#messagesUs;
+    return [
+      this.#frame(isFullState ? { type: 'state', atUs, state } : { type: 'tick', atUs, state: splitState(state).moment }),
+      this.#frame({ type: 'events', events: eventsForViewers(events) }),
+      ...(messages === undefined ? [] : [this.#frame({ type: 'messages', ...messages })]),
+    ];
+  }
+
+  /** Returns all events in a span of true time, including messages and clock segments. */
+  between(fromUs: number, toUs: number): readonly ConsoleEvent[] {
+    return this.monitor.history.between(fromUs, toUs, 0, Number.POSITIVE_INFINITY).events;
+  }
+
+  #frame(frame: Unnumbered): ServerFrame {
+    this.#frameCount += 1;
+    return { v: 1, seq: this.#frameCount, ...frame };
+  }
+}
+
+type Unnumbered = ServerFrame extends infer F ? (F extends ServerFrame ? Omit<F, 'v' | 'seq'> : never) : never;

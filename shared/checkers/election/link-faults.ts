@@ -1,0 +1,74 @@
+/**
+ * The link faults in a history that can keep heartbeats from arriving. A live cluster has no timeline to take them from, so they are read
+ * from the `link.shaped` events of the senders.
+ */
+import type { DetectorConfig } from '../../detector/heartbeat.ts';
+import { parseLinkFaultArguments } from '../../faults/link-fault-text.ts';
+import { rulesOfFault } from '../../faults/types.ts';
+import type { EventOf, HistoryEvent } from '../../history.ts';
+import type { Assumption } from '../../model/assumptions.ts';
+import type { NodeId } from '../../protocol.ts';
+import { later, seconds, type TrueTime } from '../../time.ts';
+import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
+import { brokenBy } from './heartbeat-faults.ts';
+
+/** A fault that ended longer ago explains no suspicion. */
+const retained = seconds(600);
+
+export class RecordedLinkFaults {
+  readonly #detector: DetectorConfig;
+  readonly #name: (id: NodeId) => string;
+  /** `of` is the sender and the receiver, or the sender alone for all of its links. */
+  #broken: readonly BrokenAssumption[] = [];
+
+  constructor(detector: DetectorConfig, name: (id: NodeId) => string) {
+    this.#detector = detector;
+    this.#name = name;
+  }
+
+  observe(event: HistoryEvent): void {
+    // A live node starts without faults and gets the active ones again. A start that the console only infers has the number 0.
+    if (event.kind === 'node.started' && event.seq !== 0) this.#end(event.node, event.trueUs);
+    if (event.kind !== 'link.shaped') return;
+    if (event.verb === 'heal') this.#end(event.node, event.trueUs);
+    else this.#begin(event);
+  }
+
+  /** A fault that affected the heartbeats from `sender` to `receiver` at some time between `since` and `at`. */
+  find(sender: NodeId, receiver: NodeId, since: TrueTime, at: TrueTime): BrokenAssumption | undefined {
+    return this.#broken.find(({ of: [a, b = receiver], from, until }) => a === sender && b === receiver && from <= at && until >= since);
+  }
+
+  #begin(event: EventOf<'link.shaped'>): void {
+    const assumption = assumptionBrokenBy(event, this.#detector);
+    if (assumption === undefined) return;
+    const { node, to, lasts, trueUs: from } = event;
+    const fault = { assumption, from, until: lasts === null ? forever : later(from, lasts), proof: [event] };
+    const effect = `${assumption === 'no-loss' ? 'loses' : 'delays'} heartbeats`;
+    const added =
+      to.length === 0
+        ? [{ ...fault, of: [node], description: `every link from ${this.#name(node)} ${effect}` }]
+        : to.map((id) => ({ ...fault, of: [node, id], description: `the link from ${this.#name(node)} to ${this.#name(id)} ${effect}` }));
+    this.#broken = [...this.#broken.filter(({ until }) => later(until, retained) >= from), ...added];
+  }
+
+  #end(sender: NodeId, at: TrueTime): void {
+    this.#broken = this.#broken.map((broken) => (broken.of[0] === sender && broken.until > at ? { ...broken, until: at } : broken));
+  }
+}
+
+/** `how` holds the fault's values, then the message kind and `number N`, if they were given. */
+function assumptionBrokenBy({ verb, how }: EventOf<'link.shaped'>, detector: DetectorConfig): Assumption | undefined {
+  if (verb === 'partition') return 'no-loss';
+  const args = how
+    .replace(/number (\d+)$/, 'nth=$1')
+    .split(' ')
+    .filter((arg) => arg !== '')
+    .map((arg) => (/^[a-z][\w-]*\.[\w-]+$/.test(arg) ? `message=${arg}` : arg));
+  // `hold` does not parse without a duration, whose value is not used here.
+  const parsed = parseLinkFaultArguments(verb, ['all', ...args, ...(verb === 'hold' ? ['1s'] : [])], { node: () => undefined });
+  // Only a long `trace` delay does not parse, because `how` is cut short.
+  if (!parsed.ok) return 'bounded-delay';
+  const [rule] = rulesOfFault(parsed.fault as Parameters<typeof rulesOfFault>[0]);
+  return rule && brokenBy(rule, detector);
+}

@@ -1,0 +1,217 @@
+/**
+ * Finds the elections in a history: the crashed nodes, the initiators and the outcome of each message. The formulas give the expected message cost
+ * from these.
+ *
+ * An election begins with the first `election.started`, and ends after a silence longer than any of its timeouts. The formulas assume no faults and
+ * one election at a time. If that did not hold, the verdict gives the reason.
+ */
+
+import { lowerLeaderReason } from '../../detector/events.ts';
+import { detectorTimeout, maxDetectorTimeout } from '../../detector/heartbeat.ts';
+import type { Algorithm, ElectionConfig, Mode } from '../../elections/config.ts';
+import { electionDescriptorOf, electionKinds, isElectionKind, isJoinKind } from '../../elections/index.ts';
+import type { EventOf, MessageCount } from '../../history.ts';
+import type { Assumption } from '../../model/assumptions.ts';
+import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
+import { type Duration, elapsed, later, type TrueTime } from '../../time.ts';
+import type { EventHandlers } from '../invariant-checker.ts';
+import type { Observer } from '../observer.ts';
+import type { Verdict } from '../verdict.ts';
+import { checkElectionCounts, type ExpectedCounts, expectedCountsOf } from './counts.ts';
+
+export interface FinishedElection {
+  readonly algorithm: Algorithm;
+  readonly mode: Mode;
+  readonly members: readonly NodeId[];
+  readonly crashed: readonly NodeId[];
+  /** The nodes that started the election, automatically or on command. Other nodes only joined it. */
+  readonly initiators: readonly NodeId[];
+  /** The newest term that any participant had accepted at the end, or `null` if the elected node is not leading. */
+  readonly term: Term | null;
+  readonly began: TrueTime;
+  /** The time until the last node accepted a leader, or until the last message if none did. */
+  readonly lasted: Duration;
+  readonly messages: Readonly<Record<string, MessageCount>>;
+  readonly expected: ExpectedCounts;
+  readonly verdict: Verdict;
+}
+
+export interface Setting {
+  readonly equalDelays: boolean;
+  /** The configured members. The default is every member that ever started. */
+  readonly members?: readonly NodeId[];
+  /** The silence after which an election is over. */
+  readonly quiet?: Duration;
+}
+
+/** The formulas assume that all nodes were up from the start, and that links deliver within the timeouts. */
+const formulaAssumptions: readonly Assumption[] = ['complete-history', 'no-long-pause', 'no-loss', 'bounded-delay', 'stable-membership'];
+
+/** An election in progress. */
+interface RunningElection {
+  readonly config: ElectionConfig;
+  readonly began: TrueTime;
+  /** The nodes that were down when the election began. */
+  readonly down: readonly NodeId[];
+  /** A live node that another node suspected when the election began. A ring skips it. */
+  readonly skipped: NodeId | undefined;
+  last: TrueTime;
+  followed: TrueTime | undefined;
+  /** Whether some node accepted a new term. */
+  hasNewTerm: boolean;
+  /** Whether a higher node challenged the winner straight away. */
+  isChallenged: boolean;
+  /** Each start of an election: the node, the election number, and whether it only joined another node's election. */
+  readonly starts: { readonly node: NodeId; readonly number: number; readonly hasJoined: boolean }[];
+  /** The participants, including those whose start is not in the history. */
+  readonly present: Set<NodeId>;
+  readonly messages: Map<string, MessageCount>;
+  /** Messages sent to live nodes minus those that have arrived. Negative if links duplicated some. */
+  outstanding: number;
+}
+
+/** `configOf` returns the current configuration, which a switch may change. */
+export function trackElections(
+  { cluster, brokenAssumptions: breaches, limits }: Observer,
+  { equalDelays, quiet }: Setting,
+  configOf: () => ElectionConfig,
+) {
+  /** When each node last received a message that makes it join an election. A node that starts one in that same step is not an initiator. */
+  const invitedAt = new Map<NodeId, TrueTime>();
+  let newest: Term | null = null;
+  let running: RunningElection | undefined;
+  let finished: FinishedElection | undefined;
+
+  /** The last election that has finished by `at`. */
+  function last(at: TrueTime): FinishedElection | undefined {
+    if (running !== undefined && elapsed(running.last, at) >= (quiet ?? silenceLimit(running.config)) && !awaitsDetector(running, at)) {
+      finished = summarise(running);
+      running = undefined;
+    }
+    // Discard an election that spans a switch: neither algorithm's formula applies.
+    if (running?.config !== configOf()) running = undefined;
+    return finished;
+  }
+
+  /** Whether there is no leader yet, and the future winner may still be waiting for its detector to suspect the higher nodes. */
+  function awaitsDetector({ config, down, followed, last: since }: RunningElection, at: TrueTime): boolean {
+    const isOpen = config.begins === 'by-itself' && down.length > 0 && followed === undefined && cluster.leaders.length === 0;
+    return isOpen && elapsed(since, at) < maxDetectorTimeout(config.detector);
+  }
+
+  /** Longer than any node stays silent during an election. */
+  function silenceLimit({ algorithm, mode, answerWithin, coordinatorWithin, lease, detector }: ElectionConfig): Duration {
+    const laps = Math.max(0, electionDescriptorOf(algorithm, mode).laps - 1);
+    const grants = mode === 'safe' ? Math.max(lease, 2 * detectorTimeout(detector)) : 0;
+    return (answerWithin + coordinatorWithin + laps * cluster.members.size * answerWithin + grants) as Duration;
+  }
+
+  function recordStart({ node, trueUs: at, number, why }: EventOf<'election.started'>): void {
+    running ??= {
+      config: configOf(),
+      began: at,
+      down: cluster.down,
+      skipped: cluster.falselySuspected,
+      last: at,
+      followed: undefined,
+      hasNewTerm: false,
+      isChallenged: false,
+      starts: [],
+      present: new Set(),
+      messages: new Map(),
+      outstanding: 0,
+    };
+    running.last = at;
+    running.present.add(node);
+    running.starts.push({ node, number, hasJoined: invitedAt.get(node) === at });
+    running.isChallenged ||= running.followed !== undefined && newest !== null && why === lowerLeaderReason(newest.node);
+  }
+
+  function recordElected({ node, term, trueUs: at }: EventOf<'election.elected'>): void {
+    if (!cluster.members.has(node)) return;
+    const isNew = term.number !== newest?.number || term.node !== newest.node;
+    if (newest === null || compareTerms(term, newest) > 0) newest = term;
+    if (running !== undefined) Object.assign(running, { hasNewTerm: running.hasNewTerm || isNew, followed: at, last: at });
+  }
+
+  const count =
+    (outcome: keyof MessageCount) =>
+    (event: EventOf<'message.sent' | 'message.received' | 'message.dropped' | 'message.unanswered'>): void => {
+      const { node, trueUs } = event;
+      const { kind } = event.message;
+      if (running === undefined || !isElectionKind(kind)) return;
+      if (!running.down.includes('to' in event ? event.to : node)) running.outstanding += outcome === 'attempted' ? 1 : -1;
+      running.last = trueUs;
+      if (outcome === 'attempted') running.present.add(node);
+      if (outcome === 'delivered' && isJoinKind(kind)) invitedAt.set(node, trueUs);
+      const before = running.messages.get(kind) ?? zeroCounts;
+      running.messages.set(kind, { ...before, [outcome]: before[outcome] + 1 });
+    };
+
+  /** Why the formulas do not apply, if they do not, and the broken assumption, if that is the reason. */
+  function findExemption(election: RunningElection): readonly [why?: string, broken?: Assumption] {
+    const { config, began, down, skipped, isChallenged, starts, present, messages, outstanding } = election;
+    const { algorithm, mode } = config;
+    const descriptor = electionDescriptorOf(algorithm, mode);
+    const purposes = [...messages.keys()].map((kind) => descriptor.purposes[kind]);
+    if (purposes.includes(undefined)) return ['the nodes ran different election algorithms'];
+    // A fault that ended before the election began did not affect it.
+    const when = { since: later(began, limits.aftermath), at: election.last };
+    // False suspicions matter here: a ring skips a suspected node, and a voter does not renew a suspected leader's lease.
+    const broken = breaches.findExplanation(
+      descriptor.forwards || mode === 'safe' ? ['accurate-detector', ...formulaAssumptions] : formulaAssumptions,
+      when,
+    );
+    if (broken !== undefined) return [broken.description, broken.assumption];
+    const unknown = down.find((id) => present.has(id)) ?? (descriptor.forwards && skipped);
+    if (unknown !== undefined) return [`${cluster.name(unknown)} was up, but was believed to be down`];
+    // A delay is known only when the message arrives, and a pause only when it ends. Either may be after the election.
+    if (outstanding !== 0) return [outstanding > 0 ? 'messages are still in flight' : 'messages arrived twice'];
+    // Without a fault, a challenged winner means that the result was wrong, so the formulas still apply.
+    if (isChallenged) return [];
+    if (starts.some(({ number }) => number !== starts[0]?.number)) return ['elections overlapped'];
+    const initiators = starts.flatMap(({ node, hasJoined }) => (hasJoined ? [] : [node]));
+    if (initiators.length > new Set(initiators).size) return ['a node started more than one election'];
+    return mode === 'safe' && purposes.includes('refusal') ? ['votes were refused'] : [];
+  }
+
+  function summarise(election: RunningElection): FinishedElection {
+    const { config, began, followed = election.last, starts, present } = election;
+    const { algorithm, mode } = config;
+    const { ids: members, live, leaders } = cluster;
+    const crashed = members.filter((id) => election.down.includes(id) && !present.has(id));
+    const initiating = starts.some(({ hasJoined }) => !hasJoined) ? starts.filter(({ hasJoined }) => !hasJoined) : starts;
+    const initiators = members.filter((id) => initiating.some(({ node }) => node === id));
+    const messages = Object.fromEntries(electionKinds(algorithm, mode).map((kind) => [kind, election.messages.get(kind) ?? zeroCounts]));
+    const followedBy = [...present].flatMap((id) => cluster.follows.get(id) ?? []);
+    const terms = followedBy.flatMap(({ leader, term }) => (leaders.includes(leader) ? [term] : []));
+    const expected = expectedCountsOf({
+      algorithm,
+      mode,
+      ids: members,
+      ring: config.ring,
+      down: crashed,
+      initiators,
+      suspected: crashed.filter((id) => live.some((by) => cluster.detectorStateOf(by).get(id) === 'suspected')),
+      equalDelays,
+      together: initiators.length === 1,
+      confirmed: !election.hasNewTerm,
+    });
+    const verdict = checkElectionCounts(expected, messages, 1, ...findExemption(election));
+    const term = terms.toSorted(compareTerms).at(-1) ?? null;
+    return { algorithm, mode, members, crashed, initiators, term, began, lasted: elapsed(began, followed), messages, expected, verdict };
+  }
+
+  const on: EventHandlers = {
+    each: ({ trueUs }) => last(trueUs),
+    'election.started': recordStart,
+    'election.elected': recordElected,
+    'message.sent': count('attempted'),
+    'message.received': count('delivered'),
+    'message.dropped': count('dropped'),
+    'message.unanswered': count('unanswered'),
+  };
+  return { on, last };
+}
+
+const zeroCounts: MessageCount = { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };

@@ -1,0 +1,159 @@
+/**
+ * Checks the message cost of each entry. A message counts towards the request that it serves: a request, release or announcement towards its
+ * sender's, and any other message towards its receiver's. An entry is checked once all its messages have been sent and received, and only if the
+ * cluster was not disturbed since the request.
+ */
+import type { EventOf } from '../../history.ts';
+import { quorumsOf } from '../../locks/maekawa/quorums.ts';
+import type { Purpose } from '../../model/descriptor.ts';
+import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
+import { type Duration, seconds } from '../../time.ts';
+import type { EventHandlers } from '../invariant-checker.ts';
+import type { Findings } from '../verdict.ts';
+import { trackHandshakes } from './handshakes.ts';
+import type { LockRun, Requested } from './run.ts';
+import type { TokenTracker } from './tokens.ts';
+
+interface EntryCost {
+  readonly requested: Requested;
+  /** The disturbance count at the time of the request. Undefined if the entry is not to be checked. */
+  disturbances: number | undefined;
+  /** The number of messages sent and not yet received. */
+  inTransit: number;
+  delivered: number;
+  /** The number of requests that may not have been sent, because their sessions had not started. The token arrives without them. */
+  readonly unsent: number;
+  exited: boolean;
+}
+
+const chargedToSender: readonly Purpose[] = ['request', 'release', 'announcement'];
+/** The maximum number of unsettled entries. Beyond it, the missing events of the oldest are assumed lost. */
+const maxOpen = 500;
+/** Within this time, repeated requests are answered even if they are forwarded, and every node has learnt of a new token. */
+const regenerationSettleTime: Duration = seconds(1);
+
+export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenTracker | undefined) {
+  const { lock, descriptor, observer, cluster } = run;
+  const { tree, quorums } = lock;
+  const open = new Set<EntryCost>();
+  /** The entry of each node's latest request. */
+  const current = new Map<NodeId, EntryCost>();
+  /** The entry that each message in transit serves, by sender and Lamport send time. */
+  const inTransit = new Map<string, EntryCost>();
+  const handshakes = trackHandshakes(run);
+  /** For each node, the count of the last lease that it asked to renew. The reply may arrive while it waits for its next lease. */
+  const renewing = new Map<NodeId, number>();
+  /** The nodes that have had a lease from their current coordinator. A lease from an earlier coordinator is not renewed. */
+  const granted = new Set<NodeId>();
+  const totals = { entries: 0, messages: 0, least: 0, most: 0, skipped: 0 };
+
+  /** A token of a past epoch serves no request. A node that was paused during a regeneration still passes it on, and it is refused. */
+  const isPastEpoch = (epoch: Term): boolean => compareTerms(epoch, tokens?.newest()?.epoch ?? epoch) < 0;
+
+  /** Checks the finished entries that have no message in transit, for one node or for all. Disturbed entries are skipped. */
+  function settle(node?: NodeId): void {
+    for (const entry of open) {
+      if (node !== undefined && entry.requested.node !== node) continue;
+      const isCheckable = entry.disturbances === observer.disturbances && open.size <= maxOpen;
+      if (isCheckable && (!entry.exited || entry.inTransit > 0)) continue;
+      open.delete(entry);
+      if (isCheckable) checkEntry(entry);
+      else if (entry.exited) totals.skipped += 1;
+    }
+  }
+
+  function checkEntry({ requested, delivered, unsent }: EntryCost): void {
+    const { ids } = cluster;
+    const quorum = descriptor.topology === 'quorums' ? (quorumsOf(quorums, ids)[ids.indexOf(requested.node)]?.length ?? 1) : 1;
+    const { exactly, each, least, most } = descriptor.cost(ids.length, { tree, quorum, coordinator: cluster.leaders.includes(requested.node) });
+    const fits = exactly?.includes(delivered) ?? (delivered >= least && delivered <= most);
+    if (!fits && delivered < most && delivered + unsent >= most) {
+      totals.skipped += 1;
+      return;
+    }
+    totals.entries += 1;
+    totals.messages += delivered;
+    totals.least += least;
+    totals.most += most;
+    const description = `the message cost of an entry by ${cluster.name(requested.node)} was ${delivered}, expected ${exactly?.join(' or ') ?? `${least} to ${most}`}`;
+    if (each && !fits) findings.record({ at: requested.trueUs, since: requested.trueUs, description, proof: [requested] });
+  }
+
+  /** Excludes the node's current request from the check. */
+  function skipEntry(node: NodeId): void {
+    const entry = current.get(node);
+    if (entry !== undefined) entry.disturbances = undefined;
+  }
+
+  function handleRequest(event: Requested): void {
+    const { node, trueUs: at } = event;
+    settle(node);
+    const followsRegeneration = tokens?.wasRegenerated() === true && observer.lastDisturbanceAt > at - regenerationSettleTime;
+    const disturbances = run.isHealthy() && !followsRegeneration ? observer.disturbances : undefined;
+    const unsent = tokens === undefined ? 0 : handshakes.missing(node, at);
+    const entry = { requested: event, disturbances, inTransit: 0, delivered: 0, unsent, exited: false };
+    open.add(entry);
+    current.set(node, entry);
+  }
+
+  /** Lease renewals are not part of the cost formula: neither the renewal request nor the grant that answers it. */
+  function isRenewal({ node, to, message }: EventOf<'message.sent'>, purpose: Purpose): boolean {
+    if ((purpose !== 'renewal' && purpose !== 'lease') || !('count' in message)) return false;
+    if (purpose === 'lease') granted.add(to);
+    else if (granted.has(node)) renewing.set(node, message.count);
+    return purpose === 'renewal' || renewing.get(to) === message.count;
+  }
+
+  /** Assigns the message to the current request of its receiver if it is a reply, and otherwise to that of its sender. */
+  function handleSent(event: EventOf<'message.sent'>): void {
+    const { node, to, lamport, message } = event;
+    handshakes.on['message.sent'](event);
+    const purpose = run.purposeOf(message.kind);
+    if (purpose === undefined || isRenewal(event, purpose)) return;
+    if (purpose === 'token' && 'epoch' in message && message.epoch !== null && isPastEpoch(message.epoch)) return;
+    const entry = current.get(chargedToSender.includes(purpose) ? node : to);
+    if (entry === undefined) return;
+    inTransit.set(`${node}/${lamport}`, entry);
+    entry.inTransit += 1;
+  }
+
+  function handleReceived({ from, sentLamport }: EventOf<'message.received'>): void {
+    const key = `${from}/${sentLamport}`;
+    const entry = inTransit.get(key);
+    if (entry === undefined) return;
+    inTransit.delete(key);
+    entry.inTransit -= 1;
+    entry.delivered += 1;
+  }
+
+  const on: EventHandlers = {
+    ...handshakes.on,
+    // A new coordinator restarts the grant count.
+    'election.elected': ({ node }) => {
+      granted.delete(node);
+      renewing.delete(node);
+    },
+    'mutex.requested': handleRequest,
+    // Skip entries made with a token from a past epoch, because its transfer was not counted.
+    'mutex.entered': ({ node, token }) => token !== null && isPastEpoch(token.term) && skipEntry(node),
+    // A much earlier loss can delay a grant, so that the node discards it and requests another.
+    'mutex.recovered': ({ node }) => skipEntry(node),
+    'mutex.exited': ({ node, request }) => {
+      const entry = current.get(node);
+      if (entry?.requested.request !== request) return;
+      entry.exited = true;
+      if (!open.has(entry)) totals.skipped += 1;
+    },
+    'message.sent': handleSent,
+    'message.received': handleReceived,
+  };
+  return {
+    on,
+    /** Totals of the checked entries. `least` and `most` are the means of the formula's limits, and `skipped` counts the unchecked entries. */
+    sum() {
+      settle();
+      const n = Math.max(1, totals.entries);
+      return { ...totals, least: totals.least / n, most: totals.most / n, requestsPerEntry: 1 };
+    },
+  };
+}

@@ -1,0 +1,25 @@
+/**
+ * Estimates which sessions may not have started yet. A lock's messages are dropped until the handshake is complete, and histories do not record
+ * handshakes. So if frames are being lost, only a message sent over a link proves that its handshake succeeded.
+ */
+import { maxResendTimeout } from '../../links/sessions.ts';
+import type { NodeId } from '../../protocol.ts';
+import type { TrueTime } from '../../time.ts';
+import type { EventHandlers } from '../invariant-checker.ts';
+import type { LockRun } from './run.ts';
+
+export function trackHandshakes({ isCounted }: LockRun) {
+  /** For each node, the peers to which its lock has sent nothing since it last trusted them. */
+  const unconfirmed = new Map<NodeId, Set<NodeId>>();
+  let lostAt = Number.NEGATIVE_INFINITY;
+  const on = {
+    'heartbeat.trusted': ({ node, peer }) => unconfirmed.set(node, (unconfirmed.get(node) ?? new Set()).add(peer)),
+    'message.sent': ({ node, to, message }) => isCounted(message.kind) && unconfirmed.get(node)?.delete(to),
+    'message.dropped': ({ trueUs }) => {
+      lostAt = trueUs;
+    },
+  } satisfies EventHandlers;
+  /** How many of a node's handshakes may still need a retransmission at time `at`. Frames may have been lost after the last recorded loss. */
+  const missing = (node: NodeId, at: TrueTime): number => (at - lostAt > 2 * maxResendTimeout ? 0 : (unconfirmed.get(node)?.size ?? 0));
+  return { on, missing };
+}

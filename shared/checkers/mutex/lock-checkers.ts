@@ -1,0 +1,44 @@
+/** The invariant checkers of one lock. They run from when the lock opens until the next one opens. */
+import type { MutexConfig } from '../../locks/config.ts';
+import type { NodeId } from '../../protocol.ts';
+import type { Duration, TrueTime } from '../../time.ts';
+import { combineCheckers, dispatchTo } from '../invariant-checker.ts';
+import type { Observer } from '../observer.ts';
+import { pastViolations } from '../verdict.ts';
+import { checkBypass } from './bypass.ts';
+import { checkMessageCost } from './cost.ts';
+import { checkEntries } from './entries.ts';
+import { checkRequestOrder } from './order.ts';
+import { checkProgress } from './progress.ts';
+import { createLockRun } from './run.ts';
+import { trackTokens } from './tokens.ts';
+import { checkVotes } from './votes.ts';
+
+export type LockCheckers = ReturnType<typeof createLockCheckers>;
+
+export function createLockCheckers(lock: MutexConfig, observer: Observer, heartbeat: Duration, isRunBy: (node: NodeId) => boolean) {
+  const run = createLockRun(lock, observer, isRunBy);
+  const { basis, fairness, topology } = run.descriptor;
+  const tokens = basis === 'token' ? trackTokens(run) : undefined;
+  const [bypassChecker, costChecker] = [checkBypass(run), checkMessageCost(run, tokens)];
+  const specific = [
+    fairness === 'request-order' ? checkRequestOrder(run) : undefined,
+    topology === 'quorums' ? checkVotes(run) : undefined,
+    tokens,
+  ].filter((checker) => checker !== undefined);
+  const { handlers, verdicts } = combineCheckers([checkProgress(run, tokens, heartbeat), bypassChecker, checkEntries(run), ...specific, costChecker]);
+  return {
+    observe: dispatchTo([...handlers, run.on]),
+    verdicts,
+    tokens,
+    bypass: bypassChecker.figures,
+    cost: costChecker.sum,
+    /** Ends the checks: a node that is still waiting now waits for the next lock. */
+    close(at: TrueTime): void {
+      verdicts(at);
+      run.waiting.clear();
+    },
+    /** The violations to report after this lock was replaced. */
+    pastViolations: (at: TrueTime) => pastViolations(verdicts(at), lock.algorithm),
+  };
+}

@@ -1,0 +1,99 @@
+/** Detects broken assumptions about nodes: starts, crashes, pauses, false suspicions and leader changes. */
+import type { EventOf } from '../../history.ts';
+import { compareTerms, formatTerm, type NodeId, type Term } from '../../protocol.ts';
+import type { TrueTime } from '../../time.ts';
+import { formatMs, sortedPair } from '../broken-assumptions.ts';
+import type { EventHandlers } from '../invariant-checker.ts';
+import type { AssumptionTracker } from './assumption-tracker.ts';
+import type { Cuts } from './cuts.ts';
+
+export function observeNodes(tracker: AssumptionTracker, cuts: Cuts): EventHandlers {
+  const { cluster, limits, brokenAssumptions } = tracker;
+  const name = (id: NodeId): string => cluster.name(id);
+  /** The highest term that each node has ever accepted. */
+  const terms = new Map<NodeId, Term>();
+
+  /** A start or stop ends the broken assumptions that involved the node's previous incarnation. */
+  function endIncarnation({ node, trueUs: at }: EventOf<'node.started' | 'node.stopped'>): void {
+    for (const peer of cluster.members) {
+      brokenAssumptions.end('accurate-detector', [node, peer], at);
+      brokenAssumptions.end('accurate-detector', [peer, node], at);
+      brokenAssumptions.end('one-coordinator', sortedPair(node, peer), at);
+    }
+    brokenAssumptions.end('no-crash', [node], at);
+  }
+
+  /** A peer that correctly suspected the node while it was down is wrong from now on. */
+  function handleRestart(event: EventOf<'node.started'>): void {
+    const { node, name: nodeName } = event;
+    tracker.recordBroken(event, 'no-restart', [node], `${nodeName} restarted`);
+    const suspecting =
+      limits.countsRestartSuspicion === true ? cluster.live.filter((id) => cluster.detectorStateOf(id).get(node) === 'suspected') : [];
+    for (const peer of suspecting)
+      tracker.beginBroken(event, 'accurate-detector', [peer, node], `${name(peer)} suspected ${nodeName}, which has restarted`);
+  }
+
+  /** Records a false suspicion, and names the cut link that caused it, if any. */
+  function handleFalseSuspicion(event: EventOf<'heartbeat.suspected'>): void {
+    const { node, peer, trueUs } = event;
+    const cutNote = cuts.towards(peer, node, trueUs);
+    tracker.beginBroken(event, 'accurate-detector', [node, peer], `${name(node)} suspected ${name(peer)}, which is alive${cutNote}`);
+  }
+
+  function handleLeaderChange(event: EventOf<'election.elected' | 'election.stepped-down'>, leader: NodeId | undefined): void {
+    const { node } = event;
+    const cutNote = cuts.around(node, event.trueUs);
+    tracker.recordBroken(
+      event,
+      'stable-leader',
+      [node],
+      `${name(node)} ${leader === undefined ? 'stepped down' : `accepted ${name(leader)} as leader`}${cutNote}`,
+    );
+    // A member must persist its highest term across a crash.
+    const newest = cluster.members.has(node) ? terms.get(node) : undefined;
+    const isForgotten = newest !== undefined && compareTerms(event.term, newest) < 0;
+    if (!isForgotten) terms.set(node, event.term);
+    tracker.setBroken(event, 'stable-storage', [node], isForgotten, `${name(node)} has forgotten term ${formatTerm(newest ?? event.term)}`);
+    for (const other of cluster.leaders) {
+      const description = `${name(other)} and ${name(node)} were both leader${cuts.between(other, node, event.trueUs)}`;
+      if (other !== node) tracker.setBroken(event, 'one-coordinator', sortedPair(node, other), leader === node, description);
+    }
+  }
+
+  return {
+    each: (event) => {
+      const { node, incarnation } = event;
+      // An earlier incarnation cannot emit events, so two processes must be using the same id.
+      if (incarnation < (cluster.newest.get(node) ?? 0))
+        tracker.recordBroken(event, 'unique-ids', [node], `two processes are running as ${name(node)}`);
+    },
+    'node.started': (event) => {
+      const { node } = event;
+      endIncarnation(event);
+      if (event.role !== 'member') return;
+      tracker.recordBroken(event, 'stable-membership', [node], `${event.name} started`);
+      if (cluster.members.has(node)) handleRestart(event);
+    },
+    'node.stopped': (event) => {
+      const { node } = event;
+      endIncarnation(event);
+      if (!cluster.members.has(node)) return;
+      tracker.recordBroken(event, 'stable-membership', [node], `${name(node)} ${event.how}`);
+      tracker.beginBroken(event, 'no-crash', [node], `${name(node)} is down`);
+    },
+    'heartbeat.stalled': (event) => {
+      const from = (event.trueUs - event.gap) as TrueTime;
+      tracker.recordBroken(event, 'no-long-pause', [event.node], `${name(event.node)} was paused for ${formatMs(event.gap)}`, { from });
+    },
+    'heartbeat.suspected': (event) => {
+      if (cluster.up.has(event.peer)) handleFalseSuspicion(event);
+      else tracker.beginBroken(event, 'no-crash', [event.peer], `${name(event.peer)} is down`);
+    },
+    'heartbeat.trusted': (event) => {
+      brokenAssumptions.end('accurate-detector', [event.node, event.peer], event.trueUs);
+      tracker.recordDisturbance(event);
+    },
+    'election.elected': (event) => handleLeaderChange(event, event.leader),
+    'election.stepped-down': (event) => handleLeaderChange(event, undefined),
+  };
+}

@@ -1,0 +1,41 @@
+/** Estimates another node's raw clock from a line fitted to the exchanges with it. */
+import type { Ppm, RawTime } from '../../time.ts';
+import type { FittedLine } from '../disciplines/descriptor.ts';
+import { type Discipline, disciplines } from '../disciplines/index.ts';
+import { aheadAt, type Prediction, withHoldover } from '../holdover.ts';
+import { ageBounds, type OffsetBounds } from './offset-bounds.ts';
+import { type SteadyOffsetBounds, steadyOffsetBounds } from './steady-rates.ts';
+import type { Track } from './track.ts';
+
+interface FitEstimate {
+  readonly line: FittedLine;
+  /** The narrower bounds from the same exchanges, assuming steady oscillators. */
+  readonly steady: SteadyOffsetBounds | undefined;
+  /** The guaranteed bounds on the offset of the other raw clock, as of now. */
+  readonly bounds: OffsetBounds;
+  /** The estimated offset of the other raw clock as of now, in microseconds. */
+  readonly ahead: number;
+}
+
+/** Fits a line to the track. Returns `undefined` before the first exchange, and for the `offset` discipline. */
+export function fitLine(discipline: Discipline, { exchanges: [first, ...rest], expected }: Track): FittedLine | undefined {
+  return discipline === 'offset' || first === undefined ? undefined : disciplines[discipline].fit([first, ...rest], expected);
+}
+
+/** Evaluates `measured`, a result of `fitLine`, at `now`. During holdover, the line is first combined with the `prediction`. */
+export function evaluateFit(
+  discipline: Discipline,
+  measured: FittedLine,
+  track: Track,
+  now: RawTime,
+  rho: Ppm,
+  prediction?: Prediction,
+): FitEstimate {
+  const line = prediction === undefined || discipline === 'offset' ? measured : withHoldover(disciplines[discipline], measured, track, prediction);
+  const bounds = ageBounds(track.bounds, now, rho);
+  const fittedOffset = aheadAt(line, now);
+  // Clamp the estimate to the guaranteed bounds, except while the remote clock is settling: then that clock may be wrong, not the line.
+  const isSettling = (prediction?.maxWeight ?? Number.POSITIVE_INFINITY) < track.exchanges.length;
+  const ahead = isSettling ? fittedOffset : Math.min(Math.max(fittedOffset, bounds.low), bounds.high);
+  return { line, bounds, ahead, steady: steadyOffsetBounds(track.exchanges, rho) };
+}

@@ -1,0 +1,15 @@
+/** Descriptor of Marzullo's algorithm: its source, assumptions and message cost. It queries several servers with Cristian's messages. */
+import { cristian } from '../cristian/descriptor.ts';
+import { type ClockDescriptor, remoteReadingAssumptions } from '../descriptor.ts';
+
+export const marzullo = {
+  name: 'marzullo',
+  title: 'Marzullo',
+  source: 'K. Marzullo 1984, thesis, Stanford University',
+  purposes: cristian.purposes,
+  timers: ['marzullo.survey', 'marzullo.gather', 'marzullo.silence'],
+  commands: cristian.commands,
+  safety: remoteReadingAssumptions,
+  liveness: ['no-loss', 'bounded-delay'],
+  cost: (others) => 2 * others,
+} as const satisfies ClockDescriptor;

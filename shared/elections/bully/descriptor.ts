@@ -1,0 +1,26 @@
+/** The descriptor of the Bully algorithm: source, assumptions and message cost. */
+import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';
+import { applyMutant } from '../options.ts';
+import { safeBully } from '../safe-bully/descriptor.ts';
+import { classic } from '../variant.ts';
+import { bully as createAlgorithm } from './bully.ts';
+import { cost, timeoutConditions, timeoutsOf } from './cost.ts';
+import { purposes } from './purposes.ts';
+
+export const bully = {
+  name: 'bully',
+  title: 'Bully',
+  source: "H. Garcia-Molina 1982, IEEE ToC C-31(1):48-59, in Tanenbaum's form",
+  purposes,
+  commands: ['bully.coordinator'],
+  timers: ['bully.answer', 'bully.coordinator'],
+  joinKind: 'bully.election',
+  safety: synchronousModel,
+  liveness: synchronousModel,
+  cost: (conditions, participants) => cost(conditions, participants),
+  worst: { calls: 'lowest', form: 'n² − 1' },
+  timeouts: timeoutConditions,
+  laps: 0,
+  variant: (options) => classic(applyMutant(options, createAlgorithm(timeoutsOf(options)))),
+  safe: safeBully,
+} as const satisfies ElectionDescriptor;

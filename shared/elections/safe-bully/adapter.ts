@@ -1,0 +1,56 @@
+/** Adapts plain Bully to the state of safe Bully. The steps of plain Bully never read the votes. */
+import { isLeader } from '../../detector/leadership.ts';
+import type { NodeId, Reading } from '../../protocol.ts';
+import { elapsed, type MonoTime, sum } from '../../time.ts';
+import type { Algorithm, Move } from '../algorithm.ts';
+import type { Bully } from '../bully/bully.ts';
+import type { ElectionOptions } from '../options.ts';
+import { noEffects } from '../variant.ts';
+import type { Context, SafeBully, SafeBullyStep } from './types.ts';
+import { initialVotes } from './votes.ts';
+
+export function withVotes(bully: Algorithm<Bully>, config: ElectionOptions): Algorithm<SafeBully> {
+  const liftMove = (s: SafeBully['state'], [next, ...acts]: Move<Bully>): Move<SafeBully> => [{ ...s, bully: next }, ...acts];
+  return {
+    initial: { bully: bully.initial, votes: initialVotes(config, { mono: 0 as MonoTime }, undefined) },
+    isBusy: ({ bully: s, votes }) => bully.isBusy(s) || votes.seeking !== undefined,
+    startElection: (s, view, why, random) => liftMove(s, bully.startElection(s.bully, view, why, random)),
+    receive: (s, from, message, view) => liftMove(s, bully.receive(s.bully, from, message as Bully['message'], view)),
+    expire: (s, timer, view) => liftMove(s, bully.expire(s.bully, timer as Bully['timer'], view)),
+    endElection(s) {
+      const [next, ...acts] = liftMove(s, bully.endElection(s.bully));
+      return [{ bully: next.bully, votes: { ...s.votes, seeking: undefined } }, ...acts, { clear: 'bully.votes' }, { clear: 'bully.propose' }];
+    },
+    announce: (s, term, view) => liftMove(s, bully.announce?.(s.bully, term, view) ?? [s.bully]),
+  };
+}
+
+/**
+ * Answers ELECTION without starting an election, or returns `undefined` to let plain Bully handle it. A candidate is already in the election, so it
+ * only sends OK. A lease outweighs a suspicion, so a leader that has missed no term confirms its term.
+ */
+export function answerElection({ leadership, progress }: Context, from: NodeId, number: number): SafeBullyStep | undefined {
+  const { term, highest } = leadership;
+  const ok = { kind: 'send', to: from, message: { kind: 'bully.ok', number, highest } } as const;
+  if (progress.votes.seeking !== undefined) return { leadership, progress, effects: [ok] };
+  if (!isLeader(leadership) || term === undefined || number <= progress.bully.number || number !== term.number + 1) return undefined;
+  return { leadership, progress, effects: [ok, { kind: 'send', to: from, message: { kind: 'bully.coordinator', term } }] };
+}
+
+/** Ends this node's election and its candidacy. */
+export const resetToIdle = ({ leadership, progress }: Context): Context => ({
+  leadership,
+  progress: { ...progress, bully: { ...progress.bully, phase: 'idle' }, votes: { ...progress.votes, seeking: undefined } },
+});
+
+/**
+ * Handles the expiry of T_coord if the votes explain why no winner has announced itself. Otherwise returns `undefined`, and plain Bully handles it.
+ */
+export function awaitVotes(config: ElectionOptions, context: Context, now: Reading): SafeBullyStep | undefined {
+  const { bully, votes } = context.progress;
+  if (votes.seeking !== undefined) return noEffects(context);
+  // A node without persisted state may not vote yet, and after a cold start no node has any. So wait longer.
+  if (bully.phase !== 'answered' || votes.barred <= now.mono) return undefined;
+  const after = sum(elapsed(now.mono, votes.barred), config.coordinatorWithin);
+  return { ...context, effects: [{ kind: 'set-timer', timer: 'bully.coordinator', after }] };
+}

@@ -1,0 +1,35 @@
+/** Descriptor of the central lock with leases: source, assumptions and message cost. */
+import { coordinatorCost, type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { withGracePeriod } from '../grace.ts';
+import { withLeaderEpochs } from '../leader-epochs.ts';
+import { noMutation } from '../options.ts';
+import { centralLease as algorithm } from './central-lease.ts';
+import { leaseTimeout } from './types.ts';
+
+export const centralLease = {
+  name: 'central-lease',
+  title: 'Central lock with leases',
+  idea: 'the coordinator grants leases, and the ledger checks their fencing tokens',
+  source: 'C. G. Gray and D. R. Cheriton 1989, SOSP 12; M. Kleppmann 2016, "How to do distributed locking"',
+  basis: 'coordinator',
+  purposes: {
+    'central-lease.request': 'request',
+    'central-lease.grant': 'lease',
+    'central-lease.renew': 'renewal',
+    'central-lease.release': 'release',
+  },
+  timers: ['central-lease.open', 'central-lease.reclaim', 'central-lease.renew', 'central-lease.lapse'],
+  safety: ['no-long-pause', 'bounded-drift', 'bounded-delay', 'unexpired-lease', 'one-coordinator'],
+  liveness: stableCluster,
+  // Excludes renewals, which cost two messages each.
+  cost: coordinatorCost,
+  lock: (options) =>
+    withLeaderEpochs(
+      withGracePeriod(
+        (options.plant ?? noMutation)('central-lease', algorithm(options)),
+        'central-lease.open',
+        leaseTimeout(options),
+        ({ kind }) => kind === 'central-lease.request',
+      ),
+    ),
+} as const satisfies LockDescriptor;

@@ -1,0 +1,23 @@
+/** Descriptor of the central lock: source, assumptions and message cost. */
+import { coordinatorCost, type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { withGracePeriod } from '../grace.ts';
+import { withLeaderEpochs } from '../leader-epochs.ts';
+import { noMutation } from '../options.ts';
+import { central as algorithm } from './central.ts';
+
+export const central = {
+  name: 'central',
+  title: 'Central lock',
+  idea: 'a central coordinator grants one request at a time',
+  source: 'M. van Steen and A. S. Tanenbaum, "Distributed Systems"',
+  basis: 'coordinator',
+  purposes: { 'central.request': 'request', 'central.grant': 'grant', 'central.release': 'release' },
+  timers: ['central.open'],
+  safety: ['no-long-pause', 'accurate-detector', 'one-coordinator', 'no-loss'],
+  liveness: stableCluster,
+  cost: coordinatorCost,
+  lock: ({ grace, plant = noMutation }) =>
+    withLeaderEpochs(
+      withGracePeriod(plant('central', algorithm), 'central.open', grace, (message) => message.kind === 'central.request' && !message.inside),
+    ),
+} as const satisfies LockDescriptor;

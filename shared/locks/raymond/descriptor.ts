@@ -1,0 +1,29 @@
+/** Descriptor of Raymond's lock: source, assumptions and message cost. */
+import { type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { noMutation } from '../options.ts';
+import { upkeep } from '../token/kinds.ts';
+import { withTokenRegeneration } from '../token/regeneration.ts';
+import { raymond as algorithm } from './raymond.ts';
+import { treeDistances } from './trees.ts';
+
+export const raymond = {
+  name: 'raymond',
+  title: 'Raymond',
+  idea: 'requests and the token travel along a tree',
+  source: 'K. Raymond 1989, ACM TOCS 7(1):61-77',
+  basis: 'token',
+  topology: 'tree',
+  purposes: { 'raymond.request': 'request', 'raymond.token': 'token' },
+  pooled: true,
+  timers: ['mutex.locate'],
+  upkeep,
+  safety: ['accurate-detector', 'one-coordinator'],
+  liveness: stableCluster,
+  // The request travels to the token, and the token travels back. At saturation the token crosses each edge twice per round, each time after a
+  // request.
+  cost(n, { tree }) {
+    const { diameter, mean } = treeDistances(tree, n);
+    return { least: 0, most: 2 * diameter, each: false, light: 2 * mean, saturated: (4 * (n - 1)) / n };
+  },
+  lock: ({ tree, resend, plant = noMutation }) => withTokenRegeneration(plant('raymond', algorithm(tree)), 'raymond.token', resend),
+} as const satisfies LockDescriptor;

@@ -1,0 +1,23 @@
+/** Descriptor of Suzuki and Kasami's lock: source, assumptions and message cost. */
+import { type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { noMutation } from '../options.ts';
+import { upkeep } from '../token/kinds.ts';
+import { withTokenRegeneration } from '../token/regeneration.ts';
+import { suzukiKasami as algorithm } from './suzuki-kasami.ts';
+
+export const suzukiKasami = {
+  name: 'suzuki-kasami',
+  title: 'Suzuki and Kasami',
+  idea: 'a node broadcasts a request for the token',
+  source: 'I. Suzuki and T. Kasami 1985, ACM TOCS 3(4):344-349',
+  basis: 'token',
+  purposes: { 'suzuki-kasami.request': 'request', 'suzuki-kasami.token': 'token' },
+  fairness: 'bounded-bypass',
+  timers: ['mutex.locate'],
+  upkeep,
+  safety: ['accurate-detector', 'one-coordinator'],
+  liveness: stableCluster,
+  // At light load, one request in n comes from the node that already holds the token.
+  cost: (n) => ({ least: 0, most: n === 1 ? 0 : n, each: true, exactly: n === 1 ? [0] : [0, n], light: n - 1, saturated: n === 1 ? 0 : n }),
+  lock: ({ resend, plant = noMutation }) => withTokenRegeneration(plant('suzuki-kasami', algorithm), 'suzuki-kasami.token', resend),
+} as const satisfies LockDescriptor;

@@ -1,0 +1,24 @@
+/** Descriptor of the token ring: source, assumptions and message cost. */
+import { type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { noMutation } from '../options.ts';
+import { upkeep } from '../token/kinds.ts';
+import { withTokenRegeneration } from '../token/regeneration.ts';
+import { tokenRing as algorithm } from './token-ring.ts';
+
+export const tokenRing = {
+  name: 'token-ring',
+  title: 'Token ring',
+  idea: 'a token circulates around a ring',
+  source: 'G. Le Lann 1977, IFIP Congress, pages 155-160',
+  basis: 'token',
+  topology: 'ring',
+  purposes: { 'token-ring.token': 'token' },
+  pooled: true,
+  fairness: 'bounded-bypass',
+  timers: ['token-ring.rest', 'mutex.locate'],
+  upkeep,
+  safety: ['accurate-detector', 'one-coordinator'],
+  liveness: stableCluster,
+  cost: (n) => ({ least: 0, most: Number.POSITIVE_INFINITY, each: false, ...(n === 1 ? {} : { saturated: 1 }) }),
+  lock: ({ idlePause, resend, plant = noMutation }) => withTokenRegeneration(plant('token-ring', algorithm(idlePause)), 'token-ring.token', resend),
+} as const satisfies LockDescriptor;

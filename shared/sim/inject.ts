@@ -1,0 +1,106 @@
+/**
+ * Injects faults and delivers requests in the simulator. On real nodes, `services/common/control/local-faults.ts` and the launchers inject the same
+ * faults.
+ */
+
+import { groupOf } from '../faults/overlap.ts';
+import { scrambleSteps } from '../faults/scramble.ts';
+import { type FaultAction, isLinkFault, type NodeFault } from '../faults/types.ts';
+import { commit } from '../host/commit.ts';
+import { compareTerms, type NodeId } from '../protocol.ts';
+import type { ClusterRequest } from '../scenario/scenario.ts';
+import { none } from '../time.ts';
+import type { Simulator } from './simulator.ts';
+
+/** Injects a fault now. The caller must call `expireFaults` at the end of a timed node fault. */
+export function injectFault(sim: Simulator, fault: FaultAction<NodeId>): void {
+  if (isLinkFault(fault)) sim.applyLinkFault(fault);
+  else if (isApplicable(sim, fault)) {
+    sim.process(fault.node).faults.record(fault, sim.now());
+    applyNodeFault(sim, fault);
+  }
+}
+
+/** Reverts the timed faults of a node that have expired. */
+export function expireFaults(sim: Simulator, node: NodeId): void {
+  for (const fault of sim.process(node).faults.expire(sim.now())) if (isApplicable(sim, fault)) applyNodeFault(sim, fault);
+}
+
+/** A node that is down has no process, so only the commands that kill, wipe or restart it apply. */
+const isApplicable = (sim: Simulator, fault: NodeFault<NodeId>): boolean => sim.process(fault.node).up || groupOf(fault)?.group === 'down';
+
+/** Delivers a request to the node `id`, or else to the node that the console would choose. Nothing happens if there is no such node. */
+export function deliverRequest(sim: Simulator, clusterRequest: ClusterRequest, id: NodeId | undefined): void {
+  if (clusterRequest.verb === 'scramble') {
+    scramble(sim);
+    return;
+  }
+  const target =
+    id ??
+    (clusterRequest.verb === 'switch' ? newestLeader(sim) : sim.members.find((member) => sim.process(member).up && !sim.process(member).paused));
+  if (target === undefined) return;
+  const process = sim.process(target);
+  if (clusterRequest.verb === 'commit') commit(process, sim);
+  else if (clusterRequest.verb === 'switch') process.deliver({ kind: 'command', command: { kind: 'node.switch', ...clusterRequest.choice } });
+  else process.deliver({ kind: 'command', command: { kind: clusterRequest.verb === 'elect' ? 'election.call' : 'mutex.enter' } });
+}
+
+function scramble(sim: Simulator): void {
+  const leader = newestLeader(sim);
+  const state = leader === undefined ? undefined : sim.process(leader).state;
+  if (leader === undefined || state?.role !== 'member') return;
+  const running = sim.processes.flatMap(({ spec: { id }, up, paused, state: own }) =>
+    up && !paused && own !== undefined ? [{ id, role: own.role }] : [],
+  );
+  for (const { node, by } of scrambleSteps(running, leader, state.setup))
+    injectFault(sim, { verb: 'clock', node: node.id, fault: { fault: 'step', by } });
+}
+
+/** The member with the latest term, among those that consider themselves the leader. */
+function newestLeader(sim: Simulator): NodeId | undefined {
+  const leaders = sim.members.flatMap((id) => {
+    const { state } = sim.process(id);
+    const { leader, term } = state?.role === 'member' ? state.election.leadership : {};
+    return leader === id && term !== undefined ? [{ id, term }] : [];
+  });
+  return leaders.toSorted((a, b) => compareTerms(b.term, a.term))[0]?.id;
+}
+
+function applyNodeFault(sim: Simulator, fault: NodeFault<NodeId>): void {
+  const process = sim.process(fault.node);
+  switch (fault.verb) {
+    case 'kill':
+    case 'crash':
+      process.crash();
+      break;
+    case 'wipe':
+      process.crash();
+      process.wipe();
+      break;
+    case 'stop':
+      process.stop();
+      break;
+    case 'restart':
+      process.stop();
+      process.start();
+      break;
+    case 'pause':
+      process.pause();
+      break;
+    case 'resume':
+      process.resume();
+      break;
+    case 'stall':
+      process.stall(fault.lasts);
+      break;
+    case 'slow':
+      process.slow(fault.factor);
+      break;
+    case 'clock':
+      process.applyClockFault(fault.fault);
+      break;
+    case 'lie':
+      sim.applyLie({ from: fault.node, by: fault.by, ...(fault.to === undefined ? {} : { to: fault.to }) }, fault.by === none);
+      break;
+  }
+}
