@@ -49,7 +49,7 @@ export interface ProcessSpec {
 }
 
 /** The part of the simulator that its processes use. */
-export interface ProcessEnvironment extends Omit<Ports, 'keep'> {
+export interface ProcessEnvironment extends Omit<Ports, 'persist'> {
   readonly seed: number;
   readonly members: readonly NodeId[];
   readonly shared: Pick<HostSetup, 'links' | 'counts' | 'numbers' | 'vectors'>;
