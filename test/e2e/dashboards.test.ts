@@ -6,7 +6,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { clockStates, mutexStates } from '../../shared/metrics.ts';
-import { alerts, metricsIn, recording } from '../unit/expressions.ts';
+import { alerts, metricsIn, recording } from '../unit/grafana/expressions.ts';
 import { type Cluster, eventually, inStep, json, type Running, report, start, timed, type Watch } from './cluster.ts';
 import { asked, chosen, dashboards, misshapen, type Prometheus, prometheusAt, type Series } from './prometheus.ts';
 

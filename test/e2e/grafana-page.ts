@@ -4,7 +4,7 @@
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
-import { panelsOf } from '../unit/dashboards.ts';
+import { panelsOf } from '../unit/grafana/dashboards.ts';
 
 const ids = {
   panel: 'data-testid Panel header ',

@@ -4,7 +4,7 @@
  */
 import type { Browser } from 'playwright-core';
 import { startChromium } from '../browser/chromium.ts';
-import { dashboards } from '../unit/dashboards.ts';
+import { dashboards } from '../unit/grafana/dashboards.ts';
 import { eventually, inStep, report, start, timed } from './cluster.ts';
 import { checkDashboard, viewport } from './grafana-page.ts';
 

@@ -1,6 +1,6 @@
 /** What real Prometheus answers, and whether that has the shape that a panel needs. */
-import { dashboards, panelsOf } from '../unit/dashboards.ts';
-import { chosen } from '../unit/expressions.ts';
+import { dashboards, panelsOf } from '../unit/grafana/dashboards.ts';
+import { chosen } from '../unit/grafana/expressions.ts';
 import { json } from './cluster.ts';
 
 export interface Series {

@@ -12,7 +12,7 @@ import { watchState } from '../../services/lab/commands/cluster/status.ts';
 import { connectLive, type Socket } from '../../services/web/connection/live.ts';
 import { createStore } from '../../services/web/state/store.ts';
 import { ppm } from '../../shared/time.ts';
-import { steady } from '../unit/console/cast.ts';
+import { steady } from '../unit/services/console/cast.ts';
 import { serve } from './console/served.ts';
 import { type Line, lineTo } from './line.ts';
 import { key, type Lab, lab, until } from './node/lab.ts';

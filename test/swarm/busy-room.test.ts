@@ -4,7 +4,7 @@
  */
 import { expect, it } from 'vitest';
 import { stream } from '../../shared/random.ts';
-import { Watched } from '../unit/console/at-work.ts';
+import { Watched } from '../unit/services/console/at-work.ts';
 import { swarm } from './swarm.ts';
 
 it('a control room that is too busy to hear everything in time accuses nobody', () => {

@@ -1,6 +1,6 @@
 /**
  * A mutant of a discipline. No checker can detect one, because the error bounds come from `shared/clocks/estimation/track.ts` and hold for any fit.
- * Instead, `test/unit/shared/disciplines.test.ts` compares the error of its fit with that of the correct discipline.
+ * Instead, `test/unit/shared/clocks/disciplines/disciplines.test.ts` compares the error of its fit with that of the correct discipline.
  */
 import type { Exchange } from '../estimation/exchange.ts';
 import type { FitFunction } from './descriptor.ts';

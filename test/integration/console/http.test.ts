@@ -2,7 +2,7 @@
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { steady } from '../../unit/console/cast.ts';
+import { steady } from '../../unit/services/console/cast.ts';
 import { ask } from './browser-like.ts';
 import { type Served, serve } from './served.ts';
 

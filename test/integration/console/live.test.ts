@@ -1,6 +1,6 @@
 /** The live stream over real sockets: who is admitted, what is told, and how those who misbehave are sent away. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type Speaker, steady } from '../../unit/console/cast.ts';
+import { type Speaker, steady } from '../../unit/services/console/cast.ts';
 import { open, type Page, refused } from './browser-like.ts';
 import { type Served, serve } from './served.ts';
 

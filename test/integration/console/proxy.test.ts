@@ -1,6 +1,6 @@
 /** The control room behind a reverse proxy, in each of the manners that such programs have: page, live stream and commands. */
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { steady } from '../../unit/console/cast.ts';
+import { steady } from '../../unit/services/console/cast.ts';
 import { ask, open, refused } from './browser-like.ts';
 import { type Manner, proxyTo } from './proxy.ts';
 import { serve } from './served.ts';

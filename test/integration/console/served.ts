@@ -12,7 +12,7 @@ import { createApp, createHttpPort } from '../../../services/console/server/http
 import { type Live, serveLive } from '../../../services/console/server/live.ts';
 import { routeWebSockets } from '../../../services/console/server/sockets.ts';
 import { switchable } from '../../../shared/node/switch-arguments.ts';
-import { newRoom } from '../../unit/console/cast.ts';
+import { newRoom } from '../../unit/services/console/cast.ts';
 
 export interface Served {
   readonly port: number;

@@ -1,0 +1,110 @@
+/** The command itself, which any Node must be able to run, if only to hear what is missing. */
+import { spawn, spawnSync } from 'node:child_process';
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+
+const entry = fileURLToPath(new URL('../../../../services/lab/lockstep.cjs', import.meta.url));
+
+let checkout: string;
+beforeEach(() => {
+  checkout = mkdtempSync(join(tmpdir(), 'lockstep-entry-'));
+  mkdirSync(join(checkout, 'services/lab'), { recursive: true });
+  copyFileSync(entry, join(checkout, 'services/lab/lockstep.cjs'));
+  writeFileSync(join(checkout, 'services/lab/main.ts'), 'process.stdout.write("runs");');
+});
+afterEach(() => rmSync(checkout, { recursive: true }));
+
+/** How the command is run as another Node would, with these packages installed. */
+function commandOn(node: string, ...installed: readonly string[]): readonly string[] {
+  for (const path of installed) {
+    mkdirSync(dirname(join(checkout, 'node_modules', path)), { recursive: true });
+    writeFileSync(join(checkout, 'node_modules', path), '');
+  }
+  const other = join(checkout, 'other.cjs');
+  writeFileSync(other, `Object.defineProperty(process.versions, 'node', { value: '${node}' });`);
+  return ['--require', other, join(checkout, 'services/lab/lockstep.cjs')];
+}
+
+function start(...on: Parameters<typeof commandOn>): { readonly status: number | null; readonly said: string } {
+  const { status, stdout, stderr } = spawnSync(process.execPath, commandOn(...on), { encoding: 'utf8' });
+  return { status, said: stdout + stderr };
+}
+
+it.each<[string, string, string[], string]>([
+  ['no tools of development', '20.20.2', ['commander/x'], 'run npm ci without --omit=dev'],
+  ['no install scripts', '8.17.0', ['commander/x', 'node/package.json'], 'run npm ci without --ignore-scripts'],
+])('says in one sentence what an old Node lacks, where %s is installed', (_, node, installed, advice) => {
+  const { status, said } = start(node, ...installed);
+  expect([status, said.trim().split('\n')]).toEqual([78, [expect.stringContaining(advice)]]);
+  expect(said).toContain(`Lockstep runs on Node 24 or newer, not on ${node}, which was left out`);
+});
+
+it('hands over to the Node that the project brings along', () => {
+  mkdirSync(join(checkout, 'node_modules/node/bin'), { recursive: true });
+  symlinkSync(process.execPath, join(checkout, 'node_modules/node/bin/node'));
+  expect(start('8.17.0', 'commander/x')).toEqual({ status: 0, said: 'runs' });
+});
+
+it('ends with the exit code of an interruption where the Node that it brings along was interrupted', () => {
+  mkdirSync(join(checkout, 'node_modules/node/bin'), { recursive: true });
+  symlinkSync(process.execPath, join(checkout, 'node_modules/node/bin/node'));
+  writeFileSync(join(checkout, 'services/lab/main.ts'), 'process.kill(process.pid, "SIGINT");');
+  expect(start('8.17.0', 'commander/x')).toEqual({ status: 130, said: '' });
+});
+
+it.each(['8.17.0', '24.0.0'])('says so where packages are missing, on %s', (node) => {
+  expect(start(node)).toEqual({ status: 78, said: expect.stringMatching(/^The packages .* are not installed: run npm ci in .*\n$/) });
+  expect(start(node).said).toContain('With Docker alone: docker compose run --rm lockstep help');
+});
+
+it('says so if the package was installed without being built', () => {
+  rmSync(join(checkout, 'services/lab/main.ts'));
+  expect(start('24.0.0')).toEqual({ status: 78, said: expect.stringContaining('install it again without --ignore-scripts') });
+});
+
+it('announces the download of Node once, and asks npm again only if the record of its answer is lost', () => {
+  rmSync(join(checkout, 'services/lab/main.ts'));
+  mkdirSync(join(checkout, 'dist/program/services/lab'), { recursive: true });
+  writeFileSync(join(checkout, 'dist/program/services/lab/main.js'), 'process.stdout.write("runs");');
+  const [npm, calls, fetched] = ['npm.cjs', 'calls', 'node'].map((name) => join(checkout, name)) as [string, string, string];
+  const fakeNpm = `
+    const fs = require('node:fs');
+    const isOffline = process.argv.includes('--offline');
+    fs.appendFileSync(${JSON.stringify(calls)}, isOffline ? 'offline ' : 'online ');
+    if (!isOffline) fs.symlinkSync(process.execPath, ${JSON.stringify(fetched)});
+    if (!fs.existsSync(${JSON.stringify(fetched)})) process.exit(1);
+    console.log(${JSON.stringify(fetched)});`;
+  writeFileSync(npm, fakeNpm);
+  const run = () => {
+    const { stdout, stderr } = spawnSync(process.execPath, commandOn('20.20.2'), { encoding: 'utf8', env: { ...process.env, npm_execpath: npm } });
+    return stderr + stdout;
+  };
+  expect([run(), run()]).toEqual(['Lockstep runs on Node 24, and this is 20.20.2: npm downloads it once\nruns', 'runs']);
+  rmSync(join(checkout, 'node_modules'), { recursive: true });
+  expect(run()).toBe('runs');
+  expect(readFileSync(calls, 'utf8')).toBe('offline online offline ');
+});
+
+it.each(['8.17.0', '24.0.0'])('ends with the shell in which npm ran it, on %s', async (node) => {
+  mkdirSync(join(checkout, 'node_modules/node/bin'), { recursive: true });
+  symlinkSync(process.execPath, join(checkout, 'node_modules/node/bin/node'));
+  const told = join(checkout, 'told');
+  const main = [
+    `const tell = (what) => require('node:fs').appendFileSync(${JSON.stringify(told)}, what);`,
+    `process.on('SIGTERM', () => { tell('ends'); process.exit(); });`,
+    `setInterval(() => undefined, 1_000);`,
+    `tell('runs ');`,
+  ];
+  writeFileSync(join(checkout, 'services/lab/main.ts'), main.join('\n'));
+  const env = { ...process.env, npm_lifecycle_event: 'start' };
+  const shell = spawn('/bin/sh', ['-c', '"$@" & wait', 'sh', process.execPath, ...commandOn(node, 'commander/x')], { env, stdio: 'ignore' });
+  const hears = (what: string) => vi.waitFor(() => expect(readFileSync(told, 'utf8')).toBe(what), { timeout: 15_000 });
+  await hears('runs ');
+  shell.kill();
+  await hears('runs ends');
+});
+
+it('runs where all is there', () => expect(start('24.0.0', 'commander/x')).toEqual({ status: 0, said: 'runs' }));

@@ -1,0 +1,229 @@
+/** How the lab words what it sees: the table, the lines for what changed, and the report of a start. */
+import type { WriteStream } from 'node:tty';
+import { describe, expect, it } from 'vitest';
+import type { StateView } from '../../../../../services/console/protocol/live-frames.ts';
+import { formatLeaderLine, formatReadyLine, formatUrlLines, webUiUrl } from '../../../../../services/console/report.ts';
+import { checkMemory } from '../../../../../services/lab/commands/cluster/doctor.ts';
+import { changesOf } from '../../../../../services/lab/terminal/changes.ts';
+import { createScreen, truncateLine } from '../../../../../services/lab/terminal/screen.ts';
+import { formatStatusTable, plain } from '../../../../../services/lab/terminal/table.ts';
+
+type Node = StateView['nodes'][number];
+
+const clock: Node['clock'] = {
+  errorUs: 1_250,
+  offsetUs: -1_200,
+  trueOffsetUs: -1_250,
+  boundUs: 850,
+  status: 'synchronized',
+  why: null,
+  driftPpm: 80,
+  slewing: false,
+  clockUs: 9,
+};
+const node = (name: string, change: Partial<Node> = {}): Node => ({
+  id: 1,
+  name,
+  role: 'member',
+  up: true,
+  leader: 'master',
+  term: '1.5.7',
+  incarnation: 7,
+  clock,
+  mutex: null,
+  ...change,
+});
+const down = {
+  up: false,
+  leader: null,
+  term: null,
+  clock: { ...clock, errorUs: null, offsetUs: null, trueOffsetUs: null, boundUs: null, driftPpm: null, status: 'unknown' as const },
+};
+const state = (change: Partial<StateView> = {}): StateView => ({
+  world: 'processes',
+  leader: 'master',
+  term: '1.5.7',
+  truth: 'one-host',
+  hosts: [],
+  builds: [],
+  nodes: [node('kmc'), node('master')],
+  spreadUs: 2_500,
+  setup: null,
+  verdicts: [{ rule: 'clock.bound', verdict: 'holds', detail: '9 of 9 readings contained' }],
+  messages: {},
+  elections: { last: null },
+  mutex: null,
+  ledger: null,
+  faults: [],
+  ...change,
+});
+
+it('the table has a line per node, its leader marked, and a dash for what is not claimed', () => {
+  expect(formatStatusTable(state({ nodes: [node('kmc', down), node('master')] }), plain)).toEqual([
+    '  leader master (term 1)   spread 2.500ms',
+    '',
+    '  node    status           error    offset     bound    drift',
+    '  kmc     down                 -         -         -        -',
+    '* master  synchronized  +1.250ms  -1.200ms  ±0.850ms  +80 ppm',
+    '',
+    '  clock.bound holds: 9 of 9 readings contained',
+  ]);
+});
+
+describe('what changed', () => {
+  it('is nothing where nothing did', () => expect(changesOf(state(), state({ spreadUs: 9 }))).toEqual([]));
+
+  it('at first is who leads, and that the clocks agree if they do', () => {
+    expect(changesOf(undefined, state())).toEqual(['master leads (term 1)', 'every clock that is up is synchronized, spread 2.5 ms']);
+  });
+
+  it.each<[string, Partial<StateView>, Partial<StateView>, string[]]>([
+    ['a new leader', {}, { leader: 'kmc', term: '2.1.7' }, ['kmc leads (term 2)']],
+    ['nobody leads', {}, { leader: null, term: null }, ['nobody leads']],
+    ['a new incarnation of the same term', { term: '1.5.0' }, {}, []],
+    ['a node that goes', {}, { nodes: [node('kmc', down), node('master')] }, ['kmc is down']],
+    ['a node that returns', { nodes: [node('kmc', down), node('master')] }, {}, ['kmc is up']],
+    ['a clock that is lost', {}, { nodes: [node('kmc', { clock: { ...clock, status: 'free-running' } }), node('master')] }, ['kmc is free-running']],
+    ['a verdict', {}, { verdicts: [{ rule: 'clock.bound', verdict: 'bug', detail: 'see' }] }, ['clock.bound: bug (see)']],
+  ])('%s', (_, before, after, said) => expect(changesOf(state(before), state(after))).toEqual(said));
+
+  it('is told once where it befalls many rules', () => {
+    const rules = (verdict: 'holds' | 'inconclusive', cause: string): Partial<StateView> => ({
+      verdicts: ['a', 'b', 'c'].map((rule) => ({ rule, verdict, detail: `${rule} of 9${cause}` })),
+    });
+    const [calm, still] = [state(rules('holds', '')), state(rules('inconclusive', '; the control room stood still for 1.2 s'))];
+    expect(changesOf(calm, still)).toEqual(['3 rules inconclusive: the control room stood still for 1.2 s']);
+    expect(changesOf(still, calm)).toEqual(['3 rules hold again']);
+  });
+
+  it('the last clock that comes to agree is told, and that all do', () => {
+    const before = state({ nodes: [node('kmc', { clock: { ...clock, status: 'unknown' } }), node('master')] });
+    expect(changesOf(before, state())).toEqual(['kmc is synchronized', 'every clock that is up is synchronized, spread 2.5 ms']);
+  });
+});
+
+describe('the report of a start', () => {
+  it('has the token in the fragment of the address', () => {
+    expect(webUiUrl({ consoleUrl: 'http://localhost:8080/', token: 'abc' })).toBe('http://localhost:8080/#token=abc');
+  });
+  it('names the places there are, and no others', () => {
+    expect(formatUrlLines({ consoleUrl: 'http://localhost:8080', token: 'abc' })).toEqual(['  Control room  http://localhost:8080/#token=abc']);
+    expect(
+      formatUrlLines({
+        consoleUrl: 'http://localhost:8080',
+        token: 'abc',
+        grafanaUrl: 'http://localhost:3000',
+        prometheusUrl: 'http://localhost:9090',
+      })[1],
+    ).toBe('  Grafana       http://localhost:3000     Prometheus  http://localhost:9090');
+  });
+  it('tells how long it took, who leads and how far the clocks are apart', () => {
+    expect(
+      formatReadyLine(
+        [
+          ['console', 412],
+          ['kmc', 1_640],
+        ],
+        2_049,
+      ),
+    ).toBe('  Ready in 2.0 s: console 0.4 s, kmc 1.6 s');
+    expect(formatLeaderLine(state(), 412_345, 'npx lockstep kill master')).toBe(
+      '  Leader master (term 1)   spread 412 ms -> watch it fall     Try:  npx lockstep kill master',
+    );
+    expect(formatLeaderLine(state(), 2_345, 'x')).toBe('  Leader master (term 1)   spread 2.3 ms     Try:  x');
+    expect(formatLeaderLine({ leader: null, term: null }, null, 'x')).toContain('Nobody leads yet   spread not known yet');
+  });
+});
+
+describe('a screen', () => {
+  const terminal = (rows: number) => {
+    const written: string[] = [];
+    const heard: (() => void)[] = [];
+    const stream = { rows, write: (text: string) => written.push(text) > 0, on: (_: string, hear: () => void) => heard.push(hear) };
+    // The escape character itself may not stand in an expression.
+    const ups = () => written.map((text) => /\[(\d+)A/.exec(text)?.[1]);
+    return { window: createScreen(stream as unknown as WriteStream), written, ups, resize: () => heard.map((hear) => hear()) };
+  };
+
+  it('goes back over what it drew, and no further', () => {
+    const { window, ups } = terminal(24);
+    for (const lines of [['a', 'b'], ['c'], ['d']]) window.draw(lines);
+    expect(ups()).toEqual([undefined, '2', '1']);
+  });
+
+  it('never draws more than the window shows, or it would scroll with every picture', () => {
+    const { window, written, ups } = terminal(5);
+    const many = Array.from({ length: 30 }, (_, i) => `line ${i}`);
+    window.draw(many);
+    window.draw(many);
+    expect(window.rows).toBe(4);
+    expect(written[1]?.match(/\n/g)).toHaveLength(4);
+    expect(ups()).toEqual([undefined, '4']);
+  });
+
+  it('ends a line at the edge, and its colours with it', () => {
+    const [red, plainly] = ['31', '39'].map((code) => `${String.fromCharCode(27)}[${code}m`);
+    expect(truncateLine(`ab${red}cdef${plainly}gh`, 4)).toBe(`ab${red}cd${plainly}`);
+    expect(truncateLine('abc', 4)).toBe('abc');
+  });
+
+  it('begins anew when the window gets another size', () => {
+    const { window, ups, resize } = terminal(24);
+    window.draw(['a']);
+    resize();
+    window.draw(['a']);
+    expect(ups()).toEqual([undefined, undefined, undefined]);
+  });
+});
+
+describe('a table in a small window', () => {
+  const verdicts = [
+    ...Array.from({ length: 16 }, (_, i) => ({ rule: `rule.${i}`, verdict: 'holds' as const, detail: '' })),
+    { rule: 'clock.bound', verdict: 'bug' as const, detail: 'see' },
+  ];
+  const eight = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop', 'ledger'].map((name) => node(name));
+
+  it('fits, with the leader and what fails first, and counts the rules that hold', () => {
+    const lines = formatStatusTable(state({ nodes: eight, verdicts }), plain, 20);
+    expect(lines.length).toBeLessThanOrEqual(20);
+    expect(lines.slice(0, 2)).toEqual(['  leader master (term 1)   spread 2.500ms', '  clock.bound bug: see']);
+    expect(lines).toContain('  16 rules hold');
+    for (const { name } of eight) expect(lines.join('\n')).toContain(` ${name} `);
+  });
+
+  it.each([8, 10, 14, 18])('of %i rows too, however many nodes and findings there are', (rows) => {
+    const many = Array.from({ length: 23 }, (_, i) => node(`p${i}`, i === 20 ? down : {}));
+    const failing = verdicts.map((verdict) => ({ ...verdict, verdict: 'at-risk' as const }));
+    const lines = formatStatusTable(state({ nodes: [...many, node('master')], verdicts: failing }), plain, rows);
+    expect(lines.length).toBeLessThanOrEqual(rows);
+    expect(lines.join('\n')).toContain('more nodes');
+    if (rows >= 10) expect(lines.join('\n')).toContain('* master');
+    if (rows >= 14) expect(lines.join('\n')).toMatch(/p20 +down/);
+  });
+});
+
+it.each([
+  [8 * 2 ** 30, 'ok'],
+  [900 * 2 ** 20, 'warning'],
+  [300 * 2 ** 20, 'problem'],
+])('the doctor calls %i bytes of memory %s', (bytes, is) => expect(checkMemory(bytes).is).toBe(is));
+
+it('the table tells what the last election cost, once there was one', () => {
+  const last = {
+    algorithm: 'bully' as const,
+    mode: 'classic' as const,
+    initiators: ['kmc'],
+    crashed: ['master'],
+    leader: 'sols',
+    term: '2.4.7',
+    beganUs: 1,
+    durationUs: 2,
+    messages: {},
+    delivered: 15,
+    expected: { least: 15, most: 15 },
+    verdict: { rule: 'election.counts', verdict: 'holds' as const, detail: '15 delivered, expected 15' },
+  };
+  expect(formatStatusTable(state({ elections: { last } }), plain)).toContain(
+    '  last election: kmc called, sols leads (term 2), holds: 15 delivered, expected 15',
+  );
+});

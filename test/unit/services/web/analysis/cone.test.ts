@@ -1,0 +1,96 @@
+/** What could have caused a message, and what it could have caused: the rest is concurrent with it. */
+import { expect, it } from 'vitest';
+import type { ConsoleEvent } from '../../../../../services/console/protocol/live-frames.ts';
+import { coneAround } from '../../../../../services/web/analysis/cone.ts';
+import type { Message } from '../../../../../services/web/history/messages.ts';
+import { computeVectors, coneByVectors, coneOf, createHostNamer } from '../../../../../shared/sim/causality.ts';
+import { randomCluster } from '../../../../../shared/sim/random-cluster.ts';
+import { runScenario } from '../../../../../shared/sim/run-scenario.ts';
+import { seconds } from '../../../../../shared/time.ts';
+
+let seq = 0;
+const told = (node: number, lamport: number, kind: string, fields: object): ConsoleEvent => {
+  seq += 1;
+  return {
+    seq,
+    node,
+    incarnation: 1,
+    trueUs: lamport * 1_000,
+    clockUs: 0,
+    lamport,
+    vector: {},
+    hybrid: { l: 0, c: 0 },
+    kind,
+    message: { kind: 'bully.ok' },
+    ...fields,
+  };
+};
+const sent = (from: number, to: number, lamport: number): ConsoleEvent => told(from, lamport, 'message.sent', { to });
+const received = (from: number, to: number, sentLamport: number, lamport: number): ConsoleEvent =>
+  told(to, lamport, 'message.received', { from, sentLamport, delayUs: (lamport - sentLamport) * 1_000 });
+
+it('follows messages, and nothing else', () => {
+  // 1 tells 2, which then tells 3, which then tells 1. Meanwhile 3 had told 1 something, which has to do with none of it.
+  const history = [
+    sent(1, 2, 1),
+    sent(3, 1, 1),
+    received(1, 2, 1, 2),
+    received(3, 1, 1, 3),
+    sent(2, 3, 3),
+    received(2, 3, 3, 4),
+    sent(3, 1, 5),
+    received(3, 1, 5, 6),
+  ];
+  const [, , first, apart, , chosen, , last] = history.map((event) => event.seq);
+  const of: Message = { id: chosen ?? 0, kind: 'bully.ok', from: 2, to: 3, sentUs: 3_000, delayUs: 1_000, outcome: 'received' };
+  const cone = coneAround(of, [...history, told(1, 0, 'node.silent', {})]);
+  expect([...(cone?.past ?? [])]).toEqual([first]);
+  expect([...(cone?.future ?? [])]).toEqual([last]);
+  expect(cone?.past.has(apart ?? 0) || cone?.future.has(apart ?? 0)).toBe(false);
+  expect(cone?.counts).toEqual({ past: 2, future: 2, concurrent: 2 });
+});
+
+it('follows heartbeats too, and marks where one takes it to another lane', () => {
+  // A heartbeat of 3 reaches 1, which tells 2, whose heartbeat reaches 3.
+  const history = [
+    told(3, 1, 'mutex.exited', { vector: { 3: 1 } }),
+    told(3, 3, 'mutex.requested', { vector: { 3: 3 } }),
+    { ...sent(1, 2, 4), vector: { 1: 2, 3: 2 } },
+    { ...received(1, 2, 4, 5), vector: { 1: 2, 2: 1, 3: 2 } },
+    { ...sent(3, 1, 8), vector: { 1: 2, 2: 2, 3: 5 } },
+    { ...received(3, 1, 8, 9), vector: { 1: 3, 2: 2, 3: 5 } },
+  ];
+  const of: Message = { id: history[3]?.seq ?? 0, kind: 'bully.ok', from: 1, to: 2, sentUs: 4_000, delayUs: 1_000, outcome: 'received' };
+  expect(coneAround(of, history)).toMatchObject({ counts: { past: 1, future: 2, concurrent: 1 }, ghosts: [history[0], history[4]] });
+  expect(coneAround(of, history, true)).toMatchObject({ counts: { past: 0, future: 0, concurrent: 4 }, ghosts: undefined });
+  // Started anew, 3 would seem to be in the past of what was before.
+  expect(coneAround(of, [...history, told(3, 10, 'mutex.requested', { vector: { 3: 1 }, incarnation: 2 })])?.hiddenEntries).toBeUndefined();
+});
+
+it('holds with heartbeats all that it holds without, and never leads back in time', () => {
+  const { history } = runScenario({ ...randomCluster(3, { maxFaults: 0, mutex: 'central' }), span: seconds(8) });
+  for (const chosen of history.filter((_, i) => i % 200 === 100)) {
+    const [drawn, whole] = [coneOf(history, chosen, chosen), coneByVectors(history, chosen, chosen) ?? expect.fail()];
+    expect([...drawn.past].filter((event) => !whole.past.has(event))).toEqual([]);
+    expect([...drawn.future].filter((event) => !whole.future.has(event))).toEqual([]);
+    expect([...whole.past].filter(({ trueUs }) => trueUs > chosen.trueUs)).toEqual([]);
+  }
+});
+
+it('is not there for a message that is kept no more', () => {
+  const of: Message = { id: 9_999, kind: 'bully.ok', from: 2, to: 3, sentUs: 3_000, delayUs: 1_000, outcome: 'received' };
+  expect(coneAround(of, [])).toBeUndefined();
+});
+
+it('is what vector clocks say, also where nodes start anew', () => {
+  const { history } = runScenario({ ...randomCluster(3, { kinds: ['crash'], mutex: 'central' }), span: seconds(20) });
+  expect(history.some(({ incarnation }) => incarnation > 1)).toBe(true);
+  const hostOf = createHostNamer(history, new Map());
+  const vectors = computeVectors(history, hostOf);
+  type Event = (typeof history)[number];
+  const isBefore = (a: Event, b: Event): boolean => (vectors.get(b)?.[hostOf(a)] ?? 0) >= (vectors.get(a)?.[hostOf(a)] ?? 0);
+  for (const chosen of history.filter((_, i) => i % 500 === 100)) {
+    const { past, future } = coneOf(history, chosen, chosen);
+    expect(history.filter((event) => past.has(event) !== isBefore(event, chosen) || future.has(event) !== isBefore(chosen, event))).toEqual([]);
+  }
+});

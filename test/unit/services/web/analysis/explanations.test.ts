@@ -1,0 +1,46 @@
+/** Every kind of event has a reason, or none on purpose; and the papers named are those that the algorithms themselves name. */
+
+import { describe, expect, it } from 'vitest';
+import { explainEvent, reasons } from '../../../../../services/web/analysis/explanations.ts';
+import type { Message } from '../../../../../services/web/history/messages.ts';
+import { setCatalogue } from '../../../../../services/web/text/algorithms.ts';
+import { catalogue } from '../../../../../shared/node/catalogue.ts';
+import { events } from '../../../../../shared/wire/events.ts';
+import { event } from '../frames.ts';
+
+setCatalogue(catalogue);
+
+const nameOf = (id: unknown): string => ['', 'kmc', 'mit', 'tapmi', 'sols', 'master'][Number(id)] ?? `${id}`;
+const setup = { number: 0, election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'raymond' } as const;
+
+it('gives a reason for every kind of event, or says that there is none', () => {
+  expect(Object.keys(reasons).toSorted()).toEqual([...Object.keys(events), 'command.result', 'node.heard', 'node.silent'].toSorted());
+});
+
+it('cites a paper by surnames and year', () => {
+  const cited = ['ricart-agrawala', 'ring', 'central', 'roucairol-carvalho'].map((name) => catalogue[name]?.paper);
+  expect(cited).toEqual(['Ricart and Agrawala 1981', 'Le Lann 1977', 'van Steen and Tanenbaum', 'Carvalho and Roucairol 1983']);
+});
+
+describe('a reason', () => {
+  it('is the rule, the message that had just arrived, and the paper', () => {
+    const cause: Message = { id: 1, kind: 'bully.election', from: 1, to: 4, sentUs: 0, delayUs: 3_100, outcome: 'received' };
+    expect(
+      explainEvent(event(1, 'election.started', { node: 4, number: 2, why: 'somebody lower called' }), { nameOf, cause, setup })?.replaceAll(
+        '\u00a0',
+        ' ',
+      ),
+    ).toBe(
+      'A process calls when it knows of no living leader, is told to, or is drawn in by the call of another. kmc’s bully.election had just arrived, after 3.10 ms. Garcia-Molina 1982.',
+    );
+  });
+
+  it('names the paper of the lock that runs', () => {
+    expect(explainEvent(event(1, 'mutex.requested'), { nameOf, cause: undefined, setup })).toMatch(/Raymond 1989\.$/);
+  });
+
+  it('is not given for what has none, nor for what another version tells', () => {
+    for (const kind of ['message.sent', 'clock.line', 'paxos.promised', 'constructor'])
+      expect(explainEvent(event(1, kind), { nameOf, cause: undefined, setup })).toBeUndefined();
+  });
+});

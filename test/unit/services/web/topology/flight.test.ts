@@ -1,0 +1,81 @@
+/** Where a message is drawn: at the very part of its way, and never after it has ended. */
+
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { Message } from '../../../../../services/web/history/messages.ts';
+import { familyOf, shapeOf } from '../../../../../services/web/styles/message-style.ts';
+import { setCatalogue } from '../../../../../services/web/text/algorithms.ts';
+import { flightAt } from '../../../../../services/web/topology/flight.ts';
+import { pointAlong } from '../../../../../services/web/topology/layout.ts';
+import { catalogue } from '../../../../../shared/node/catalogue.ts';
+import { isHousekeeping } from '../../../../../shared/node/routing.ts';
+import { messageKinds } from '../../../../../shared/wire.ts';
+
+const message: Message = { id: 1, kind: 'bully.ok', from: 1, to: 2, sentUs: 1_000_000, delayUs: 5_000, outcome: 'received' };
+
+describe('a message in slow motion', () => {
+  it('is within a pixel of the part of its way that it has come, at any instant and speed', () => {
+    const from = { x: 40, y: 300 };
+    const to = { x: 800, y: 60 };
+    fc.assert(
+      fc.property(
+        fc.integer({ min: 601, max: 50_000 }),
+        fc.double({ min: 0, max: 1, noNaN: true }),
+        fc.constantFrom(0.001, 0.005),
+        (delayUs, part, speed) => {
+          const flight = flightAt({ ...message, delayUs }, message.sentUs + delayUs * part, speed, false);
+          expect(flight?.is).toBe('dot');
+          const drawn = pointAlong(from, to, flight?.progress ?? Number.NaN);
+          expect(Math.hypot(drawn.x - (from.x + 760 * part), drawn.y - (from.y - 240 * part))).toBeLessThan(1);
+        },
+      ),
+    );
+  });
+
+  it('is not there before it was sent, nor after it has arrived', () => {
+    expect(flightAt(message, 999_999, 0.02, false)).toBeUndefined();
+    expect(flightAt(message, 1_005_001, 0.02, false)).toBeUndefined();
+  });
+});
+
+describe('a message at full speed', () => {
+  it('is a streak that fades within 350 ms of the viewer’s', () => {
+    expect(flightAt(message, 1_000_000, 1, false)).toEqual({ is: 'streak', part: 1, strength: 1 });
+    expect(flightAt(message, 1_175_000, 1, false)?.opacity).toBeCloseTo(0.5);
+    expect(flightAt(message, 1_350_000, 1, false)).toBeUndefined();
+  });
+
+  it('is a dot where the playhead stands still', () => {
+    expect(flightAt(message, 1_002_500, 1, true)).toEqual({ is: 'dot', part: 0.5, strength: 1 });
+  });
+
+  it('is a dot as well where it takes long', () => {
+    expect(flightAt({ ...message, delayUs: 400_000 }, 1_100_000, 1, false)).toEqual({ is: 'dot', part: 0.25, strength: 1 });
+  });
+});
+
+it('shows where a message ended that never arrived', () => {
+  const ends = (['lost', 'cut', 'unanswered'] as const).map((fate) => flightAt({ ...message, delayUs: 0, outcome: fate }, 1_000_000, 1, false));
+  expect(ends.map((flight) => [flight?.is, flight?.progress])).toEqual([
+    ['lost', 0.6],
+    ['cut', 0.5],
+    ['unanswered', 1],
+  ]);
+});
+
+it('knows a colour and a shape for every kind of message', () => {
+  setCatalogue(catalogue);
+  expect(messageKinds.filter((kind) => !isHousekeeping(kind) && familyOf(kind) === 'ledger').toSorted()).toEqual([
+    'ledger.accepted',
+    'ledger.refused',
+    'ledger.write',
+  ]);
+  const told = Object.fromEntries(messageKinds.map((kind) => [kind, `${familyOf(kind)} ${shapeOf(kind)}`]));
+  expect(told).toMatchObject({
+    'berkeley.poll': 'clock request',
+    'bully.coordinator': 'election order',
+    'ricart-agrawala.reply': 'lock answer',
+    'token-ring.token': 'lock token',
+    'ledger.write': 'ledger request',
+  });
+});

@@ -1,0 +1,48 @@
+/** What descriptors say fits together. */
+import { expect, it } from 'vitest';
+import { clockAlgorithms } from '../../../../shared/clocks/index.ts';
+import { clockSchemas } from '../../../../shared/clocks/messages.ts';
+import { heartbeatShapes } from '../../../../shared/detector/messages.ts';
+import { elections } from '../../../../shared/elections/index.ts';
+import { electionShapes } from '../../../../shared/elections/messages.ts';
+import { locks } from '../../../../shared/locks/index.ts';
+import { lockMessages } from '../../../../shared/locks/messages.ts';
+import { kindFor, type Purpose } from '../../../../shared/model/descriptor.ts';
+import { catalogue } from '../../../../shared/node/catalogue.ts';
+import { partOf } from '../../../../shared/node/routing.ts';
+
+const all = [...Object.values({ ...clockAlgorithms, ...elections, ...locks }), ...Object.values(elections).flatMap(({ safe }) => safe ?? [])];
+/** The fields that checkers read. */
+const borne: Readonly<Partial<Record<Purpose, readonly string[]>>> = { lease: ['count'], renewal: ['count'], token: ['epoch', 'hop'] };
+const fields = new Map(Object.entries({ ...clockSchemas, ...electionShapes, ...lockMessages }).map(([kind, shape]) => [kind, Object.keys(shape)]));
+
+it('lists exactly the message kinds that have a schema', () => {
+  const listed = [...all.flatMap(({ purposes }) => Object.keys(purposes)), ...Object.values(locks).flatMap(({ upkeep = [] }) => upkeep)];
+  expect(new Set(listed)).toEqual(new Set(fields.keys()));
+});
+
+it.each(Object.keys(heartbeatShapes))('routes %s to the failure detector', (kind) => {
+  expect(partOf(kind)).toBe('detector');
+});
+
+it.each(all)('$title says of each of its kinds what it is for, and the kind bears what that takes', ({ purposes, commands = [] }) => {
+  for (const [kind, purpose] of Object.entries<Purpose>(purposes))
+    expect(fields.get(kind)).toEqual(expect.arrayContaining([...(borne[purpose] ?? [])]));
+  for (const kind of commands) expect(fields.get(kind)).toContain('term');
+});
+
+it.each(Object.values(locks))('$title hands a token over if it lets in by one, and not otherwise', (about) => {
+  expect(kindFor(about, 'token') !== undefined).toBe(about.basis === 'token');
+});
+
+it.each<[name: string, form: string, of: (n: number) => number]>([
+  ['bully', 'n² − 1', (n) => n * n - 1],
+  ['ring', '2n²', (n) => 2 * n * n],
+  ['chang-roberts', '3n − 1', (n) => 3 * n - 1],
+  ['timed', '2(n − 1)', (n) => 2 * (n - 1)],
+  ['hirschberg-sinclair', '8n(1 + ⌈log₂ n⌉) + n', (n) => 8 * n * (1 + Math.ceil(Math.log2(n))) + n],
+])('the worst case of %s costs what is written: %s', (name, form, of) => {
+  const { worst } = catalogue[name] ?? {};
+  expect(worst?.form).toBe(form);
+  for (const n of [2, 3, 5, 9, 64]) expect(worst?.messages[n - 1]).toBe(of(n));
+});

@@ -1,0 +1,111 @@
+/** The contents of each export format, checked against the history that it was written from. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { activitiesIn } from '../../../../shared/exports/activities.ts';
+import { exportFormats } from '../../../../shared/exports/formats.ts';
+import { maxMermaidLength } from '../../../../shared/exports/mermaid.ts';
+import { lightPalette } from '../../../../shared/exports/palette.ts';
+import { plotWidth } from '../../../../shared/exports/svg.ts';
+import { scenarios } from '../../../../shared/scenario/catalog/index.ts';
+import { runScenario } from '../../../../shared/sim/run-scenario.ts';
+
+function excerptOf(name) {
+  const scenario = scenarios.find((one) => one.name === name);
+  const { history: events, from } = runScenario(scenario);
+  return { events, nodes: scenario.nodes, fromUs: from, untilUs: from + scenario.span };
+}
+const paused = excerptOf('holder-paused');
+const split = excerptOf('split-classic');
+const ofKind = ({ events }, ...kinds) => events.filter(({ kind }) => kinds.includes(kind));
+const messagesIn = (excerpt) => ofKind(excerpt, 'message.received', 'message.dropped', 'message.unanswered');
+const repeated = (excerpt, times) => ({ ...excerpt, events: excerpt.events.flatMap((event) => Array(times).fill(event)) });
+
+describe('TSViz', () => {
+  it('has timestamps that sort as strings, and keep their distances without their first three characters', () => {
+    const stamps = exportFormats.tsviz.write(paused).text.match(/^\d+(?= )/gm);
+    const events = paused.events.filter(({ kind }) => kind !== 'clock.line');
+    expect(stamps.every((stamp) => /^1\d{18}$/.test(stamp))).toBe(true);
+    expect(stamps.toSorted()).toEqual(stamps);
+    expect(stamps.map((stamp) => Number(stamp.slice(3)))).toEqual(events.map(({ trueUs }) => (trueUs - paused.fromUs) * 1_000));
+  });
+});
+
+describe('Mermaid', () => {
+  const arrowsIn = (text) => text.match(/^ {2}n\d+(?:->>|-x)n\d+: /gm);
+
+  it('has every message if they fit', () => {
+    const { text, warning } = exportFormats.mermaid.write(split);
+    expect(messagesIn(split).length).toBeGreaterThan(300);
+    expect([arrowsIn(text).length, warning]).toEqual([messagesIn(split).length, undefined]);
+  });
+
+  it('says in the diagram and in a warning how many messages it omits', () => {
+    const long = repeated(split, 10);
+    const { text, warning } = exportFormats.mermaid.write(long);
+    const omission = `Only the first ${arrowsIn(text).length} of ${messagesIn(long).length} messages are shown`;
+    expect(text.length).toBeLessThan(maxMermaidLength);
+    expect(text.split('\n').at(-1)).toMatch(new RegExp(`^ {2}Note over n\\d+,n\\d+: ${omission}$`));
+    expect(warning).toContain(omission);
+  });
+});
+
+describe('CSV', () => {
+  it('has a row for each event in the span', () => {
+    const [fromUs, untilUs] = [paused.fromUs + 2e6, paused.fromUs + 3e6];
+    const [header, ...rows] = exportFormats.csv.write({ ...paused, fromUs, untilUs }).text.split('\n');
+    expect(header).toBe('seq,trueUs,clockUs,node,kind,lamport,details');
+    const expected = paused.events.filter(({ trueUs }) => trueUs >= fromUs && trueUs <= untilUs);
+    expect(rows.map((row) => Number(row.split(',')[0]))).toEqual(expected.map(({ seq }) => seq));
+  });
+
+  it('writes a negative time as a number, and a missing one as an empty field', () => {
+    const note = { seq: 1, node: 1, incarnation: 1, trueUs: 5, lamport: 0, kind: 'node.heard' };
+    const events = [-7, null].map((clockUs) => ({ ...note, clockUs }));
+    const { text } = exportFormats.csv.write({ events, nodes: [{ id: 1, name: 'a' }], fromUs: 0, untilUs: 9 });
+    expect(text.split('\n').slice(1)).toEqual(['1,5,-7,a,node.heard,0,{}', '1,5,,a,node.heard,0,{}']);
+  });
+});
+
+describe('SVG', () => {
+  const barsIn = (text, title) => [...text.matchAll(new RegExp(`<rect x="([\\d.]+)" y="[\\d.]+" width="([\\d.]+)"[^>]*><title>${title}<`, 'g'))];
+
+  it('has an arrow for each message, dashed if it was not delivered', () => {
+    const { text, warning } = exportFormats.svg.write(split);
+    const arrows = text.match(/<line [^>]*><title>/g);
+    expect([arrows.length, warning]).toEqual([messagesIn(split).length, undefined]);
+    expect(arrows.filter((arrow) => arrow.includes('dasharray'))).toHaveLength(ofKind(split, 'message.dropped', 'message.unanswered').length);
+  });
+
+  it('draws each critical section from its entry to its exit', () => {
+    const xOf = ({ trueUs }) => +(((trueUs - paused.fromUs) / (paused.untilUs - paused.fromUs)) * plotWidth).toFixed(1);
+    const bars = barsIn(exportFormats.svg.write(paused).text, 'holds the lock');
+    const entries = ofKind(paused, 'mutex.entered');
+    expect(bars.map(([, x]) => Number(x))).toEqual(entries.map(xOf));
+    const exit = ofKind(paused, 'mutex.exited').find(({ node }) => node === entries[0].node);
+    expect(Number(bars[0][2])).toBeCloseTo(xOf(exit) - xOf(entries[0]), 0);
+  });
+
+  it('shows a leader that was elected before the span', () => {
+    const { text } = exportFormats.svg.write({ ...paused, fromUs: paused.untilUs - 1e6 });
+    expect(barsIn(text, 'leader').map(([, x, width]) => [Number(x), Number(width)])).toEqual([[0, plotWidth]]);
+  });
+
+  it('interrupts the lane of a node from its crash to its restart', () => {
+    const returns = excerptOf('member-returns');
+    const [stop] = ofKind(returns, 'node.stopped');
+    const [start, restart] = ofKind(returns, 'node.started').filter(({ node }) => node === stop.node);
+    expect(activitiesIn(returns.events).filter(({ kind, node }) => kind === 'up' && node === stop.node)).toMatchObject([
+      { fromUs: start.trueUs, untilUs: stop.trueUs },
+      { fromUs: restart.trueUs, untilUs: Number.POSITIVE_INFINITY },
+    ]);
+  });
+
+  it('warns if the arrows are too many to tell apart', () =>
+    expect(exportFormats.svg.write(repeated(split, 10)).warning).toContain(`all ${10 * messagesIn(split).length} messages`));
+
+  it('has the colours of the light theme', () => {
+    const css = readFileSync(new URL('../../../../services/web/styles/tokens.css', import.meta.url), 'utf8');
+    const light = css.slice(css.indexOf('prefers-color-scheme: light'));
+    expect(Object.fromEntries([...light.matchAll(/--([\w-]+): (#\w+);/g)].map(([, name, value]) => [name, value]))).toMatchObject(lightPalette);
+  });
+});
