@@ -179,7 +179,7 @@ function toScenarioFile(name: string, { nodes, mode, yields, quorums: sets }: Fl
     name: `search-${name}`,
     title: `A counterexample to ${invariant}, found by model checking ${name}.`,
     nodes: Object.fromEntries(ids.map((id) => [`p${id}`, { id }])),
-    election: isElection ? { algorithm: name, mode, begins: 'when-told' } : { begins: 'when-told' },
+    election: isElection ? { algorithm: name, mode, begins: 'manual' } : { begins: 'manual' },
     ...(isElection ? {} : { mutex }),
     delay: 'constant:1ms',
     // A wait counts as a violation only after more than 10 s.
