@@ -27,7 +27,7 @@ export function readPortVariable(env: NodeJS.ProcessEnv, variable: Variable): nu
   const text = env[variable]?.trim();
   if (!text) return undefined;
   if (!/^\d{1,5}$/.test(text) || Number(text) > maxPort)
-    throw usageFailure(`${variable}=${text.slice(0, 80)} is invalid: use a port from 0 to ${maxPort}`);
+    throw usageFailure(`${variable}=${text.slice(0, 80)} is invalid: expected a port from 0 to ${maxPort}`);
   return Number(text);
 }
 
