@@ -150,15 +150,15 @@ export class NodeRuntime implements Ports {
       case 'command':
         this.#host.deliver(request);
         break;
-      case 'deed':
+      case 'fault':
         this.#faults.applyFault(request.fault);
         break;
       case 'crash':
         setTimeout(() => process.kill(process.pid, 'SIGKILL'), responseDelayMs);
         break;
       case 'links':
-        this.#links.applyFault(request.deed, trueNow());
-        this.#host.recordLinkFault(request.deed);
+        this.#links.applyFault(request.fault, trueNow());
+        this.#host.recordLinkFault(request.fault);
         break;
       case 'commit':
         commit(this.#host, this);

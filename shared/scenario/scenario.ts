@@ -14,7 +14,7 @@ import type { Verdict, VerdictKind } from '../checkers/verdict.ts';
 import type { ElectionConfig } from '../elections/config.ts';
 import type { Delay } from '../faults/delay.ts';
 import type { LinkRule } from '../faults/link-rules.ts';
-import type { FaultAction as FaultDeed, LinkFault } from '../faults/types.ts';
+import type { FaultAction, LinkFault } from '../faults/types.ts';
 import type { HistoryEvent } from '../history.ts';
 import type { MutexConfig } from '../locks/config.ts';
 import type { Choice, ClockAlgorithmName, NodeConfig, Role } from '../node.ts';
@@ -34,7 +34,7 @@ export interface ScenarioNode {
 /** A fault or a request, scheduled `at` after the start of the run. */
 export type TimelineEntry = { readonly at: Duration } & Action;
 
-export type Action = FaultDeed<string> | ClusterRequest;
+export type Action = FaultAction<string> | ClusterRequest;
 
 export type ClusterRequest =
   /** The node starts an election. Default: the lowest member that is up. */

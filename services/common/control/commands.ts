@@ -34,13 +34,13 @@ export interface LocalProcessFault {
 }
 
 export type NodeCommand =
-  | { readonly kind: 'deed'; readonly fault: LocalFault }
+  | { readonly kind: 'fault'; readonly fault: LocalFault }
   | { readonly kind: 'command'; readonly command: Node['command'] }
   | { readonly kind: 'commit' }
   /** The process exits at once, as in a power failure. */
   | { readonly kind: 'crash' }
   | ({ readonly kind: 'process' } & LocalProcessFault)
-  | { readonly kind: 'links'; readonly deed: LinkFault<NodeId> };
+  | { readonly kind: 'links'; readonly fault: LinkFault<NodeId> };
 
 export type ParsedNodeCommand = { readonly ok: true; readonly request: NodeCommand } | { readonly ok: false; readonly error: string };
 
@@ -77,7 +77,7 @@ export function parseNodeCommand(commandName: string, rawArgs: Arguments, cluste
     known: (text) => findNodeId(cluster, text),
     seed: randomInt(2 ** 32),
   });
-  return parsed.ok ? { ok: true, request: { kind: 'deed', fault: parsed.fault as LocalFault } } : parsed;
+  return parsed.ok ? { ok: true, request: { kind: 'fault', fault: parsed.fault as LocalFault } } : parsed;
 }
 
 function parseProcessFault(fault: LocalProcessFault['action'], [time, surplus]: readonly string[]): ParsedNodeCommand {
@@ -104,6 +104,6 @@ function parseLinkCommand(commandName: LinkCommandName, args: readonly string[],
   const { fault } = parsed;
   return {
     ok: true,
-    request: { kind: 'links', deed: fault.verb === 'heal' || fault.verb === 'break' ? fault : { lasts: maxFaultDuration, ...fault } },
+    request: { kind: 'links', fault: fault.verb === 'heal' || fault.verb === 'break' ? fault : { lasts: maxFaultDuration, ...fault } },
   };
 }

@@ -13,14 +13,14 @@ import type { Monitor } from '../monitor/monitor.ts';
 
 /** Call this after a node has accepted a command. A lasting fault becomes active, and an undo command ends the fault that it reverts. */
 export function recordNodeFault(
-  { activeFaults: inForce, nodes }: Monitor,
+  { activeFaults, nodes }: Monitor,
   node: string,
   verb: string,
   args: readonly (string | number)[],
   nowUs: number,
 ): void {
   const parsed = parseNodeCommand(verb, args, nodes);
-  if (!parsed.ok || parsed.request.kind !== 'deed') return;
+  if (!parsed.ok || parsed.request.kind !== 'fault') return;
   const parsedFault = parsed.request.fault;
   const nameOf = (id: number): string => nodes.find((one) => one.id === id)?.name ?? `${id}`;
   const fault = {
@@ -33,12 +33,12 @@ export function recordNodeFault(
     return { verb: name, args: [node, ...rest] };
   };
   const commandJson = JSON.stringify(toCommand(fault));
-  inForce.end(({ undo }) => JSON.stringify(undo) === commandJson);
+  activeFaults.end(({ undo }) => JSON.stringify(undo) === commandJson);
   if (!needsRevert(parsedFault)) return;
   const { lasts = maxFaultDuration, ...withoutDuration } = fault as NodeFault<string> & { readonly lasts?: typeof maxFaultDuration };
   const end = undoActionOf({ ...withoutDuration, lasts } as NodeFault<string>);
   if (end !== undefined)
-    inForce.begin(
+    activeFaults.begin(
       { ...toCommand(withoutDuration as NodeFault<string>), untilUs: later(nowUs as TrueTime, lasts), undo: toCommand(end) },
       overlapOf(fault),
     );

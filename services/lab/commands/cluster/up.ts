@@ -6,7 +6,7 @@
  */
 import { type Command, Option } from 'commander';
 import { choices } from '../../../../shared/wire.ts';
-import { validateElection as unheld } from '../../../common/config/elections.ts';
+import { validateElection } from '../../../common/config/elections.ts';
 import { defaultMutex, mutexChoices, readVariables, settingOf } from '../../../common/config/variables.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { formatLeaderLine, formatReadyLine, formatUrlLines, webUiUrl } from '../../../console/report.ts';
@@ -76,7 +76,7 @@ export function registerUp(program: Command): void {
 }
 
 async function up({ nodes, hosts, portBase, consolePort, json, ...settings }: Flags): Promise<void> {
-  validateElection(settings);
+  checkElectionFlags(settings);
   const { env } = process;
   const ports = {
     base: portBase ?? readPortVariable(env, 'LOCKSTEP_PORT_BASE') ?? defaultPortBase,
@@ -120,9 +120,9 @@ async function up({ nodes, hosts, portBase, consolePort, json, ...settings }: Fl
 }
 
 /** Rejects an invalid combination of election and mode once, before every node does. The environment supplies options that are not given. */
-function validateElection({ election, mode }: Pick<Flags, 'election' | 'mode'>): void {
+function checkElectionFlags({ election, mode }: Pick<Flags, 'election' | 'mode'>): void {
   const values = readVariables({ ...process.env, ...definedVariables({ ELECTION: election, MODE: mode }) }, () => undefined);
-  const [error] = unheld(values);
+  const [error] = validateElection(values);
   if (error !== undefined) throw election === undefined && mode === undefined ? cannotStart(error) : usageFailure(error);
 }
 
