@@ -1,7 +1,6 @@
 /**
- * Reads TypeScript the way the house rules need it: which files there are, what they import, and what is code in them as
- * opposed to comment or text. A small scanner is enough for that, and unlike a compiler it also reads sources that a test
- * makes up, which is how the rules are proven to bite.
+ * Lists source files, finds their imports, and separates code from comments and strings. It is a small scanner and not a compiler, so it also reads
+ * the incomplete sources that the tests invent.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
@@ -13,17 +12,17 @@ export interface Import {
   /** A path from the root where the specifier is relative, else the specifier itself. */
   readonly target: string;
   readonly relative: boolean;
-  /** Erased before it runs. `import { type A }` is not: the import itself stays. */
+  /** True for `import type`. False for `import { type A }`, which still loads the module. */
   readonly typeOnly: boolean;
 }
 
-const elsewhere = new Set(['node_modules', '.git', 'dist', 'coverage', '.lockstep']);
+const ignoredFolders = new Set(['node_modules', '.git', 'dist', 'coverage', '.lockstep']);
 
-/** Every file under `folder`, without what git ignores. */
+/** Every file under `folder`, except those in folders that git ignores. */
 export function filesUnder(root: string, folder = ''): readonly string[] {
   return readdirSync(posix.join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     const path = posix.join(folder, entry.name);
-    if (elsewhere.has(entry.name)) return [];
+    if (ignoredFolders.has(entry.name)) return [];
     return entry.isDirectory() ? filesUnder(root, path) : entry.isFile() ? [path] : [];
   });
 }
@@ -40,8 +39,8 @@ const expression = /(?<=(?:[(,=:[!&|?{};>]|\breturn)\s*)\/(?![/*])(?:\\.|\[(?:\\
 const blanked = (text: string): string => text.replace(/[^\n]/g, ' ');
 
 /**
- * The source with comments, regular expressions and the text of templates blanked out, and quoted strings too where `strings` says so.
- * What a template computes between `${` and `}` is code and stays.
+ * The source with comments, regular expressions and the text of templates blanked out, and quoted strings too if `strings` is `blank`.
+ * Expressions inside templates are code and stay.
  */
 export function code(source: string, strings: 'keep' | 'blank'): string {
   let out = '';

@@ -1,0 +1,57 @@
+/** Code that would make the library or an algorithm impure or non-deterministic. */
+import type { Ban } from './checks.ts';
+import { algorithms, clockModels } from './modules.ts';
+
+const isShared = (path: string): boolean => path.startsWith('shared/');
+const isAlgorithm = (path: string): boolean => algorithms.some((folder) => path.startsWith(folder)) && !clockModels.includes(path);
+/** Matches a global name, but not a field or key with that name. */
+const bare = (name: string): RegExp => new RegExp(`(?<![.\\w$#])${name}\\b(?!\\s*\\??:)`);
+/** A variable may be called `process`, unless the code uses members of Node's `process` on it. */
+const ownProcess = /\b(?:const|let)\s+process\b|[(,]\s*process\s*:/;
+const nodeProcess =
+  /(?<![.\w$#])process\s*\??\.\s*(?:env|argv|exec\w+|exit\w*|hrtime|nextTick|p?pid|std(?:in|out|err)|platform|arch|\w+Usage|cwd|on|once|emit\w*|versions?|uptime|send|abort)\b/;
+
+export const bans: readonly Ban[] = [
+  // `new Date(number)` and `Date.UTC` are deterministic, and so are allowed.
+  { appliesTo: isShared, problem: 'reads the date', pattern: /\bnew\s+Date\b(?!\s*\(\s*[^)\s])|(?<!\bnew\s+)(?<![.\w$#])Date\b(?!\s*\.\s*UTC\b)/ },
+  {
+    appliesTo: isShared,
+    problem: 'reads the time zone or locale',
+    pattern: /\.\s*(?:get(?:FullYear|Month|Date|Day|Hours|Minutes|Seconds|TimezoneOffset)|toLocale\w+)\b|\bIntl\b/,
+  },
+  { appliesTo: isShared, problem: 'reads the performance clock', pattern: bare('performance') },
+  { appliesTo: isShared, problem: 'uses unseeded random numbers', pattern: /\bMath\s*\.\s*random\b|\bMath\b(?!\s*\.)/ },
+  {
+    appliesTo: isShared,
+    problem: 'uses maths that differs between engines: use maths.ts',
+    pattern: /\bMath\s*\.\s*(?:log\w*|exp\w*|pow|cbrt|hypot|a?(?:sin|cos|tan)h?|atan2)\b|(?<!\b2 )\*\*/,
+  },
+  {
+    appliesTo: () => true,
+    problem: 'matches part of the name of a kind: use a closed list',
+    pattern: /\b(?:kind|message)\s*\.\s*(?:starts|ends)With\b/,
+  },
+  { appliesTo: isShared, problem: 'sets a real timer', pattern: bare('(?:set|clear)(?:Timeout|Interval|Immediate)') },
+  { appliesTo: isShared, problem: 'queues a microtask', pattern: bare('queueMicrotask') },
+  { appliesTo: isShared, problem: 'reads the process', pattern: nodeProcess },
+  { appliesTo: isShared, problem: 'reads the process', pattern: bare('process(?!\\s*\\()'), unless: ownProcess },
+  { appliesTo: isShared, problem: 'writes to the console', pattern: bare('console') },
+  { appliesTo: isShared, problem: 'uses the network', pattern: bare('(?:fetch|WebSocket|EventSource|XMLHttpRequest)') },
+  { appliesTo: isShared, problem: 'uses the crypto API', pattern: bare('crypto') },
+  {
+    appliesTo: isShared,
+    problem: 'bypasses the import rules',
+    pattern: /\bglobalThis\b|\bimport\s*\.\s*meta\b|\bimport\s*\((?!\s*')|(?<![.\w$#])(?:require|eval)\s*\(/,
+  },
+  {
+    appliesTo: (path) => path.startsWith('shared/clocks/'),
+    problem: 'reads the monotonic counter: samples are taken on the raw clock',
+    pattern: /\bmono\b|\bMonoTime\b/,
+  },
+  {
+    appliesTo: (path) =>
+      isAlgorithm(path) || path === 'shared/protocol.ts' || path.startsWith('shared/node') || path === 'shared/clocks/disciplined.ts',
+    problem: 'uses true time',
+    pattern: /\bTrueTime\b|\btrueUs\b/,
+  },
+];
