@@ -11,7 +11,7 @@ import { type Lab, startLab } from './lab.ts';
 import { serveSite } from './site.ts';
 
 const folder = process.argv[2];
-const inReadme = ['control-room', 'election', 'lab'];
+const inReadme = ['overview', 'election', 'lab'];
 const projector = { width: 1280, height: 720 };
 const screens = [{ width: 1920, height: 1080 }, projector];
 const phones = [{ width: 390, height: 844 }];
@@ -23,7 +23,7 @@ page.setDefaultTimeout(60_000);
 const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const node = (name: string) => page.locator('.node', { has: page.getByText(name, { exact: true }) });
 const underWay = (kind: RegExp, nth = 0) =>
-  page.getByRole('list', { name: 'Messages under way' }).getByText(kind).nth(nth).waitFor({ state: 'attached' });
+  page.getByRole('list', { name: 'Messages in transit' }).getByText(kind).nth(nth).waitFor({ state: 'attached' });
 
 async function press(...keys: readonly string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);
@@ -49,7 +49,7 @@ async function save(path: string): Promise<void> {
 /** `around` does what has to be done anew in each size. */
 async function picture(name: string, sizes = screens, around = (take: () => Promise<void>) => take()): Promise<void> {
   await page.mouse.move(0, 0);
-  if (folder === undefined) return inReadme.includes(name) ? save(`docs/${name}.png`) : undefined;
+  if (folder === undefined) return inReadme.includes(name) ? save(`docs/pictures/${name}.png`) : undefined;
   for (const size of sizes) {
     await page.setViewportSize(size);
     await around(async () => {
@@ -77,12 +77,12 @@ async function calm(lab: Lab): Promise<void> {
   await view('Clocks');
   await page.locator('.spread.calm').waitFor();
   await picture('clocks');
-  await view('Room');
+  await view('Overview');
   // Until the strip is full of what happened after the start.
   await entries(lab, 40);
   await page.locator('.now .sentence.good').waitFor();
   await underWay(/berkeley\.poll from/, 2);
-  await picture('control-room', [...phones, ...screens]);
+  await picture('overview', [...phones, ...screens]);
   for (const [name, key] of Object.entries({ predict: 'q', lecturer: 'l' })) {
     await press(key);
     await picture(name);
@@ -118,7 +118,7 @@ async function election(lab: Lab): Promise<void> {
   await press('End');
   await view('Elections');
   await picture('elections');
-  await view('Room');
+  await view('Overview');
   await lab.command('restart', 'master');
   await node('master').locator('.crown').waitFor();
 }
@@ -142,7 +142,7 @@ async function split(lab: Lab): Promise<void> {
     await view(name);
     await picture(name.toLowerCase(), [...phones, ...screens]);
   }
-  await view('Room');
+  await view('Overview');
   await lab.stop();
   await page.locator('.line.reconnecting').waitFor();
   await picture('lost-line');
@@ -156,7 +156,7 @@ async function crowd(lab: Lab): Promise<void> {
   await picture('zoomed-out');
   await lab.command('switch', 'mutex=maekawa');
   await view('Lock');
-  await page.getByRole('heading', { name: /wait in a circle/ }).waitFor();
+  await page.getByRole('heading', { name: /wait in a cycle/ }).waitFor();
   await picture('wait-circle');
 }
 
@@ -174,12 +174,12 @@ async function inSite(): Promise<void> {
   const site = await serveSite();
   try {
     await page.goto(site.url);
-    await button('Cut the network').waitFor();
+    await button('Partition the network').waitFor();
     await picture('landing', [...phones, ...screens]);
     await page.goto('about:blank');
     await page.goto(`${site.url}#view=lab`);
-    await page.getByText('What is broken, beside what is not').click();
-    await button(/^A split network/).click();
+    await page.getByText('Compare a broken algorithm with a correct one').click();
+    await button(/^A network partition/).click();
     await page.getByRole('row', { name: /^messages delivered/ }).waitFor();
     await node('tapmi').locator('.crown').waitFor();
     await page.locator('.transport .play').click();
@@ -190,7 +190,7 @@ async function inSite(): Promise<void> {
 }
 
 try {
-  mkdirSync(folder ?? 'docs', { recursive: true });
+  mkdirSync(folder ?? 'docs/pictures', { recursive: true });
   await inCluster(calm, cone, election, split);
   await inSite();
   Object.assign(process.env, crowded);
