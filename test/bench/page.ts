@@ -242,10 +242,10 @@ async function tab(browser: Browser): Promise<void> {
       page.evaluate<number>(`${once} { const began = performance.now(); ${does}; once(() => ${shown}).then((at) => at - began); }`);
     const isDown = `document.querySelector('.node.down') !== null`;
     for (let i = 0; i < trials; i += 1) {
-      await page.getByText('What came out').waitFor();
+      await page.getByText('Result', { exact: true }).waitFor();
       await rest(1_000);
       done.push(await after(`document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'k', bubbles: true }))`, isDown));
-      await page.getByText('What came out').waitFor();
+      await page.getByText('Result', { exact: true }).waitFor();
       await rest(1_000);
       undone.push(
         await after(`[...document.querySelectorAll('.bench button')].find(({ textContent }) => textContent === 'Undo').click()`, `!(${isDown})`),
@@ -263,7 +263,7 @@ async function tab(browser: Browser): Promise<void> {
 const firstMessage = `
   globalThis.first_ = Infinity;
   new MutationObserver(() => {
-    if (first_ === Infinity && document.querySelector('[aria-label="Messages under way"] li')) first_ = performance.now();
+    if (first_ === Infinity && document.querySelector('[aria-label="Messages in transit"] li')) first_ = performance.now();
   }).observe(document, { childList: true, subtree: true });
 `;
 

@@ -39,10 +39,10 @@ const drawnAt = (instants: readonly number[]): Promise<readonly Drawn[]> =>
   page.evaluate(
     `(async (instants) => {
       const drawn = [];
-      const listed = () => [...document.querySelectorAll('[aria-label="Messages under way"] li')].map(({ dataset }) => dataset);
+      const listed = () => [...document.querySelectorAll('[aria-label="Messages in transit"] li')].map(({ dataset }) => dataset);
       const frame = () => new Promise(requestAnimationFrame);
       for (const atUs of instants) {
-        location.hash = 'view=room&at=' + atUs;
+        location.hash = 'view=overview&at=' + atUs;
         while (!listed().some(({ at }) => Number(at) === atUs)) await frame();
         drawn.push({ atUs, dots: listed().map(({ id, x, y }) => ({ id: Number(id), x: Number(x), y: Number(y) })) });
       }

@@ -46,7 +46,7 @@ async function saveHistory(page, format = 'JSONL') {
 it('opens the histories of both releases, also in UTF-16', async () => {
   const page = await open(`${site.url}#view=lab`);
   const files = [
-    ['0913cc4/history-mutual-exclusion.jsonl', 'utf8', 'bully, central-lease', /all \d+ rules held/],
+    ['0913cc4/history-mutual-exclusion.jsonl', 'utf8', 'bully, central-lease', /all \d+ invariants held/],
     ['86be207/history-saved-by-page.jsonl', 'utf16le', 'bully', /kmc follows tapmi.*tapmi crashed/],
   ];
   for (const [i, [name, encoding, algorithms, outcome]] of files.entries()) {
@@ -60,9 +60,9 @@ it('opens the histories of both releases, also in UTF-16', async () => {
 
 it('says which version recorded a URL or a saved run of 0.1.0', async () => {
   const page = await open(site.url + readFileSync(released('86be207/share-address.txt'), 'utf8').trim());
-  const notice = page.locator('.share .soft', { hasText: 'recorded with 0.1.0, played with this version' });
+  const notice = page.locator('.share .soft', { hasText: 'recorded with 0.1.0, run with this version' });
   await notice.waitFor();
-  await page.getByRole('region', { name: 'What was done' }).getByText('kill tapmi').waitFor();
+  await page.getByRole('region', { name: 'Your changes' }).getByText('kill tapmi').waitFor();
   await page.locator('input[type="file"]').setInputFiles(released('86be207/saved-run.json'));
   const link = page.getByRole('link', { name: /Save this run/ });
   await link.waitFor();
@@ -78,7 +78,7 @@ it('explains a URL of a later version, and leaves it in the address bar', async 
     .getByRole('alert')
     .getByText(/format version 3.*Update Lockstep/)
     .waitFor();
-  await page.getByRole('button', { name: /Copy the address/ }).waitFor();
+  await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
   await page.getByRole('navigation').getByText('History').click();
   await expect.poll(() => page.url(), patient).toContain('view=history');
   expect(page.url()).toContain('run=3.abc');
@@ -100,7 +100,7 @@ it('saves the same exports as the command line, with names as text', async () =>
   const names = ['=1+1', '<b>x</b>', 'a"b', 'a\nb', 'R&D'];
   const run = await encodeSharedRun({ scenario: { nodes: names.map((name) => [name, 'member', 0, 0]), spanS: 4 }, edits: [] });
   const page = await open(`${site.url}#run=${run}&view=lab&at=3900000`);
-  await page.getByRole('button', { name: /Copy the address/ }).waitFor();
+  await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
   await page.getByRole('navigation').getByText('History').click();
   const history = await saveHistory(page);
   const exported = join(temporaryFolder(), 'exported');

@@ -37,7 +37,7 @@ it.each(widths)('while it is live, at a width of %i', async (width) => expect(aw
 it('and once the control room is not heard any more, which is said', async () => {
   await lab.stop();
   await page.locator('.line.reconnecting').waitFor();
-  await page.locator('.now .sentence', { hasText: 'The control room is not heard any more' }).waitFor();
-  await page.locator('.instant', { hasText: /last heard \d.* ago/ }).waitFor();
+  await page.locator('.now .sentence', { hasText: 'The connection to the console is lost' }).waitFor();
+  await page.locator('.instant', { hasText: /last update \d.* ago/ }).waitFor();
   for (const width of widths) expect(await beyond(width), `${width}`).toBeLessThanOrEqual(0);
 });

@@ -17,7 +17,7 @@ it('grows by less than 5 MB over 360,000 events, and still shows what was nine m
   expect(lab.nowUs() - atUs).toBeGreaterThan(8.5 * 60e6);
   await page.evaluate(`location.hash = 'at=${atUs}'`);
   await page.locator('.line.paused').waitFor();
-  const held = async (): Promise<number> => Number((await page.locator('.node .state', { hasText: 'holds' }).textContent())?.replace(/\D/g, ''));
+  const held = async (): Promise<number> => Number((await page.locator('.node .state', { hasText: 'value' }).textContent())?.replace(/\D/g, ''));
   // One picture a second is kept of that time, in which the ledger counts on by a dozen at most.
   await expect.poll(async () => Math.abs((await held()) - (state.ledger?.value ?? 0)), { timeout: 30_000 }).toBeLessThan(20);
   await show('History');

@@ -55,7 +55,7 @@ it('a key does nothing until the switch is on', async () => {
 
 it('k kills the leader, the crown moves, and the toast brings it back', async () => {
   await page.keyboard.press('k');
-  await toast('master is killed').waitFor();
+  await toast('master was killed').waitFor();
   await page.locator('.fact.leader', { hasText: 'sols' }).waitFor();
   expect((await lab.state()).leader).toBe('sols');
   await press('Restart');
@@ -95,9 +95,9 @@ it('n and e reach the chosen node, and a line across the stage asks for a partit
   await expect.poll(showsCurrentTerm).toBe(true);
   await page.keyboard.press('1');
   await page.keyboard.press('n');
-  await toast('kmc wants to enter').waitFor();
+  await toast('kmc requests the lock').waitFor();
   await page.keyboard.press('e');
-  await toast('kmc calls for an election').waitFor();
+  await toast('kmc starts an election').waitFor();
   const stage = await page.locator('.stage').boundingBox();
   if (stage === null) throw new Error('there is no stage');
   await page.mouse.move(stage.x + stage.width * 0.3, stage.y + 8);

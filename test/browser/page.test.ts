@@ -86,7 +86,7 @@ describe('the control room', () => {
     await expect.poll(titles, patient).toEqual(clocks.map((name) => (name === 'master' ? 'master, the leader' : name)));
     await allSynchronized(page);
     await page.locator('.spread.calm').waitFor();
-    expect(await page.locator('.top .mood').textContent()).toBe('within the claimed bounds');
+    expect(await page.locator('.top .mood').textContent()).toBe('within the error bounds');
     expect(await page.locator('.fact.leader').textContent()).toMatch(/master term \d+$/);
   });
 
@@ -149,7 +149,7 @@ describe('the control room', () => {
     await page.locator('.messages tbody th', { hasText: 'berkeley.poll' }).waitFor();
     expect(await page.locator('.messages tbody th').allTextContents()).toEqual(expect.arrayContaining(['berkeley.poll', 'cristian.request']));
     expect(await page.locator('.messages thead th').allTextContents()).toEqual(expect.arrayContaining(['last election', 'theory']));
-    await page.locator('.messages', { hasText: /Last election: .* called, master leads in term/ }).waitFor();
+    await page.locator('.messages', { hasText: /Last election: started by .*; master won term/ }).waitFor();
     const coordinator = page.locator('.messages tbody tr', { has: page.getByRole('rowheader', { name: 'bully.coordinator', exact: true }) });
     expect((await coordinator.locator('td').allTextContents()).slice(-2)).toEqual([
       expect.stringMatching(/^\d+$/),
@@ -160,7 +160,7 @@ describe('the control room', () => {
   it('says who is inside the critical section, and what they make of the ledger', async () => {
     await show(page, 'Lock');
     const panel = page.locator('.mutex');
-    expect(await panel.locator('h2').textContent()).toMatch(/guarded by central-lease$/);
+    expect(await panel.locator('h2').textContent()).toMatch(/algorithm: central-lease$/);
     expect(await panel.locator('tbody th').allTextContents()).toEqual(['kmc', 'mit', 'tapmi', 'sols', 'master']);
     await panel
       .locator('tbody tr', { hasText: /inside, token/ })
@@ -170,7 +170,7 @@ describe('the control room', () => {
       Number(/The ledger holds ([\d,.\s]+): /.exec((await panel.textContent()) ?? '')?.[1]?.replace(/\D/g, ''));
     const value = await expect.poll(holds, patient).toBeGreaterThan(0).then(holds);
     await expect.poll(holds, patient).toBeGreaterThan(value);
-    expect(await panel.textContent()).toMatch(/writes taken, 0 refused\. Overlaps: 0\./);
+    expect(await panel.textContent()).toMatch(/writes accepted, 0 rejected\. Overlaps: 0\./);
   });
 });
 

@@ -41,7 +41,7 @@ const show = (view: string) => page.getByRole('navigation', { name: 'Views' }).g
 /** The messages that the stage draws at this instant. */
 const drawn = () =>
   page
-    .getByRole('list', { name: 'Messages under way' })
+    .getByRole('list', { name: 'Messages in transit' })
     .getByRole('listitem')
     .evaluateAll((items) => items.map(({ dataset }) => ({ id: Number(dataset.id), part: Number(dataset.part), at: Number(dataset.at) })));
 
@@ -49,7 +49,7 @@ describe('the stage', () => {
   it('shows every node at a place of its own, who leads, and that all fall into step', async () => {
     expect(await page.locator('.node .name').allTextContents()).toEqual(['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop', 'ledger']);
     expect(await page.locator('.node .crown').count()).toBe(1);
-    await page.locator('.now .good', { hasText: 'All is well: master leads' }).waitFor();
+    await page.locator('.now .good', { hasText: 'All is well: master is the leader' }).waitFor();
   });
 
   it('draws no message without an event in the history, and each at the very part of its way', async () => {
@@ -83,14 +83,14 @@ it('shows the numbers that the control room answers for the same instant', async
   await page.locator('.line.paused').waitFor();
   await expect.poll(() => page.locator('.card .strong dd').allTextContents(), patient).toEqual(known.map(({ clock }) => formatSigned(clock.errorUs)));
   await live();
-  await go('view=room');
+  await go('view=overview');
 });
 
 it('says that its numbers are later ones at an instant before it was opened', async () => {
-  await go('view=room&at=1');
-  await page.locator('.now .sentence', { hasText: 'The numbers are later ones' }).waitFor();
+  await go('view=overview&at=1');
+  await page.locator('.now .sentence', { hasText: 'The numbers are from a later time' }).waitFor();
   await live();
-  await page.locator('.now .sentence', { hasText: 'master leads' }).waitFor();
+  await page.locator('.now .sentence', { hasText: 'master is the leader' }).waitFor();
 });
 
 it('tells what a message that is clicked has to do with others, or that it cannot', async () => {
@@ -107,7 +107,7 @@ it('tells what a message that is clicked has to do with others, or that it canno
   // Pages that end early, as those of large events do.
   await page.route('**/api/history?*', (route) => route.continue({ url: route.request().url().replace('limit=1000', 'limit=200') }));
   await click();
-  await page.locator('.caused', { hasText: /\d events could have caused it/ }).waitFor();
+  await page.locator('.caused', { hasText: /\d events happened before it/ }).waitFor();
   const concurrent = async (): Promise<number> =>
     Number(/(\d+) are concurrent/.exec((await page.locator('.caused').textContent())?.replace(/(?<=\d),(?=\d)/g, '') ?? '')?.[1]);
   const withHeartbeats = await concurrent();
@@ -163,13 +163,13 @@ it('moves the crown when the leader is killed, and shows slowly, again, how that
   await node('sols').locator('.crown').waitFor();
   await node('master').and(page.locator('.down')).waitFor();
   expect(await page.locator('.node .crown').count()).toBe(1);
-  await page.locator('.now .warn', { hasText: 'master is down. sols leads.' }).waitFor();
+  await page.locator('.now .warn', { hasText: 'master is down. sols is the leader.' }).waitFor();
   await show('Elections');
   await page.locator('.moments li', { hasText: 'sols won, term 2' }).getByRole('button').click();
-  await show('Room');
+  await show('Overview');
   await page.locator('.line.replay').waitFor();
   await page
-    .getByRole('list', { name: 'Messages under way' })
+    .getByRole('list', { name: 'Messages in transit' })
     .getByText(/^bully\.\w+ from/)
     .first()
     .waitFor({ state: 'attached' });
@@ -190,7 +190,7 @@ describe('everyone can read it: axe finds nothing serious', () => {
   it.each(looks)('at $width x $height, $colorScheme', async ({ width, height, colorScheme }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme });
-    for (const view of ['Room', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Lab']) {
+    for (const view of ['Overview', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Lab']) {
       await show(view);
       await page.locator('p.waiting').waitFor({ state: 'detached' });
       expect(await seriousIn(page), view).toEqual([]);
@@ -201,7 +201,7 @@ describe('everyone can read it: axe finds nothing serious', () => {
 
 it('turns the diagram on a phone: time runs downwards, and a touch goes to its instant', async () => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await show('Room');
+  await show('Overview');
   const { width, height } = (await page.locator('.diagram .picture').boundingBox()) ?? { width: 0, height: 0 };
   const shown: string[] = [];
   for (const part of [0.25, 0.5, 0.75]) {
@@ -217,7 +217,7 @@ it('turns the diagram on a phone: time runs downwards, and a touch goes to its i
 
 it('loads the first view at once, and the other views on demand', () => {
   const folder = new URL('../../dist/page/', import.meta.url);
-  expect(scriptsLoadedFirst(fileURLToPath(folder)).filter((name) => /^(?:further|soon|worker|later)-/.test(name))).toEqual([]);
+  expect(scriptsLoadedFirst(fileURLToPath(folder)).filter((name) => /^(?:further|soon|worker|on-demand)-/.test(name))).toEqual([]);
   expect(readdirSync(new URL('assets/', folder)).filter((name) => /^(?:index|further|soon)-.*\.js$/.test(name))).toHaveLength(3);
 });
 
@@ -229,7 +229,7 @@ it('leads to a simulated cluster like it, where anything can be done', async () 
   tab.on('console', (message) => ofLab.push(message.text()));
   await tab.locator('.line', { hasText: 'simulated' }).waitFor();
   await tab.locator('.node', { hasText: 'laptop' }).waitFor();
-  await tab.getByRole('button', { name: /Copy the address/ }).waitFor();
+  await tab.getByRole('button', { name: /Copy the URL/ }).waitFor();
   await tab.close();
   expect(ofLab).toEqual([]);
 });

@@ -102,9 +102,9 @@ export function simulatedRoom({ members, ...other }: Other = {}): SimulatedRoom 
     const parsed = parseNodeCommand(verb, args, cluster);
     if (!parsed.ok) return parsed;
     if (parsed.request.kind === 'command') sim.process(id).deliver(parsed.request);
-    else if (parsed.request.kind === 'deed') injectFault(sim, { ...parsed.request.fault, node: id });
+    else if (parsed.request.kind === 'fault') injectFault(sim, { ...parsed.request.fault, node: id });
     // Each node judges what it sends; the simulator's links judge for all of them.
-    else if (parsed.request.kind === 'links' && id === cluster[0]?.id) injectFault(sim, parsed.request.deed);
+    else if (parsed.request.kind === 'links' && id === cluster[0]?.id) injectFault(sim, parsed.request.fault);
     return { ok: true };
   };
   const act: Parameters<typeof createProcessControl>[3] = async (verb, name, lasts) => {

@@ -126,18 +126,18 @@ describe('the site', () => {
   it('shows a cluster at work at once, and one button that cuts its network', async () => {
     const page = await open();
     await page
-      .getByText(/master leads|All is well/)
+      .getByText(/master is the leader|All is well/)
       .first()
       .waitFor();
-    expect(await page.locator('.act > button').allTextContents()).toEqual(['Cut the network']);
+    expect(await page.locator('.act > button').allTextContents()).toEqual(['Partition the network']);
     expect(await seriousIn(page)).toEqual([]);
-    await page.getByRole('button', { name: 'Cut the network' }).click();
+    await page.getByRole('button', { name: 'Partition the network' }).click();
     await page
-      .getByText(/each believe that they lead/)
+      .getByText(/each believe that they are the leader/)
       .first()
       .waitFor();
-    await page.getByRole('button', { name: 'Look closer, and do more' }).click();
-    await page.getByRole('button', { name: /Copy the address/ }).waitFor();
+    await page.getByRole('button', { name: 'Explore in the lab' }).click();
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
     await page.close();
   });
 
@@ -162,10 +162,10 @@ describe('the site', () => {
 
   it('opens an address that is pasted into the front page, and again by Back and Forward', async () => {
     const page = await open();
-    await page.getByRole('button', { name: 'Cut the network' }).waitFor();
+    await page.getByRole('button', { name: 'Partition the network' }).waitFor();
     const run = await encodeSharedRun({ scenario: 'split-classic', edits: ['2s kill sols'] });
     await page.evaluate(`location.hash = 'run=${run}&view=lab&at=3000000'`);
-    const done = page.getByRole('region', { name: 'What was done' }).getByText('2 s kill sols');
+    const done = page.getByRole('region', { name: 'Your changes' }).getByText('2 s kill sols');
     await done.waitFor();
     expect(await page.getByRole('button', { name: '1', exact: true }).getAttribute('aria-pressed')).toBe('true');
     await page.goBack();
@@ -179,31 +179,31 @@ describe('the site', () => {
     const page = await open('#view=lab');
     await page.getByRole('button', { name: 'Split brain' }).click();
     await page.getByRole('button', { name: 'two', exact: true }).click();
-    await page.getByText('The network is cut.', { exact: true }).waitFor();
+    await page.getByText('The network is partitioned.', { exact: true }).waitFor();
     // Whoever plays on from a station does so as time passes.
     await page.getByRole('button', { name: 'Resume' }).waitFor();
     await expect.poll(() => page.getByRole('button', { name: '1', exact: true }).getAttribute('aria-pressed'), { timeout: 30_000 }).toBe('true');
     const run = await encodeSharedRun({ scenario: 'split-safe', edits: [] });
     await page.evaluate(`location.hash = 'run=${run}&view=lab'`);
-    await page.getByRole('region', { name: 'What runs' }).waitFor();
+    await page.getByRole('region', { name: 'Set-up' }).waitFor();
     await page.close();
   });
 
   it('has what was done in its address before it is known what comes of it', async () => {
     const page = await open('#view=lab');
-    await page.getByRole('button', { name: /Copy the address/ }).waitFor();
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
     // No worker answers from now on.
     await page.evaluate(`Worker.prototype.postMessage = () => {}`);
     await page.keyboard.press('k');
     await page
-      .getByRole('region', { name: 'What was done' })
+      .getByRole('region', { name: 'Your changes' })
       .getByText(/kill master/)
       .waitFor();
     const edits = async () => (await decodeSharedRun(parseUrlState(new URL(page.url()).hash).run ?? '')).shared?.edits.join();
     await expect.poll(edits, { timeout: 30_000 }).toMatch(/^\d+us kill master$/);
     await page.reload();
     await page
-      .getByRole('region', { name: 'What was done' })
+      .getByRole('region', { name: 'Your changes' })
       .getByText(/kill master/)
       .waitFor();
     await page.close();
@@ -211,14 +211,14 @@ describe('the site', () => {
 
   it('leaves the focus where one goes on, where what was pressed goes away', async () => {
     const page = await open('#view=lab');
-    await page.getByRole('button', { name: /Copy the address/ }).waitFor();
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
     const goesTo = (text: string) => expect.poll(() => page.evaluate(`document.activeElement.textContent`), { timeout: 30_000 }).toBe(text);
     const press = async (name: string): Promise<void> => {
       await page.getByRole('button', { name, exact: true }).focus();
       await page.keyboard.press('Enter');
     };
     await press('Split brain');
-    await goesTo('nobody');
+    await goesTo('none');
     await page.keyboard.press('Enter');
     await goesTo('Next');
     await press('Close');
@@ -235,29 +235,29 @@ describe('the site', () => {
 
   it('sends a whole run in its address, and says that it is the same', async () => {
     const page = await open('#view=lab');
-    await page.getByRole('button', { name: /Copy the address/ }).waitFor();
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
     const untouched = await page.locator('.share span').textContent();
     await page.keyboard.press('k');
     await page.getByText(/kill master/).waitFor();
-    await page.getByRole('button', { name: /Copy the address/ }).waitFor();
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
     const digest = await page.locator('.share span').textContent();
     await page.locator('.transport .play').click();
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await page.getByRole('button', { name: /Copy the address/ }).click();
-    await page.getByText('Copied: send it to anyone').waitFor();
+    await page.getByRole('button', { name: /Copy the URL/ }).click();
+    await page.getByText('URL copied').waitFor();
     const other = await open(new URL(await page.evaluate<string>('navigator.clipboard.readText()')).hash);
     await other.getByText(`the same run, ${digest?.trim()}`).waitFor();
     await other.getByText(/kill master/).waitFor();
     expect(await other.locator('.instant time').textContent()).toBe(await page.locator('.instant time').textContent());
     await other.close();
-    await page.getByRole('region', { name: 'What was done' }).getByRole('button', { name: 'Undo' }).click();
+    await page.getByRole('region', { name: 'Your changes' }).getByRole('button', { name: 'Undo' }).click();
     await page.locator('.share span', { hasText: untouched?.trim() ?? '' }).waitFor();
     await page.close();
   });
 
   it('drops a message that is clicked in the diagram, and takes that back', async () => {
     const page = await open('#view=lab&at=12000000');
-    await page.getByRole('button', { name: /Copy the address/ }).waitFor();
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
     const { x, y, width } = (await page.locator('.diagram .picture').boundingBox()) ?? { x: 0, y: 0, width: 0 };
     /** What the page says of what is at a place of the diagram. */
     const said = async (px: number): Promise<string> => {
@@ -271,11 +271,11 @@ describe('the site', () => {
     const [, kind, from, to] = /^(\S+) (\S+) → (\S+),/.exec(arrived) ?? [];
     await page.mouse.click(place, y + 60);
     await page.getByRole('button', { name: 'Drop it' }).press('Enter');
-    await page.getByRole('region', { name: 'What was done' }).getByText(`drop ${kind} ${from}:${to}`).waitFor();
+    await page.getByRole('region', { name: 'Your changes' }).getByText(`drop ${kind} ${from}:${to}`).waitFor();
     // By the keyboard one goes on from there.
     await expect.poll(() => page.evaluate(`document.activeElement.textContent`), { timeout: 30_000 }).toBe('Undo');
     await expect.poll(() => said(place), { timeout: 30_000 }).toBe(`${kind} ${from} → ${to}, lost`);
-    await page.getByRole('region', { name: 'What was done' }).getByRole('button', { name: 'Undo' }).click();
+    await page.getByRole('region', { name: 'Your changes' }).getByRole('button', { name: 'Undo' }).click();
     await expect.poll(() => said(place), { timeout: 30_000 }).toBe(arrived);
     await page.close();
   });
@@ -289,49 +289,49 @@ describe('the site', () => {
         expect(await seriousIn(page)).toEqual([]);
       }
     };
-    await page.getByRole('button', { name: /Copy the address/ }).waitFor();
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
     await inBoth();
     await page.getByRole('button', { name: 'Split brain' }).click();
     const instant = () => page.locator('.instant time').textContent();
     const before = await instant();
     await page.getByRole('button', { name: 'two', exact: true }).click();
-    await page.getByText('The network is cut.', { exact: true }).waitFor();
+    await page.getByText('The network is partitioned.', { exact: true }).waitFor();
     await expect.poll(instant, { timeout: 30_000 }).not.toBe(before);
     await page.getByRole('button', { name: 'Next', exact: true }).click();
-    await page.getByText('On the larger side the leader is missed.', { exact: true }).waitFor();
+    await page.getByText('The larger side suspects that the leader has crashed.', { exact: true }).waitFor();
     await inBoth();
     await page.close();
   });
 
   it('opens a history that was recorded, and says what is none', async () => {
     const page = await open('#view=lab&at=9000000');
-    await page.getByRole('button', { name: /Copy the address/ }).waitFor();
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
     const file = page.locator('input[type="file"]');
     const notes = { name: 'notes.jsonl', mimeType: 'text/plain', buffer: Buffer.from('hello') };
     await file.setInputFiles(notes);
-    await page.getByText(/notes.jsonl, line 1: this is no event/).waitFor();
+    await page.getByText(/notes.jsonl, line 1: this is not a history event/).waitFor();
     // What was shown stands where it stood.
     expect(await page.locator('.instant time').textContent()).toBe('00:00:09.000');
     const { history } = runScenario(scenarios.find(({ name }) => name === 'split-classic') as Scenario);
     const text = history.map((event) => JSON.stringify(event)).join('\n');
     await file.setInputFiles({ name: 'run.jsonl', mimeType: 'text/plain', buffer: Buffer.from(text) });
     await page.getByText(/^run\.jsonl, bully/).waitFor();
-    await page.getByText('This was recorded').waitFor();
-    expect(await page.getByRole('button', { name: /Copy the address/ }).count()).toBe(0);
+    await page.getByText('This is a recording').waitFor();
+    expect(await page.getByRole('button', { name: /Copy the URL/ }).count()).toBe(0);
     await page
-      .getByText(/each believe that they lead/)
+      .getByText(/each believe that they are the leader/)
       .first()
       .waitFor();
     await file.setInputFiles(notes);
-    await page.getByText(/notes.jsonl, line 1: this is no event/).waitFor();
-    await page.getByText('This was recorded').waitFor();
+    await page.getByText(/notes.jsonl, line 1: this is not a history event/).waitFor();
+    await page.getByText('This is a recording').waitFor();
     await page.close();
   });
 
   it('lays two runs beside each other', async () => {
     const page = await open('#view=lab');
-    await page.getByText('What is broken, beside what is not').click();
-    await page.getByRole('button', { name: /^A split network/ }).click();
+    await page.getByText('Compare a broken algorithm with a correct one').click();
+    await page.getByRole('button', { name: /^A network partition/ }).click();
     const row = (name: RegExp) => page.getByRole('row', { name }).getByRole('cell').allTextContents();
     await page.getByRole('row', { name: /^election.one-leader/ }).waitFor();
     // With votes nobody promises more than one lease, and that holds.
@@ -357,28 +357,28 @@ describe('the site', () => {
 
   it('finds two leaders by a search, and plays the way there', async () => {
     const page = await open('#view=lab');
-    await page.getByText('Search for what can go wrong').click();
+    await page.getByText('Model checking').click();
     await page.getByRole('button', { name: 'Search', exact: true }).click();
     await page.getByText(/is violated after \d+ steps/).waitFor();
-    await page.getByRole('button', { name: 'Play it' }).click();
+    await page.getByRole('button', { name: 'Play the counterexample' }).click();
     await page
-      .getByText(/p1 won, and leads/)
+      .getByText(/p1 won the election and is the leader/)
       .first()
       .waitFor();
     await page.close();
   });
 
   it('needs no network once it has loaded', async () => {
-    const page = await open('#view=room');
+    const page = await open('#view=overview');
     const fetched = `performance.getEntriesByType('resource').filter(({ name }) => /further-.*js$/.test(name)).length`;
     await expect.poll(() => page.evaluate<number>(fetched), { timeout: 30_000 }).toBe(1);
     await page.waitForLoadState('networkidle');
     await page.context().setOffline(true);
-    for (const view of ['Room', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Lab']) {
+    for (const view of ['Overview', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Lab']) {
       await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: view, exact: true }).click();
       await page.locator('p.waiting').waitFor({ state: 'detached' });
     }
-    await page.getByRole('button', { name: /Copy the address/ }).waitFor();
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
     await page.close();
   });
 
@@ -397,7 +397,7 @@ describe('the site', () => {
   });
 
   it('loads the first view at once, and the other views and the scenarios on demand', () => {
-    const onDemand = assets.filter((name) => /^(?:further|soon|later)-/.test(name));
+    const onDemand = assets.filter((name) => /^(?:further|soon|on-demand)-/.test(name));
     expect(onDemand).toHaveLength(3);
     const first = [...scriptsLoadedFirst(folder), ...withStaticImports(folder, [workerFile])];
     expect(first.filter((name) => onDemand.includes(name))).toEqual([]);

@@ -30,16 +30,18 @@ it('crowns both leaders among the clocks, and says of each that it leads', async
   for (const name of ['tapmi', 'master']) {
     await page.locator('.card button', { hasText: name }).click();
     await page
-      .locator('.claim', { hasText: `Claim of ${name}` })
-      .getByText('It leads: its clock is the reference')
+      .locator('.claim', { hasText: `Error bound of ${name}` })
+      .getByText('The leader’s clock is the reference')
       .waitFor();
-    await page.locator('.following', { hasText: `How ${name} follows it leads` }).waitFor();
+    await page.locator('.following', { hasText: `How ${name} tracks the leader this node is the leader` }).waitFor();
   }
 });
 
 it('gives the reason where an election took more or fewer messages than theory allows', async () => {
   await show('Elections');
-  await page.locator('.messages .sum', { hasText: /violated, as expected .*; bully\.election from mit to master was cut$/ }).waitFor();
+  await page
+    .locator('.messages .sum', { hasText: /violated, as expected .*; bully\.election from mit to master was dropped on a cut link$/ })
+    .waitFor();
 });
 
 /** Who waits, as the table and as the queue say it, frame by frame until the table has said eight different things. */

@@ -28,30 +28,30 @@ const onwards = () => page.keyboard.press('PageDown');
 it('goes from station to station, and says what truly happened', async () => {
   await page.getByRole('switch', { name: 'Operate' }).click();
   await onwards();
-  const choice = page.getByRole('dialog', { name: 'What shall be told?' });
+  const choice = page.getByRole('dialog', { name: 'Choose a story' });
   await choice.waitFor();
   expect(await seriousIn(page)).toEqual([]);
-  await choice.getByRole('button', { name: /The leader dies/ }).click();
-  await sentence('master leads. All that the 4 other members hear');
+  await choice.getByRole('button', { name: /The leader crashes/ }).click();
+  await sentence('master is the leader. The 4 other members know');
   await onwards();
-  await sentence('Who leads next?');
+  await sentence('Which node becomes the leader?');
   expect(await seriousIn(page)).toEqual([]);
   await page.getByRole('button', { name: 'tapmi', exact: true }).last().click();
-  await sentence('master is gone');
+  await sentence('master has crashed');
   await page.locator('.line.paused').waitFor();
   await onwards();
   await sentence(/is the first to suspect master/);
   await onwards();
-  await sentence(/calls for an election: master is suspected/);
+  await sentence(/starts an election: master is suspected/);
   await onwards();
-  await sentence(/^sols leads in term 2, [\d.]+\sms after master was last heard/);
-  await page.locator('.story .question', { hasText: 'You said tapmi. sols leads' }).waitFor();
+  await sentence(/^sols leads in term 2, [\d.]+\sms after master went silent/);
+  await page.locator('.story .question', { hasText: 'You predicted tapmi. sols is the leader' }).waitFor();
   expect(await page.locator('.story h2').textContent()).toContain('5 of 7');
 });
 
 it('goes back to what was seen, and on again', async () => {
   await page.keyboard.press('PageUp');
-  await sentence(/calls for an election/);
+  await sentence(/starts an election/);
   await onwards();
   await sentence(/^sols leads/);
 });
@@ -62,7 +62,7 @@ it('is the same for whoever opens its address, and may only watch', async () => 
   await student.goto(`${lab.url.replace(/#.*/, '')}#story=worst`);
   await student.locator('.story').waitFor();
   await student.getByRole('button', { name: 'up to 24' }).click();
-  await student.locator('.story', { hasText: 'The person who operates this cluster does that. Watch.' }).waitFor();
+  await student.locator('.story', { hasText: 'Wait for the cluster’s operator to do this.' }).waitFor();
   await student.close();
 });
 

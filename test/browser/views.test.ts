@@ -17,9 +17,9 @@ beforeAll(async () => {
 afterAll(() => visit?.end());
 
 it('does not say that all is well while processes wait in a circle', async () => {
-  await page.locator('.now .sentence.warn', { hasText: 'wait for each other in a circle' }).waitFor();
+  await page.locator('.now .sentence.warn', { hasText: /Deadlock: .* are waiting for each other/ }).waitFor();
   await show('Lock');
-  await page.getByRole('heading', { name: /^Who waits for whom .* wait in a circle/ }).waitFor();
+  await page.getByRole('heading', { name: /^Wait-for graph .* wait in a cycle/ }).waitFor();
   expect(await page.locator('.waits line.circle').count()).toBeGreaterThan(2);
 });
 
@@ -29,5 +29,5 @@ it('marks the row that was chosen, and says why it happened', async () => {
   await page.locator('.rows td button').first().click();
   await page.locator('.line.paused').waitFor();
   await page.locator('.rows .chosen', { hasText: 'mutex.requested' }).waitFor();
-  await page.getByRole('complementary', { name: 'The chosen event' }).getByText('It wants to write to the ledger').waitFor();
+  await page.getByRole('complementary', { name: 'Selected event' }).getByText('The node wants to write to the ledger').waitFor();
 });
