@@ -23,10 +23,11 @@ const startupTimeoutUs = 5_000_000;
 /** How far delivery lags while a node is silent. A restart on a busy machine takes less than this. */
 const lagUs = 2_000_000;
 
-/** `missing` events of `node` were lost. `before` is the first event received after them. */
+/** `missing` events of `node` were lost. They happened after `since`, and `before` is the first event received after them. */
 interface Gap {
   readonly node: NodeId;
   readonly incarnation: number;
+  readonly since: TrueTime;
   readonly before: HistoryEvent;
   readonly missing: number;
 }
@@ -38,7 +39,7 @@ export class EventMerger {
   readonly #observe: (event: HistoryEvent) => void;
   readonly #onMissed: OnMissed;
   #buffer: HistoryEvent[] = [];
-  readonly #lastReceived = new Map<NodeId, { readonly incarnation: number; readonly seq: number }>();
+  readonly #lastReceived = new Map<NodeId, HistoryEvent>();
   /** The incarnation of each node whose start was reported or detected, and whose end was not. */
   readonly #starts = new Map<NodeId, number>();
   /** The gaps in the buffered events that are not yet handled. */
@@ -66,8 +67,8 @@ export class EventMerger {
     const { node, incarnation, seq } = event;
     const before = this.#lastReceived.get(node);
     if (before?.incarnation === incarnation && seq > before.seq + 1)
-      this.#gaps.push({ node, incarnation, before: event, missing: seq - before.seq - 1 });
-    this.#lastReceived.set(node, { incarnation, seq });
+      this.#gaps.push({ node, incarnation, since: before.trueUs, before: event, missing: seq - before.seq - 1 });
+    this.#lastReceived.set(node, event);
     if (event.kind === 'node.started') this.#starts.set(node, incarnation);
     this.#buffer.push(event);
   }
@@ -143,11 +144,13 @@ export class EventMerger {
     const isDevice = (id: NodeId): boolean => nodes.some((node) => node.id === id && node.role === 'device');
     // Delivery does not wait for devices, so their events from before it began are late, but no checker needs them.
     const relevant = late.filter(({ node, kind, trueUs }) => !(isDevice(node) && (isStartOrMessage(kind) || trueUs <= this.#beganAt)));
-    const [first, latest] = [relevant[0], relevant.at(-1)];
-    if (first !== undefined && latest !== undefined) {
-      const name = nodes.find(({ id }) => id === latest.node)?.name ?? `node ${latest.node}`;
+    // One report for each node, because a report explains a violation only if all its nodes are involved in that violation.
+    for (const { id, name } of nodes) {
+      const own = relevant.filter(({ node }) => node === id);
+      const [first, latest] = [own[0], own.at(-1)];
+      if (first === undefined || latest === undefined) continue;
       const why = `events of ${name} arrived ${((this.#at - latest.trueUs) / 1e3).toFixed(1)} ms too late`;
-      this.#onMissed('awake-observer', [...new Set(relevant.map(({ node }) => node))], why, first.trueUs, this.#at);
+      this.#onMissed('awake-observer', [id], why, first.trueUs, this.#at);
     }
     for (const node of nodes) {
       const own = late.filter((event) => event.node === node.id);
@@ -168,7 +171,7 @@ export class EventMerger {
   }
 
   /** After lost events a node's state is unknown. The node counts as restarted, with the leader that its clock segment names. */
-  #handleGap(nodes: readonly NodeRecord[], { node: id, incarnation, before, missing }: Gap): void {
+  #handleGap(nodes: readonly NodeRecord[], { node: id, incarnation, since, before, missing }: Gap): void {
     const node = nodes.find((one) => one.id === id);
     if (node === undefined) return;
     const at = Math.max(this.#at, before.trueUs) as TrueTime;
@@ -176,7 +179,7 @@ export class EventMerger {
       'complete-history',
       [id],
       `${missing === 1 ? 'one event' : `${missing} events`} of ${node.name} ${missing === 1 ? 'was' : 'were'} never received`,
-      at,
+      since,
       at,
     );
     const index = this.#buffer.indexOf(before);

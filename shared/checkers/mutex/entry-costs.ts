@@ -7,7 +7,7 @@ import type { EventOf } from '../../history.ts';
 import { quorumsOf } from '../../locks/maekawa/quorums.ts';
 import type { Purpose } from '../../model/descriptor.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
-import { type Duration, seconds } from '../../time.ts';
+import { type Duration, seconds, type TrueTime } from '../../time.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { Findings } from '../verdict.ts';
 import { trackHandshakes } from './handshakes.ts';
@@ -24,6 +24,8 @@ interface EntryCost {
   /** The number of requests that may not have been sent, because their sessions had not started. The token arrives without them. */
   readonly unsent: number;
   exited: boolean;
+  /** The time of the exit, or of the request until then. Events that are missing between the two can make the count wrong. */
+  until: TrueTime;
 }
 
 const chargedToSender: readonly Purpose[] = ['request', 'release', 'announcement'];
@@ -62,7 +64,7 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
     }
   }
 
-  function checkEntry({ requested, delivered, unsent }: EntryCost): void {
+  function checkEntry({ requested, delivered, unsent, until }: EntryCost): void {
     const { ids } = cluster;
     const quorum = descriptor.topology === 'quorums' ? (quorumsOf(quorums, ids)[ids.indexOf(requested.node)]?.length ?? 1) : 1;
     const { exactly, each, least, most } = descriptor.cost(ids.length, { tree, quorum, coordinator: cluster.leaders.includes(requested.node) });
@@ -76,7 +78,7 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
     totals.least += least;
     totals.most += most;
     const description = `the message cost of an entry by ${cluster.name(requested.node)} was ${delivered}, expected ${exactly?.join(' or ') ?? `${least} to ${most}`}`;
-    if (each && !fits) findings.record({ at: requested.trueUs, since: requested.trueUs, description, proof: [requested] });
+    if (each && !fits) findings.record({ at: until, since: requested.trueUs, description, proof: [requested] });
   }
 
   /** Excludes the node's current request from the check. */
@@ -91,7 +93,7 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
     const followsRegeneration = tokens?.wasRegenerated() === true && observer.lastDisturbanceAt > at - regenerationSettleTime;
     const disturbances = run.isHealthy() && !followsRegeneration ? observer.disturbances : undefined;
     const unsent = tokens === undefined ? 0 : handshakes.missing(node, at);
-    const entry = { requested: event, disturbances, inTransit: 0, delivered: 0, unsent, exited: false };
+    const entry = { requested: event, disturbances, inTransit: 0, delivered: 0, unsent, exited: false, until: at };
     open.add(entry);
     current.set(node, entry);
   }
@@ -138,10 +140,11 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
     'mutex.entered': ({ node, token }) => token !== null && isPastEpoch(token.term) && skipEntry(node),
     // A much earlier loss can delay a grant, so that the node discards it and requests another.
     'mutex.recovered': ({ node }) => skipEntry(node),
-    'mutex.exited': ({ node, request }) => {
+    'mutex.exited': ({ node, request, trueUs }) => {
       const entry = current.get(node);
       if (entry?.requested.request !== request) return;
       entry.exited = true;
+      entry.until = trueUs;
       if (!open.has(entry)) totals.skipped += 1;
     },
     'message.sent': handleSent,
