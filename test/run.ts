@@ -1,24 +1,24 @@
 /**
- * Starts a suite that needs more than npm: `node test/run.ts browser`, `e2e`, `matrix` or `package`. What is missing is said before anything
- * runs, with what would cure it: a suite that is skipped in silence looks like one that passed.
+ * Starts a suite that needs more than npm: `node test/run.ts browser`, `e2e`, `matrix` or `package`. It first reports any missing tool and how to get
+ * it, because a silently skipped suite looks like one that passed.
  */
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
 interface Suite {
-  /** What is missing, each a sentence; none where the suite can run. */
+  /** One sentence for each missing tool. Empty if the suite can run. */
   missing(): readonly string[];
-  /** What must be built first, as the arguments of a program in node_modules/.bin. */
+  /** The build commands to run first. Each starts with a program in node_modules/.bin. */
   readonly prepare: readonly (readonly string[])[];
-  /** Where it is a part of another: of which project, and which files; and what these are told. */
+  /** For a suite that is part of another: the vitest project, followed by the files. */
   readonly part?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
 }
 
 const suites: Readonly<Record<string, Suite>> = {
   browser: {
-    missing: () => (chromium() === undefined ? ['chromium: install it (Debian: apt-get install chromium), or set CHROMIUM to its path.'] : []),
+    missing: () => (findChromium() === undefined ? ['chromium: install it (Debian: apt-get install chromium), or set CHROMIUM to its path.'] : []),
     prepare: [[], ['--mode', 'site']].map((mode) => ['vite', 'build', 'services/web', ...mode, '--logLevel', 'warn']),
   },
   e2e: { missing: missingForContainers, prepare: [] },
@@ -26,16 +26,16 @@ const suites: Readonly<Record<string, Suite>> = {
   package: { missing: missingForContainers, prepare: [], part: ['endurance', 'test/endurance/installed.test.ts'], env: { INSTALL: 'all' } },
 };
 
-/** Where chromium is: the one that CHROMIUM names, and no other, or else the first on the path. */
-function chromium(): string | undefined {
+/** The path of Chromium: the value of CHROMIUM if that is set, and otherwise the first match on the path. */
+function findChromium(): string | undefined {
   const named = process.env.CHROMIUM;
-  if (named) return executable(named) ? named : undefined;
+  if (named) return isExecutable(named) ? named : undefined;
   const folders = (process.env.PATH ?? '').split(delimiter).concat('/usr/bin', '/snap/bin', '/Applications/Chromium.app/Contents/MacOS');
   const names = ['chromium', 'chromium-browser', 'google-chrome', 'Chromium'];
-  return folders.flatMap((folder) => names.map((name) => join(folder, name))).find(executable);
+  return folders.flatMap((folder) => names.map((name) => join(folder, name))).find(isExecutable);
 }
 
-function executable(path: string): boolean {
+function isExecutable(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);
     return true;
@@ -45,22 +45,22 @@ function executable(path: string): boolean {
 }
 
 function missingForContainers(): readonly string[] {
-  const engine = answer('docker', ['version', '--format', '{{.Server.Version}}']);
-  const compose = answer('docker', ['compose', 'version', '--short']);
+  const engine = outputOf('docker', ['version', '--format', '{{.Server.Version}}']);
+  const compose = outputOf('docker', ['compose', 'version', '--short']);
   return [
     ...(engine === undefined ? ['a Docker engine: `docker version` must reach one; start it, or set DOCKER_HOST.'] : []),
     ...(compose === undefined || !/^v?([2-9]|\d\d)/.test(compose) ? ['Compose v2 or later: `docker compose version` must answer.'] : []),
   ];
 }
 
-function answer(program: string, args: readonly string[]): string | undefined {
+function outputOf(program: string, args: readonly string[]): string | undefined {
   const { status, stdout } = spawnSync(program, args, { encoding: 'utf8', timeout: 20_000, stdio: ['ignore', 'pipe', 'ignore'] });
   return status === 0 && stdout.trim() !== '' ? stdout.trim() : undefined;
 }
 
-/** Runs a program of node_modules/.bin, which `npm run` has put on the path, and tells whether it succeeded. */
+/** Runs a program from node_modules/.bin, which `npm run` has put on the path. Returns whether it succeeded. */
 function run([program = '', ...args]: readonly string[]): boolean {
-  const CHROMIUM = chromium();
+  const CHROMIUM = findChromium();
   const env = { ...process.env, ...suite?.env, ...(CHROMIUM === undefined ? {} : { CHROMIUM }) };
   const { status, error } = spawnSync(program, args, { env, stdio: 'inherit', shell: process.platform === 'win32' });
   if (error !== undefined) console.error(`${program}: ${error.message}`);

@@ -1,10 +1,10 @@
 /**
- * Asks the tests whether they notice small bugs, one at a time: `npm run test:mutation -- checkers`, or `checkers:order.ts` for those of one file;
- * with `--close` only the closest tests, which takes a second or two for each. `--sample 30 --seed 7` takes a random sample.
+ * Mutation testing: checks that the tests detect small bugs, one at a time. `npm run test:mutation -- checkers` runs one area, and
+ * `checkers:order.ts` one file of it. `--close` runs only the closest tests, which takes a second or two per mutation. `--sample 30 --seed 7` takes a
+ * random sample.
  *
- * Each list beside this file is an area. In a copy of the project one fragment of a source is replaced, and the tests are run that are closest;
- * where these notice nothing, all that load this source. A bug that none of them notices is told as missed: a test is missing, or the code is
- * not needed.
+ * Each list in this folder is an area. A mutation replaces one source fragment in a copy of the project. The closest tests run first. If they pass,
+ * all tests that load the source run. If those pass too, the mutation is reported as missed: a test is missing, or the code is not needed.
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -18,7 +18,7 @@ const root = join(import.meta.dirname, '..', '..');
 /** The suites of `npm test` that start no processes. */
 const suites = ['unit', 'golden', 'sim'];
 const shared = (...names: readonly string[]): readonly string[] => names.map((name) => `unit/shared/${name}`);
-/** Which tests are close to an area: parts of their paths. */
+/** The closest tests of each area, as path filters for vitest. */
 const close: Readonly<Record<string, readonly string[]>> = {
   checkers: shared('checkers', 'glossary'),
   clocks: [
@@ -57,10 +57,10 @@ const close: Readonly<Record<string, readonly string[]>> = {
   services: ['unit/node', 'unit/console', 'unit/lab'],
 };
 
-function copied(): string {
-  const copy = mkdtempSync(join(tmpdir(), 'planted-'));
-  const left: readonly string[] = ['node_modules', '.git', 'dist'];
-  for (const name of readdirSync(root)) if (!left.includes(name)) cpSync(join(root, name), join(copy, name), { recursive: true });
+function copyProject(): string {
+  const copy = mkdtempSync(join(tmpdir(), 'lockstep-mutation-'));
+  const excluded: readonly string[] = ['node_modules', '.git', 'dist'];
+  for (const name of readdirSync(root)) if (!excluded.includes(name)) cpSync(join(root, name), join(copy, name), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
   return copy;
 }
@@ -80,20 +80,21 @@ function parseOptions() {
   }
 }
 
-const told = ({ file, original, replacement }: Mutation): string => `${file}: ${original} -> ${replacement === '' ? 'nothing' : replacement}`;
+const formatMutation = ({ file, original, replacement }: Mutation): string =>
+  `${file}: ${original} -> ${replacement === '' ? 'nothing' : replacement}`;
 const { values, positionals } = parseOptions();
 const { close: isQuick = false, sample, seed = '1' } = values;
 if (sample !== undefined && !/^[1-9]\d*$/.test(sample)) reject(`--sample ${sample}: expected a positive whole number`);
 if (!/^\d{1,9}$/.test(seed)) reject(`--seed ${seed}: expected a whole number of at most nine digits`);
 
-const selected = (positionals.length > 0 ? positionals : areas).map((word) => {
-  const [area = '', name = ''] = word.split(':');
+const selected = (positionals.length > 0 ? positionals : areas).map((argument) => {
+  const [area = '', name = ''] = argument.split(':');
   if (!areas.includes(area)) reject(`there is no area ${area}: name one of ${areas.join(', ')}, or one of its files, such as checkers:verdict.ts`);
-  const bugs = readMutations(area).filter(({ file }) => file.includes(name));
-  if (bugs.length === 0) reject(`the area ${area} has no mutation in a file ${name}`);
-  return { area, bugs };
+  const mutations = readMutations(area).filter(({ file }) => file.includes(name));
+  if (mutations.length === 0) reject(`the area ${area} has no mutation in a file ${name}`);
+  return { area, mutations };
 });
-const all = selected.flatMap(({ bugs }) => bugs);
+const all = selected.flatMap(({ mutations }) => mutations);
 const stale = findStale(root, all);
 if (stale.length > 0) {
   console.error(['These fragments do not occur exactly once in their file:', ...stale].join('\n  '));
@@ -101,22 +102,24 @@ if (stale.length > 0) {
 }
 const chosen = new Set(sample === undefined ? all : drawSample(all, Number(sample), Number(seed)));
 if (sample !== undefined) console.log(`${chosen.size} of ${all.length} mutations, --seed ${seed}`);
-const planted = selected.map(({ area, bugs }) => ({ area, bugs: bugs.filter((bug) => chosen.has(bug)) })).filter(({ bugs }) => bugs.length > 0);
+const sampled = selected
+  .map(({ area, mutations }) => ({ area, mutations: mutations.filter((mutation) => chosen.has(mutation)) }))
+  .filter(({ mutations }) => mutations.length > 0);
 
-const copy = copied();
+const copy = copyProject();
 process.on('exit', () => rmSync(copy, { recursive: true, force: true }));
 const vitest = await createVitest({ root: copy, project: suites, watch: false, bail: 1, testTimeout: 300_000, reporters: [{}] });
 await vitest.standalone();
 
-async function passes(area: string): Promise<boolean> {
+async function closeTestsPass(area: string): Promise<boolean> {
   const tests = await vitest.globTestSpecifications([...(close[area] ?? [])]);
   const { unhandledErrors } = await vitest.runTestSpecifications(tests);
-  // The result itself also lists the files of earlier areas, as their last bug left them.
+  // The run's own result also lists the test files of earlier areas, in the state of their last mutation.
   return unhandledErrors.length === 0 && tests.every(({ testModule }) => testModule?.state() === 'passed');
 }
 
 /** Whether all tests pass that load any of these sources. */
-function passesWherever(files: readonly string[]): boolean {
+function relatedTestsPass(files: readonly string[]): boolean {
   const options = [...suites.flatMap((name) => ['--project', name]), '--bail', '1', '--reporter', 'dot', '--passWithNoTests'];
   const program = join(copy, 'node_modules', 'vitest', 'vitest.mjs');
   return spawnSync(process.execPath, [program, 'related', '--run', ...files, ...options], { cwd: copy, stdio: 'ignore' }).status === 0;
@@ -130,35 +133,35 @@ async function isNoticed(area: string, { file, original, replacement }: Mutation
     vitest.invalidateFile(path);
   };
   write(source.replace(original, () => replacement));
-  const noticed = !(await passes(area)) || (!isQuick && !passesWherever([file]));
+  const noticed = !(await closeTestsPass(area)) || (!isQuick && !relatedTestsPass([file]));
   write(source);
   return noticed;
 }
 
-/** Before and after the bugs of an area: tests that fail anyway would seem to notice all of them. */
-async function control(area: string): Promise<void> {
-  if (await passes(area)) return;
-  console.error(`the tests of ${area} fail without any bug: mend them first`);
+/** Runs before and after the mutations of an area, because a test that always fails would seem to detect all of them. */
+async function requirePassingTests(area: string): Promise<void> {
+  if (await closeTestsPass(area)) return;
+  console.error(`the tests of ${area} fail without any mutation: fix them first`);
   process.exit(1);
 }
 
-if (!isQuick && !passesWherever([...new Set(planted.flatMap(({ bugs }) => bugs.map(({ file }) => file)))])) {
-  console.error('tests that load these sources fail without any bug: `npm test` names them');
+if (!isQuick && !relatedTestsPass([...new Set(sampled.flatMap(({ mutations }) => mutations.map(({ file }) => file)))])) {
+  console.error('tests that load these sources fail without any mutation: `npm test` names them');
   process.exit(1);
 }
 
 let missed = 0;
-for (const { area, bugs } of planted) {
-  await control(area);
+for (const { area, mutations } of sampled) {
+  await requirePassingTests(area);
   let noticed = 0;
-  for (const bug of bugs) {
-    const found = await isNoticed(area, bug);
-    console.log(`${found ? 'noticed' : 'MISSED '}  ${told(bug)}`);
+  for (const mutation of mutations) {
+    const found = await isNoticed(area, mutation);
+    console.log(`${found ? 'noticed' : 'MISSED '}  ${formatMutation(mutation)}`);
     if (found) noticed += 1;
   }
-  await control(area);
-  missed += bugs.length - noticed;
-  console.log(`${area}: ${noticed} of ${bugs.length} noticed`);
+  await requirePassingTests(area);
+  missed += mutations.length - noticed;
+  console.log(`${area}: ${noticed} of ${mutations.length} noticed`);
 }
 await vitest.close();
 process.exit(missed === 0 ? 0 : 1);

@@ -2,14 +2,14 @@
 import type { Dashboard, Defaults, Link, Options, Override } from '../../grafana/build/schema.ts';
 
 export const rejected = [
-  // @ts-expect-error a word that the option does not have
+  // @ts-expect-error an invalid value of an option
   { custom: { drawStyle: 'curve' } } satisfies Defaults<'timeseries'>,
   // @ts-expect-error an option of another kind of panel
   { showValue: 'never', colorMode: 'value' } satisfies Partial<Options<'state-timeline'>>,
-  // @ts-expect-error an option that is misspelt where some series depart from the others
+  // @ts-expect-error a misspelt option in an override
   { id: 'custom.lineStile', value: { fill: 'dash' } } satisfies Override['properties'][number],
-  // @ts-expect-error a link that leaves out what Grafana needs
-  { type: 'link', title: 'Control room', url: '$console' } satisfies Link,
+  // @ts-expect-error a link without its required fields
+  { type: 'link', title: 'Console', url: '$console' } satisfies Link,
   // @ts-expect-error a field that no dashboard has
   { schemaVersion: 42, templating: {}, annotations: {}, panels: [], autoRefresh: '1s' } satisfies Dashboard,
 ];

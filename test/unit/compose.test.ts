@@ -1,6 +1,6 @@
 /**
- * The Compose file, read as a document: who may do what, and whether the cluster that it describes is one cluster. The
- * checks are shown to catch what they are there for, each by a file with one thing changed.
+ * Tests the Compose file as a document: the privileges of each container, and whether the services form one consistent cluster. Each security check
+ * is itself tested on a file with one change.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -15,10 +15,10 @@ const read = (): Compose => parse(text, { merge: true });
 const compose = read();
 const nodes = Object.entries(compose.services).filter(([, service]) => service.environment?.NODE_ID !== undefined);
 
-describe('posture', () => {
+describe('the security posture', () => {
   test('holds for every service', () => expect(deviations(compose)).toEqual([]));
 
-  const planted: [what: string, service: string, change: object][] = [
+  const mutations: [what: string, service: string, change: object][] = [
     ['privileged', 'kmc', { privileged: true }],
     ['added capability', 'kmc', { cap_add: ['NET_ADMIN'] }],
     ['capabilities kept', 'console', { cap_drop: [] }],
@@ -48,7 +48,7 @@ describe('posture', () => {
     ['no health check', 'kmc', { healthcheck: undefined }],
     ['secret', 'console', { environment: { OPERATOR_TOKEN: 'letmein' } }],
   ];
-  test.each(planted)('%s in %s is caught', (_, name, change) => {
+  test.each(mutations)('%s in %s is caught', (_, name, change) => {
     const service = { ...compose.services[name], ...change } as Service;
     expect(deviations({ ...compose, services: { [name]: service } })).not.toEqual([]);
   });
@@ -71,7 +71,7 @@ describe('one image', () => {
 
   const dockerfile = readFileSync(new URL('../../Dockerfile', import.meta.url), 'utf8');
 
-  test('can be read by its user, whatever the modes of the checkout', () => {
+  test('is readable by its user, whatever the file modes of the checkout', () => {
     const stages = dockerfile.split('\nFROM ');
     const copied = (stages.at(-1) ?? '').split('\n').filter((line) => line.startsWith('COPY '));
     expect(copied.length).toBeGreaterThan(3);
@@ -92,14 +92,14 @@ describe('one image', () => {
     expect(mounts.filter((mount) => /\b[ug]id=/.test(mount))).toEqual([]);
   });
 
-  test('has an init process, and the memory that a program may need', () => {
+  test('has an init process and enough memory', () => {
     for (const { init, deploy } of ours) {
       expect(init).toBe(true);
       expect(Number.parseInt(String(deploy?.resources?.limits?.memory), 10)).toBeGreaterThanOrEqual(192);
     }
   });
 
-  test('asks of the engine nothing newer than 20.10', () => {
+  test('needs no engine newer than 20.10', () => {
     for (const { healthcheck } of Object.values(compose.services)) expect(healthcheck?.start_interval).toBeUndefined();
     expect(text).not.toMatch(/^version:/m);
   });
@@ -108,7 +108,7 @@ describe('one image', () => {
 describe('lockstep compose', () => {
   const env = readFileSync(new URL('../../ten.env', import.meta.url), 'utf8');
 
-  test('makes the file that is checked in, and the CLUSTER of the profile `ten`', () => {
+  test('generates the committed file, and the CLUSTER of the profile `ten`', () => {
     expect(generateComposeFile(text, { members: 5, spare: 5 })).toBe(text);
     expect(env).toContain(`\nCLUSTER=${formatClusterVariable(clusterOf(10))}\n`);
   });
@@ -146,14 +146,14 @@ describe('lockstep compose', () => {
     expect(parse(withAbsolutePaths(stack, folder), { merge: true }).configs.alerts.file).toBe('/home/a b, {c}/$$d/grafana/prometheus/alerts.yml');
   });
 
-  test.each([1, 5, 9, 50])('makes one of %i members that is as sound', (members) => {
-    const made: Compose = parse(generateComposeFile(text, { members }), { merge: true });
-    const services = Object.values(made.services).filter(({ environment }) => environment?.NODE_ID !== undefined);
-    expect(deviations(made)).toEqual([]);
+  test.each([1, 5, 9, 50])('generates a secure and consistent file for %i members', (members) => {
+    const generated: Compose = parse(generateComposeFile(text, { members }), { merge: true });
+    const services = Object.values(generated.services).filter(({ environment }) => environment?.NODE_ID !== undefined);
+    expect(deviations(generated)).toEqual([]);
     expect(services).toHaveLength(members + 3);
     for (const service of services) expect(byDefault(service.environment?.CLUSTER ?? '')).toBe(formatClusterVariable(clusterOf(members)));
-    const mounted = Object.values(made.services).flatMap(({ volumes = [] }) => volumes.map((volume) => `${volume}`.split(':')[0]));
-    expect(new Set(mounted)).toEqual(new Set(Object.keys(made.volumes)));
+    const mounted = Object.values(generated.services).flatMap(({ volumes = [] }) => volumes.map((volume) => `${volume}`.split(':')[0]));
+    expect(new Set(mounted)).toEqual(new Set(Object.keys(generated.volumes)));
   });
 });
 
@@ -165,21 +165,21 @@ describe('one cluster', () => {
     });
   const entries = entriesOf(byDefault(nodes[0]?.[1].environment?.CLUSTER ?? ''));
   const [, ten = ''] = /^CLUSTER=(.*)$/m.exec(readFileSync(new URL('../../ten.env', import.meta.url), 'utf8')) ?? [];
-  const everyDay = nodes.filter(([, { profiles }]) => profiles === undefined);
+  const defaultNodes = nodes.filter(([, { profiles }]) => profiles === undefined);
 
-  test('is told to everybody in the same words', () => {
-    const told = [...nodes.map(([, node]) => node), compose.services.console].map((service) => service?.environment?.CLUSTER);
-    expect(new Set(told).size).toBe(1);
+  test('has the same CLUSTER in every service', () => {
+    const values = [...nodes.map(([, node]) => node), compose.services.console].map((service) => service?.environment?.CLUSTER);
+    expect(new Set(values).size).toBe(1);
   });
 
-  test('passes on every variable that a node knows, but for those that are right in every container', () => {
-    const right = ['LISTEN_HOST', 'KEY_FILE', 'STATE_DIR'];
-    const known = Object.keys(variables).filter((variable) => !right.includes(variable));
+  test('passes on every node variable, except those that are the same in every container', () => {
+    const fixed = ['LISTEN_HOST', 'KEY_FILE', 'STATE_DIR'];
+    const known = Object.keys(variables).filter((variable) => !fixed.includes(variable));
     for (const [name, { environment }] of nodes) expect(Object.keys(environment ?? {}).sort(), name).toEqual(known.sort());
   });
 
   test.each([
-    ['every day', everyDay, entries],
+    ['the default profile', defaultNodes, entries],
     ['the profile `ten`', nodes, entriesOf(ten)],
   ])('of %s names each service once, by its id, at its own host', (_, running, named) => {
     const services = running.map(([service, { environment }]) => ({ id: Number(environment?.NODE_ID), name: environment?.NODE_NAME, service }));
@@ -203,7 +203,7 @@ describe('one cluster', () => {
     expect(entries.filter(({ role }) => role === 'ledger').map(({ id, name }) => `${id} ${name}`)).toEqual(['103 ledger']);
   });
 
-  test('starts about a second apart, fast and slow, within what is promised', () => {
+  test('starts with fast and slow clocks about a second apart, within the assumed limits', () => {
     const offsets = nodes.map(([, { environment }]) => Number(environment?.OFFSET_MS));
     const drifts = nodes.map(([, { environment }]) => Number(environment?.DRIFT_PPM));
     expect(Math.max(...offsets.map(Math.abs))).toBeLessThanOrEqual(500);
@@ -213,7 +213,7 @@ describe('one cluster', () => {
     expect(Math.max(...drifts)).toBeGreaterThan(0);
   });
 
-  test('keeps the state of each node apart, and the key out of reach of all but its writer', () => {
+  test('gives each node its own state volume, and lets only one service write the key', () => {
     const states = nodes.map(([, { volumes }]) => volumes?.find((volume) => String(volume).endsWith(':/var/lib/lockstep')));
     expect(states).toEqual(nodes.map(([name]) => `${name}-state:/var/lib/lockstep`));
     const withToken = Object.entries(compose.services).filter(([, { volumes }]) => `${volumes}`.includes('console-token:'));

@@ -1,4 +1,4 @@
-/** The two small programs that only containers run, each as the process that it is. */
+/** Tests the key generator and the health check, which only containers run, as real processes. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -42,14 +42,14 @@ describe('the key', () => {
     expect(statSync(file).mode & 0o777).toBe(0o400);
   });
 
-  test('is kept when it is there', async () => {
+  test('is kept if it exists', async () => {
     await write();
     const key = readFileSync(file);
     expect((await write()).out).toContain('kept');
     expect(readFileSync(file)).toEqual(key);
   });
 
-  test('is written anew when what is there is not a key, and differs each time', async () => {
+  test('replaces an invalid file, and differs each time', async () => {
     writeFileSync(file, 'too short', { mode: 0o400 });
     expect((await write()).out).toContain('written');
     const first = readFileSync(file);
@@ -71,12 +71,12 @@ describe('the key', () => {
     expect(existsSync(file)).toBe(false);
   });
 
-  test('is not half written where it cannot be', async () => {
+  test('fails if its folder is missing', async () => {
     expect((await makeKey(join(directory, 'missing', 'cluster.key'))).code).not.toBe(0);
   });
 });
 
-// It is made for containers, and Windows has no bash.
+// The script is for containers, and Windows has no bash.
 describe.skipIf(process.platform === 'win32')('the health check', () => {
   let TMPDIR = '';
   beforeEach(() => {
@@ -108,12 +108,12 @@ describe.skipIf(process.platform === 'win32')('the health check', () => {
     expect(await check({ CLUSTER: '1=kmc@kmc:1', METRICS_PORT: String(await serve(healthz(200))) })).toMatchObject({ code: 0 });
   });
 
-  test('says what is wrong with a program that answers otherwise', async () => {
+  test('reports an unhealthy status code', async () => {
     const port = String(await serve(healthz(503)));
     expect(await check({ METRICS_PORT: port })).toMatchObject({ code: 1, error: expect.stringContaining('503') });
   });
 
-  test('waits before it asks again, once it was answered, and no longer once it was not', async () => {
+  test('waits before the next request after a success, but not after a failure', async () => {
     const METRICS_PORT = String(await serve(healthz(200)));
     const HEALTH_EVERY = '0.4';
     const took = async (env: Record<string, string>): Promise<number> => {
@@ -128,7 +128,7 @@ describe.skipIf(process.platform === 'win32')('the health check', () => {
     expect(existsSync(join(TMPDIR, 'answered'))).toBe(false);
   });
 
-  test('gives up on a program that takes the question and says nothing', async () => {
+  test('times out if the server accepts the request and never replies', async () => {
     const port = String(await serve(() => undefined));
     expect(await check({ METRICS_PORT: port, HEALTH_WITHIN: '0.2' })).toMatchObject({ code: 1, error: expect.stringContaining('no answer') });
   });

@@ -1,7 +1,6 @@
 /**
- * What `npm ci` installs is decided by the lockfile alone, on every platform. A lockfile written on one machine may quietly
- * lose the optional packages of all others, or bind everyone to the registry it was written with; neither shows up until
- * somebody else installs.
+ * The lockfile alone decides what `npm ci` installs on every platform. A lockfile written on one machine may silently lose the optional packages of
+ * other platforms, or pin that machine's registry. Neither shows until an install elsewhere.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -13,11 +12,11 @@ interface Entry {
 }
 const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8')) as { readonly packages: Readonly<Record<string, Entry>> };
 
-/** Where npm would find `name` for the package installed at `path`: beside its own dependencies first, then further up. */
-function found(path: string, name: string): Entry | undefined {
+/** Resolves `name` as npm does for the package at `path`: in its own node_modules first, then in those of its parents. */
+function resolvePackage(path: string, name: string): Entry | undefined {
   const here = packages[`${path === '' ? '' : `${path}/`}node_modules/${name}`];
   if (here !== undefined || path === '') return here;
-  return found(path.slice(0, Math.max(0, path.lastIndexOf('/node_modules/'))), name);
+  return resolvePackage(path.slice(0, Math.max(0, path.lastIndexOf('/node_modules/'))), name);
 }
 
 const versionsOf = (name: string): readonly string[] =>
@@ -25,7 +24,7 @@ const versionsOf = (name: string): readonly string[] =>
     .filter(([path]) => path.endsWith(`node_modules/${name}`))
     .map(([, { version = '' }]) => version);
 
-const atLeast = (version: string, least: string): boolean => version.localeCompare(least, 'en', { numeric: true }) >= 0;
+const atLeast = (version: string, minimum: string): boolean => version.localeCompare(minimum, 'en', { numeric: true }) >= 0;
 
 describe('the lockfile', () => {
   it('has an entry for every optional package, whatever platform it is for', () => {
@@ -33,19 +32,19 @@ describe('the lockfile', () => {
       Object.entries(optionalDependencies).map(([name, version]) => ({ path, name, version })),
     );
     expect(wanted.length).toBeGreaterThan(0);
-    expect(wanted.filter(({ path, name }) => found(path, name) === undefined)).toEqual([]);
+    expect(wanted.filter(({ path, name }) => resolvePackage(path, name) === undefined)).toEqual([]);
   });
 
-  it('names no address to download from', () => {
+  it('has no download URLs', () => {
     expect(Object.entries(packages).filter(([, { resolved }]) => resolved !== undefined)).toEqual([]);
   });
 
   it.each([
     ['ws', '8.23.0', 'three memory fixes'],
     ['path-to-regexp', '8.4.0', 'GHSA-j3q9-mxjg-w52f'],
-  ])('holds %s at %s or later: %s', (name, least) => {
+  ])('pins %s at %s or later: %s', (name, minimum) => {
     const versions = versionsOf(name);
     expect(versions.length).toBeGreaterThan(0);
-    expect(versions.filter((version) => !atLeast(version, least))).toEqual([]);
+    expect(versions.filter((version) => !atLeast(version, minimum))).toEqual([]);
   });
 });

@@ -1,9 +1,9 @@
 /**
- * What every container must and must not be, as a list of deviations: empty where the posture holds. It reads the
- * Compose file as parsed, and as `docker compose config` prints it, where ports and volumes are spelled out.
+ * The security rules for every container, checked as a list of deviations. Accepts the parsed Compose file, and the output of `docker compose
+ * config`, which has ports and volumes in the long syntax.
  *
- * Only keys that are known here may stand in a service. So a key that nobody has judged yet (`cap_add`, `devices`, `pid`,
- * `privileged`, ...) is a deviation by itself, and none has to be thought of beforehand.
+ * A service may only have keys from an allowlist. Any other key (`cap_add`, `devices`, `pid`, `privileged`, ...) is a deviation, so dangerous keys
+ * need no list of their own.
  */
 export interface Compose {
   readonly services: Readonly<Record<string, Service>>;
@@ -31,7 +31,7 @@ export interface Service {
   readonly healthcheck?: { readonly test?: readonly string[]; readonly timeout?: string; readonly start_interval?: string };
 }
 
-/** What stands in a variable where nobody has set it: `${CLUSTER:-...}`. */
+/** The default value in `${CLUSTER:-...}`, or the text itself if it has no such form. */
 export const byDefault = (value: string): string => /^\$\{\w+:-(.*)\}$/.exec(value)?.[1] ?? value;
 
 const KNOWN = new Set(
@@ -43,18 +43,18 @@ const KNOWN = new Set(
 const OURS = /^lockstep\/node:/;
 const EXACT = /^[\w./-]+:v?\d+\.\d+\.\d+(-[a-z]+)?$/;
 const LOOPBACK = '127.0.0.1';
-/** The only one that a lecturer may open; it alone asks for a token. */
+/** Only the console's port may be opened to the network, because only the console requires a token. */
 const OPENABLE = `\${LOCKSTEP_BIND:-${LOOPBACK}}`;
 
-/** Deviations of one Compose file, each a line that names its service. */
+/** The deviations of a Compose file. Each message names its service. */
 export function deviations(compose: Compose): string[] {
   const found: string[] = [];
   for (const [name, service] of Object.entries(compose.services)) {
     const expect = (holds: boolean, what: string) => holds || found.push(`${name}: ${what}`);
-    for (const key of Object.keys(service)) expect(KNOWN.has(key), `${key} is not a key that has been judged`);
-    container(service, expect);
-    network(name, service, compose, expect);
-    mounts(service, compose, expect);
+    for (const key of Object.keys(service)) expect(KNOWN.has(key), `${key} is not an allowed key`);
+    checkContainer(service, expect);
+    checkNetwork(name, service, compose, expect);
+    checkMounts(service, compose, expect);
   }
   return found;
 }
@@ -62,7 +62,7 @@ export function deviations(compose: Compose): string[] {
 type Expect = (holds: boolean, what: string) => unknown;
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-function container(service: Service, expect: Expect): void {
+function checkContainer(service: Service, expect: Expect): void {
   const limits = service.deploy?.resources?.limits ?? {};
   const ours = OURS.test(service.image ?? '');
   expect(service.read_only === true, 'its file system can be written');
@@ -74,13 +74,13 @@ function container(service: Service, expect: Expect): void {
     ['memory', 'cpus', 'pids'].every((limit) => Number.parseFloat(String(limits[limit])) > 0),
     'it lacks a limit of memory, cpus or pids',
   );
-  expect(service.logging?.options?.['max-size'] !== undefined && service.logging.options['max-file'] !== undefined, 'its log grows without end');
+  expect(service.logging?.options?.['max-size'] !== undefined && service.logging.options['max-file'] !== undefined, 'its log has no size limit');
   expect(service.restart === 'no' || service.healthcheck?.test !== undefined, 'it lacks a health check');
   for (const [variable, value] of Object.entries(service.environment ?? {}))
     expect(value === null || !/(_KEY|PASSWORD|SECRET|TOKEN)$/.test(variable), `${variable} holds a secret`);
 }
 
-function network(name: string, service: Service, compose: Compose, expect: Expect): void {
+function checkNetwork(name: string, service: Service, compose: Compose, expect: Expect): void {
   const networks = Array.isArray(service.networks) ? service.networks : Object.keys(service.networks ?? {});
   const ports = service.ports ?? [];
   expect(service.network_mode === undefined || service.network_mode === 'none', `network_mode ${service.network_mode}`);
@@ -95,10 +95,10 @@ function network(name: string, service: Service, compose: Compose, expect: Expec
   expect(compose.networks.cluster?.internal === true, 'the network cluster is not internal');
 }
 
-/** Written once, before anybody reads them. */
+/** Volumes that one service writes before the others read them. */
 const shared: readonly string[] = ['cluster-key', 'monitoring'];
 
-function mounts(service: Service, compose: Compose, expect: Expect): void {
+function checkMounts(service: Service, compose: Compose, expect: Expect): void {
   for (const volume of service.volumes ?? []) {
     const [source = '', target = '', mode = ''] =
       typeof volume === 'string' ? volume.split(':') : [volume.source, volume.target, volume.read_only === true ? 'ro' : ''];

@@ -1,4 +1,4 @@
-/** The stack for Docker Swarm and the manifests for Kubernetes, read as documents: whether they describe the cluster of all other worlds. */
+/** Checks that the Docker Swarm stack and the Kubernetes manifests describe the same cluster as the other runtimes. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,8 +14,8 @@ import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 const nodes = clusterOf(5);
-/** A crowd refers to what is common more often than the parser thinks anybody would. */
-const document = { merge: true, maxAliasCount: -1 };
+/** A large cluster uses more YAML aliases than the parser allows by default. */
+const parseOptions = { merge: true, maxAliasCount: -1 };
 
 interface Workload {
   readonly kind: string;
@@ -33,9 +33,9 @@ const workloads = ['nodes', 'console'].flatMap((file) =>
 );
 
 describe('on Kubernetes', () => {
-  test('the cluster is the one of every other world, a pod for each node', () => {
-    const [, told = ''] = /^CLUSTER=(.*)$/m.exec(read('kubernetes/base/cluster.env')) ?? [];
-    const parsed = parseCluster(told);
+  test('the cluster is the default one, with a pod for each node', () => {
+    const [, variable = ''] = /^CLUSTER=(.*)$/m.exec(read('kubernetes/base/cluster.env')) ?? [];
+    const parsed = parseCluster(variable);
     expect(parsed.ok && parsed.cluster.map(({ id, name, role, host }) => ({ id, name, role, host }))).toEqual(
       nodes.map(({ id, name, role }, pod) => ({ id, name, role, host: `node-${pod}.nodes` })),
     );
@@ -60,7 +60,7 @@ describe('on Kubernetes', () => {
     }
   });
 
-  test.runIf(spawnSync('kubectl', ['version', '--client']).status === 0)('kubectl puts it together, with a key that is made here', () => {
+  test.runIf(spawnSync('kubectl', ['version', '--client']).status === 0)('kubectl builds the manifests with a generated key', () => {
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-kubernetes-'));
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
     cpSync(join(root, 'kubernetes'), folder, { recursive: true });
@@ -78,14 +78,14 @@ describe('on Kubernetes', () => {
 describe('on Docker Swarm', () => {
   const checkedIn = read('docker-stack.yml');
 
-  test('the stack is made by lockstep compose', () => expect(generateStackFile(checkedIn, { members: 5, hosts: 2 })).toBe(checkedIn));
+  test('lockstep compose generates the committed stack', () => expect(generateStackFile(checkedIn, { members: 5, hosts: 2 })).toBe(checkedIn));
 
   test.each([
     [1, 1],
     [9, 3],
     [50, 4],
   ])('%i members go to %i hosts in turn', (members, hosts) => {
-    const { services, volumes } = parse(generateStackFile(checkedIn, { members, hosts }), document);
+    const { services, volumes } = parse(generateStackFile(checkedIn, { members, hosts }), parseOptions);
     const voters = clusterOf(members).filter(({ role }) => role === 'member');
     const on = voters.map(({ name }) => services[name].deploy.placement.constraints[0]);
     expect(on).toEqual(voters.map((_, i) => `node.labels.lockstep == ${(i % hosts) + 1}`));
@@ -94,14 +94,14 @@ describe('on Docker Swarm', () => {
     expect(parsed.ok && parsed.cluster).toHaveLength(members + 3);
   });
 
-  test('publishes the control room, and nothing else', () => {
-    const { services } = parse(checkedIn, document);
+  test('publishes only the console', () => {
+    const { services } = parse(checkedIn, parseOptions);
     expect(Object.keys(services).filter((name) => services[name].ports !== undefined)).toEqual(['console']);
   });
 });
 
-test('a crowd in containers talks less often, as one of processes does', () => {
-  const { services } = parse(generateComposeFile(read('docker-compose.yml'), { members: 50 }), document);
+test('a large cluster in containers sends fewer heartbeats, as one of processes does', () => {
+  const { services } = parse(generateComposeFile(read('docker-compose.yml'), { members: 50 }), parseOptions);
   expect(services.kmc.environment.HEARTBEAT_MS).toBe(`\${HEARTBEAT_MS:-2440}`);
   expect(services.console.environment.HEARTBEAT_MS).toBe(services.kmc.environment.HEARTBEAT_MS);
 });

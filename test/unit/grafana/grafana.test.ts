@@ -1,6 +1,6 @@
 /**
- * Dashboards, provisioning and Prometheus, against what they speak of: the registry of metrics, the members of the
- * cluster, and each other. A panel that asks for a metric nobody exports is empty for ever, and looks like calm.
+ * Checks the dashboards, the provisioning and the Prometheus configuration against the metric registry and each other. A panel that queries an
+ * unknown metric stays empty, which looks like a healthy cluster.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -15,36 +15,36 @@ import { alerts, metricsIn, recording, wrong } from './expressions.ts';
 const at = (path: string): URL => new URL(`../../../${path}`, import.meta.url);
 const yaml = (path: string) => parse(readFileSync(at(path), 'utf8'), { merge: true });
 
-const marks = dashboards.flatMap(({ annotations }) => annotations.list.map(({ expr }) => expr));
+const annotationQueries = dashboards.flatMap(({ annotations }) => annotations.list.map(({ expr }) => expr));
 
-/** Metrics that no panel, no mark and no alert asks for, and why. */
+/** Metrics that no panel, annotation or alert queries, with the reason. */
 const elsewhere: Partial<Record<MetricName, string>> = {
-  lockstep_console_info: 'tells the dashboards where the control room is',
+  lockstep_console_info: 'gives the dashboards the URL of the console',
 };
 
 describe('expressions', () => {
-  test.each(panels.map((panel) => [panel.title, panel] as const))('of "%s" ask for what exists', (_, { targets }) => {
+  test.each(panels.map((panel) => [panel.title, panel] as const))('of "%s" are valid', (_, { targets }) => {
     expect(targets.length).toBeGreaterThan(0);
     expect(targets.flatMap(({ expr }) => wrong(expr))).toEqual([]);
   });
 
-  test('of annotations ask for what exists', () => {
-    expect(marks.flatMap(wrong)).toEqual([]);
+  test('of annotations are valid', () => {
+    expect(annotationQueries.flatMap(wrong)).toEqual([]);
   });
 
-  test('of annotations leave nothing but what is above nought: Grafana marks nothing else', () => {
-    for (const expr of marks) expect(expr).toMatch(/ > 0$/);
+  test('of annotations return only values above zero, because Grafana marks no others', () => {
+    for (const expr of annotationQueries) expect(expr).toMatch(/ > 0$/);
   });
 
   test.each(panels.map((panel) => [panel.title, panel] as const))(
-    'of "%s" lose nothing where a step is long, and make nothing more',
+    'of "%s" neither lose nor extrapolate events if the step is long',
     (_, { type, targets }) => {
       if (type === 'stat') return;
       for (const { expr } of targets) {
-        // What lies between two steps is in none of them, unless it is asked for at every second, or by the minute.
+        // An event between two steps is lost, unless a subquery samples every second or the range is in minutes.
         const [, over = expr] = /^(?:max|avg)_over_time\((.+)\[\$__interval:1s\]\)$/.exec(expr) ?? [];
         if (over === expr) expect(expr).not.toMatch(/\[\d+s\]/);
-        // An estimate: of shares it may be made, of what is counted never.
+        // `increase` extrapolates. That is acceptable for quantiles, but not for counts.
         if (!over.startsWith('histogram_quantile(')) expect(over).not.toContain('increase(');
       }
     },
@@ -57,34 +57,34 @@ describe('expressions', () => {
     expect(without.map(({ title }) => title)).toEqual(['Version']);
   });
 
-  test('of variables ask for what exists', () => {
+  test('of variables are valid', () => {
     const definitions = dashboards.flatMap(({ templating }) => templating.list.map(({ definition }) => definition));
-    // Their series are what is asked for, and not their values.
+    // A variable reads only the labels of a counter, so a range is added to pass the check.
     expect(definitions.flatMap((each) => wrong(each.replace(/label_values\((lockstep_\w+_total),/, 'label_values($1[1s],'))).filter(Boolean)).toEqual(
       [],
     );
   });
 
-  test('every metric is shown or watched', () => {
+  test('use every metric', () => {
     const used = new Set([
       ...panels.flatMap(({ targets }) => targets.flatMap(({ expr }) => metricsIn(expr))),
-      ...[...marks, ...alerts.map(({ expr }) => expr)].flatMap(metricsIn),
+      ...[...annotationQueries, ...alerts.map(({ expr }) => expr)].flatMap(metricsIn),
     ]);
     const unused = Object.keys(metrics).filter((name) => !used.has(name));
     expect(unused.sort()).toEqual((Object.keys(elsewhere) as MetricName[]).sort());
   });
 
   test.each([
-    ['a metric that nobody exports', 'max(lockstep_clock_skew_seconds)'],
-    ['a label that it does not have', 'lockstep_clock_state{status="unknown"}'],
-    ['a value that it never has', 'lockstep_clock_state{state="free-running"}'],
+    ['an unknown metric', 'max(lockstep_clock_skew_seconds)'],
+    ['an unknown label', 'lockstep_clock_state{status="unknown"}'],
+    ['an unknown label value', 'lockstep_clock_state{state="free-running"}'],
     ['a histogram as a number', 'rate(lockstep_sync_round_trip_seconds[5s])'],
     ['a counter as a number', 'lockstep_sync_rounds_total{result="ok"}'],
-    ['a counter held against another', 'lockstep_stalls_total{node="mit"} - last_over_time(lockstep_stalls_total[2m] offset 10s)'],
-    ['buckets of what has none', 'rate(lockstep_sync_rounds_total_bucket[5s])'],
-    ['one value of several that it never has', 'increase(lockstep_messages_total{outcome=~"dropped|lost"}[5s])'],
-    ['what nobody records', 'cluster:lockstep_election_is_leader:max'],
-  ])('that ask for %s are caught', (_, expr) => expect(wrong(expr)).toHaveLength(1));
+    ['a difference of two different counters', 'lockstep_stalls_total{node="mit"} - last_over_time(lockstep_stalls_total[2m] offset 10s)'],
+    ['buckets of a counter', 'rate(lockstep_sync_rounds_total_bucket[5s])'],
+    ['an unknown label value among several', 'increase(lockstep_messages_total{outcome=~"dropped|lost"}[5s])'],
+    ['an unknown recorded series', 'cluster:lockstep_election_is_leader:max'],
+  ])('with %s are caught', (_, expr) => expect(wrong(expr)).toHaveLength(1));
 });
 
 describe('dashboards', () => {
@@ -93,14 +93,14 @@ describe('dashboards', () => {
     for (const [name, text] of files) expect(readFileSync(at(`grafana/dashboards/${name}`), 'utf8'), name).toBe(text);
   });
 
-  test('are of the model that file provisioning takes, with uids of their own', () => {
+  test('have the schema version that file provisioning accepts, and unique uids', () => {
     expect(new Set(dashboards.map(({ schemaVersion }) => schemaVersion))).toEqual(new Set([42]));
     expect(new Set(dashboards.map(({ uid }) => uid)).size).toBe(dashboards.length);
     for (const { uid } of dashboards) expect(uid).toMatch(/^lockstep-[a-z]+$/);
   });
 
   test.each(dashboards.map((dashboard) => [dashboard.uid, dashboard] as const))(
-    '%s: every panel has an id, a place and an explanation',
+    '%s: every panel has a unique id, its own place and a description',
     (_, dashboard) => {
       const rows = dashboard.panels.filter(({ type }) => type === 'row');
       const all = [...rows, ...panelsOf(dashboard)];
@@ -123,7 +123,7 @@ describe('dashboards', () => {
   );
 
   test.each(dashboards.map((dashboard) => [dashboard.uid, dashboard] as const))(
-    '%s: what happened is marked, nodes can be chosen, and the others are one click away, at the same time range',
+    '%s: has annotations, a node selector, and links that keep the time range',
     (_, { annotations, templating, links }) => {
       expect(annotations.list.map(({ name }) => name)).toEqual(['Leader changes', 'Elections', 'Faults', 'Alerts', 'Nodes down']);
       expect(templating.list.map(({ name }) => name)).toContain('node');
@@ -132,20 +132,20 @@ describe('dashboards', () => {
     },
   );
 
-  test('where what is shown belongs to an algorithm, that can be chosen too, by a name that no other dashboard has for others', () => {
+  test('have an algorithm selector if they need one, with a name of its own', () => {
     const everywhere = ['node', 'console', '__interval', '__rate_interval'];
     const choices = dashboards.map(({ templating }) => templating.list.map(({ name }) => name).filter((name) => !everywhere.includes(name)));
-    const asked = dashboards.map((dashboard) => {
+    const used = dashboards.map((dashboard) => {
       const text = panelsOf(dashboard)
         .flatMap(({ targets }) => targets.map(({ expr }) => expr))
         .join();
       return [...new Set([...text.matchAll(/\$(\w+)/g)].map(([, name = '']) => name))].filter((name) => !everywhere.includes(name));
     });
     expect(choices).toEqual([['clock'], ['election'], ['mutex'], []]);
-    expect(asked).toEqual(choices);
+    expect(used).toEqual(choices);
   });
 
-  test('cannot be laid out in squares that are no squares', () => {
+  test('cannot have a row whose panels do not divide the grid evenly', () => {
     const panel = timeSeries({ title: 'any', description: 'any', queries: [] });
     expect(() => layout([{ height: 4, panels: Array.from({ length: 5 }, () => panel) }])).toThrow('evenly');
   });
@@ -164,26 +164,26 @@ describe('provisioning', () => {
   const prometheus = yaml('grafana/prometheus/prometheus.yml');
   const { services } = yaml('docker-compose.yml');
 
-  test('names one data source, which every panel asks', () => {
+  test('names one data source, which every panel uses', () => {
     expect(datasources).toHaveLength(1);
     expect(datasources[0]).toMatchObject({ uid: 'prometheus', type: 'prometheus', url: 'http://prometheus:9090', isDefault: true, editable: false });
     const uids = panels.flatMap(({ datasource, targets }) => [datasource.uid, ...targets.map((target) => target.datasource.uid)]);
     expect(new Set(uids)).toEqual(new Set(['prometheus']));
   });
 
-  test('knows how often Prometheus scrapes', () => {
+  test('gives Grafana the scrape interval of Prometheus', () => {
     expect(prometheus.global).toEqual({ scrape_interval: '1s', scrape_timeout: '900ms', evaluation_interval: '1s' });
     expect(datasources[0].jsonData.timeInterval).toBe(prometheus.global.scrape_interval);
   });
 
   test('does not cache the values of variables', () => expect(datasources[0].jsonData.cacheLevel).toBe('None'));
 
-  test('mounts what it reads, opens with a dashboard that exists, and lets nobody edit it', () => {
+  test('mounts its files, opens a dashboard that exists, and allows no edits', () => {
     const { volumes, environment } = services.grafana;
-    const [laidOut] = /cp -r grafana\/\. (\S+)$/.exec(services.key.command.at(-1))?.slice(1) ?? [];
+    const [folder] = /cp -r grafana\/\. (\S+)$/.exec(services.key.command.at(-1))?.slice(1) ?? [];
     const [{ options, allowUiUpdates, disableDeletion }] = providers;
-    expect(volumes).toEqual([`monitoring:${laidOut}:ro`]);
-    expect([environment.GF_PATHS_PROVISIONING, options.path]).toEqual([`${laidOut}/provisioning`, `${laidOut}/dashboards`]);
+    expect(volumes).toEqual([`monitoring:${folder}:ro`]);
+    expect([environment.GF_PATHS_PROVISIONING, options.path]).toEqual([`${folder}/provisioning`, `${folder}/dashboards`]);
     expect({ allowUiUpdates, disableDeletion }).toEqual({ allowUiUpdates: false, disableDeletion: true });
     const home = environment.GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH;
     expect(files.map(([name]) => `${options.path}/${name}`)).toContain(home);
@@ -195,10 +195,10 @@ describe('provisioning', () => {
     });
   });
 
-  test('lets dashboards move every second, as they do', () => {
-    const least = services.grafana.environment.GF_DASHBOARDS_MIN_REFRESH_INTERVAL;
-    expect(least).toBe('1s');
-    for (const { refresh } of dashboards) expect(refresh).toBe(least);
+  test('allows the refresh interval of the dashboards, one second', () => {
+    const minRefresh = services.grafana.environment.GF_DASHBOARDS_MIN_REFRESH_INTERVAL;
+    expect(minRefresh).toBe('1s');
+    for (const { refresh } of dashboards) expect(refresh).toBe(minRefresh);
   });
 
   test('reads the file that PROMETHEUS_CONFIG names, and prometheus.yml by default', () => {
@@ -207,7 +207,7 @@ describe('provisioning', () => {
 
   test('gives PROMETHEUS_CONFIG=ten the default configuration', () => expect(yaml('grafana/prometheus/ten.yml')).toEqual(prometheus));
 
-  test('asks the console whom to scrape, beside itself', () => {
+  test('scrapes the console, and the targets that the console lists', () => {
     const { METRICS_PORT } = services.console.environment;
     expect(prometheus.scrape_configs).toEqual([
       {

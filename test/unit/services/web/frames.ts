@@ -1,9 +1,9 @@
-/** Frames and states for the page's tests: a cluster of two members, in step unless a test says otherwise. */
+/** Frames and states for the web UI tests. By default the cluster has two synchronised members. */
 
 import type { ClockView, ConsoleEvent, HelloFrame, NodeView, StateFrame, StateView } from '../../../../services/console/protocol/live-frames.ts';
 import { catalogue } from '../../../../shared/node/catalogue.ts';
 
-const inStep: ClockView = {
+const synchronised: ClockView = {
   errorUs: 1_000,
   offsetUs: 200,
   trueOffsetUs: 150,
@@ -23,7 +23,7 @@ export const nodeView = (name: string, clock: Partial<ClockView> = {}, rest: Par
   leader: 'mit',
   term: '1.2.7',
   incarnation: 7,
-  clock: { ...inStep, ...clock },
+  clock: { ...synchronised, ...clock },
   mutex: null,
   ...rest,
 });
@@ -66,7 +66,7 @@ export const hello: HelloFrame = {
   structure: { quorums: {}, tree: [] },
 };
 
-/** A whole state, which a page is told first, and whenever somebody comes or goes. */
+/** A full state frame. The web UI receives one first, and again whenever a node starts or stops. */
 export const tick = (atUs: number, state: StateView = stateView()): StateFrame => ({ v: 1, seq: 2, type: 'state', atUs, state });
 
 export const event = (seq: number, kind: string, fields: Readonly<Record<string, unknown>> = {}): ConsoleEvent => ({

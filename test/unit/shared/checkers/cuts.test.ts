@@ -1,11 +1,11 @@
-/** A cut is named where there is one, and nowhere else. */
+/** Tests that a description names a cut link only if the link is cut. */
 import { expect, it } from 'vitest';
 import type { AssumptionTracker } from '../../../../shared/checkers/observer/assumption-tracker.ts';
 import { trackCuts } from '../../../../shared/checkers/observer/cuts.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import type { TrueTime } from '../../../../shared/time.ts';
 
-it('names none in the first seconds of true time, and one of either direction between two', () => {
+it('names no cut at the start of a run, and finds a cut in either direction', () => {
   const cuts = trackCuts({ cluster: { name: (id: number) => `p${id}` }, limits: { aftermath: 2e6 } } as unknown as AssumptionTracker);
   const link = [nodeId(1), nodeId(2), 1e6 as TrueTime] as const;
   expect(cuts.between(...link)).toBe('');

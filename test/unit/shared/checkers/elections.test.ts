@@ -1,4 +1,4 @@
-/** Each rule of elections on a history that keeps it, one that breaks it, and one that had an excuse; an election settles in 2.325 s. */
+/** Tests each election invariant on histories in which it holds, is violated, or is violated with an explanation. An election settles in 2.325 s. */
 import { describe, expect, it } from 'vitest';
 import { ElectionChecker } from '../../../../shared/checkers/election.ts';
 import type { ElectionConfig } from '../../../../shared/elections/config.ts';
@@ -8,14 +8,14 @@ import type { TrueTime } from '../../../../shared/time.ts';
 
 const term = (number: number, node = 5) => ({ number, node, incarnation: 1 });
 
-/** Members 1, 2, 3 and 5, all of whom follow 5 from the start; a minute later nothing of that matters any more. */
-class Electorate {
-  readonly #judge: ElectionChecker;
+/** Builds a history in which members 1, 2, 3 and 5 follow node 5. Time starts a minute later, so that start-up explains no violation. */
+class ElectionHistory {
+  readonly #checker: ElectionChecker;
   #ms = 0;
   #seq = 0;
 
   constructor(config: Partial<ElectionConfig> = {}) {
-    this.#judge = new ElectionChecker({ ...electionDefaults, ...config });
+    this.#checker = new ElectionChecker({ ...electionDefaults, ...config });
     for (const node of [1, 2, 3, 5]) this.starts(node);
     for (const node of [5, 1, 2, 3]) this.follows(node, 5);
     this.after(60_000);
@@ -24,29 +24,29 @@ class Electorate {
     this.#ms += ms;
     return this;
   }
-  says(node: number, kind: string, fields: object = {}, incarnation = 1): this {
+  emit(node: number, kind: string, fields: object = {}, incarnation = 1): this {
     const header = { seq: ++this.#seq, node, incarnation, trueUs: this.#ms * 1_000 };
-    this.#judge.observe({ ...header, kind, ...fields } as unknown as HistoryEvent);
+    this.#checker.observe({ ...header, kind, ...fields } as unknown as HistoryEvent);
     return this;
   }
   starts(node: number, incarnation = 1): this {
-    return this.says(node, 'node.started', { name: `p${node}`, role: 'member' }, incarnation);
+    return this.emit(node, 'node.started', { name: `p${node}`, role: 'member' }, incarnation);
   }
   stops(node: number): this {
-    return this.says(node, 'node.stopped', { how: 'crashed' });
+    return this.emit(node, 'node.stopped', { how: 'crashed' });
   }
   follows(node: number, leader: number, number = 1): this {
-    return this.says(node, 'election.elected', { leader, term: term(number, leader) });
+    return this.emit(node, 'election.elected', { leader, term: term(number, leader) });
   }
   suspects(node: number, peer: number): this {
-    return this.says(node, 'heartbeat.suspected', { peer, silent: 900_000, why: 'missed' });
+    return this.emit(node, 'heartbeat.suspected', { peer, silent: 900_000, why: 'missed' });
   }
-  gets(node: number, message: object, delayUs = 0): this {
-    return this.says(node, 'message.received', { from: 5, message, delayUs, sentLamport: 1 });
+  receives(node: number, message: object, delayUs = 0): this {
+    return this.emit(node, 'message.received', { from: 5, message, delayUs, sentLamport: 1 });
   }
   verdict(rule: string) {
     const names = [`election.${rule}`, rule];
-    const found = this.#judge.verdicts((this.#ms * 1_000) as TrueTime).find((v) => names.includes(v.rule));
+    const found = this.#checker.verdicts((this.#ms * 1_000) as TrueTime).find((v) => names.includes(v.rule));
     return found ?? { verdict: 'unchecked', detail: '' };
   }
   found(rule: string): string {
@@ -56,31 +56,31 @@ class Electorate {
 
 describe('terms', () => {
   it('have one leader each', () => {
-    const led = new Electorate().says(5, 'election.elected', { leader: 5, term: term(1) });
+    const led = new ElectionHistory().emit(5, 'election.elected', { leader: 5, term: term(1) });
     expect(led.found('one-per-term')).toBe('holds');
-    expect(led.says(3, 'election.elected', { leader: 3, term: term(1) }).verdict('one-per-term')).toMatchObject({
+    expect(led.emit(3, 'election.elected', { leader: 3, term: term(1) }).verdict('one-per-term')).toMatchObject({
       verdict: 'bug',
       detail: expect.stringContaining('term 1.5.1 was led by p5/1 and by p3/1'),
     });
   });
-  it('never fall for one process, unless it starts anew or has forgotten', () => {
-    const seen = (): Electorate => new Electorate().follows(1, 5, 3);
+  it('never decrease at a node, unless it restarts or forgets the term', () => {
+    const seen = (): ElectionHistory => new ElectionHistory().follows(1, 5, 3);
     expect(seen().follows(1, 5, 3).found('term-order')).toBe('holds');
     expect(seen().follows(1, 5, 2).found('term-order')).toBe('bug');
     expect(
       seen()
-        .says(1, 'election.granted', { term: term(2) })
+        .emit(1, 'election.granted', { term: term(2) })
         .found('term-order'),
     ).toBe('bug');
     expect(
       seen()
         .starts(1, 2)
-        .says(1, 'election.elected', { leader: 5, term: term(2) }, 2)
+        .emit(1, 'election.elected', { leader: 5, term: term(2) }, 2)
         .found('term-order'),
     ).toBe('holds');
     expect(
       seen()
-        .says(1, 'election.forgotten', { term: term(3) })
+        .emit(1, 'election.forgotten', { term: term(3) })
         .follows(1, 5, 2)
         .found('term-order'),
     ).toBe('holds');
@@ -88,17 +88,19 @@ describe('terms', () => {
   it.each([
     [2, 'bug'],
     [3, 'holds'],
-  ])('of which one was accepted, 3, let nobody obey a command of %i: %s', (number, verdict) => {
+  ])('after term 3 was accepted, obeying a command of term %i: %s', (number, verdict) => {
     const command = { kind: 'berkeley.adjust', term: term(number) };
-    expect(new Electorate().follows(1, 5, 3).gets(1, command).says(1, 'berkeley.adjusted').found('no-stale-command')).toBe(verdict);
-    expect(new Electorate().follows(1, 5, 3).gets(1, command).after(1).says(1, 'berkeley.adjusted').found('no-stale-command')).toBe('unchecked');
+    expect(new ElectionHistory().follows(1, 5, 3).receives(1, command).emit(1, 'berkeley.adjusted').found('no-stale-command')).toBe(verdict);
+    expect(new ElectionHistory().follows(1, 5, 3).receives(1, command).after(1).emit(1, 'berkeley.adjusted').found('no-stale-command')).toBe(
+      'unchecked',
+    );
   });
 });
 
 describe('election.one-leader', () => {
-  const two = (trouble: (e: Electorate) => Electorate = (e) => e): Electorate => trouble(new Electorate()).follows(3, 3, 2);
+  const two = (fault: (e: ElectionHistory) => ElectionHistory = (e) => e): ElectionHistory => fault(new ElectionHistory()).follows(3, 3, 2);
 
-  it('is broken by two that lead for longer than an election takes', () => {
+  it('is violated if two nodes lead for longer than an election takes', () => {
     expect(two().after(2_325).found('one-leader')).toBe('holds');
     expect(two().after(2_326).verdict('one-leader')).toMatchObject({
       verdict: 'bug',
@@ -109,14 +111,14 @@ describe('election.one-leader', () => {
     expect(two().after(2_400).follows(5, 3, 2).found('one-leader')).toBe('bug');
     expect(two().after(2_300).stops(5).after(9_000).found('one-leader')).toBe('holds');
   });
-  it('counts terms, in which a leader may announce itself again and again without leading any less long', () => {
-    expect(new Electorate().follows(5, 5).verdict('one-leader').detail).toBe('leaders: 1, one at a time');
+  it('counts a repeated announcement as the same leadership', () => {
+    expect(new ElectionHistory().follows(5, 5).verdict('one-leader').detail).toBe('leaders: 1, one at a time');
     expect(two().after(2_000).follows(3, 3, 2).after(2_000).found('one-leader')).toBe('bug');
   });
-  it('is broken by two of three, of whom the third has only begun to lead', () => {
+  it('is violated by two of three leaders, although the third has only just begun', () => {
     expect(two().after(2_000).follows(2, 2, 3).after(400).verdict('one-leader').detail).toContain('p5 (term 1.5.1) and p3 (term 2.3.1) both led');
   });
-  it('is blamed on what hid the two from each other', () => {
+  it('is explained by a fault that hid the two leaders from each other', () => {
     expect(
       two((e) => e.suspects(1, 2).suspects(3, 5))
         .after(9_000)
@@ -126,28 +128,28 @@ describe('election.one-leader', () => {
       detail: expect.stringContaining('p3 suspected p5, which lives'),
     });
     expect(
-      two((e) => e.says(5, 'heartbeat.stalled', { gap: 1e6 }))
+      two((e) => e.emit(5, 'heartbeat.stalled', { gap: 1e6 }))
         .after(9_000)
         .found('one-leader'),
     ).toBe('expected-violation');
     expect(
-      two((e) => e.says(5, 'heartbeat.stalled', { gap: 1e6 }).after(2_400))
+      two((e) => e.emit(5, 'heartbeat.stalled', { gap: 1e6 }).after(2_400))
         .after(9_000)
         .found('one-leader'),
     ).toBe('bug');
     const late = { kind: 'bully.coordinator', term: term(1) };
     expect(
-      two((e) => e.gets(3, late, 50_001))
+      two((e) => e.receives(3, late, 50_001))
         .after(9_000)
         .found('one-leader'),
     ).toBe('expected-violation');
     expect(
-      two((e) => e.gets(3, late, 50_000))
+      two((e) => e.receives(3, late, 50_000))
         .after(9_000)
         .found('one-leader'),
     ).toBe('bug');
     expect(
-      two((e) => e.gets(3, { kind: 'cristian.reply', synchronized: false }, 99_999))
+      two((e) => e.receives(3, { kind: 'cristian.reply', synchronized: false }, 99_999))
         .after(9_000)
         .found('one-leader'),
     ).toBe('bug');
@@ -155,21 +157,21 @@ describe('election.one-leader', () => {
 });
 
 describe('election.one-lease', () => {
-  const safe = (): Electorate => new Electorate({ mode: 'safe' });
-  const lease = (e: Electorate, node: number): Electorate => e.says(node, 'election.lease', { term: term(node, node), lasts: 1e6 });
-  const acts = (e: Electorate): Electorate => e.says(5, 'message.sent', { to: 1, message: { kind: 'berkeley.poll', term: term(5) } });
+  const safe = (): ElectionHistory => new ElectionHistory({ mode: 'safe' });
+  const lease = (e: ElectionHistory, node: number): ElectionHistory => e.emit(node, 'election.lease', { term: term(node, node), lasts: 1e6 });
+  const acts = (e: ElectionHistory): ElectionHistory => e.emit(5, 'message.sent', { to: 1, message: { kind: 'berkeley.poll', term: term(5) } });
 
-  it('is broken by two at a time, which only drifting clocks excuse', () => {
+  it('is violated by two overlapping leases, which only clock drift explains', () => {
     expect(lease(lease(safe(), 5).after(1_000), 3).found('one-lease')).toBe('holds');
     expect(lease(lease(safe(), 5).after(999), 3).verdict('one-lease')).toMatchObject({
       verdict: 'bug',
       detail: expect.stringMatching(/both hold a lease$/),
     });
-    expect(lease(lease(safe().says(5, 'clock.line', { driftPpm: 501 }), 5).after(999), 3).found('one-lease')).toBe('expected-violation');
+    expect(lease(lease(safe().emit(5, 'clock.line', { driftPpm: 501 }), 5).after(999), 3).found('one-lease')).toBe('expected-violation');
     expect(lease(lease(safe().suspects(3, 5), 5).after(999), 3).found('one-lease')).toBe('bug');
-    expect(lease(lease(safe(), 5).says(5, 'election.stepped-down', { term: term(5) }), 3).found('one-lease')).toBe('holds');
+    expect(lease(lease(safe(), 5).emit(5, 'election.stepped-down', { term: term(5) }), 3).found('one-lease')).toBe('holds');
   });
-  it('is broken by a leader that acts without one', () => {
+  it('is violated by a leader that acts without a lease', () => {
     expect(acts(lease(safe(), 5).after(1_000)).found('one-lease')).toBe('holds');
     expect(acts(lease(safe(), 5).after(1_001)).found('one-lease')).toBe('bug');
     expect(acts(safe()).verdict('one-lease').detail).toContain('p5 (term 5.5.1) sent berkeley.poll without a lease');
@@ -177,34 +179,34 @@ describe('election.one-lease', () => {
 });
 
 describe('election.agreement', () => {
-  it('is that all who live follow the highest', () => {
-    const agreed = new Electorate();
+  it('holds if all live nodes follow the highest one', () => {
+    const agreed = new ElectionHistory();
     expect(agreed.verdict('agreement')).toMatchObject({ verdict: 'holds', detail: 'all 4 who live follow p5' });
     expect(agreed.follows(1, 3, 2).verdict('agreement')).toMatchObject({ verdict: 'bug', detail: 'p1 follows p3, and not p5' });
     expect(agreed.follows(1, 5, 3).found('agreement')).toBe('holds');
   });
-  it('is not put off by a device that comes, which takes no part', () => {
-    const joined = new Electorate().says(9, 'node.started', { name: 'phone', role: 'device' });
+  it('is not delayed by a device that joins', () => {
+    const joined = new ElectionHistory().emit(9, 'node.started', { name: 'phone', role: 'device' });
     expect(joined.follows(1, 3, 2).found('agreement')).toBe('bug');
   });
-  it('takes as long as an election after a crash', () => {
-    const crashed = new Electorate().stops(5);
+  it('allows the time of one election after a crash', () => {
+    const crashed = new ElectionHistory().stops(5);
     expect(crashed.after(2_324).found('agreement')).toBe('expected-violation');
     expect(crashed.after(1).found('agreement')).toBe('bug');
     for (const node of [3, 2, 1]) crashed.follows(node, 3, 2);
     expect(crashed.verdict('agreement').detail).toBe('all 3 who live follow p3');
   });
-  it('takes ten seconds more where something disturbed it, and no longer', () => {
+  it('allows exactly ten more seconds after a disturbance', () => {
     const lost = { to: 1, message: { kind: 'bully.coordinator' }, why: 'lost' };
-    const disturbed = new Electorate().stops(5).says(3, 'message.dropped', lost);
+    const disturbed = new ElectionHistory().stops(5).emit(3, 'message.dropped', lost);
     expect(disturbed.after(12_324).found('agreement')).toBe('expected-violation');
     expect(disturbed.after(1).found('agreement')).toBe('bug');
   });
-  it('is put off by what is lost of an election; and of anything else only where a link delivers nothing', () => {
+  it('is delayed by a lost election message, and by other losses only if a link delivers nothing', () => {
     const lost = (kind: string, times = 1): string => {
-      const astray = new Electorate().follows(1, 3, 2).after(60_000);
-      for (let i = 0; i < times; i++) astray.says(2, 'message.dropped', { to: 1, message: { kind }, why: 'lost' });
-      return astray.found('agreement');
+      const history = new ElectionHistory().follows(1, 3, 2).after(60_000);
+      for (let i = 0; i < times; i++) history.emit(2, 'message.dropped', { to: 1, message: { kind }, why: 'lost' });
+      return history.found('agreement');
     };
     expect([lost('berkeley.report'), lost('berkeley.report', 3), lost('berkeley.report', 4), lost('bully.ok')]).toEqual([
       'bug',
@@ -213,19 +215,19 @@ describe('election.agreement', () => {
       'expected-violation',
     ]);
   });
-  it('is reached by nobody where nobody calls unless told to', () => {
-    const sheet = new Electorate({ begins: 'when-told' }).stops(5).after(90_000);
-    expect(sheet.found('agreement')).toBe('expected-violation');
-    expect(sheet.says(1, 'election.started', { number: 2, why: 'it was told to' }).found('agreement')).toBe('bug');
+  it('is not required in manual mode until an election starts', () => {
+    const manual = new ElectionHistory({ begins: 'when-told' }).stops(5).after(90_000);
+    expect(manual.found('agreement')).toBe('expected-violation');
+    expect(manual.emit(1, 'election.started', { number: 2, why: 'it was told to' }).found('agreement')).toBe('bug');
   });
-  it('of the safe variant is asked of a majority, however small it is', () => {
-    const three = new Electorate({ mode: 'safe' }).stops(1).after(90_000);
+  it('in safe mode, is required of the smallest majority', () => {
+    const three = new ElectionHistory({ mode: 'safe' }).stops(1).after(90_000);
     expect(three.verdict('agreement')).toMatchObject({ verdict: 'holds', detail: 'all 3 who live follow p5' });
   });
-  it('of the safe variant is that nobody leads where a minority lives', () => {
-    const minority = new Electorate({ mode: 'safe' }).stops(1).stops(2).stops(3).after(90_000);
+  it('in safe mode, requires that a minority has no leader', () => {
+    const minority = new ElectionHistory({ mode: 'safe' }).stops(1).stops(2).stops(3).after(90_000);
     expect(minority.found('agreement')).toBe('bug');
-    expect(minority.says(5, 'election.stepped-down', { term: term(1) }).verdict('agreement')).toMatchObject({
+    expect(minority.emit(5, 'election.stepped-down', { term: term(1) }).verdict('agreement')).toMatchObject({
       verdict: 'holds',
       detail: 'a minority lives, and nobody leads',
     });
@@ -233,68 +235,68 @@ describe('election.agreement', () => {
 });
 
 describe('detector.suspicions', () => {
-  const killed = (...by: readonly number[]): Electorate =>
-    by.reduce((e, id) => e.suspects(id, 5), new Electorate().stops(5).after(900)).after(20_000);
-  it('holds where everybody suspects whoever is down, and is a bug where somebody does not', () => {
+  const killed = (...by: readonly number[]): ElectionHistory =>
+    by.reduce((e, id) => e.suspects(id, 5), new ElectionHistory().stops(5).after(900)).after(20_000);
+  it('holds if every node suspects a crashed node, and is a bug otherwise', () => {
     expect(killed(1, 2, 3).found('detector.suspicions')).toBe('holds');
     expect(killed(1, 2).verdict('detector.suspicions')).toMatchObject({ verdict: 'bug', detail: 'p5 is down, and not suspected by p3' });
   });
-  it('is asked of everybody also about one that was never there', () =>
-    expect(new Electorate().suspects(1, 9).after(20_000).verdict('detector.suspicions')).toMatchObject({
+  it('requires every node to suspect a node that never started', () =>
+    expect(new ElectionHistory().suspects(1, 9).after(20_000).verdict('detector.suspicions')).toMatchObject({
       verdict: 'bug',
       detail: 'node 9 is down, and not suspected by p2, p3, p5',
     }));
-  it('names a cut as long as it lasts, and no longer', () => {
-    const cut = (lasts: number | null) => new Electorate().says(2, 'link.shaped', { verb: 'partition', to: [1], lasts });
-    const blamed = (e: Electorate): string => e.suspects(1, 2).verdict('agreement').detail;
-    const told = 'p1 suspected p2, which lives: what p2 says to p1 is cut';
-    expect(blamed(cut(null).after(60_000))).toContain(told);
-    expect(blamed(cut(1e6).after(60_000))).not.toContain(told);
-    expect(blamed(cut(null).says(2, 'link.shaped', { verb: 'heal', to: [], lasts: null }).after(60_000))).not.toContain(told);
+  it('names a cut only while it lasts', () => {
+    const cut = (lasts: number | null) => new ElectionHistory().emit(2, 'link.shaped', { verb: 'partition', to: [1], lasts });
+    const detailOf = (e: ElectionHistory): string => e.suspects(1, 2).verdict('agreement').detail;
+    const cutText = 'p1 suspected p2, which lives: what p2 says to p1 is cut';
+    expect(detailOf(cut(null).after(60_000))).toContain(cutText);
+    expect(detailOf(cut(1e6).after(60_000))).not.toContain(cutText);
+    expect(detailOf(cut(null).emit(2, 'link.shaped', { verb: 'heal', to: [], lasts: null }).after(60_000))).not.toContain(cutText);
   });
-  it('is a bug where whoever lives stays suspected', () => {
-    const wrong = new Electorate().suspects(1, 2).after(20_000);
+  it('is a bug if a live node stays suspected', () => {
+    const wrong = new ElectionHistory().suspects(1, 2).after(20_000);
     expect(wrong.found('detector.suspicions')).toBe('bug');
-    expect(wrong.says(1, 'heartbeat.trusted', { peer: 2, start: 1 }).found('detector.suspicions')).toBe('holds');
+    expect(wrong.emit(1, 'heartbeat.trusted', { peer: 2, start: 1 }).found('detector.suspicions')).toBe('holds');
   });
-  it('cannot be told while links lose anything, which may be heartbeats', () => {
-    const wrong = new Electorate().suspects(1, 2).after(20_000);
-    wrong.says(3, 'message.dropped', { to: 1, message: { kind: 'berkeley.report' }, why: 'lost' });
+  it('is not checked while links lose messages, which may include heartbeats', () => {
+    const wrong = new ElectionHistory().suspects(1, 2).after(20_000);
+    wrong.emit(3, 'message.dropped', { to: 1, message: { kind: 'berkeley.report' }, why: 'lost' });
     expect(wrong.found('detector.suspicions')).toBe('unchecked');
     expect(wrong.after(6_001).found('detector.suspicions')).toBe('bug');
   });
-  it('remembers what a process thought that was not heard for a while, and not what an earlier start did', () => {
+  it('keeps the suspicions of a node that was silent for a while, but not those of an earlier incarnation', () => {
     expect(killed(1, 2, 3).stops(3).after(1_000).starts(3).after(20_000).found('detector.suspicions')).toBe('holds');
     expect(killed(1, 2, 3).stops(3).after(1_000).starts(3, 2).after(20_000).found('detector.suspicions')).toBe('bug');
   });
 });
 
 describe('election.calm', () => {
-  const calls = (times: number, every: number): Electorate => {
-    const e = new Electorate();
-    for (let i = 0; i < times; i++) e.after(every).says(1, 'election.started', { number: i, why: 'again' });
+  const elections = (times: number, every: number): ElectionHistory => {
+    const e = new ElectionHistory();
+    for (let i = 0; i < times; i++) e.after(every).emit(1, 'election.started', { number: i, why: 'again' });
     return e;
   };
-  it('is broken by more than twenty elections of one process in a minute', () => {
-    expect([calls(20, 100), calls(21, 100), calls(60, 3_001)].map((e) => e.found('calm'))).toEqual(['holds', 'bug', 'holds']);
+  it('is violated if one node starts more than twenty elections in a minute', () => {
+    expect([elections(20, 100), elections(21, 100), elections(60, 3_001)].map((e) => e.found('calm'))).toEqual(['holds', 'bug', 'holds']);
   });
 });
 
-it('an election that is held in another way from now on is judged anew, and what was found stays', () => {
-  const switched = (e: Electorate, number: number, election: string): Electorate =>
-    e.says(5, 'node.switched', { number, generation: 0, mutex: null, clock: 'berkeley', election, mode: 'classic' });
-  const apart = new Electorate().follows(3, 3, 2).after(9_000);
+it('a switch of the election algorithm resets the checks and keeps past violations', () => {
+  const switched = (e: ElectionHistory, number: number, election: string): ElectionHistory =>
+    e.emit(5, 'node.switched', { number, generation: 0, mutex: null, clock: 'berkeley', election, mode: 'classic' });
+  const apart = new ElectionHistory().follows(3, 3, 2).after(9_000);
   expect(apart.found('one-leader')).toBe('bug');
   switched(apart.follows(3, 5, 3), 1, 'ring');
   expect(apart.verdict('one-leader')).toMatchObject({ verdict: 'bug', detail: expect.stringContaining('under bully: leaders: 2; p5') });
-  // Whoever hears later of a change that is over changes nothing: a ring of four takes 3.125 s.
-  const late = switched(switched(new Electorate(), 2, 'ring'), 1, 'bully').follows(3, 3, 2);
+  // A late report of an outdated switch changes nothing: an election on a ring of four takes 3.125 s.
+  const late = switched(switched(new ElectionHistory(), 2, 'ring'), 1, 'bully').follows(3, 3, 2);
   expect([late.after(3_125).found('one-leader'), late.after(1).found('one-leader')]).toEqual(['holds', 'bug']);
-  // Who has started anew knows nothing of it, once nobody is left who does.
-  const anew = [1, 2, 3, 5].reduce((e, id) => e.stops(id), switched(new Electorate(), 1, 'ring'));
-  for (const id of [5, 1, 2, 3]) anew.starts(id, 2).says(id, 'election.elected', { leader: 5, term: term(2) }, 2);
-  anew.after(60_000).says(3, 'election.elected', { leader: 3, term: term(3, 3) }, 2);
-  expect([anew.after(2_325).found('one-leader'), anew.after(1).found('one-leader')]).toEqual(['holds', 'bug']);
+  // After all nodes have restarted, none knows of the switch.
+  const restarted = [1, 2, 3, 5].reduce((e, id) => e.stops(id), switched(new ElectionHistory(), 1, 'ring'));
+  for (const id of [5, 1, 2, 3]) restarted.starts(id, 2).emit(id, 'election.elected', { leader: 5, term: term(2) }, 2);
+  restarted.after(60_000).emit(3, 'election.elected', { leader: 3, term: term(3, 3) }, 2);
+  expect([restarted.after(2_325).found('one-leader'), restarted.after(1).found('one-leader')]).toEqual(['holds', 'bug']);
   expect(switched(apart, 2, 'ring').verdict('one-leader').detail).not.toContain('under ring');
   expect(apart.verdict('agreement').detail).toBe('all 4 who live follow p5');
 });

@@ -1,6 +1,6 @@
 /**
- * What excuses two sections that overlap, lock by lock, and what does not: a breach of something else, of somebody else, that was
- * over before, or that came after.
+ * Tests which broken assumptions explain overlapping critical sections, for each lock. One does not if it is of another kind, concerns another node,
+ * ended before the overlap, or began after it.
  */
 import { describe, expect, it } from 'vitest';
 import type { MutexCheckerConfig } from '../../../../shared/checkers/mutex.ts';
@@ -9,32 +9,33 @@ import { nodeId } from '../../../../shared/protocol.ts';
 import { milliseconds, seconds } from '../../../../shared/time.ts';
 import { Given, term, token } from './given.ts';
 
-type Trouble = readonly [node: number, happening: EventBody];
-const found = (given: Given): string => given.verdict('mutex.exclusion').verdict;
-const given = (lock: MutexCheckerConfig): Given => new Given(lock, 4).after(600_000);
-const stood = (node: number, ms = 3_000) => [node, { kind: 'heartbeat.stalled', gap: milliseconds(ms) }] as const;
+type Fault = readonly [node: number, body: EventBody];
+const verdictOf = (historyOf: Given): string => historyOf.verdict('mutex.exclusion').verdict;
+const historyOf = (lock: MutexCheckerConfig): Given => new Given(lock, 4).after(600_000);
+const stalls = (node: number, ms = 3_000) => [node, { kind: 'heartbeat.stalled', gap: milliseconds(ms) }] as const;
 const suspects = (node: number, peer: number) =>
   [node, { kind: 'heartbeat.suspected', peer: nodeId(peer), silent: milliseconds(900), why: 'missed' }] as const;
 const trusts = (node: number, peer: number) => [node, { kind: 'heartbeat.trusted', peer: nodeId(peer), start: 1 as never }] as const;
 const leads = (node: number, number: number) => [node, { kind: 'election.elected', leader: nodeId(node), term: term(number, node) }] as const;
 const follows = (node: number, leader: number, number: number) =>
   [node, { kind: 'election.elected', leader: nodeId(leader), term: term(number, leader) }] as const;
-const made = (node: number, number: number) => [node, { kind: 'mutex.regenerated', term: term(number, node), instead: term(number - 1) }] as const;
+const regenerates = (node: number, number: number) =>
+  [node, { kind: 'mutex.regenerated', term: term(number, node), instead: term(number - 1) }] as const;
 
-describe('sections that follow each other', () => {
-  it('exclude each other', () => {
-    const judged = given({ algorithm: 'ricart-agrawala' }).takesTurn(1).takesTurn(2);
-    expect(found(judged)).toBe('holds');
-    expect(judged.judge).toMatchObject({ entries: 2, overlaps: 0 });
+describe('consecutive critical sections', () => {
+  it('do not overlap', () => {
+    const history = historyOf({ algorithm: 'ricart-agrawala' }).runsSection(1).runsSection(2);
+    expect(verdictOf(history)).toBe('holds');
+    expect(history.checker).toMatchObject({ entries: 2, overlaps: 0 });
   });
-  it('take a crash for the end of one, and no pause', () => {
-    const inside = (): Given => given({ algorithm: 'ricart-agrawala' }).wants(1).enters(1).after(1);
-    expect(found(inside().says(1, { kind: 'node.stopped', how: 'crashed' }).wants(2).enters(2))).toBe('holds');
+  it('end with a crash, but not with a pause', () => {
+    const inside = (): Given => historyOf({ algorithm: 'ricart-agrawala' }).requests(1).enters(1).after(1);
+    expect(verdictOf(inside().emit(1, { kind: 'node.stopped', how: 'crashed' }).requests(2).enters(2))).toBe('holds');
     expect(
-      found(
+      verdictOf(
         inside()
-          .says(...stood(1))
-          .wants(2)
+          .emit(...stalls(1))
+          .requests(2)
           .enters(2),
       ),
     ).toBe('bug');
@@ -45,425 +46,431 @@ describe.each(['lamport', 'ricart-agrawala', 'roucairol-carvalho', 'maekawa'] as
   const request = { kind: `${algorithm}.request`, incarnation: 1, request: 1, timestamp: 1 } as never;
   it.each([
     ['a message that was lost', [1, { kind: 'message.dropped', to: nodeId(2), message: request, why: 'lost' }]],
-    ['one that was cut', [2, { kind: 'message.dropped', to: nodeId(1), message: request, why: 'cut' }]],
-    ['a pause', stood(1)],
+    ['a cut link', [2, { kind: 'message.dropped', to: nodeId(1), message: request, why: 'cut' }]],
+    ['a pause', stalls(1)],
     ['a suspicion', suspects(2, 1)],
     ['another leader', leads(2, 2)],
-  ] as readonly (readonly [string, Trouble])[])('is not excused by %s', (_, trouble) => {
-    const overlap = given({ algorithm })
-      .wants(1)
-      .wants(2)
+  ] as readonly (readonly [string, Fault])[])('does not explain an overlap by %s', (_, fault) => {
+    const overlap = historyOf({ algorithm })
+      .requests(1)
+      .requests(2)
       .after(5)
-      .says(...trouble)
+      .emit(...fault)
       .enters(1)
       .after(5)
       .enters(2);
     expect(overlap.verdict('mutex.exclusion')).toMatchObject({ verdict: 'bug', detail: expect.stringContaining('p1 was inside for 5.0 ms') });
-    expect(overlap.judge.overlaps).toBe(1);
+    expect(overlap.checker.overlaps).toBe(1);
   });
 });
 
-describe('an arbiter of maekawa that starts anew', () => {
-  /** p1 is inside, and what it shares with p4 is the grant of p2 and of p3. */
-  const inside = (): Given => given({ algorithm: 'maekawa' }).wants(1).enters(1).after(5);
-  const anew = (arbiter: number): Given =>
+describe('a Maekawa arbiter that restarts', () => {
+  /** p1 is in the critical section. Its quorum shares p2 and p3 with the quorum of p4. */
+  const inside = (): Given => historyOf({ algorithm: 'maekawa' }).requests(1).enters(1).after(5);
+  const restarted = (arbiter: number): Given =>
     inside()
-      .says(arbiter, { kind: 'node.stopped', how: 'crashed' })
-      .says(arbiter, { kind: 'node.started', name: `p${arbiter}`, role: 'member' }, 2);
-  const taken = (overlap: Given, after = 1_000): Given => overlap.after(after).wants(4).enters(4);
+      .emit(arbiter, { kind: 'node.stopped', how: 'crashed' })
+      .emit(arbiter, { kind: 'node.started', name: `p${arbiter}`, role: 'member' }, 2);
+  const secondEnters = (overlap: Given, after = 1_000): Given => overlap.after(after).requests(4).enters(4);
   const request = { kind: 'maekawa.request', time: 1, inside: true } as never;
 
-  it('excuses nothing by itself: whoever is inside tells it so', () => {
-    expect(found(taken(anew(2)))).toBe('bug');
-    expect(found(taken(anew(2).says(4, { kind: 'heartbeat.stalled', gap: milliseconds(3_000) })))).toBe('bug');
+  it('explains nothing by itself, because the holder reports to it', () => {
+    expect(verdictOf(secondEnters(restarted(2)))).toBe('bug');
+    expect(verdictOf(secondEnters(restarted(2).emit(4, { kind: 'heartbeat.stalled', gap: milliseconds(3_000) })))).toBe('bug');
   });
   it.each([
-    ['suspects whoever is inside', suspects(2, 1)],
-    ['is not told, since the link is cut', [1, { kind: 'message.dropped', to: nodeId(2), message: request, why: 'cut' }]],
-    ['is not told, since whoever is inside stands still', stood(1)],
-  ] as readonly (readonly [string, Trouble])[])('excuses an overlap where it %s', (_, trouble) => {
-    expect(found(taken(anew(2).says(...trouble)))).toBe('expected-violation');
-    expect(found(taken(anew(2).says(...trouble), 998))).toBe('bug');
-    expect(found(taken(inside().says(...trouble)))).toBe('bug');
+    ['suspects the holder', suspects(2, 1)],
+    ['gets no report because the link is cut', [1, { kind: 'message.dropped', to: nodeId(2), message: request, why: 'cut' }]],
+    ['gets no report because the holder is paused', stalls(1)],
+  ] as readonly (readonly [string, Fault])[])('explains an overlap if it %s', (_, fault) => {
+    expect(verdictOf(secondEnters(restarted(2).emit(...fault)))).toBe('expected-violation');
+    expect(verdictOf(secondEnters(restarted(2).emit(...fault), 998))).toBe('bug');
+    expect(verdictOf(secondEnters(inside().emit(...fault)))).toBe('bug');
   });
-  it('excuses an overlap with whoever enters by its earlier grant, after it has stood still', () => {
-    const anew = (judged: Given): Given =>
-      judged.after(5).says(2, { kind: 'node.stopped', how: 'crashed' }).says(2, { kind: 'node.started', name: 'p2', role: 'member' }, 2).after(1_000);
-    const entered = (judged: Given, stoodStill: number): string =>
-      found(
-        judged
-          .wants(1)
+  it('explains an overlap with a paused node that enters with a grant from before the restart', () => {
+    const restarted = (history: Given): Given =>
+      history
+        .after(5)
+        .emit(2, { kind: 'node.stopped', how: 'crashed' })
+        .emit(2, { kind: 'node.started', name: 'p2', role: 'member' }, 2)
+        .after(1_000);
+    const entered = (history: Given, stalledNode: number): string =>
+      verdictOf(
+        history
+          .requests(1)
           .enters(1)
           .after(5)
-          .says(...stood(stoodStill))
+          .emit(...stalls(stalledNode))
           .enters(4),
       );
-    expect([4, 3].map((id) => entered(anew(given({ algorithm: 'maekawa' }).wants(4)), id))).toEqual(['expected-violation', 'bug']);
-    expect([4, 2].map((id) => entered(anew(given({ algorithm: 'maekawa' })).wants(4), id))).toEqual(['bug', 'bug']);
+    expect([4, 3].map((id) => entered(restarted(historyOf({ algorithm: 'maekawa' }).requests(4)), id))).toEqual(['expected-violation', 'bug']);
+    expect([4, 2].map((id) => entered(restarted(historyOf({ algorithm: 'maekawa' })).requests(4), id))).toEqual(['bug', 'bug']);
   });
 });
 
-describe('a permission that was skipped', () => {
+describe('a skipped permission', () => {
   const skips = (past: number) => [1, { kind: 'mutex.skipped', request: 1, past: nodeId(past) }] as const;
   const overlap = (onCrash: 'suspect' | 'block', past: number): Given =>
-    given({ algorithm: 'ricart-agrawala', onCrash })
-      .wants(2)
+    historyOf({ algorithm: 'ricart-agrawala', onCrash })
+      .requests(2)
       .enters(2)
       .after(5)
-      .wants(1)
-      .says(...skips(past))
+      .requests(1)
+      .emit(...skips(past))
       .enters(1);
 
-  it('excuses an overlap with that one, where a suspicion is taken for a crash', () => {
+  it('explains an overlap with the skipped node, if suspicions count as crashes', () => {
     expect(overlap('suspect', 2).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
       detail: expect.stringContaining('p1 entered without the permission of p2, which lives'),
     });
-    expect(found(overlap('suspect', 3))).toBe('bug');
-    expect(found(overlap('block', 2))).toBe('bug');
+    expect(verdictOf(overlap('suspect', 3))).toBe('bug');
+    expect(verdictOf(overlap('block', 2))).toBe('bug');
   });
-  it('is forgotten once its section is over', () => {
-    const later = given({ algorithm: 'ricart-agrawala', onCrash: 'suspect' })
-      .wants(1)
-      .says(...skips(2))
+  it('explains nothing after its critical section has ended', () => {
+    const later = historyOf({ algorithm: 'ricart-agrawala', onCrash: 'suspect' })
+      .requests(1)
+      .emit(...skips(2))
       .enters(1);
-    expect(found(later)).toBe('at-risk');
+    expect(verdictOf(later)).toBe('at-risk');
     later.after(5).leaves(1).after(2_001);
-    expect(found(later)).toBe('holds');
-    expect(found(later.wants(1, 2).wants(2).enters(1, 2).enters(2))).toBe('bug');
+    expect(verdictOf(later)).toBe('holds');
+    expect(verdictOf(later.requests(1, 2).requests(2).enters(1, 2).enters(2))).toBe('bug');
   });
-  it('is no matter where that one was down', () => {
-    const dead = given({ algorithm: 'ricart-agrawala', onCrash: 'suspect' }).says(2, { kind: 'node.stopped', how: 'crashed' }).wants(1);
-    expect(found(dead.says(...skips(2)).enters(1))).toBe('holds');
+  it('breaks no assumption if the skipped node was down', () => {
+    const dead = historyOf({ algorithm: 'ricart-agrawala', onCrash: 'suspect' }).emit(2, { kind: 'node.stopped', how: 'crashed' }).requests(1);
+    expect(verdictOf(dead.emit(...skips(2)).enters(1))).toBe('holds');
   });
 });
 
-describe("a message of Lamport's lock that was overtaken", () => {
+describe("a reordered message of Lamport's lock", () => {
   const ack = { kind: 'lamport.ack' };
   const request = { kind: 'lamport.request', time: 1 };
-  /** The request is sent first, and the ACK arrives first. */
+  /** The request is sent first, but the ACK arrives first. */
   const overtaken = (to: number, from: number, links: 'perfect' | 'fair-loss' = 'fair-loss'): Given => {
-    const sent = given({ algorithm: 'lamport', links }).wants(1).wants(2).sends(from, to, request);
+    const sent = historyOf({ algorithm: 'lamport', links }).requests(1).requests(2).sends(from, to, request);
     const first = sent.seq;
-    return sent.sends(from, to, ack).gets(to, from, ack, sent.seq).gets(to, from, request, first);
+    return sent.sends(from, to, ack).receives(to, from, ack, sent.seq).receives(to, from, request, first);
   };
 
-  it('excuses an overlap of the two ends of the link, before it and for a while', () => {
+  it('explains an overlap between the two ends of the link, for a limited time', () => {
     expect(overtaken(2, 1).enters(1).enters(2).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
       detail: expect.stringContaining('lamport.ack from p1 to p2 overtook another: links are not FIFO'),
     });
-    expect(found(overtaken(2, 3).enters(1).enters(2))).toBe('bug');
-    expect(found(overtaken(2, 1).after(5).takesTurn(1).takesTurn(2).after(2_010).wants(1, 2).wants(2, 2).enters(1, 2).enters(2, 2))).toBe('bug');
+    expect(verdictOf(overtaken(2, 3).enters(1).enters(2))).toBe('bug');
+    expect(
+      verdictOf(overtaken(2, 1).after(5).runsSection(1).runsSection(2).after(2_010).requests(1, 2).requests(2, 2).enters(1, 2).enters(2, 2)),
+    ).toBe('bug');
   });
-  it('excuses nothing over sessions, which keep the order', () => expect(found(overtaken(2, 1, 'perfect').enters(1).enters(2))).toBe('bug'));
+  it('explains nothing over sessions, which restore the order', () => expect(verdictOf(overtaken(2, 1, 'perfect').enters(1).enters(2))).toBe('bug'));
 });
 
 describe('a lease', () => {
   const lock: MutexCheckerConfig = { algorithm: 'central-lease' };
   const inside = (): Given =>
-    given(lock)
-      .says(...leads(3, 1))
-      .wants(1)
+    historyOf(lock)
+      .emit(...leads(3, 1))
+      .requests(1)
       .enters(1, 1, token(1));
-  const second = (overlap: Given): Given => overlap.wants(2).enters(2, 1, token(2));
+  const second = (overlap: Given): Given => overlap.requests(2).enters(2, 1, token(2));
 
-  it('excuses whoever is inside longer than it lasts, and not before', () => {
-    expect(found(second(inside().after(998)))).toBe('bug');
+  it('explains an overlap only after it has expired', () => {
+    expect(verdictOf(second(inside().after(998)))).toBe('bug');
     expect(second(inside().after(1_100)).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
       detail: expect.stringContaining('p1 was still inside when its lease was over'),
     });
   });
-  it('is not over where its holder leaves in time, whoever entered meanwhile', () => {
-    expect(second(inside().after(900)).leaves(1).judge.observer.brokenAssumptions.findFirst('unexpired-lease')).toBeUndefined();
+  it('has not expired if its holder leaves in time, even if another node entered', () => {
+    expect(second(inside().after(900)).leaves(1).checker.observer.brokenAssumptions.findFirst('unexpired-lease')).toBeUndefined();
   });
-  it('is longer where it was renewed', () => {
+  it('lasts longer after a renewal', () => {
     const granted = { kind: 'central-lease.grant', incarnation: 1, request: 1, term: term(1), count: 1 };
-    expect(found(second(inside().after(500).passes(3, 1, granted).after(600)))).toBe('bug');
-    expect(found(second(inside().after(500).passes(3, 1, granted).after(1_100)))).toBe('expected-violation');
+    expect(verdictOf(second(inside().after(500).delivers(3, 1, granted).after(600)))).toBe('bug');
+    expect(verdictOf(second(inside().after(500).delivers(3, 1, granted).after(1_100)))).toBe('expected-violation');
   });
-  it('is blamed on the pause of the holder, once that is over, and on nobody else', () => {
+  it('has an overlap explained by a pause of the holder or the coordinator, once the pause is reported', () => {
     const early = (node: number): Given =>
       inside()
         .after(900)
-        .says(...stood(node, 800));
+        .emit(...stalls(node, 800));
     expect(second(early(1)).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
       detail: expect.stringContaining('p1 stood still'),
     });
-    expect(found(second(early(3)))).toBe('expected-violation');
-    expect(found(second(early(4)))).toBe('bug');
+    expect(verdictOf(second(early(3)))).toBe('expected-violation');
+    expect(verdictOf(second(early(4)))).toBe('bug');
     const late = second(inside().after(900));
-    expect(found(late)).toBe('bug');
-    expect(found(late.after(50).says(...stood(1, 800)))).toBe('expected-violation');
+    expect(verdictOf(late)).toBe('bug');
+    expect(verdictOf(late.after(50).emit(...stalls(1, 800)))).toBe('expected-violation');
   });
-  it('is not blamed on a pause that was over before anybody asked', () => {
-    const idle = given(lock)
-      .says(...leads(3, 1))
-      .says(...stood(1));
-    expect(found(idle.wants(4).enters(4, 1, token(1)).leaves(4))).toBe('at-risk');
-    expect(found(idle.after(2_001))).toBe('holds');
-    expect(found(idle.wants(1).enters(1, 1, token(2)).after(1).wants(2).enters(2, 1, token(3)))).toBe('bug');
+  it('has no overlap explained by a pause that ended before the requests', () => {
+    const idle = historyOf(lock)
+      .emit(...leads(3, 1))
+      .emit(...stalls(1));
+    expect(verdictOf(idle.requests(4).enters(4, 1, token(1)).leaves(4))).toBe('at-risk');
+    expect(verdictOf(idle.after(2_001))).toBe('holds');
+    expect(verdictOf(idle.requests(1).enters(1, 1, token(2)).after(1).requests(2).enters(2, 1, token(3)))).toBe('bug');
   });
-  it('rests on grants that are in time, and on clocks that hardly drift', () => {
+  it('assumes timely grants and bounded drift', () => {
     const grant = { kind: 'central-lease.grant', incarnation: 1, request: 1, term: term(1), count: 1 } as never;
     const late = (node: number, delayUs: number) =>
       [node, { kind: 'message.received', from: nodeId(3), message: grant, delayUs, sentLamport: 1 as never }] as const;
     expect(
-      found(
+      verdictOf(
         second(
           inside()
-            .says(...late(1, 100_001))
+            .emit(...late(1, 100_001))
             .after(5),
         ),
       ),
     ).toBe('expected-violation');
     expect(
-      found(
+      verdictOf(
         second(
           inside()
-            .says(...late(1, 100_000))
+            .emit(...late(1, 100_000))
             .after(5),
         ),
       ),
     ).toBe('bug');
     expect(
-      found(
+      verdictOf(
         second(
           inside()
-            .says(...late(4, 100_001))
+            .emit(...late(4, 100_001))
             .after(5),
         ),
       ),
     ).toBe('bug');
     const release = { kind: 'message.received', from: nodeId(1), message: { kind: 'central-lease.release' }, delayUs: 200_000 } as never;
-    expect(found(second(inside().says(3, release).after(5)))).toBe('bug');
+    expect(verdictOf(second(inside().emit(3, release).after(5)))).toBe('bug');
     const drifts = (driftPpm: number) => ({ kind: 'clock.line', driftPpm }) as never;
-    expect(found(second(inside().says(1, drifts(-501)).after(5)))).toBe('expected-violation');
-    expect(found(second(inside().says(1, drifts(500)).after(5)))).toBe('bug');
-    expect(found(second(inside().says(1, drifts(501)).says(1, drifts(0)).after(5)))).toBe('expected-violation');
+    expect(verdictOf(second(inside().emit(1, drifts(-501)).after(5)))).toBe('expected-violation');
+    expect(verdictOf(second(inside().emit(1, drifts(500)).after(5)))).toBe('bug');
+    expect(verdictOf(second(inside().emit(1, drifts(501)).emit(1, drifts(0)).after(5)))).toBe('expected-violation');
   });
-  it('of another coordinator excuses nothing by itself, and two that lead at a time do', () => {
+  it('from a new coordinator explains nothing, but two simultaneous leaders do', () => {
     const other = { term: term(2, 2), count: 1 };
     const replaced = inside()
-      .says(3, { kind: 'node.stopped', how: 'crashed' })
-      .says(...leads(2, 2))
+      .emit(3, { kind: 'node.stopped', how: 'crashed' })
+      .emit(...leads(2, 2))
       .after(5);
-    expect(found(replaced.wants(2).enters(2, 1, other))).toBe('bug');
+    expect(verdictOf(replaced.requests(2).enters(2, 1, other))).toBe('bug');
     const both = inside()
-      .says(...leads(2, 2))
+      .emit(...leads(2, 2))
       .after(5)
-      .wants(2)
+      .requests(2)
       .enters(2, 1, other);
     expect(both.verdict('mutex.exclusion')).toMatchObject({ verdict: 'expected-violation', detail: expect.stringContaining('p3 and p2 both led') });
     expect(
-      found(
+      verdictOf(
         inside()
-          .says(...leads(4, 2))
+          .emit(...leads(4, 2))
           .after(5)
-          .wants(2)
+          .requests(2)
           .enters(2, 1, token(2)),
       ),
     ).toBe('bug');
-    const over = given(lock)
-      .says(...leads(3, 1))
-      .says(...leads(2, 2))
-      .says(...follows(3, 2, 2))
+    const over = historyOf(lock)
+      .emit(...leads(3, 1))
+      .emit(...leads(2, 2))
+      .emit(...follows(3, 2, 2))
       .after(2_001);
-    expect(found(over.wants(1).enters(1, 1, token(1)).after(5).wants(2).enters(2, 1, other))).toBe('bug');
+    expect(verdictOf(over.requests(1).enters(1, 1, token(1)).after(5).requests(2).enters(2, 1, other))).toBe('bug');
   });
 });
 
-describe("the textbook's central lock", () => {
+describe('the textbook central lock', () => {
   const inside = (onCrash: 'block' | 'suspect' = 'block'): Given =>
-    given({ algorithm: 'central', onCrash })
-      .says(...leads(4, 1))
-      .says(...follows(1, 4, 1))
-      .says(...follows(2, 4, 1))
-      .wants(1)
+    historyOf({ algorithm: 'central', onCrash })
+      .emit(...leads(4, 1))
+      .emit(...follows(1, 4, 1))
+      .emit(...follows(2, 4, 1))
+      .requests(1)
       .enters(1)
       .after(5);
-  const taken = (overlap: Given, after = 1_000): Given =>
+  const secondEnters = (overlap: Given, after = 1_000): Given =>
     overlap
-      .says(...leads(3, 2))
-      .says(...follows(2, 3, 2))
+      .emit(...leads(3, 2))
+      .emit(...follows(2, 3, 2))
       .after(after)
-      .wants(2)
+      .requests(2)
       .enters(2);
   const request = { kind: 'central.request', incarnation: 1, request: 1, inside: true } as never;
 
-  it('rests on nothing as long as one coordinator leads, unless that takes suspicions for crashes', () => {
+  it('has no assumptions under one coordinator, unless suspicions count as crashes', () => {
     expect(
-      found(
+      verdictOf(
         inside()
-          .says(...suspects(4, 1))
-          .says(...stood(1))
-          .wants(2)
+          .emit(...suspects(4, 1))
+          .emit(...stalls(1))
+          .requests(2)
           .enters(2),
       ),
     ).toBe('bug');
     expect(
-      found(
+      verdictOf(
         inside('suspect')
-          .says(...suspects(4, 1))
-          .wants(2)
+          .emit(...suspects(4, 1))
+          .requests(2)
           .enters(2),
       ),
     ).toBe('expected-violation');
     expect(
-      found(
+      verdictOf(
         inside('suspect')
-          .says(...suspects(3, 1))
-          .wants(2)
+          .emit(...suspects(3, 1))
+          .requests(2)
           .enters(2),
       ),
     ).toBe('bug');
   });
   it.each([
-    ['cannot hear of whoever is inside', suspects(3, 1)],
-    ['is not told, since the link is cut', [1, { kind: 'message.dropped', to: nodeId(3), message: request, why: 'cut' }]],
-    ['is not told, since whoever is inside stands still', stood(1)],
-  ] as readonly (readonly [string, Trouble])[])('is excused where a new coordinator %s', (_, trouble) => {
-    const alone = (): Given => inside().says(4, { kind: 'node.stopped', how: 'crashed' });
-    expect(found(taken(alone()))).toBe('bug');
-    expect(found(taken(alone().says(...trouble)))).toBe('expected-violation');
-    // By then nobody can have told it, whatever befell them.
-    expect(found(taken(alone().says(...trouble), 998))).toBe('bug');
+    ['suspects the holder', suspects(3, 1)],
+    ['gets no report because the link is cut', [1, { kind: 'message.dropped', to: nodeId(3), message: request, why: 'cut' }]],
+    ['gets no report because the holder is paused', stalls(1)],
+  ] as readonly (readonly [string, Fault])[])('may overlap if a new coordinator %s', (_, fault) => {
+    const alone = (): Given => inside().emit(4, { kind: 'node.stopped', how: 'crashed' });
+    expect(verdictOf(secondEnters(alone()))).toBe('bug');
+    expect(verdictOf(secondEnters(alone().emit(...fault)))).toBe('expected-violation');
+    // The coordinator did not wait for the holder's report, so the fault explains nothing.
+    expect(verdictOf(secondEnters(alone().emit(...fault), 998))).toBe('bug');
   });
 });
 
 describe('two coordinators of the central lock', () => {
   const led = (): Given =>
-    given({ algorithm: 'central' })
-      .says(...leads(4, 1))
-      .says(...follows(1, 4, 1));
-  const next = (judged: Given): Given => judged.after(5).says(...leads(3, 2));
-  const taken = (judged: Given): Given =>
-    judged
+    historyOf({ algorithm: 'central' })
+      .emit(...leads(4, 1))
+      .emit(...follows(1, 4, 1));
+  const next = (history: Given): Given => history.after(5).emit(...leads(3, 2));
+  const secondEnters = (history: Given): Given =>
+    history
       .after(5)
-      .says(...follows(2, 3, 2))
-      .wants(2)
+      .emit(...follows(2, 3, 2))
+      .requests(2)
       .enters(2);
 
-  it('excuse no overlap before the second has waited for whoever was inside, though the first stood still', () =>
-    expect(found(taken(next(led().wants(1).enters(1)).says(...stood(4))))).toBe('bug'));
-  it('excuse one with whoever was let in by the first since', () =>
-    expect(found(taken(next(led()).after(5).wants(1).enters(1)))).toBe('expected-violation'));
+  it('explain no overlap if the second did not wait for the holder, even if the first was paused', () =>
+    expect(verdictOf(secondEnters(next(led().requests(1).enters(1)).emit(...stalls(4))))).toBe('bug'));
+  it('explain an overlap with a node that the first admitted later', () =>
+    expect(verdictOf(secondEnters(next(led()).after(5).requests(1).enters(1)))).toBe('expected-violation'));
 });
 
 describe.each(['token-ring', 'suzuki-kasami', 'raymond'] as const)('%s', (algorithm) => {
   const inside = (): Given =>
-    given({ algorithm })
-      .says(...leads(3, 1))
-      .wants(1)
+    historyOf({ algorithm })
+      .emit(...leads(3, 1))
+      .requests(1)
       .enters(1, 1, token(1))
       .after(5);
   const renewed = (overlap: Given): Given =>
     overlap
-      .says(...made(3, 2))
+      .emit(...regenerates(3, 2))
       .after(5)
-      .wants(2)
+      .requests(2)
       .enters(2, 1, { term: term(2), count: 1 });
 
-  it('has one token in an epoch, whatever happens', () =>
+  it('has one token per epoch under any fault', () =>
     expect(
-      found(
+      verdictOf(
         inside()
-          .says(...suspects(3, 1))
-          .wants(2)
+          .emit(...suspects(3, 1))
+          .requests(2)
           .enters(2, 1, token(2)),
       ),
     ).toBe('bug'));
-  it('may have another where whoever made it was wrong about somebody then', () => {
-    expect(found(renewed(inside()))).toBe('bug');
-    expect(renewed(inside().says(...suspects(3, 1))).verdict('mutex.exclusion')).toMatchObject({
+  it('may have a second token if its creator had a false suspicion at that time', () => {
+    expect(verdictOf(renewed(inside()))).toBe('bug');
+    expect(renewed(inside().emit(...suspects(3, 1))).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
       detail: expect.stringContaining('p3 suspected p1, which lives'),
     });
-    expect(found(renewed(inside().says(...suspects(2, 1))))).toBe('bug');
+    expect(verdictOf(renewed(inside().emit(...suspects(2, 1))))).toBe('bug');
     expect(
-      found(
+      verdictOf(
         renewed(
           inside()
-            .says(...suspects(3, 1))
+            .emit(...suspects(3, 1))
             .after(5)
-            .says(...trusts(3, 1))
+            .emit(...trusts(3, 1))
             .after(100),
         ),
       ),
     ).toBe('expected-violation');
     expect(
-      found(
+      verdictOf(
         renewed(
           inside()
-            .says(...suspects(3, 1))
+            .emit(...suspects(3, 1))
             .after(5)
-            .says(...trusts(3, 1))
+            .emit(...trusts(3, 1))
             .after(2_001),
         ),
       ),
     ).toBe('bug');
   });
-  it('may have no other where somebody else was suspected, once the token is known to be inside', () => {
-    const made = (suspected: number): Given =>
+  it('may have no second token after a suspicion of another node, once the holder is known', () => {
+    const regenerates = (suspected: number): Given =>
       inside()
         .after(1_995)
-        .says(...suspects(3, suspected));
-    expect([2, 1].map((id) => found(renewed(made(id).after(0))))).toEqual(['expected-violation', 'expected-violation']);
-    expect([2, 1].map((id) => found(renewed(made(id).after(1))))).toEqual(['bug', 'expected-violation']);
+        .emit(...suspects(3, suspected));
+    expect([2, 1].map((id) => verdictOf(renewed(regenerates(id).after(0))))).toEqual(['expected-violation', 'expected-violation']);
+    expect([2, 1].map((id) => verdictOf(renewed(regenerates(id).after(1))))).toEqual(['bug', 'expected-violation']);
   });
-  it('may have another where whoever made it has not heard yet that somebody has started anew', () => {
-    const returned = (heard: boolean): Given => {
-      const judged = given({ algorithm })
-        .says(1, { kind: 'node.stopped', how: 'crashed' })
-        .says(...suspects(3, 1))
-        .says(1, { kind: 'node.started', name: 'p1', role: 'member' }, 2);
-      return (heard ? judged.says(...trusts(3, 1)).after(2_001) : judged).wants(1).enters(1, 1, token(1));
+  it('may have a second token if its creator does not know yet that a node has restarted', () => {
+    const returned = (isTrusted: boolean): Given => {
+      const history = historyOf({ algorithm })
+        .emit(1, { kind: 'node.stopped', how: 'crashed' })
+        .emit(...suspects(3, 1))
+        .emit(1, { kind: 'node.started', name: 'p1', role: 'member' }, 2);
+      return (isTrusted ? history.emit(...trusts(3, 1)).after(2_001) : history).requests(1).enters(1, 1, token(1));
     };
     expect(renewed(returned(false)).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
       detail: expect.stringContaining('p3 suspected p1, which lives again'),
     });
-    expect(found(renewed(returned(true)))).toBe('bug');
+    expect(verdictOf(renewed(returned(true)))).toBe('bug');
   });
-  it('may have two where whoever made the second was wrong about somebody, whichever term is the higher', () => {
+  it('may have two tokens if the creator of the later one had a false suspicion, whichever term is higher', () => {
     const two = (wrong: number): Given =>
-      given({ algorithm })
-        .says(...made(3, 1))
-        .says(...made(3, 2))
+      historyOf({ algorithm })
+        .emit(...regenerates(3, 1))
+        .emit(...regenerates(3, 2))
         .after(5_000)
-        .says(...suspects(wrong, 4))
-        .says(...made(2, 2))
-        .wants(1)
+        .emit(...suspects(wrong, 4))
+        .emit(...regenerates(2, 2))
+        .requests(1)
         .enters(1, 1, { term: term(2), count: 1 })
-        .wants(2)
+        .requests(2)
         .enters(2, 1, { term: term(2, 2), count: 1 });
-    expect([2, 3].map((id) => found(two(id)))).toEqual(['expected-violation', 'bug']);
+    expect([2, 3].map((id) => verdictOf(two(id)))).toEqual(['expected-violation', 'bug']);
   });
-  it('may have two where two lead', () => expect(found(renewed(inside().says(...leads(2, 2))))).toBe('expected-violation'));
+  it('may have two tokens if there are two leaders', () => expect(verdictOf(renewed(inside().emit(...leads(2, 2))))).toBe('expected-violation'));
 });
 
-it('names the gravest overlap, not the first', () => {
-  const judged = given({ algorithm: 'central-lease' })
-    .says(...leads(3, 1))
-    .wants(1)
+it('reports the most severe overlap, not the first', () => {
+  const history = historyOf({ algorithm: 'central-lease' })
+    .emit(...leads(3, 1))
+    .requests(1)
     .enters(1, 1, token(1))
     .after(1_100)
-    .wants(2)
+    .requests(2)
     .enters(2, 1, token(2));
-  expect(found(judged)).toBe('expected-violation');
-  judged
+  expect(verdictOf(history)).toBe('expected-violation');
+  history
     .after(1)
     .leaves(1)
     .leaves(2)
     .after(seconds(5) / 1e3)
-    .wants(1, 2)
+    .requests(1, 2)
     .enters(1, 2, token(3))
-    .wants(2, 2)
+    .requests(2, 2)
     .after(7)
     .enters(2, 2, token(4));
-  expect(judged.verdict('mutex.exclusion')).toMatchObject({
+  expect(history.verdict('mutex.exclusion')).toMatchObject({
     verdict: 'bug',
     detail: 'overlaps: 2 in 4 entries; p2 entered, and p1 was inside for 7.0 ms by then',
     evidence: [

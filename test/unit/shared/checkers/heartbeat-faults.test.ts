@@ -1,4 +1,4 @@
-/** Which faults of a scenario excuse a wrong suspicion, and for how long. */
+/** Tests which faults of a scenario explain a false suspicion, and for how long. */
 import { expect, it } from 'vitest';
 import { heartbeatFaults } from '../../../../shared/checkers/election/heartbeat-faults.ts';
 import { ElectionChecker } from '../../../../shared/checkers/election.ts';
@@ -35,8 +35,8 @@ it.each([
   [['1s pause mit --for 2s'], 'bug'],
   [['1s pause kmc'], 'bug'],
   [[], 'bug'],
-])('judges a lasting suspicion of mit, given the timeline %j, as %s', (timeline, verdict) => {
-  const judge = new ElectionChecker(undefined, undefined, faultsOf({ timeline }));
-  for (const event of runScenario(scenarioWith({ timeline: ['1s pause mit'] })).history) judge.observe(event);
-  expect(judge.verdicts().find(({ rule }) => rule === 'detector.suspicions')).toMatchObject({ verdict });
+])('checks a lasting suspicion of mit with the timeline %j: %s', (timeline, verdict) => {
+  const checker = new ElectionChecker(undefined, undefined, faultsOf({ timeline }));
+  for (const event of runScenario(scenarioWith({ timeline: ['1s pause mit'] })).history) checker.observe(event);
+  expect(checker.verdicts().find(({ rule }) => rule === 'detector.suspicions')).toMatchObject({ verdict });
 });

@@ -1,4 +1,4 @@
-/** What goes round a ring, told by hand: what a process sent before it crashed is not what it sends after it has started anew. */
+/** Tests the ring election invariants on synthetic histories. Messages of different incarnations of a node must not be confused. */
 import { describe, expect, it } from 'vitest';
 import { ringInvariants } from '../../../../shared/checkers/election/rings.ts';
 import { dispatchTo } from '../../../../shared/checkers/invariant-checker.ts';
@@ -9,13 +9,13 @@ import { none, type TrueTime } from '../../../../shared/time.ts';
 
 const term = (number: number, node: number): Term => ({ number, node: nodeId(node), incarnation: incarnation(1) });
 
-/** Three members, in whose hands frames are. */
+/** Builds a history of three members that forward messages. */
 class Ring {
   readonly #observer = new Observer({ aftermath: none });
   readonly #rings = ringInvariants(this.#observer);
   #lamport = 0;
-  /** By frame, who sent it last, and when. */
-  readonly #left = new Map<string, object>();
+  /** For each message, its last sender and the Lamport time of that send. */
+  readonly #lastSent = new Map<string, object>();
 
   constructor() {
     for (const id of [1, 2, 3]) this.#observer.cluster.members.add(nodeId(id));
@@ -23,30 +23,30 @@ class Ring {
 
   sends(node: number, message: object): this {
     this.#lamport += 1;
-    this.#left.set(JSON.stringify(message), { from: nodeId(node), sentLamport: this.#lamport });
-    return this.#says(node, { kind: 'message.sent', to: nodeId(1), message });
+    this.#lastSent.set(JSON.stringify(message), { from: nodeId(node), sentLamport: this.#lamport });
+    return this.#emit(node, { kind: 'message.sent', to: nodeId(1), message });
   }
-  /** It arrives here so often, each time from where it was sent on last. */
-  gets(node: number, message: object, times = 1): this {
+  /** The node receives the message from its last sender and forwards it, `times` times. */
+  forwards(node: number, message: object, times = 1): this {
     for (let i = 0; i < times; i++) {
-      this.#says(node, { kind: 'message.received', message, ...this.#left.get(JSON.stringify(message)) });
+      this.#emit(node, { kind: 'message.received', message, ...this.#lastSent.get(JSON.stringify(message)) });
       this.sends(node, message);
     }
     return this;
   }
-  #says(node: number, happening: object): this {
-    const event = { node: nodeId(node), incarnation: incarnation(1), trueUs: 0, lamport: this.#lamport, ...happening };
+  #emit(node: number, body: object): this {
+    const event = { node: nodeId(node), incarnation: incarnation(1), trueUs: 0, lamport: this.#lamport, ...body };
     dispatchTo([this.#rings.on])(event as unknown as HistoryEvent);
     return this;
   }
-  found(rule: string): string | undefined {
+  verdictOf(rule: string): string | undefined {
     return this.#rings.verdicts(0 as TrueTime).find((v) => v.rule === rule)?.verdict;
   }
 }
 
-/** The first list of 1 in its start `start`, and what it tells of its outcome. */
+/** The first election message of node 1 in the incarnation `start`. `coordinator` announces its result. */
 const list = (start: number) => ({ kind: 'ring.election', initiator: 1, attempt: 1, number: 1, list: [1], incarnations: [start], hops: 0 });
-const told = (start: number, leader: number) => ({
+const coordinator = (start: number, leader: number) => ({
   kind: 'ring.coordinator',
   initiator: 1,
   incarnation: start,
@@ -59,19 +59,19 @@ const told = (start: number, leader: number) => ({
 describe('ring.winner', () => {
   const won = (ring: Ring, start: number, leader: number): Ring => {
     ring.sends(1, list(start));
-    for (let id = 2; id <= leader; id++) ring.gets(id, list(start));
-    return ring.sends(1, told(start, leader));
+    for (let id = 2; id <= leader; id++) ring.forwards(id, list(start));
+    return ring.sends(1, coordinator(start, leader));
   };
 
-  it('knows the first election of a process from the first one after it lost its disk', () => {
-    expect(won(won(new Ring(), 1, 2), 2, 1).found('ring.winner')).toBe('holds');
+  it("distinguishes a node's first election from its first one after it lost its disk", () => {
+    expect(won(won(new Ring(), 1, 2), 2, 1).verdictOf('ring.winner')).toBe('holds');
   });
-  it('finds two winners of one election, also where each was the highest when it won', () => {
-    expect(won(new Ring(), 1, 2).sends(1, told(1, 1)).found('ring.winner')).toBe('bug');
-    expect(won(new Ring(), 1, 2).gets(3, list(1)).sends(1, told(1, 3)).found('ring.winner')).toBe('bug');
+  it('finds two winners of one election, even if each was the highest when it won', () => {
+    expect(won(new Ring(), 1, 2).sends(1, coordinator(1, 1)).verdictOf('ring.winner')).toBe('bug');
+    expect(won(new Ring(), 1, 2).forwards(3, list(1)).sends(1, coordinator(1, 3)).verdictOf('ring.winner')).toBe('bug');
   });
-  it('finds a winner who is not the highest, whatever an earlier start has gathered', () => {
-    expect(won(new Ring(), 1, 3).sends(1, list(2)).gets(2, list(2)).sends(1, told(2, 1)).found('ring.winner')).toBe('bug');
+  it('finds a winner that is not the highest, whatever an earlier incarnation collected', () => {
+    expect(won(new Ring(), 1, 3).sends(1, list(2)).forwards(2, list(2)).sends(1, coordinator(2, 1)).verdictOf('ring.winner')).toBe('bug');
   });
 });
 
@@ -95,14 +95,14 @@ describe('ring.hops', () => {
 
   it.each([
     ['a list', list],
-    ['an outcome', (start: number) => told(start, 1)],
+    ['an outcome', (start: number) => coordinator(start, 1)],
     ['a candidacy', chang],
     ['a probe', probe],
     ['an answer', (start: number) => ({ ...probe(start), kind: 'hirschberg-sinclair.reply' })],
     ['a leader', elected],
-  ])('does not take %s of an earlier start, that is still on its way, for the new one', (_, frame) => {
-    const both = new Ring().sends(1, frame(1)).gets(2, frame(1), 2).sends(1, frame(2)).gets(2, frame(1), 3).gets(3, frame(2), 5);
-    expect(both.found('ring.hops')).toBe('holds');
-    expect(both.gets(2, frame(1), 2).found('ring.hops')).toBe('bug');
+  ])('does not confuse %s of an earlier incarnation with that of the new one', (_, frame) => {
+    const both = new Ring().sends(1, frame(1)).forwards(2, frame(1), 2).sends(1, frame(2)).forwards(2, frame(1), 3).forwards(3, frame(2), 5);
+    expect(both.verdictOf('ring.hops')).toBe('holds');
+    expect(both.forwards(2, frame(1), 2).verdictOf('ring.hops')).toBe('bug');
   });
 });

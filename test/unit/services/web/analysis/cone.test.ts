@@ -1,4 +1,4 @@
-/** What could have caused a message, and what it could have caused: the rest is concurrent with it. */
+/** Tests the causal cone of a message: its causal past, its causal future, and the concurrent events. */
 import { expect, it } from 'vitest';
 import type { ConsoleEvent } from '../../../../../services/console/protocol/live-frames.ts';
 import { coneAround } from '../../../../../services/web/analysis/cone.ts';
@@ -9,7 +9,7 @@ import { runScenario } from '../../../../../shared/sim/run-scenario.ts';
 import { seconds } from '../../../../../shared/time.ts';
 
 let seq = 0;
-const told = (node: number, lamport: number, kind: string, fields: object): ConsoleEvent => {
+const eventAt = (node: number, lamport: number, kind: string, fields: object): ConsoleEvent => {
   seq += 1;
   return {
     seq,
@@ -25,12 +25,12 @@ const told = (node: number, lamport: number, kind: string, fields: object): Cons
     ...fields,
   };
 };
-const sent = (from: number, to: number, lamport: number): ConsoleEvent => told(from, lamport, 'message.sent', { to });
+const sent = (from: number, to: number, lamport: number): ConsoleEvent => eventAt(from, lamport, 'message.sent', { to });
 const received = (from: number, to: number, sentLamport: number, lamport: number): ConsoleEvent =>
-  told(to, lamport, 'message.received', { from, sentLamport, delayUs: (lamport - sentLamport) * 1_000 });
+  eventAt(to, lamport, 'message.received', { from, sentLamport, delayUs: (lamport - sentLamport) * 1_000 });
 
-it('follows messages, and nothing else', () => {
-  // 1 tells 2, which then tells 3, which then tells 1. Meanwhile 3 had told 1 something, which has to do with none of it.
+it('follows only messages', () => {
+  // A chain of messages goes from 1 to 2 to 3 to 1. An earlier message from 3 to 1 is concurrent with the chosen one.
   const history = [
     sent(1, 2, 1),
     sent(3, 1, 1),
@@ -41,20 +41,20 @@ it('follows messages, and nothing else', () => {
     sent(3, 1, 5),
     received(3, 1, 5, 6),
   ];
-  const [, , first, apart, , chosen, , last] = history.map((event) => event.seq);
+  const [, , first, concurrent, , chosen, , last] = history.map((event) => event.seq);
   const of: Message = { id: chosen ?? 0, kind: 'bully.ok', from: 2, to: 3, sentUs: 3_000, delayUs: 1_000, outcome: 'received' };
-  const cone = coneAround(of, [...history, told(1, 0, 'node.silent', {})]);
+  const cone = coneAround(of, [...history, eventAt(1, 0, 'node.silent', {})]);
   expect([...(cone?.past ?? [])]).toEqual([first]);
   expect([...(cone?.future ?? [])]).toEqual([last]);
-  expect(cone?.past.has(apart ?? 0) || cone?.future.has(apart ?? 0)).toBe(false);
+  expect(cone?.past.has(concurrent ?? 0) || cone?.future.has(concurrent ?? 0)).toBe(false);
   expect(cone?.counts).toEqual({ past: 2, future: 2, concurrent: 2 });
 });
 
-it('follows heartbeats too, and marks where one takes it to another lane', () => {
-  // A heartbeat of 3 reaches 1, which tells 2, whose heartbeat reaches 3.
+it('follows heartbeats too, and marks where one leads to another lane', () => {
+  // A heartbeat goes from 3 to 1, a message from 1 to 2, and a heartbeat from 2 to 3.
   const history = [
-    told(3, 1, 'mutex.exited', { vector: { 3: 1 } }),
-    told(3, 3, 'mutex.requested', { vector: { 3: 3 } }),
+    eventAt(3, 1, 'mutex.exited', { vector: { 3: 1 } }),
+    eventAt(3, 3, 'mutex.requested', { vector: { 3: 3 } }),
     { ...sent(1, 2, 4), vector: { 1: 2, 3: 2 } },
     { ...received(1, 2, 4, 5), vector: { 1: 2, 2: 1, 3: 2 } },
     { ...sent(3, 1, 8), vector: { 1: 2, 2: 2, 3: 5 } },
@@ -63,11 +63,11 @@ it('follows heartbeats too, and marks where one takes it to another lane', () =>
   const of: Message = { id: history[3]?.seq ?? 0, kind: 'bully.ok', from: 1, to: 2, sentUs: 4_000, delayUs: 1_000, outcome: 'received' };
   expect(coneAround(of, history)).toMatchObject({ counts: { past: 1, future: 2, concurrent: 1 }, ghosts: [history[0], history[4]] });
   expect(coneAround(of, history, true)).toMatchObject({ counts: { past: 0, future: 0, concurrent: 4 }, ghosts: undefined });
-  // Started anew, 3 would seem to be in the past of what was before.
-  expect(coneAround(of, [...history, told(3, 10, 'mutex.requested', { vector: { 3: 1 }, incarnation: 2 })])?.hiddenEntries).toBeUndefined();
+  // After a restart, the vector of node 3 would place its new events in the past.
+  expect(coneAround(of, [...history, eventAt(3, 10, 'mutex.requested', { vector: { 3: 1 }, incarnation: 2 })])?.hiddenEntries).toBeUndefined();
 });
 
-it('holds with heartbeats all that it holds without, and never leads back in time', () => {
+it('only grows with heartbeats, and has no later event in its past', () => {
   const { history } = runScenario({ ...randomCluster(3, { maxFaults: 0, mutex: 'central' }), span: seconds(8) });
   for (const chosen of history.filter((_, i) => i % 200 === 100)) {
     const [drawn, whole] = [coneOf(history, chosen, chosen), coneByVectors(history, chosen, chosen) ?? expect.fail()];
@@ -77,12 +77,12 @@ it('holds with heartbeats all that it holds without, and never leads back in tim
   }
 });
 
-it('is not there for a message that is kept no more', () => {
+it('is undefined for a message that is no longer stored', () => {
   const of: Message = { id: 9_999, kind: 'bully.ok', from: 2, to: 3, sentUs: 3_000, delayUs: 1_000, outcome: 'received' };
   expect(coneAround(of, [])).toBeUndefined();
 });
 
-it('is what vector clocks say, also where nodes start anew', () => {
+it('agrees with vector clocks, even across restarts', () => {
   const { history } = runScenario({ ...randomCluster(3, { kinds: ['crash'], mutex: 'central' }), span: seconds(20) });
   expect(history.some(({ incarnation }) => incarnation > 1)).toBe(true);
   const hostOf = createHostNamer(history, new Map());

@@ -1,4 +1,4 @@
-/** Every kind of event has a reason, or none on purpose; and the papers named are those that the algorithms themselves name. */
+/** Tests the explanations of events, and the papers that they cite. */
 
 import { describe, expect, it } from 'vitest';
 import { explainEvent, reasons } from '../../../../../services/web/analysis/explanations.ts';
@@ -13,7 +13,7 @@ setCatalogue(catalogue);
 const nameOf = (id: unknown): string => ['', 'kmc', 'mit', 'tapmi', 'sols', 'master'][Number(id)] ?? `${id}`;
 const setup = { number: 0, election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'raymond' } as const;
 
-it('gives a reason for every kind of event, or says that there is none', () => {
+it('has an explanation, or explicitly none, for every event kind', () => {
   expect(Object.keys(reasons).toSorted()).toEqual([...Object.keys(events), 'command.result', 'node.heard', 'node.silent'].toSorted());
 });
 
@@ -22,8 +22,8 @@ it('cites a paper by surnames and year', () => {
   expect(cited).toEqual(['Ricart and Agrawala 1981', 'Le Lann 1977', 'van Steen and Tanenbaum', 'Carvalho and Roucairol 1983']);
 });
 
-describe('a reason', () => {
-  it('is the rule, the message that had just arrived, and the paper', () => {
+describe('an explanation', () => {
+  it("gives the algorithm's rule, the triggering message and the paper", () => {
     const cause: Message = { id: 1, kind: 'bully.election', from: 1, to: 4, sentUs: 0, delayUs: 3_100, outcome: 'received' };
     expect(
       explainEvent(event(1, 'election.started', { node: 4, number: 2, why: 'somebody lower called' }), { nameOf, cause, setup })?.replaceAll(
@@ -35,11 +35,11 @@ describe('a reason', () => {
     );
   });
 
-  it('names the paper of the lock that runs', () => {
+  it('cites the paper of the current lock', () => {
     expect(explainEvent(event(1, 'mutex.requested'), { nameOf, cause: undefined, setup })).toMatch(/Raymond 1989\.$/);
   });
 
-  it('is not given for what has none, nor for what another version tells', () => {
+  it('is undefined for kinds without one and for unknown kinds', () => {
     for (const kind of ['message.sent', 'clock.line', 'paxos.promised', 'constructor'])
       expect(explainEvent(event(1, kind), { nameOf, cause: undefined, setup })).toBeUndefined();
   });

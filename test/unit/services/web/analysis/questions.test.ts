@@ -1,4 +1,4 @@
-/** Questions are answered by what the cluster did afterwards, and by the first of it. */
+/** Tests the quiz questions. The first matching event after a question decides its answer. */
 
 import { describe, expect, it } from 'vitest';
 import type { StateView } from '../../../../../services/console/protocol/live-frames.ts';
@@ -19,30 +19,30 @@ const three = (leader: string, rest: Partial<StateView> = {}): StateView =>
     ...rest,
   });
 
-it('asks nothing that makes no sense now', () => {
-  const nobody = stateView({ leader: null, spreadUs: null });
-  expect(questions.filter((question) => question.ask(nobody) !== undefined)).toEqual([]);
+it('asks only questions that fit the current state', () => {
+  const leaderless = stateView({ leader: null, spreadUs: null });
+  expect(questions.filter((question) => question.ask(leaderless) !== undefined)).toEqual([]);
   for (const question of questions) expect(question.ask(three('tapmi'))?.options.length, question.title).toBeGreaterThan(1);
 });
 
 describe('an answer', () => {
-  it('comes when another leads, and not before', () => {
+  it('is known only when another node leads', () => {
     const { answer, ask } = named('Who leads next?');
     expect(ask(three('tapmi'))?.options).toEqual(['kmc', 'mit']);
     const elected = (node: number, leader: number) => event(node, 'election.elected', { node, leader });
     expect(answer(three('tapmi'), three('tapmi'), [], nameOf)).toBeUndefined();
     expect(answer(three('mit'), three('mit'), [elected(2, 2), elected(1, 2)], nameOf)).toBeUndefined();
-    // At that instant nobody else follows yet, and the picture names no leader.
+    // No other node follows yet, so the snapshot has no leader.
     expect(answer(three('mit'), { ...three('mit'), leader: null }, [elected(2, 2), elected(1, 1)], nameOf)?.is).toBe('kmc');
   });
 
-  it('is who entered first', () => {
-    const told = [
+  it('is the node that entered first', () => {
+    const events = [
       event(1, 'mutex.requested'),
       event(2, 'mutex.entered', { node: 1, waited: 900 }),
       event(3, 'mutex.entered', { node: 2, waited: 1 }),
     ];
-    expect(named('Who is inside next?').answer(three('mit'), three('mit'), told, nameOf)?.is).toBe('kmc');
+    expect(named('Who is inside next?').answer(three('mit'), three('mit'), events, nameOf)?.is).toBe('kmc');
   });
 
   it('is one of the options', () => {

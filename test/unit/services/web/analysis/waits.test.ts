@@ -1,4 +1,4 @@
-/** Who waits for whom, and when that is a circle out of which nobody comes. */
+/** Tests the wait-for graph and deadlock detection. */
 import { expect, it } from 'vitest';
 import type { MutexView } from '../../../../../services/console/protocol/live-frames.ts';
 import { deadlockedNodes, waitEdgesOf, waitingNodes } from '../../../../../services/web/analysis/waits.ts';
@@ -9,22 +9,22 @@ const node = (id: number, name: string, mutex: MutexView) => ({ ...nodeView(name
 const waiting = [node(1, 'kmc', wants('mit', 'kmc')), node(2, 'mit', wants('tapmi')), node(3, 'tapmi', wants('kmc')), node(4, 'sols', wants('kmc'))];
 const since = () => 0;
 
-it('is an arrow to each whose word is missing, apart from oneself', () => {
+it('has an edge to each other node whose reply is missing', () => {
   expect(waitEdgesOf(waiting).map((wait) => wait.join(' '))).toEqual(['kmc mit', 'mit tapmi', 'tapmi kmc', 'sols kmc']);
 });
 
-it('is waiting also where only its own word is missing, or nobody knows whose', () => {
+it('counts a node as waiting even if it has no edges', () => {
   const alone = [node(1, 'kmc', wants('kmc')), node(2, 'mit', wants()), node(3, 'tapmi', { ...wants(), state: 'held' })];
   expect(waitEdgesOf(alone)).toEqual([]);
   expect(waitingNodes(alone).map(({ name }) => name)).toEqual(['kmc', 'mit']);
 });
 
-it('is a circle of those who wait for themselves in the end, once they have for a while', () => {
+it('finds the nodes on a cycle once they have waited a while', () => {
   expect([...deadlockedNodes(waiting, since, 2_000_000)]).toEqual(['kmc', 'mit', 'tapmi']);
   expect(deadlockedNodes(waiting, since, 500_000).size).toBe(0);
 });
 
-it('is none while somebody is inside, and lets the others go on by leaving', () => {
+it('finds no deadlock while a node is in the critical section', () => {
   const inside = node(5, 'master', { state: 'held', entries: 1, waitingFor: [], token: null });
   expect(deadlockedNodes([...waiting, inside], since, 2_000_000).size).toBe(0);
 });

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { adjustRange, arcPath, extent, gaugeAngle, niceRange, niceStep } from '../../../../../services/web/charts/scale.ts';
 
 describe('the gauge', () => {
-  it('shows true time at the top, and the same error on either side alike', () => {
+  it('shows true time at the top, and is symmetric', () => {
     expect(gaugeAngle(0)).toBe(0);
     expect(gaugeAngle(-7_000)).toBe(-gaugeAngle(7_000));
   });
 
-  it('rises all the way to a second, and stays there', () => {
+  it('rises up to an error of one second, and stays there', () => {
     const angles = [100, 1_000, 10_000, 100_000, 1_000_000].map(gaugeAngle);
     expect(angles).toEqual([...angles].sort((a, b) => a - b));
     expect(gaugeAngle(1_000)).toBeGreaterThan(10);
@@ -15,7 +15,7 @@ describe('the gauge', () => {
     expect(gaugeAngle(60_000_000)).toBe(150);
   });
 
-  it('draws an arc clockwise, the long way round where it must', () => {
+  it('draws an arc clockwise, with the large-arc flag if needed', () => {
     expect(arcPath(0, 90, 10)).toBe('M0.00 -10.00A10 10 0 0 1 10.00 -0.00');
     expect(arcPath(-150, 150, 10)).toContain('A10 10 0 1 1');
   });
@@ -28,9 +28,9 @@ describe('the range of a chart', () => {
     [3, 5],
     [7, 10],
     [250, 500],
-  ])('takes round steps: at least %d is %d', (least, step) => expect(niceStep(least)).toBeCloseTo(step));
+  ])('rounds a step of %d up to %d', (least, step) => expect(niceStep(least)).toBeCloseTo(step));
 
-  it('holds the values, and is never narrower than asked for', () => {
+  it('contains the values, and has at least the minimum width', () => {
     const [low, high] = niceRange([-44.2, -41.3], 4);
     expect(low).toBeLessThan(-44.2);
     expect(high).toBeGreaterThan(-41.3);
@@ -48,7 +48,7 @@ describe('the range of a chart', () => {
     expect(high).toBeLessThan(60);
   });
 
-  it('passes over gaps and what is too old', () => {
+  it('skips gaps and old samples', () => {
     expect(
       extent(
         [

@@ -1,4 +1,4 @@
-/** What nodes are at, read off events and pictures: in whichever order they come, and also where a node says nothing more. */
+/** Tests the activity bars of nodes, which are built from events and snapshots in any order. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { activityOf } from '../../../../../services/web/analysis/activity.ts';
 import { type BarKind, Lanes } from '../../../../../services/web/history/lanes.ts';
@@ -16,7 +16,7 @@ const forever = Number.POSITIVE_INFINITY;
 const term = { number: 2, node: 1, incarnation: 7 };
 
 describe('the critical section', () => {
-  it('is wanted, then held with its token, then left', () => {
+  it('is requested, then held with its token, then released', () => {
     at(100, 'mutex.requested');
     at(150, 'mutex.entered', { token: { term, count: 3 } });
     at(250, 'mutex.exited');
@@ -25,7 +25,7 @@ describe('the critical section', () => {
     expect([120, 200, 260].map((us) => activityOf(lanes, 1, us).is)).toEqual(['wanting', 'inside', 'idle']);
   });
 
-  it('is held by nobody of whom a page that has just come hears only that it once entered', () => {
+  it('is not held in the present until the web UI has caught up with the history', () => {
     lanes.catchUp(9);
     lanes.addSnapshot(stateView({ nodes: [nodeView('kmc')] }), 5_000, 0);
     lanes.addEvent({ ...event(7, 'mutex.entered', { token: null }), trueUs: 100 });
@@ -36,7 +36,7 @@ describe('the critical section', () => {
     expect(activityOf(lanes, 1, 5_000).is).toBe('inside');
   });
 
-  it('is held again by whoever stood still meanwhile, and by no process that was started anew', () => {
+  it('is still held after a pause, but not after a restart', () => {
     at(100, 'mutex.entered', { token: null });
     at(400, 'node.silent');
     at(900, 'heartbeat.stalled', { gap: 500 });
@@ -46,7 +46,7 @@ describe('the critical section', () => {
     expect(activityOf(lanes, 1, 1_300).is).toBe('idle');
   });
 
-  it('ends with the process, where it was last heard of', () => {
+  it('ends at the last sign of life of a crashed node', () => {
     at(100, 'mutex.entered', { token: null });
     lanes.addSnapshot(stateView({ nodes: [nodeView('kmc', {}, { up: false })] }), 900, 0);
     at(400, 'node.silent');
@@ -56,7 +56,7 @@ describe('the critical section', () => {
 });
 
 describe('a leader', () => {
-  it('leads from its election until another does', () => {
+  it('leads from its election until another node is elected', () => {
     at(100, 'election.started');
     at(130, 'election.elected', { leader: 1, term });
     at(900, 'election.elected', { leader: 2, term: { ...term, number: 3 } });
@@ -69,7 +69,7 @@ describe('a leader', () => {
     ]);
   });
 
-  it('is known to whoever comes later, and since when once the history tells', () => {
+  it('is known from a snapshot, and its start from the history', () => {
     lanes.addSnapshot(stateView({ nodes: [nodeView('kmc', {}, { leader: 'kmc', term: '2.1.7' })] }), 5_000, 0);
     expect(bars('leads')).toEqual([[5_000, forever, 'term 2']]);
     at(130, 'election.elected', { leader: 1, term });
@@ -77,7 +77,7 @@ describe('a leader', () => {
   });
 });
 
-it('shows a process that was started anew as two, with a gap between them', () => {
+it('shows two incarnations as two bars with a gap', () => {
   lanes.addSnapshot(stateView({ nodes: [nodeView('kmc', {}, { incarnation: 5_650 })] }), 9_000, 5_000);
   expect(bars('up')).toEqual([[650, forever, '']]);
   for (const [us, kind] of [
@@ -94,29 +94,29 @@ it('shows a process that was started anew as two, with a gap between them', () =
   expect([250, 500, 800].map((us) => activityOf(lanes, 1, us).is)).toEqual(['wanting', 'down', 'idle']);
 });
 
-it('has a fault begin when it did, and not when the page was told', () => {
+it('starts a fault at its injection, not at its report', () => {
   const lanes = new Lanes();
   const fault = { id: 1, verb: 'partition', args: ['kmc/mit'], sinceUs: 4_000_000, untilUs: null, undo: { verb: 'heal', args: [1] } };
   lanes.addSnapshot(stateView({ faults: [fault] }), 4_900_000, 0);
   expect(lanes.faults.get(1)?.fromUs).toBe(4_000_000);
 });
 
-describe('a page that comes late, and hears of the past between its pictures,', () => {
-  const pictured = (atUs: number, leader: string): void =>
+describe('a web UI that receives old events between snapshots', () => {
+  const addSnapshot = (atUs: number, leader: string): void =>
     lanes.addSnapshot(stateView({ nodes: [{ ...nodeView('kmc'), leader, term: '4.1.7' }] }), atUs, 0);
 
-  it('ends a leadership when it ended, and not when a picture first showed another', () => {
+  it('ends a leadership at the event, not at the first snapshot with another leader', () => {
     at(100, 'election.elected', { leader: 1, term });
-    pictured(5_000, 'mit');
+    addSnapshot(5_000, 'mit');
     at(300, 'election.stepped-down');
     expect(bars('leads')).toEqual([[100, 300, 'term 2']]);
   });
 
-  it('keeps the earlier terms of the leader apart from its present one', () => {
-    pictured(5_000, 'kmc');
+  it('separates the earlier terms of the leader from its current one', () => {
+    addSnapshot(5_000, 'kmc');
     at(100, 'election.elected', { leader: 1, term });
     at(300, 'election.stepped-down');
-    pictured(5_100, 'kmc');
+    addSnapshot(5_100, 'kmc');
     at(700, 'election.elected', { leader: 1, term: { ...term, number: 4 } });
     expect(bars('leads')).toEqual([
       [100, 300, 'term 2'],

@@ -14,7 +14,7 @@ const all = (...entries: ReturnType<typeof entry>[]): readonly LogEntry[] => ent
 describe('the log', () => {
   it('is newest first', () => expect(all(entry(1, 'a'), entry(2, 'b')).map((e) => e.id)).toEqual([2, 1]));
 
-  it('counts what comes round again, in place', () => {
+  it('counts repeated routine entries in place', () => {
     const log = all(entry(1, 'round', true), entry(2, 'read', true), entry(3, 'round', true));
     expect(log.map((e) => [e.id, e.text, e.times])).toEqual([
       [2, 'read 2', 1],
@@ -22,7 +22,7 @@ describe('the log', () => {
     ]);
   });
 
-  it('begins a new count after something worth noting', () => {
+  it('starts a new count after a notable entry', () => {
     const log = all(entry(1, 'round', true), entry(2, 'down'), entry(3, 'round', true), entry(4, 'round', true));
     expect(log.map((e) => [e.topic, e.times])).toEqual([
       ['round', 2],
@@ -31,9 +31,9 @@ describe('the log', () => {
     ]);
   });
 
-  it('never counts what is rare', () => expect(all(entry(1, 'down'), entry(2, 'down'))).toHaveLength(2));
+  it('never merges notable entries', () => expect(all(entry(1, 'down'), entry(2, 'down'))).toHaveLength(2));
 
-  it('forgets the oldest', () => {
+  it('drops the oldest entries', () => {
     const log = all(...Array.from({ length: maxLogLength + 9 }, (_, i) => entry(i, 'a')));
     expect(log).toHaveLength(maxLogLength);
     expect(log[0]?.id).toBe(maxLogLength + 8);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createRing, mergeBacklog, newestTime, pushSample, samplesSince } from '../../../../../services/web/history/ring.ts';
 
 describe('a ring of samples', () => {
-  it('hands out what was put in, oldest first', () => {
+  it('returns its samples, oldest first', () => {
     const r = createRing(4, 2);
     pushSample(r, 1, [10, 100]);
     pushSample(r, 2, [20, 200]);
@@ -21,13 +21,13 @@ describe('a ring of samples', () => {
     expect(samplesSince(r, 0, [0])).toEqual({ times: [6, 7, 8], curves: [[60, 70, 80]] });
   });
 
-  it('leaves out what is older than asked for', () => {
+  it('omits samples before the requested time', () => {
     const r = createRing(9, 1);
     for (let at = 1; at <= 5; at += 1) pushSample(r, at, [at]);
     expect(samplesSince(r, 4, [0]).times).toEqual([4, 5]);
   });
 
-  it('hands out a gap where nothing was known', () => {
+  it('returns null for a missing value', () => {
     const r = createRing(4, 2);
     pushSample(r, 1, [null, 5]);
     pushSample(r, 2, [0]);
@@ -48,7 +48,7 @@ describe('a ring of samples', () => {
   });
 });
 
-describe('a ring and a past known from elsewhere', () => {
+describe('merging a backlog into a ring', () => {
   const filled = (...instants: number[]) => {
     const r = createRing(6, 1);
     for (const at of instants) pushSample(r, at, [at]);
@@ -56,26 +56,26 @@ describe('a ring and a past known from elsewhere', () => {
   };
 
   it.each([
-    ['the past of a page that has just been opened', [], [1, 2, 3], [1, 2, 3]],
-    ['no past, of a console that has just started', [1, 2], [], [1, 2]],
-    ['its own before the past, and what it missed', [1, 2], [4, 5], [1, 2, 4, 5]],
-    ['the past in place of its own of the same time', [2, 3, 6], [1, 2, 3, 4, 5], [-1, -2, -3, -4, -5, 6]],
-    ['the newest, where there is more than it holds', [1, 2, 3], [3, 4, 5, 6, 7, 8], [-3, -4, -5, -6, -7, -8]],
-  ])('hold %s', (_, own, past, expected) => {
-    // Values of a past that overlaps are told apart by their sign.
+    ['the backlog, if the ring is empty', [], [1, 2, 3], [1, 2, 3]],
+    ['the ring, if the backlog is empty', [1, 2], [], [1, 2]],
+    ['older samples before the backlog', [1, 2], [4, 5], [1, 2, 4, 5]],
+    ['the backlog where the two overlap', [2, 3, 6], [1, 2, 3, 4, 5], [-1, -2, -3, -4, -5, 6]],
+    ['the newest samples, if there are too many', [1, 2, 3], [3, 4, 5, 6, 7, 8], [-3, -4, -5, -6, -7, -8]],
+  ])('keeps %s', (_, own, past, expected) => {
+    // The sign distinguishes backlog values from the ring's own values.
     const sign = expected.some((value) => value < 0) ? -1 : 1;
     const r = mergeBacklog(filled(...own), past, [past.map((at) => sign * at)]);
     expect(samplesSince(r, 0, [0])).toEqual({ times: expected.map(Math.abs), curves: [expected] });
   });
 
-  it('keep the gaps of both', () => {
+  it('keeps the gaps of both', () => {
     const own = createRing(6, 1);
     pushSample(own, 1, [null]);
     const r = mergeBacklog(own, [2, 3], [[null, 3]]);
     expect(samplesSince(r, 0, [0]).curves).toEqual([[null, null, 3]]);
   });
 
-  it('go on with live samples', () => {
+  it('lets live samples follow', () => {
     const r = mergeBacklog(filled(1), [2, 3], [[2, 3]]);
     expect(pushSample(r, 3, [33])).toBe(false);
     expect(pushSample(r, 4, [4])).toBe(true);

@@ -1,4 +1,4 @@
-/** What the page remembers comes back as it was told, although most of it is packed. */
+/** Tests that the web UI's packed history returns exactly the data that was stored. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { StateView } from '../../../../../services/console/protocol/live-frames.ts';
@@ -35,17 +35,17 @@ it('unpacks records that resemble each other', () => {
   fc.assert(fc.property(fc.array(record), (records) => void expect(packed(records)()).toEqual(records)));
 });
 
-it('is a sorted list, in whichever order items come and go', () => {
+it('behaves like a sorted list under any sequence of insertions and removals', () => {
   const steps = fc.array(fc.tuple(fc.constantFrom('insert', 'insert', 'insert', 'remove', 'forget'), fc.nat(20)), { minLength: 40 });
   fc.assert(
     fc.property(steps, (all) => {
       let list: { readonly atUs: number; readonly id: number }[] = [];
       const series = new Series<(typeof list)[number]>(({ atUs }) => atUs, 2);
-      for (const [id, [verb, n]] of all.entries()) {
-        if (verb === 'insert') {
+      for (const [id, [operation, n]] of all.entries()) {
+        if (operation === 'insert') {
           list = [...list, { atUs: n, id }].sort((a, b) => a.atUs - b.atUs);
           expect(list[series.insert({ atUs: n, id })]?.id).toBe(id);
-        } else if (verb === 'forget') {
+        } else if (operation === 'forget') {
           const gone = series.prune(n).flatMap(({ items }) => items());
           expect(gone).toEqual(list.splice(0, gone.length).filter(({ atUs }) => atUs < n));
         } else if (list.splice(n, 1).length > 0) series.remove(n);
@@ -56,17 +56,17 @@ it('is a sorted list, in whichever order items come and go', () => {
   );
 });
 
-it('keeps as many as it is to, and less than a block more', () => {
+it('keeps the requested number of items, plus less than one block', () => {
   const series = new Series<number>((atUs) => atUs, 10);
   for (let atUs = 1; atUs <= 105; atUs += 1) series.insert(atUs);
   series.prune(0, 50);
   expect([series.length, series.firstUs]).toEqual([55, 51]);
 });
 
-it('keeps every picture of two minutes, and one a second of ten', () => {
-  const moments = new SnapshotHistory();
-  for (let tenth = 0; tenth <= 9_000; tenth += 1) moments.push({ atUs: tenth * 1e5, state: { spreadUs: tenth } as StateView });
-  expect([899.95, 780.55, 700.55, 300.55].map((s) => moments.at(s * 1e6)?.state.spreadUs)).toEqual([8_999, 7_805, 7_000, 3_000]);
-  expect(moments.sinceUs).toBeGreaterThan(270e6);
-  expect(moments.at(0)?.atUs).toBe(moments.sinceUs);
+it('keeps every snapshot for two minutes, and one a second for ten', () => {
+  const snapshots = new SnapshotHistory();
+  for (let tenth = 0; tenth <= 9_000; tenth += 1) snapshots.push({ atUs: tenth * 1e5, state: { spreadUs: tenth } as StateView });
+  expect([899.95, 780.55, 700.55, 300.55].map((s) => snapshots.at(s * 1e6)?.state.spreadUs)).toEqual([8_999, 7_805, 7_000, 3_000]);
+  expect(snapshots.sinceUs).toBeGreaterThan(270e6);
+  expect(snapshots.at(0)?.atUs).toBe(snapshots.sinceUs);
 });

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { shareStructure } from '../../../../../services/web/history/structural-sharing.ts';
 
-describe('what is shared with what came before', () => {
-  it('says the same as it was told', () => {
+describe('structural sharing', () => {
+  it('preserves the new value', () => {
     fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (before, now) => {
         expect(shareStructure(before, structuredClone(now))).toEqual(now);
@@ -11,7 +11,7 @@ describe('what is shared with what came before', () => {
     );
   });
 
-  it('is kept once, as far as it is equal', () => {
+  it('reuses the parts that are equal', () => {
     const before = { clock: { errorUs: 3 }, waits: ['kmc'], faults: [] };
     const now = shareStructure(before, { clock: { errorUs: 4 }, waits: ['kmc'], faults: [{}] });
     expect(now.clock).not.toBe(before.clock);

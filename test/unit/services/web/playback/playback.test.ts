@@ -4,24 +4,24 @@ import { createTrueTimeEstimator, type TrueTimeEstimator } from '../../../../../
 
 let time: TrueTimeEstimator;
 let playback: Playback;
-/** True time begins at 10 s where the browser's clock shows nought, and ticks come ten times a second. */
-const pass = (fromMs: number, untilMs: number): void => {
+/** Sends ten ticks a second. True time is 10 s when the browser's clock is zero. */
+const advance = (fromMs: number, untilMs: number): void => {
   for (let ms = fromMs; ms <= untilMs; ms += 100) time.addTick(10_000_000 + ms * 1_000, ms);
 };
 beforeEach(() => {
   time = createTrueTimeEstimator();
   playback = createPlayback(time);
-  pass(0, 0);
+  advance(0, 0);
 });
 
 describe('live', () => {
-  it('is as far behind the newest picture as it takes to know what became of each message', () => {
+  it('lags the newest snapshot enough to know the outcome of each message', () => {
     expect(playback.at(0)).toBe(10_000_000 - liveDelayUs);
-    pass(100, 2_000);
+    advance(100, 2_000);
     expect(playback.at(2_000)).toBe(12_000_000 - liveDelayUs);
   });
 
-  it('is never faster than time itself', () => {
+  it('is never faster than real time', () => {
     playback.setSpeed(10, 0);
     expect([playback.motion.value, playback.speed.value]).toEqual(['live', 1]);
   });
@@ -30,66 +30,66 @@ describe('live', () => {
 describe('slow motion', () => {
   it('falls behind from the instant that was shown', () => {
     playback.setSpeed(0.05, 0);
-    pass(100, 2_000);
+    advance(100, 2_000);
     expect(playback.motion.value).toBe('playing');
     expect(playback.at(2_000)).toBe(10_000_000 - liveDelayUs + 100_000);
   });
 
-  it('goes on at another speed from where it is', () => {
+  it('changes speed without a jump', () => {
     playback.setSpeed(0.1, 0);
-    pass(100, 1_000);
+    advance(100, 1_000);
     playback.setSpeed(0.02, 1_000);
-    pass(1_100, 2_000);
+    advance(1_100, 2_000);
     expect(playback.at(2_000)).toBe(10_000_000 - liveDelayUs + 100_000 + 20_000);
   });
 });
 
-describe('a playhead that stands still', () => {
-  it('shows one instant, and is live again where it was live before', () => {
+describe('a paused playhead', () => {
+  it('shows one instant, and resumes live if it was live before', () => {
     playback.toggle(0);
-    pass(100, 5_000);
+    advance(100, 5_000);
     expect(playback.at(5_000)).toBe(10_000_000 - liveDelayUs);
     playback.toggle(5_000);
     expect(playback.motion.value).toBe('live');
   });
 
-  it('plays on from an instant that was gone to', () => {
-    pass(100, 5_000);
+  it('plays on from the instant of a seek', () => {
+    advance(100, 5_000);
     playback.seek(11_000_000);
     playback.toggle(5_000);
-    pass(5_100, 6_000);
+    advance(5_100, 6_000);
     expect([playback.motion.value, playback.at(6_000)]).toEqual(['playing', 12_000_000]);
   });
 
-  it('keeps still while another speed is chosen', () => {
+  it('stays paused when the speed changes', () => {
     playback.seek(9_000_000);
     playback.setSpeed(0.1, 0);
-    pass(100, 1_000);
+    advance(100, 1_000);
     expect(playback.at(1_000)).toBe(9_000_000);
   });
 });
 
-describe('what is played up to an instant', () => {
+describe('playback up to an instant', () => {
   it.each([
     ['still', 11_000_000],
     ['live', 14_000_000 - liveDelayUs],
   ] as const)('is %s after it', (then, shown) => {
-    pass(100, 3_000);
+    advance(100, 3_000);
     playback.play(10_000_000, 1, 3_000, 11_000_000, then);
-    pass(3_100, 4_000);
+    advance(3_100, 4_000);
     playback.settle(4_000);
     expect([playback.motion.value, playback.at(4_000)]).toEqual([then, shown]);
   });
 });
 
-describe('what is played faster than it happened', () => {
-  it('is live again where it has caught up, and never shows what is yet to come', () => {
-    pass(100, 9_000);
+describe('fast playback', () => {
+  it('becomes live when it catches up, and never shows the future', () => {
+    advance(100, 9_000);
     playback.play(10_000_000, 10, 9_000);
-    pass(9_100, 9_500);
+    advance(9_100, 9_500);
     playback.settle(9_500);
     expect([playback.motion.value, playback.at(9_500)]).toEqual(['playing', 15_000_000]);
-    pass(9_600, 11_000);
+    advance(9_600, 11_000);
     expect(playback.at(11_000)).toBe(21_000_000 - liveDelayUs);
     playback.settle(11_000);
     expect([playback.motion.value, playback.speed.value]).toEqual(['live', 1]);

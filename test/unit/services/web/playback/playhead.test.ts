@@ -2,16 +2,16 @@ import { beforeEach, expect, it } from 'vitest';
 import type { Playback } from '../../../../../services/web/playback/playback.ts';
 import { createSimulationPlayback, type RunProgress } from '../../../../../services/web/playback/playhead.ts';
 
-let reach: RunProgress;
+let progress: RunProgress;
 let playhead: Playback;
 beforeEach(() => {
-  reach = { uptoUs: 10e6, isOver: false, seenUs: 0 };
-  playhead = createSimulationPlayback(reach);
+  progress = { uptoUs: 10e6, isOver: false, seenUs: 0 };
+  playhead = createSimulationPlayback(progress);
   playhead.play(0, 1, 0);
   playhead.settle(0);
 });
 
-it('goes on as fast as it is told, and remembers how far it was', () => {
+it('plays at the chosen speed, and remembers the furthest instant shown', () => {
   expect(playhead.at(1_000)).toBe(1e6);
   playhead.setSpeed(0.1, 1_000);
   expect(playhead.at(2_000)).toBe(1.1e6);
@@ -23,15 +23,15 @@ it('goes on as fast as it is told, and remembers how far it was', () => {
   expect(playhead.motion.value).toBe('live');
 });
 
-it('waits for what is not computed yet, and goes on from there', () => {
+it('waits for the simulation, and then continues', () => {
   playhead.settle(12_000);
   expect(playhead.at(12_000)).toBe(10e6);
-  reach.uptoUs = 20e6;
+  progress.uptoUs = 20e6;
   expect(playhead.at(13_000)).toBe(11e6);
 });
 
-it('stands still where the run is over, and begins again from there', () => {
-  reach.isOver = true;
+it('stops at the end of the run, and then plays from the start', () => {
+  progress.isOver = true;
   playhead.settle(12_000);
   expect([playhead.at(20_000), playhead.motion.value]).toEqual([10e6, 'still']);
   playhead.toggle(20_000);

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { createTrueTimeEstimator } from '../../../../../services/web/playback/true-time.ts';
 
-describe('true time, as a browser can tell it', () => {
-  it('goes on between ticks', () => {
+describe("the browser's estimate of true time", () => {
+  it('advances between ticks', () => {
     const time = createTrueTimeEstimator();
     expect(time.at(5)).toBe(0);
     time.addTick(7_000_000, 100);
     expect(time.at(150)).toBe(7_050_000);
   });
 
-  it('trusts the tick that was least late', () => {
+  it('uses the tick with the smallest delay', () => {
     const time = createTrueTimeEstimator();
     time.addTick(7_000_000, 100);
     time.addTick(7_100_000, 260);
@@ -17,13 +17,13 @@ describe('true time, as a browser can tell it', () => {
     expect(time.at(300)).toBeLessThanOrEqual(7_200_000);
   });
 
-  it('stands still a second after the last tick', () => {
+  it('stops one second after the last tick', () => {
     const time = createTrueTimeEstimator();
     time.addTick(7_000_000, 100);
     expect(time.at(60_000)).toBe(8_000_000);
   });
 
-  it('begins anew where another server tells another time', () => {
+  it('resets if a new server reports a different time', () => {
     const time = createTrueTimeEstimator();
     time.addTick(7_000_000_000, 100);
     time.addTick(3_000_000, 200);

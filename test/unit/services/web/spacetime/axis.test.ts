@@ -1,10 +1,10 @@
-/** The names of instants beneath the space-time diagram. */
+/** Tests the time axis of the space-time diagram. */
 import { expect, it } from 'vitest';
 import { axisTicksOf } from '../../../../../services/web/spacetime/axis.ts';
 
 const hourUs = 3_600_000_000;
 
-it('names whole seconds by the time of day, and none from before true time began', () => {
+it('labels whole seconds with the time of day, and none before true time zero', () => {
   const marks = axisTicksOf({ fromUs: -3_000_000, usPerPx: 10_000, width: 600 }, 9 * hourUs, 60);
   expect(marks).toEqual([
     { x: 300, text: '10:00:00' },

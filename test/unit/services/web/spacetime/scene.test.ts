@@ -1,4 +1,4 @@
-/** What the strip shows of a span of true time: which sections overlap, where the names of faults stand, and how crowded it is. */
+/** Tests a scene of the space-time diagram: overlapping critical sections, the position of fault labels, and message density. */
 import { expect, it } from 'vitest';
 import type { ConsoleEvent } from '../../../../../services/console/protocol/live-frames.ts';
 import { Lanes } from '../../../../../services/web/history/lanes.ts';
@@ -8,10 +8,10 @@ import { type Source, sceneOf } from '../../../../../services/web/spacetime/scen
 
 const rows = [1, 2, 3].map((id) => ({ id, name: `p${id}`, hue: id, y: 20 * id }));
 const empty = (): Source => ({ lanes: new Lanes(), messages: new Messages(), moments: new SnapshotHistory(), wallUs: 0 });
-/** A microsecond is a pixel. */
+/** The scale is one pixel per microsecond. */
 const from = (fromUs: number, source: Source) => sceneOf({ fromUs, usPerPx: 1, width: 500 }, rows, source);
 
-it('marks each section that overlaps another, and none that only touches one', () => {
+it('marks critical sections that overlap, but not those that only touch', () => {
   const source = empty();
   const inside = (node: number, fromUs: number, toUs: number): void => {
     source.lanes.addEvent({ node, incarnation: 1, seq: 1, kind: 'mutex.entered', trueUs: fromUs } as ConsoleEvent);
@@ -24,7 +24,7 @@ it('marks each section that overlaps another, and none that only touches one', (
   expect(from(0, source).spans.flatMap(({ overlaps, bar }) => (overlaps ? [bar.fromUs] : []))).toEqual([10, 20, 50]);
 });
 
-it('gives faults that begin together a line each, the same in every tile', () => {
+it('gives simultaneous faults separate rows, the same in every tile', () => {
   const source = empty();
   for (const [id, fromUs] of [150, 400, 400, 900].entries()) source.lanes.faults.set(id, { verb: 'lose', label: `${id}`, fromUs, toUs: fromUs + 80 });
   const levels = (fromUs: number) => from(fromUs, source).faults.map(({ label, level }) => `${label} on ${level}`);
@@ -32,29 +32,29 @@ it('gives faults that begin together a line each, the same in every tile', () =>
   expect(levels(500)).toEqual(['1 on 1', '2 on 2', '3 on 0']);
 });
 
-it('takes a tile of which little is told yet for as crowded as the time before it', () => {
+it('estimates the density of an incomplete tile from the time before it', () => {
   const source = empty();
   const sent = Array.from({ length: 52 }, (_, i) => [i, 0, 1, 2, 10 * i + 1, 1, 0]);
   source.messages.addFrame({ uptoUs: 520, kinds: ['bully.ok'], rows: sent.flat(), more: [] });
-  const { arrows, expectedArrows: crowd } = from(500, source);
-  expect([arrows.length, crowd]).toEqual([2, 50]);
+  const { arrows, expectedArrows } = from(500, source);
+  expect([arrows.length, expectedArrows]).toEqual([2, 50]);
 });
 
-it('takes the tile in which messages begin for as crowded as the time after it', () => {
+it('estimates the density of the first tile with messages from the time after it', () => {
   const source = empty();
   const sent = Array.from({ length: 60 }, (_, i) => [i, 0, 1, 2, 10 * i + 481, 1, 0]);
   source.messages.addFrame({ uptoUs: 1_100, kinds: ['bully.ok'], rows: sent.flat(), more: [] });
   expect(from(0, source).expectedArrows).toBe(50);
 });
 
-it('draws the lane of a killed node up to its last message, and not up to those of its next start', () => {
+it('draws the lane of a killed node up to the last message of that incarnation', () => {
   const source = empty();
-  const told = [
+  const events = [
     ['node.started', 10, 1],
     ['node.silent', 100, 1],
     ['node.started', 300, 2],
   ] as const;
-  for (const [kind, trueUs, incarnation] of told) source.lanes.addEvent({ node: 1, incarnation, seq: 1, kind, trueUs } as ConsoleEvent);
+  for (const [kind, trueUs, incarnation] of events) source.lanes.addEvent({ node: 1, incarnation, seq: 1, kind, trueUs } as ConsoleEvent);
   const sent = [
     [1, 150],
     [3, 200],

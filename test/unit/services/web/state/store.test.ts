@@ -9,7 +9,7 @@ beforeEach(() => {
   store.apply(hello, 0);
 });
 
-/** As long after the newest picture as live is behind it: then all that was told is shown. */
+/** Advances the display past the live delay, so that it shows all received data. */
 const catchUp = (): void => store.updateDisplay(1e9);
 const events = (...list: ReturnType<typeof event>[]) => ({ v: 1, seq: 3, type: 'events', events: list }) as const;
 const texts = (): readonly string[] => {
@@ -19,7 +19,7 @@ const texts = (): readonly string[] => {
 const curve = (name: string, which: 'error' | 'deviation' | 'bound') => samplesSince(store.history().ring, 0, [store.column(name, which)]).curves[0];
 
 describe('ticks', () => {
-  it('all go into the curves, in milliseconds, and into the numbers four times a second', () => {
+  it('all go into the curves, in milliseconds, and update the numbers four times a second', () => {
     for (let i = 0; i < 5; i += 1) store.apply(tick(1_000_000 + i * 100_000, stateView({ spreadUs: i })), 1_000 + i * 100);
     expect(curve('kmc', 'error')).toEqual([1, 1, 1, 1, 1]);
     expect(store.shown.value?.spreadUs).toBe(0);
@@ -33,7 +33,7 @@ describe('ticks', () => {
     expect(store.nodeAt('kmc', 1_150_000)?.clock.errorUs).toBe(1_000);
   });
 
-  it('keep offset minus true offset beside the bound, and a gap where nothing is claimed', () => {
+  it('store the offset error beside the bound, and a gap if there is no estimate', () => {
     store.apply(tick(1_000_000), 0);
     store.apply(tick(1_100_000, stateView({ nodes: [nodeView('kmc', { offsetUs: null, boundUs: null })] })), 100);
     expect(curve('kmc', 'deviation')).toEqual([0.05, null]);
@@ -41,7 +41,7 @@ describe('ticks', () => {
     expect(curve('mit', 'error')).toEqual([1, null]);
   });
 
-  it('renew a whole state in part, and so do totals: what neither says stays as it was', () => {
+  it('update part of a full state, as totals do, and leave the rest unchanged', () => {
     const { leader, term, nodes, mutex, ledger, ...totals } = stateView();
     const moment = { leader, term, nodes, mutex, ledger, spreadUs: 7 };
     store.apply({ v: 1, seq: 2, type: 'tick', atUs: 900_000, state: moment }, 0);
@@ -53,7 +53,7 @@ describe('ticks', () => {
     expect(store.shown.value).toEqual(stateView({ spreadUs: 7, truth: 'several-hosts' }));
   });
 
-  it('are kept since the beginning of a run whose first picture is there, and otherwise since the first that is', () => {
+  it('are available from time zero if the first snapshot of the run is stored, and otherwise from the oldest one', () => {
     store.apply(tick(100_000), 0);
     expect(store.snapshots.sinceUs).toBe(0);
     const later = createStore();
@@ -62,12 +62,12 @@ describe('ticks', () => {
     expect(later.snapshots.sinceUs).toBe(9_000_000);
   });
 
-  it('give a node that is down no curve, whatever was last known of it', () => {
+  it('give a node that is down no curve', () => {
     store.apply(tick(1_000_000, stateView({ nodes: [nodeView('kmc', {}, { up: false })] })), 0);
     expect(curve('kmc', 'error')).toEqual([null]);
   });
 
-  it('select a node that does not lead, unless the viewer has chosen one', () => {
+  it('select a follower, unless the user has chosen a node', () => {
     store.apply(tick(1_000_000), 0);
     expect(store.selected.value).toBe('kmc');
     expect(store.chosen.value).toBeUndefined();
@@ -77,12 +77,12 @@ describe('ticks', () => {
   });
 });
 
-describe('rare changes', () => {
-  const without = stateView({ leader: null, term: null, nodes: [nodeView('kmc'), nodeView('mit', {}, { up: false })] });
+describe('state changes', () => {
+  const leaderDown = stateView({ leader: null, term: null, nodes: [nodeView('kmc'), nodeView('mit', {}, { up: false })] });
 
-  it('are announced, logged and marked: a node that dies and the leader that it was', () => {
+  it('are announced, logged and marked when the leader crashes', () => {
     store.apply(tick(1_000_000), 0);
-    store.apply(tick(1_100_000, without), 100);
+    store.apply(tick(1_100_000, leaderDown), 100);
     expect(texts()).toEqual(['Nobody leads', 'mit is down']);
     expect(store.announcement.value).toBe('Nobody leads');
     expect(store.history().markers.map((m) => [m.atUs, m.label])).toEqual([
@@ -92,13 +92,13 @@ describe('rare changes', () => {
     expect(store.shown.value?.leader).toBeNull();
   });
 
-  it('are told when they are over', () => {
-    store.apply(tick(1_000_000, without), 0);
+  it('are logged when the cluster recovers', () => {
+    store.apply(tick(1_000_000, leaderDown), 0);
     store.apply(tick(1_100_000, stateView({ leader: 'kmc', term: '2.1.7' })), 100);
     expect(texts()).toEqual(['kmc leads, term 2', 'mit is up']);
   });
 
-  it('are not seen in a term that only became known more exactly', () => {
+  it('do not include a term whose incarnation only became known', () => {
     store.apply(tick(1_000_000, stateView({ term: '1.2.0' })), 0);
     store.apply(tick(1_100_000, stateView({ term: '1.2.7' })), 100);
     expect(texts()).toEqual([]);
@@ -106,13 +106,13 @@ describe('rare changes', () => {
 });
 
 describe('events', () => {
-  it('are worded, with names for ids', () => {
+  it('become sentences, with names for ids', () => {
     store.apply(events(event(1, 'cristian.failed', { of: 2, reason: 'timeout' }), event(2, 'berkeley.sampled', {})), 0);
     store.apply(tick(1_000_000), 0);
     expect(texts()).toEqual(['kmc could not read mit’s clock: timeout']);
   });
 
-  it('are taken once, however often they are sent', () => {
+  it('are applied once, however often they are sent', () => {
     const frame = events(event(1, 'node.started'), event(2, 'clock.status', { status: 'synchronized', why: 'first-sample' }));
     store.apply(frame, 0);
     store.apply(frame, 0);
@@ -121,7 +121,7 @@ describe('events', () => {
     expect(store.lastSeq()).toBe(2);
   });
 
-  it('of a clock fault are marked on the charts where they happened, in the order of time', () => {
+  it('of a clock fault are marked on the charts in time order', () => {
     store.apply(tick(1_000_000), 0);
     store.apply(tick(1_100_000, stateView({ leader: 'kmc', term: '2.1.7' })), 100);
     store.apply(events(event(900, 'clock.fault', { fault: 'step', by: 500_000 })), 200);
@@ -132,30 +132,30 @@ describe('events', () => {
   });
 });
 
-describe('a control room that was started anew', () => {
-  const anew = { ...hello, epoch: 2 };
-  const told = (seq: number, trueUs: number, kind: string) => ({ ...event(seq, kind), trueUs });
+describe('a restarted console', () => {
+  const restarted = { ...hello, epoch: 2 };
+  const eventAt = (seq: number, trueUs: number, kind: string) => ({ ...event(seq, kind), trueUs });
 
-  it('numbers its events anew: those that are new are taken, and those that were known are not told again', () => {
-    store.apply(events(told(80, 1_000, 'node.started'), told(90, 2_000, 'node.stopped')), 0);
-    store.apply(anew, 0);
+  it('renumbers its events, and only the new ones are logged', () => {
+    store.apply(events(eventAt(80, 1_000, 'node.started'), eventAt(90, 2_000, 'node.stopped')), 0);
+    store.apply(restarted, 0);
     expect(store.lastSeq()).toBe(0);
-    store.apply(events(told(1, 1_000, 'node.started'), told(2, 2_000, 'node.stopped'), told(3, 3_000, 'node.started')), 0);
-    store.apply(events({ ...told(4, 1_500, 'node.started'), node: 2 }), 0);
+    store.apply(events(eventAt(1, 1_000, 'node.started'), eventAt(2, 2_000, 'node.stopped'), eventAt(3, 3_000, 'node.started')), 0);
+    store.apply(events({ ...eventAt(4, 1_500, 'node.started'), node: 2 }), 0);
     store.apply(tick(1_000_000), 0);
     expect(texts()).toEqual(['kmc started', 'kmc crashed', 'mit started', 'kmc started']);
     expect(store.lastSeq()).toBe(4);
   });
 
-  it('does not yet know who is up: that is no news', () => {
+  it('causes no announcement while it does not know yet which nodes are up', () => {
     const down = stateView({ leader: null, nodes: [nodeView('kmc', {}, { up: false }), nodeView('mit', {}, { up: false })] });
     store.apply(tick(1_000_000), 0);
-    store.apply(anew, 0);
+    store.apply(restarted, 0);
     store.apply(tick(1_100_000, down), 100);
     expect(store.announcement.value).toBe('');
   });
 
-  it('goes on with the curves, unless its true time is another', () => {
+  it('continues the curves, unless its true time has another origin', () => {
     store.apply(tick(9_000_000), 0);
     store.apply({ ...hello, epoch: 2, wallUs: 3_000 }, 0);
     expect(store.history().ring.taken).toBe(1);
@@ -168,7 +168,7 @@ describe('a control room that was started anew', () => {
   });
 });
 
-describe('the past that the control room sends', () => {
+describe("the console's backlog", () => {
   const past = {
     v: 1,
     seq: 2,
@@ -180,7 +180,7 @@ describe('the past that the control room sends', () => {
     ],
   } as const;
 
-  it('is in the curves before the first tick, which joins on to it', () => {
+  it('fills the curves before the first tick', () => {
     store.apply(past, 0);
     store.apply(tick(1_000_000), 0);
     store.apply(tick(1_100_000), 100);
@@ -190,7 +190,7 @@ describe('the past that the control room sends', () => {
     expect(curve('mit', 'bound')).toEqual([null, null, 0.9, 0.9]);
   });
 
-  it('fills in what a page missed while its line was down', () => {
+  it('fills the gap of a lost connection', () => {
     store.apply(tick(700_000), 0);
     store.apply(tick(800_000), 100);
     store.apply(hello, 0);
@@ -200,7 +200,7 @@ describe('the past that the control room sends', () => {
 });
 
 describe('a paused view', () => {
-  it('stands still while the curves go on, and shows the newest when it is resumed', () => {
+  it('is unchanged while the curves grow, and shows the newest state on resume', () => {
     store.apply(tick(1_000_000, stateView({ spreadUs: 1 })), 0);
     store.playback.toggle(0);
     store.apply(tick(2_000_000, stateView({ spreadUs: 2 })), 1_000);
@@ -215,8 +215,8 @@ describe('a paused view', () => {
   });
 });
 
-describe('another cluster behind the same address', () => {
-  it('begins its curves anew', () => {
+describe('another cluster at the same URL', () => {
+  it('starts new curves', () => {
     store.apply(tick(1_000_000), 0);
     store.apply({ ...hello, cluster: [{ id: 9, name: 'p9', role: 'member' }] }, 0);
     expect(store.history().ring.taken).toBe(0);

@@ -1,12 +1,12 @@
-/** What the log says of events that are worth a line, and that it is silent about the others. */
+/** Tests the log sentence of each notable event, and that other events have none. */
 import { describe, expect, it } from 'vitest';
-import { toLogSentence as describeEvent, type Sentence } from '../../../../../services/web/text/event-sentences.ts';
+import { toLogSentence, type Sentence } from '../../../../../services/web/text/event-sentences.ts';
 import { event } from '../frames.ts';
 
 const names = ['nobody', 'kmc', 'mit', 'tapmi', 'sols', 'master'];
-/** Of node 1, which is kmc. */
-const said = (kind: string, fields: Readonly<Record<string, unknown>>): Sentence | undefined =>
-  describeEvent(event(1, kind, fields), (id) => names[Number(id)] ?? `node ${String(id)}`);
+/** The sentence for an event of node 1, which is kmc. */
+const sentenceOf = (kind: string, fields: Readonly<Record<string, unknown>>): Sentence | undefined =>
+  toLogSentence(event(1, kind, fields), (id) => names[Number(id)] ?? `node ${String(id)}`);
 const plain = (text: string | undefined): string | undefined => text?.replaceAll('\u00a0', ' ');
 
 describe('a sentence', () => {
@@ -96,7 +96,7 @@ describe('a sentence', () => {
     ['heartbeat.trusted', { peer: 5, start: 7 }, 'kmc hears master', 'good'],
     ['heartbeat.stalled', { gap: 2_000_000 }, 'kmc stood still for 2000.0 ms', 'bad'],
   ])('of %s %j', (kind, fields, text, tone) => {
-    const sentence = said(kind, fields);
+    const sentence = sentenceOf(kind, fields);
     expect([plain(sentence?.text), sentence?.tone]).toEqual([text, tone]);
   });
 
@@ -108,16 +108,16 @@ describe('a sentence', () => {
     [{ fault: 'wander', deviation: 5, seed: 1 }, 'kmc’s clock wanders: its rate changes by about 5 ppm each second', 'kmc wanders'],
     [{ fault: 'strobe', by: 20_000 }, 'kmc’s clock jumps by +20.00 ms and back, again and again', 'kmc jumps'],
     [{ fault: 'steady' }, 'kmc’s clock runs steadily again', 'kmc steady'],
-  ])('and a mark for the charts, of the fault %j', (fields, text, label) => {
-    const sentence = said('clock.fault', fields);
+  ])('and a chart marker for the fault %j', (fields, text, label) => {
+    const sentence = sentenceOf('clock.fault', fields);
     expect([plain(sentence?.text), plain(sentence?.label)]).toEqual([text, label]);
   });
 });
 
-it('is one line and a count of what comes round again and again, and none of single samples', () => {
+it('marks repeated events as routine, and has no sentence for single samples', () => {
   const slewed = { by: 1, how: 'slew', truechimers: [], falsetickers: [] };
-  expect(said('marzullo.selected', slewed)?.routine).toBe(true);
-  expect(said('marzullo.selected', { ...slewed, how: 'step' })?.routine).toBeUndefined();
+  expect(sentenceOf('marzullo.selected', slewed)?.routine).toBe(true);
+  expect(sentenceOf('marzullo.selected', { ...slewed, how: 'step' })?.routine).toBeUndefined();
   for (const kind of ['cristian.compared', 'cristian.sampled', 'berkeley.sampled', 'marzullo.sampled', 'marzullo.ignored', 'toString'])
-    expect(said(kind, {})).toBeUndefined();
+    expect(sentenceOf(kind, {})).toBeUndefined();
 });

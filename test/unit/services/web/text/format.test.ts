@@ -10,10 +10,10 @@ import {
   formatTimeSpan,
 } from '../../../../../services/web/text/format.ts';
 
-/** Tests are easier to read with plain spaces than with those that do not break. */
+/** Replaces non-breaking spaces, so that the expected strings are easier to read. */
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
 
-describe('numbers on the page', () => {
+describe('numbers in the web UI', () => {
   it.each([
     [{ least: 28, most: 28 }, '28'],
     [{ least: 0, most: 1_000 }, '≤ 1,000'],
@@ -33,7 +33,7 @@ describe('numbers on the page', () => {
     [null, '–'],
   ])('%d µs is %s', (us, text) => expect(plain(formatSigned(us))).toBe(text));
 
-  it('gives a bound both signs, and a span none', () => {
+  it('gives a bound both signs, and a duration none', () => {
     expect(plain(formatErrorBound(900))).toBe('±0.90 ms');
     expect(plain(formatTimeSpan(-900))).toBe('0.90 ms');
     expect([formatErrorBound(null), formatTimeSpan(undefined)]).toEqual(['–', '–']);
@@ -52,10 +52,10 @@ describe('the time of day', () => {
     expect(formatTimeOfDay(noon, 330)).toBe('17:30:00.007');
   });
 
-  it('goes round midnight in both directions', () => {
+  it('wraps at midnight in both directions', () => {
     expect(formatTimeOfDay(noon, 12 * 60)).toBe('00:00:00.007');
     expect(formatTimeOfDay(noon, -12 * 60 - 1)).toBe('23:59:00.007');
   });
 
-  it('cuts milliseconds off rather than rounding a second up', () => expect(formatTimeOfDay(noon + 992_999, 0)).toBe('12:00:00.999'));
+  it('truncates to milliseconds', () => expect(formatTimeOfDay(noon + 992_999, 0)).toBe('12:00:00.999'));
 });

@@ -1,4 +1,4 @@
-/** Where a message is drawn: at the very part of its way, and never after it has ended. */
+/** Tests where a message is drawn between its send and its arrival. */
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -14,7 +14,7 @@ import { messageKinds } from '../../../../../shared/wire.ts';
 const message: Message = { id: 1, kind: 'bully.ok', from: 1, to: 2, sentUs: 1_000_000, delayUs: 5_000, outcome: 'received' };
 
 describe('a message in slow motion', () => {
-  it('is within a pixel of the part of its way that it has come, at any instant and speed', () => {
+  it('is within a pixel of its true position, at any instant and speed', () => {
     const from = { x: 40, y: 300 };
     const to = { x: 800, y: 60 };
     fc.assert(
@@ -32,30 +32,30 @@ describe('a message in slow motion', () => {
     );
   });
 
-  it('is not there before it was sent, nor after it has arrived', () => {
+  it('is not drawn before it is sent or after it arrives', () => {
     expect(flightAt(message, 999_999, 0.02, false)).toBeUndefined();
     expect(flightAt(message, 1_005_001, 0.02, false)).toBeUndefined();
   });
 });
 
 describe('a message at full speed', () => {
-  it('is a streak that fades within 350 ms of the viewer’s', () => {
-    expect(flightAt(message, 1_000_000, 1, false)).toEqual({ is: 'streak', part: 1, strength: 1 });
+  it('is a streak that fades within 350 ms of real time', () => {
+    expect(flightAt(message, 1_000_000, 1, false)).toEqual({ is: 'streak', progress: 1, opacity: 1 });
     expect(flightAt(message, 1_175_000, 1, false)?.opacity).toBeCloseTo(0.5);
     expect(flightAt(message, 1_350_000, 1, false)).toBeUndefined();
   });
 
-  it('is a dot where the playhead stands still', () => {
-    expect(flightAt(message, 1_002_500, 1, true)).toEqual({ is: 'dot', part: 0.5, strength: 1 });
+  it('is a dot while playback is paused', () => {
+    expect(flightAt(message, 1_002_500, 1, true)).toEqual({ is: 'dot', progress: 0.5, opacity: 1 });
   });
 
-  it('is a dot as well where it takes long', () => {
-    expect(flightAt({ ...message, delayUs: 400_000 }, 1_100_000, 1, false)).toEqual({ is: 'dot', part: 0.25, strength: 1 });
+  it('is a dot if its delay is long', () => {
+    expect(flightAt({ ...message, delayUs: 400_000 }, 1_100_000, 1, false)).toEqual({ is: 'dot', progress: 0.25, opacity: 1 });
   });
 });
 
-it('shows where a message ended that never arrived', () => {
-  const ends = (['lost', 'cut', 'unanswered'] as const).map((fate) => flightAt({ ...message, delayUs: 0, outcome: fate }, 1_000_000, 1, false));
+it('shows where an undelivered message ended', () => {
+  const ends = (['lost', 'cut', 'unanswered'] as const).map((outcome) => flightAt({ ...message, delayUs: 0, outcome }, 1_000_000, 1, false));
   expect(ends.map((flight) => [flight?.is, flight?.progress])).toEqual([
     ['lost', 0.6],
     ['cut', 0.5],
@@ -63,15 +63,15 @@ it('shows where a message ended that never arrived', () => {
   ]);
 });
 
-it('knows a colour and a shape for every kind of message', () => {
+it('has a colour and a shape for every message kind', () => {
   setCatalogue(catalogue);
   expect(messageKinds.filter((kind) => !isHousekeeping(kind) && familyOf(kind) === 'ledger').toSorted()).toEqual([
     'ledger.accepted',
     'ledger.refused',
     'ledger.write',
   ]);
-  const told = Object.fromEntries(messageKinds.map((kind) => [kind, `${familyOf(kind)} ${shapeOf(kind)}`]));
-  expect(told).toMatchObject({
+  const styles = Object.fromEntries(messageKinds.map((kind) => [kind, `${familyOf(kind)} ${shapeOf(kind)}`]));
+  expect(styles).toMatchObject({
     'berkeley.poll': 'clock request',
     'bully.coordinator': 'election order',
     'ricart-agrawala.reply': 'lock answer',

@@ -7,31 +7,31 @@ const cluster = (members: number): readonly LayoutNode[] => [
   { id: 102, name: 'laptop', role: 'device' },
   { id: 103, name: 'ledger', role: 'ledger' },
 ];
-/** What a name and a word take beneath a face. */
+/** The height of the name and status beneath a clock face, in pixels. */
 const label = 34;
 
 describe.each([
   [878, 398],
   [1404, 560],
   [390, 320],
-])('a stage of %i by %i pixels', (width, height) => {
+])('a topology of %i by %i pixels', (width, height) => {
   it.each([1, 2, 3, 5, 8, 10])('has room for each of %i members, its name and its crown', (members) => {
-    const { positions: places, radius } = computeLayout(cluster(members), width, height);
-    expect(places.size).toBe(members + 3);
-    for (const { x, y } of places.values()) {
+    const { positions, radius } = computeLayout(cluster(members), width, height);
+    expect(positions.size).toBe(members + 3);
+    for (const { x, y } of positions.values()) {
       expect(x - radius).toBeGreaterThanOrEqual(0);
       expect(x + radius).toBeLessThanOrEqual(width);
       expect(y - radius - 16).toBeGreaterThanOrEqual(0);
       expect(y + radius + label).toBeLessThanOrEqual(height);
     }
-    const all = [...places.values()];
+    const all = [...positions.values()];
     for (const [i, a] of all.entries())
       for (const b of all.slice(i + 1)) expect(Math.hypot(a.x - b.x, a.y - b.y), `${JSON.stringify([a, b])}`).toBeGreaterThan(radius * 2);
   });
 
-  it.each([1, 2, 3, 4, 5, 6, 7, 8, 10])('has no face of %i members stand on what is written beneath another', (members) => {
-    const { positions: places, radius } = computeLayout(cluster(members), width, height);
-    const all = [...places.values()].toSorted((a, b) => a.y - b.y);
+  it.each([1, 2, 3, 4, 5, 6, 7, 8, 10])('with %i members, no face covers the label of another', (members) => {
+    const { positions, radius } = computeLayout(cluster(members), width, height);
+    const all = [...positions.values()].toSorted((a, b) => a.y - b.y);
     for (const [i, upper] of all.entries())
       for (const lower of all.slice(i + 1))
         if (Math.abs(upper.x - lower.x) < radius && lower.y - upper.y > radius)
@@ -43,25 +43,25 @@ describe.each([
   [876, 344, 14],
   [1396, 544, 16],
   [878, 398, 14],
-])('a stage of %i by %i pixels', (width, height, text) => {
-  it.each([2, 3, 4, 5, 6])('has nothing between two nodes pass through a third, with %i members', (members) => {
+])('a topology of %i by %i pixels', (width, height, text) => {
+  it.each([2, 3, 4, 5, 6])('with %i members, no link passes through a third node', (members) => {
     const nodes = cluster(members);
-    const { positions: places, radius } = computeLayout(nodes, width, height, text);
-    // Large enough for its hands to be read.
+    const { positions, radius } = computeLayout(nodes, width, height, text);
+    // The face must be large enough to read its hands.
     expect(radius).toBeGreaterThan(height * 0.07);
-    const at = (id: number) => places.get(id) ?? { x: 0, y: 0 };
+    const at = (id: number) => positions.get(id) ?? { x: 0, y: 0 };
     for (const { id: from, role } of nodes) {
-      // Devices and the ledger speak with members only.
+      // Devices and the ledger have links to members only.
       if (role !== 'member') continue;
       for (const { id: to } of nodes)
         for (const { id, role } of nodes) {
           if (from === to || id === from || id === to) continue;
           const [a, b, { x, y }] = [at(from), at(to), at(id)];
-          const way = Math.hypot(b.x - a.x, b.y - a.y);
-          const along = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / way;
-          const aside = Math.abs((x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x)) / way;
-          // The book is smaller than a clock.
-          if (along > 0 && along < way) expect(aside, `${from} to ${to} by ${id}`).toBeGreaterThanOrEqual(radius * (role === 'ledger' ? 0.9 : 1));
+          const length = Math.hypot(b.x - a.x, b.y - a.y);
+          const along = ((x - a.x) * (b.x - a.x) + (y - a.y) * (b.y - a.y)) / length;
+          const aside = Math.abs((x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x)) / length;
+          // The ledger's icon is smaller than a clock face.
+          if (along > 0 && along < length) expect(aside, `${from} to ${to} by ${id}`).toBeGreaterThanOrEqual(radius * (role === 'ledger' ? 0.9 : 1));
         }
     }
   });
@@ -71,11 +71,11 @@ describe.each([
   [878, 344],
   [878, 398],
   [1404, 560],
-])('a stage of %i by %i pixels', (width, height) => {
-  it.each([7, 8, 9, 10, 11, 12])('has nobody of %i members stand on what is written of another', (members) => {
-    const { positions: places, radius } = computeLayout(cluster(members), width, height);
-    const all = [...places].flatMap(([id, place]) => (id <= members ? [place] : [])).toSorted((a, b) => a.y - b.y);
-    // A word of it, in pixels.
+])('a topology of %i by %i pixels', (width, height) => {
+  it.each([7, 8, 9, 10, 11, 12])('with %i members, no face or label covers another label', (members) => {
+    const { positions, radius } = computeLayout(cluster(members), width, height);
+    const all = [...positions].flatMap(([id, place]) => (id <= members ? [place] : [])).toSorted((a, b) => a.y - b.y);
+    // Half the width of a label, in pixels.
     const half = 35;
     for (const [i, upper] of all.entries())
       for (const lower of all.slice(i + 1)) {
@@ -86,9 +86,9 @@ describe.each([
   });
 });
 
-it('has members stand clockwise by id, from the top', () => {
-  const { positions: places } = computeLayout(cluster(4), 800, 400);
-  const [top, right, bottom, left] = [1, 2, 3, 4].map((id) => places.get(id));
+it('positions members clockwise by id, from the top', () => {
+  const { positions } = computeLayout(cluster(4), 800, 400);
+  const [top, right, bottom, left] = [1, 2, 3, 4].map((id) => positions.get(id));
   expect(top?.x).toBe(400);
   expect(right?.x).toBeGreaterThan(400);
   expect(bottom?.y).toBeGreaterThan(right?.y ?? 0);

@@ -1,4 +1,4 @@
-/** What the stage draws of a lock's structure: who is asked, and along which edges. */
+/** Tests the lock structures that the topology draws: quorums, trees and rings. */
 
 import { describe, expect, it } from 'vitest';
 import { setCatalogue } from '../../../../../services/web/text/algorithms.ts';
@@ -18,7 +18,7 @@ const runs = (mutex: 'maekawa' | 'raymond' | 'central') => ({
 });
 
 describe('the structure of a lock', () => {
-  it('is a row and a column of the grid for each member, of which any two meet', () => {
+  it('is a grid row and column for each member, and any two quorums intersect', () => {
     expect(hello.structure.quorums[1]).toEqual([1, 2, 3, 4]);
     const quorums = Object.values(hello.structure.quorums);
     for (const a of quorums) for (const b of quorums) expect(a.some((id) => b.includes(id))).toBe(true);
@@ -41,19 +41,19 @@ describe('the structure of a lock', () => {
   });
 });
 
-it('draws a ring for the algorithms that go round', () => {
-  const round = Object.keys(catalogue).filter((name) => catalogue[name]?.topology === 'ring');
-  expect(round).toEqual(expect.arrayContaining(['token-ring', 'ring', 'chang-roberts', 'hirschberg-sinclair']));
-  expect(round).not.toContain('bully');
+it('draws a ring for the ring algorithms', () => {
+  const onRing = Object.keys(catalogue).filter((name) => catalogue[name]?.topology === 'ring');
+  expect(onRing).toEqual(expect.arrayContaining(['token-ring', 'ring', 'chang-roberts', 'hirschberg-sinclair']));
+  expect(onRing).not.toContain('bully');
 });
 
 describe('a hull', () => {
-  it('goes round the outermost points', () => {
+  it('encloses the outermost points', () => {
     const square = [0, 10].flatMap((x) => [0, 10].map((y) => ({ x, y })));
     expect(new Set(hullOf([{ x: 5, y: 5 }, ...square, { x: 5, y: 0 }]))).toEqual(new Set(square));
   });
 
-  it('is a line, or a point, where there are no more', () => {
+  it('has a path for one point, and an empty path for none', () => {
     expect(hullPath([{ x: 1, y: 2 }])).toBe('M1.0 2.0Z');
     expect(hullPath([])).toBe('');
   });

@@ -11,7 +11,7 @@ import { historyIn } from '../../../../../released-history.ts';
 
 const calm: Experiment = { scenario: { nodes: 3, thinkMs: 400, spanS: 6 }, edits: [] };
 
-function played(experiment: Experiment): SimulatedCluster {
+function simulate(experiment: Experiment): SimulatedCluster {
   const found = prepareExperiment(experiment, scenarios);
   if (!found.ok) throw new Error(found.errors.join());
   const cluster = new SimulatedCluster(found);
@@ -23,22 +23,22 @@ type Received = Extract<HistoryEvent, { kind: 'message.received' }>;
 const received = (events: readonly HistoryEvent[]): readonly Received[] => events.filter((event) => event.kind === 'message.received');
 
 describe('an experiment', () => {
-  it('is what it was until something is done, and again once that is taken back', () => {
-    const { history } = played(calm);
-    const edited = played({ ...calm, edits: ['3s kill tapmi'] }).history;
+  it('is unchanged before an edit, and entirely unchanged without it', () => {
+    const { history } = simulate(calm);
+    const edited = simulate({ ...calm, edits: ['3s kill tapmi'] }).history;
     expect(until(edited, 3e6)).toBe(until(history, 3e6));
     expect(digestOf(edited)).not.toBe(digestOf(history));
-    expect(digestOf(played(calm).history)).toBe(digestOf(history));
+    expect(digestOf(simulate(calm).history)).toBe(digestOf(history));
   });
 
   it('scrambles the clocks of the followers', () => {
-    const { history } = played({ ...calm, edits: ['4s scramble'] });
+    const { history } = simulate({ ...calm, edits: ['4s scramble'] });
     const farOff = history.filter((event) => event.kind === 'clock.line' && event.trueUs === 4e6 && Math.abs(event.errorUs) > 200_000);
     expect(new Set(farOff.map(({ node }) => node))).toEqual(new Set([1, 2]));
   });
 
-  it('does something to one message, and to no other that was sent by then', () => {
-    const { history } = played(calm);
+  it('applies a fault to one message, and to no other message sent by then', () => {
+    const { history } = simulate(calm);
     const names = new Map<number, string>([
       [1, 'kmc'],
       [2, 'mit'],
@@ -46,8 +46,8 @@ describe('an experiment', () => {
     ]);
     const one = received(history).find(({ trueUs, message }) => trueUs > 3e6 && message.kind.startsWith('berkeley')) as Received;
     const sent = one.trueUs - one.delayUs;
-    const line = (does: string): string => `${sent}us ${does} ${one.message.kind} ${names.get(one.from)}:${names.get(one.node)} ${one.delayUs}us`;
-    const [dropped, delayed, doubled] = ['drop', 'delay', 'duplicate'].map((does) => played({ ...calm, edits: [line(does)] }).history);
+    const line = (action: string): string => `${sent}us ${action} ${one.message.kind} ${names.get(one.from)}:${names.get(one.node)} ${one.delayUs}us`;
+    const [dropped, delayed, doubled] = ['drop', 'delay', 'duplicate'].map((action) => simulate({ ...calm, edits: [line(action)] }).history);
     const alike = (events: readonly HistoryEvent[] = []) =>
       received(events).filter((event) => event.from === one.from && event.node === one.node && event.sentLamport === one.sentLamport);
     expect(alike(dropped)).toEqual([]);
@@ -59,32 +59,32 @@ describe('an experiment', () => {
   });
 
   it.each(['3142ms kill tapmi', '3250ms pause kmc 1s', '3142ms partition kmc/mit,tapmi 1s', '3142ms switch mutex=raymond', '3500ms elect kmc'])(
-    'is the same whether it goes on from where it was, or begins anew: %s',
+    'gives the same run from a standby run as from the start: %s',
     (line) => {
-      const ready = new StandbyRun(calm, scenarios);
-      expect(ready.advance(3.3e6 - standbyLagUs, () => true)).toBe(true);
+      const standby = new StandbyRun(calm, scenarios);
+      expect(standby.advance(3.3e6 - standbyLagUs, () => true)).toBe(true);
       const next = { ...calm, edits: [line] };
-      const { cluster } = ready.continueWith(next) ?? {};
+      const { cluster } = standby.continueWith(next) ?? {};
       while (cluster?.isOver === false) cluster.tick();
-      expect(cluster && digestOf(cluster.history)).toBe(digestOf(played(next).history));
+      expect(cluster && digestOf(cluster.history)).toBe(digestOf(simulate(next).history));
       expect(new StandbyRun(calm, scenarios).continueWith({ ...next, seed: 5 })).toBeUndefined();
     },
   );
 
-  it('goes on from what was computed before it was asked for', () => {
-    const ready = new StandbyRun(calm, scenarios);
-    ready.advance(1e6, () => true);
-    const { cluster, frames = [] } = ready.continueWith(calm) ?? {};
-    const anew = new SimulatedCluster(prepareExperiment(calm, scenarios) as PreparedExperiment);
-    const told = [...frames];
-    while (cluster?.isOver === false) told.push(...cluster.tick());
+  it('reuses the frames that were computed in advance', () => {
+    const standby = new StandbyRun(calm, scenarios);
+    standby.advance(1e6, () => true);
+    const { cluster, frames = [] } = standby.continueWith(calm) ?? {};
+    const fresh = new SimulatedCluster(prepareExperiment(calm, scenarios) as PreparedExperiment);
+    const actual = [...frames];
+    while (cluster?.isOver === false) actual.push(...cluster.tick());
     const expected = [];
-    while (!anew.isOver) expected.push(...anew.tick());
-    expect(told).toEqual(expected);
+    while (!fresh.isOver) expected.push(...fresh.tick());
+    expect(actual).toEqual(expected);
   });
 
-  it('has the leader switch what everybody runs', () => {
-    const { history } = played({ ...calm, edits: ['2s switch mutex=ricart-agrawala'] });
+  it('lets the leader switch the algorithm of all nodes', () => {
+    const { history } = simulate({ ...calm, edits: ['2s switch mutex=ricart-agrawala'] });
     expect(new Set(history.flatMap((event) => (event.kind === 'node.switched' ? [event.mutex] : [])))).toEqual(new Set(['ricart-agrawala']));
   });
 
@@ -94,20 +94,20 @@ describe('an experiment', () => {
     [{ ...calm, edits: ['3s dance kmc'] }, 'there is no verb dance'],
     [{ ...calm, edits: ['3s switch mutex=none'] }, 'switch needs what to run instead'],
     [{ ...calm, edits: ['soon kill kmc'] }, 'a line begins with when it happens'],
-  ])('says what is wrong with %j', (experiment, why) => {
+  ])('reports the error in %j', (experiment, why) => {
     const found = prepareExperiment(experiment, scenarios);
     expect(found.ok ? '' : found.errors.join()).toContain(why);
   });
 });
 
-describe('the front page', () => {
+describe('the landing page', () => {
   const cluster = new SimulatedCluster(prepareExperiment(landingExperiment, []) as PreparedExperiment);
   const frames: ReturnType<typeof cluster.tick>[number][] = [];
   while (cluster.uptoUs < landingStartUs + 30e6 * landingSpeed) frames.push(...cluster.tick());
 
-  it('begins with a leader, and needs little of the run for that', () => {
-    const picture = frames.findLast((frame) => frame.type === 'tick' && frame.atUs <= landingStartUs);
-    expect(picture).toMatchObject({ state: { leader: 'master' } });
+  it('starts with a leader, after a short simulation', () => {
+    const snapshot = frames.findLast((frame) => frame.type === 'tick' && frame.atUs <= landingStartUs);
+    expect(snapshot).toMatchObject({ state: { leader: 'master' } });
     expect(requiredUntilUs(landingStartUs, landingSpeed)).toBeLessThan(1.1e6);
   });
 
@@ -124,25 +124,25 @@ describe('the front page', () => {
 });
 
 describe('a recorded history', () => {
-  it('is judged as the run was that left it', () => {
-    const { history, run } = played({ scenario: 'split-classic', edits: [] });
+  it('replays the events of the original run', () => {
+    const { history, run } = simulate({ scenario: 'split-classic', edits: [] });
     const recording = new Recording(historyIn(history.map((event) => JSON.stringify(event)).join('\n')));
     while (!recording.isOver) recording.tick();
     expect(digestOf(recording.run.history)).toBe(digestOf(run.history));
     expect(recording.between(3e6, 3.1e6).length).toBeGreaterThan(0);
   });
 
-  it('opens as the view History saves it, with what the control room noted itself', () => {
-    const cluster = played({ scenario: 'holder-paused', edits: [] });
-    const told = cluster.between(0, cluster.uptoUs);
-    expect(told.map(({ kind }) => kind)).toContain('node.silent');
-    const recording = new Recording(historyIn(told.map((event) => JSON.stringify(event)).join('\n')));
+  it("opens as the History view saves it, with the console's own events", () => {
+    const cluster = simulate({ scenario: 'holder-paused', edits: [] });
+    const actual = cluster.between(0, cluster.uptoUs);
+    expect(actual.map(({ kind }) => kind)).toContain('node.silent');
+    const recording = new Recording(historyIn(actual.map((event) => JSON.stringify(event)).join('\n')));
     const plain = ({ kind, node, trueUs }: HistoryEvent) => `${trueUs} ${node} ${kind}`;
     expect(recording.run.history.map(plain)).toEqual(cluster.history.map(plain));
   });
 
-  it('opens without the starts of its nodes, which are then named after their ids', () => {
-    const { history } = played(calm);
+  it('opens without start events, and then names the nodes after their ids', () => {
+    const { history } = simulate(calm);
     const recording = new Recording({ version: 2, events: history.filter(({ trueUs }) => trueUs > 3e6) });
     expect(recording.run.scenario.nodes.map(({ name, role }) => `${name} ${role}`).sort()).toEqual([
       'node-1 member',

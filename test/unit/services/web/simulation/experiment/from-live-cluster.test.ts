@@ -4,7 +4,7 @@ import { experimentFromLiveCluster } from '../../../../../../services/web/simula
 import { scenarios } from '../../../../../../shared/scenario/catalog/index.ts';
 import { hello, stateView } from '../../frames.ts';
 
-it('makes of a live cluster one that can be simulated', () => {
+it('turns a live cluster into an experiment that can be simulated', () => {
   const live = stateView({
     setup: { number: 0, election: 'ring', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'raymond' },
     faults: [

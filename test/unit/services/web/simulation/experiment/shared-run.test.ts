@@ -15,7 +15,7 @@ import { between, pick, stream } from '../../../../../../shared/random.ts';
 import { release } from '../../../../../../shared/release.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
-const deeds = [
+const faults = [
   (node: string) => `kill ${node}`,
   (node: string) => `pause ${node} 5s`,
   (node: string) => `step ${node} 300ms`,
@@ -23,40 +23,40 @@ const deeds = [
   (node: string) => `drop bully.ok ${node}:master 3112us`,
 ];
 
-/** A viewer who does something again and again. */
-function session(seed: number, length: number): SharedRun {
+/** A run with `length` random edits. */
+function randomRun(seed: number, length: number): SharedRun {
   const random = stream(seed, 'session');
-  const edits = Array.from({ length }, () => `${Math.round(between(random, 0, 60e6))}us ${pick(random, deeds)(pick(random, names))}`);
+  const edits = Array.from({ length }, () => `${Math.round(between(random, 0, 60e6))}us ${pick(random, faults)(pick(random, names))}`);
   return { ...faultLevels.Calm, seed, instead: { mutex: 'raymond', mode: 'safe' }, edits, recorded: provenanceOf('0badcafe') };
 }
 
-it('brings a hundred sessions back as they were', async () => {
+it('round-trips a hundred random runs through a URL and a file', async () => {
   for (let seed = 0; seed < 100; seed += 1) {
-    const shared = session(seed, seed % 41);
+    const shared = randomRun(seed, seed % 41);
     expect(await decodeSharedRun(await encodeSharedRun(shared))).toEqual({ ok: true, shared });
     expect(readSavedRun(writeSavedRun(shared), 'run.json')).toEqual({ ok: true, shared });
   }
 });
 
-it('has room for forty deeds in an address that every messenger takes', async () => {
-  const texts = await Promise.all(Array.from({ length: 20 }, (_, seed) => encodeSharedRun(session(seed, 40))));
+it('fits forty edits into a URL that is short enough to share', async () => {
+  const texts = await Promise.all(Array.from({ length: 20 }, (_, seed) => encodeSharedRun(randomRun(seed, 40))));
   expect(Math.max(...texts.map(({ length }) => length))).toBeLessThan(maxUrlLength);
   expect(texts.every((text) => /^2\.[\w-]+$/.test(text))).toBe(true);
 });
 
-it('takes nothing else for a run', async () => {
+it('rejects text that is not a run', async () => {
   const text = await encodeSharedRun(faultLevels.Cruel);
   for (const wrong of ['', '2.abc', '1.', text.slice(0, -4), `1.${btoa('{}')}`]) expect((await decodeSharedRun(wrong)).error).toContain('cut off');
   expect(readSavedRun('{"scenario":"split-classic"}', 'run.json')).toBeUndefined();
 });
 
-it('says that a run of a later version needs a later Lockstep', async () => {
+it('says that a run in a later format needs a later Lockstep', async () => {
   const error = 'this run has format version 3, but this Lockstep reads versions 1 to 2. Update Lockstep to open it.';
   expect(await decodeSharedRun('3.abc')).toEqual({ ok: false, error: `Cannot open this URL: ${error}` });
   expect(readSavedRun('{"format":"lockstep-run","version":3}', 'run.json')).toEqual({ ok: false, error: `run.json: ${error}` });
 });
 
-it('says what a saved run lacks', () =>
+it('names the field that a saved run lacks', () =>
   expect(readSavedRun('{"format":"lockstep-run","version":2}', 'run.json').error).toContain('needs a "scenario"'));
 
 it('warns only if the same version plays the run differently', () => {
