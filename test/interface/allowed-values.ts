@@ -3,7 +3,8 @@
 const number = '-?\\d+(?:\\.\\d+)?';
 
 /** Descriptions that name no value, because any name or path will do. */
-const freeText = /^(?:the (?:path|name|nodes) of|a name or an address|a whole number, the id of|There is none of that name|a level of pino)/;
+const freeText =
+  /^(?:the (?:path|name|nodes) of|a name or an address|a whole number, the id of|There is none of that name|That name is unknown|a level of pino)/;
 
 /** The first pattern that matches decides. Each group is a list of values. */
 const forms: readonly (readonly [RegExp, (...groups: string[]) => string[]])[] = [

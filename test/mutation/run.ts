@@ -20,41 +20,12 @@ const suites = ['unit', 'golden', 'sim'];
 const shared = (...names: readonly string[]): readonly string[] => names.map((name) => `unit/shared/${name}`);
 /** The closest tests of each area, as path filters for vitest. */
 const close: Readonly<Record<string, readonly string[]>> = {
-  checkers: shared('checkers', 'glossary'),
-  clocks: [
-    ...shared(
-      'agreement',
-      'berkeley',
-      'cristian',
-      'disciplin',
-      'estimators',
-      'marzullo',
-      'oscillator',
-      'strip',
-      'sync-state',
-      'track',
-      'virtual-clock',
-    ),
-    'unit/paper/cristian',
-  ],
-  elections: [...shared('leadership', 'ring', 'votes', 'hirschberg', 'election-', 'member', 'search'), 'unit/paper/elections', 'sim/timed'],
-  locks: [...shared('locks', 'links', 'register', 'search'), 'unit/paper/locks'],
-  cluster: shared(
-    'links',
-    'heartbeat',
-    'device',
-    'host',
-    'driver',
-    'rules',
-    'link-rules',
-    'hybrid',
-    'logical',
-    'oracle',
-    'plausible',
-    'wire',
-    'switch',
-  ),
-  services: ['unit/node', 'unit/console', 'unit/lab'],
+  checkers: [...shared('checkers/'), 'glossary'],
+  clocks: [...shared('clocks/', 'host/virtual-clock'), 'unit/paper/cristian'],
+  elections: [...shared('detector/', 'elections/', 'node/', 'model-check/'), 'unit/paper/elections', 'timed.test'],
+  locks: [...shared('locks/', 'links/', 'register/', 'model-check/'), 'unit/paper/locks'],
+  cluster: shared('links/', 'detector/', 'node/', 'host/', 'faults/', 'logical/', 'oracle', 'wire'),
+  services: ['common', 'node', 'console', 'lab'].map((name) => `unit/services/${name}/`),
 };
 
 function copyProject(): string {

@@ -67,7 +67,7 @@ describe('the key', () => {
 
   test('is not written if LOG_FORMAT is invalid', async () => {
     const ended = await run(process.execPath, 'key.ts', { KEY_FILE: file, LOG_FORMAT: 'xml' });
-    expect(ended).toEqual({ code: 78, out: '', error: 'LOG_FORMAT=xml is refused: allowed is text or json\n' });
+    expect(ended).toEqual({ code: 78, out: '', error: 'LOG_FORMAT=xml is invalid: expected text or json\n' });
     expect(existsSync(file)).toBe(false);
   });
 

@@ -216,7 +216,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
   test('names the leader, or shows a placeholder if there is none', () => {
     const scrapes = { 'lockstep_election_is_leader{node="mit"}': '1x10 0x10', 'lockstep_election_is_leader{node="kmc"}': '0x20' };
     const leader = (name: string, value: number, metric = '') => ({ [`${metric}{node="${name}"}`]: value });
-    const expected = { '5s': leader('mit', 1, 'lockstep_election_is_leader'), '15s': leader('nobody', 0) };
+    const expected = { '5s': leader('mit', 1, 'lockstep_election_is_leader'), '15s': leader('none', 0) };
     expect(checkResults(orNone('lockstep_election_is_leader == 1'), scrapes, expected)).toBe('ok');
   });
 

@@ -61,7 +61,7 @@ describe('clock.bound', () => {
 
   it('holds if the error bound contains the true offset for the whole segment', () => {
     const clocks = new Clocks().leads(0, { errorUs: 500 }).segment(0, 1, { errorUs: 100, ratePpm: -50, offsetUs: 400, boundUs: 0, boundPpm: 100 });
-    expect(clocks.verdictAt('clock.bound', 60)).toMatchObject({ verdict: 'holds', detail: '4 of 4 readings contained' });
+    expect(clocks.verdictAt('clock.bound', 60)).toMatchObject({ verdict: 'holds', detail: '4 of 4 readings were within their error bound' });
   });
   it.each<[string, (clocks: Clocks) => Clocks]>([
     ['at the end of its segment', (clocks) => clocks],
@@ -72,7 +72,7 @@ describe('clock.bound', () => {
   ])('finds a bound that is correct at first and wrong %s', (_, end) =>
     expect(end(drifting()).verdictAt('clock.bound', 3)).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('p1 claims +0.000ms ±0.100ms, truly -0.150ms'),
+      detail: expect.stringContaining('p1 reports an offset of +0.000ms ±0.100ms, but the true offset is -0.150ms'),
       evidence: [expect.objectContaining({ node: 1, kind: 'clock.line', trueUs: 0 })],
     }),
   );
@@ -100,7 +100,7 @@ describe('clock.bound', () => {
     const drifts = new Clocks().leads(0, { driftPpm: -51 });
     expect(drifts.verdictAt('clock.bound', 60)).toMatchObject({
       verdict: 'at-risk',
-      detail: expect.stringContaining('the raw clock of p5 drifts by -51 ppm, more than the 50 ppm assumed'),
+      detail: expect.stringContaining('the raw clock of p5 drifts by -51 ppm, more than the assumed 50 ppm'),
     });
     expect(drifts.leads(70).verdictAt('clock.bound', 89).verdict).toBe('at-risk');
     expect(drifts.segment(91, 1, { offsetUs: 0, boundUs: 10 }).verdictAt('clock.bound', 91).verdict).toBe('holds');
@@ -253,7 +253,7 @@ describe('berkeley.average', () => {
   it('expects a violation from the plain mean, which keeps outliers', () => {
     expect(round([3_000, 9_000_000], 3_001_000, 'mean')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('the rule mean has no guard'),
+      detail: expect.stringContaining('the averaging rule mean does not reject outliers'),
     });
     expect(round([3_000, 6_000], 3_000, 'mean').verdict).toBe('at-risk');
   });

@@ -10,5 +10,5 @@ it('names no cut at the start of a run, and finds a cut in either direction', ()
   const link = [nodeId(1), nodeId(2), 1e6 as TrueTime] as const;
   expect(cuts.between(...link)).toBe('');
   cuts.on['link.shaped']?.({ node: 2, verb: 'partition', to: [1], lasts: null, trueUs: 0 } as never);
-  expect([cuts.towards(...link), cuts.between(...link)]).toEqual(['', ': what p2 says to p1 is cut']);
+  expect([cuts.towards(...link), cuts.between(...link)]).toEqual(['', ': the link from p2 to p1 is cut']);
 });

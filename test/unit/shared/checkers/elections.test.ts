@@ -125,7 +125,7 @@ describe('election.one-leader', () => {
         .verdict('one-leader'),
     ).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('p3 suspected p5, which lives'),
+      detail: expect.stringContaining('p3 suspected p5, which is alive'),
     });
     expect(
       two((e) => e.emit(5, 'heartbeat.stalled', { gap: 1e6 }))
@@ -181,8 +181,8 @@ describe('election.one-lease', () => {
 describe('election.agreement', () => {
   it('holds if all live nodes follow the highest one', () => {
     const agreed = new ElectionHistory();
-    expect(agreed.verdict('agreement')).toMatchObject({ verdict: 'holds', detail: 'all 4 who live follow p5' });
-    expect(agreed.follows(1, 3, 2).verdict('agreement')).toMatchObject({ verdict: 'bug', detail: 'p1 follows p3, and not p5' });
+    expect(agreed.verdict('agreement')).toMatchObject({ verdict: 'holds', detail: 'agreement: all 4 live nodes follow p5' });
+    expect(agreed.follows(1, 3, 2).verdict('agreement')).toMatchObject({ verdict: 'bug', detail: 'p1 follows p3, but the leader should be p5' });
     expect(agreed.follows(1, 5, 3).found('agreement')).toBe('holds');
   });
   it('is not delayed by a device that joins', () => {
@@ -194,7 +194,7 @@ describe('election.agreement', () => {
     expect(crashed.after(2_324).found('agreement')).toBe('expected-violation');
     expect(crashed.after(1).found('agreement')).toBe('bug');
     for (const node of [3, 2, 1]) crashed.follows(node, 3, 2);
-    expect(crashed.verdict('agreement').detail).toBe('all 3 who live follow p3');
+    expect(crashed.verdict('agreement').detail).toBe('agreement: all 3 live nodes follow p3');
   });
   it('allows exactly ten more seconds after a disturbance', () => {
     const lost = { to: 1, message: { kind: 'bully.coordinator' }, why: 'lost' };
@@ -222,14 +222,14 @@ describe('election.agreement', () => {
   });
   it('in safe mode, is required of the smallest majority', () => {
     const three = new ElectionHistory({ mode: 'safe' }).stops(1).after(90_000);
-    expect(three.verdict('agreement')).toMatchObject({ verdict: 'holds', detail: 'all 3 who live follow p5' });
+    expect(three.verdict('agreement')).toMatchObject({ verdict: 'holds', detail: 'agreement: all 3 live nodes follow p5' });
   });
   it('in safe mode, requires that a minority has no leader', () => {
     const minority = new ElectionHistory({ mode: 'safe' }).stops(1).stops(2).stops(3).after(90_000);
     expect(minority.found('agreement')).toBe('bug');
     expect(minority.emit(5, 'election.stepped-down', { term: term(1) }).verdict('agreement')).toMatchObject({
       verdict: 'holds',
-      detail: 'a minority lives, and nobody leads',
+      detail: 'only a minority is up, and there is no leader',
     });
   });
 });
@@ -239,17 +239,20 @@ describe('detector.suspicions', () => {
     by.reduce((e, id) => e.suspects(id, 5), new ElectionHistory().stops(5).after(900)).after(20_000);
   it('holds if every node suspects a crashed node, and is a bug otherwise', () => {
     expect(killed(1, 2, 3).found('detector.suspicions')).toBe('holds');
-    expect(killed(1, 2).verdict('detector.suspicions')).toMatchObject({ verdict: 'bug', detail: 'p5 is down, and not suspected by p3' });
+    expect(killed(1, 2).verdict('detector.suspicions')).toMatchObject({
+      verdict: 'bug',
+      detail: 'completeness: p5 is down but is not suspected by p3',
+    });
   });
   it('requires every node to suspect a node that never started', () =>
     expect(new ElectionHistory().suspects(1, 9).after(20_000).verdict('detector.suspicions')).toMatchObject({
       verdict: 'bug',
-      detail: 'node 9 is down, and not suspected by p2, p3, p5',
+      detail: 'completeness: node 9 is down but is not suspected by p2, p3, p5',
     }));
   it('names a cut only while it lasts', () => {
     const cut = (lasts: number | null) => new ElectionHistory().emit(2, 'link.shaped', { verb: 'partition', to: [1], lasts });
     const detailOf = (e: ElectionHistory): string => e.suspects(1, 2).verdict('agreement').detail;
-    const cutText = 'p1 suspected p2, which lives: what p2 says to p1 is cut';
+    const cutText = 'p1 suspected p2, which is alive: the link from p2 to p1 is cut';
     expect(detailOf(cut(null).after(60_000))).toContain(cutText);
     expect(detailOf(cut(1e6).after(60_000))).not.toContain(cutText);
     expect(detailOf(cut(null).emit(2, 'link.shaped', { verb: 'heal', to: [], lasts: null }).after(60_000))).not.toContain(cutText);
@@ -298,5 +301,5 @@ it('a switch of the election algorithm resets the checks and keeps past violatio
   restarted.after(60_000).emit(3, 'election.elected', { leader: 3, term: term(3, 3) }, 2);
   expect([restarted.after(2_325).found('one-leader'), restarted.after(1).found('one-leader')]).toEqual(['holds', 'bug']);
   expect(switched(apart, 2, 'ring').verdict('one-leader').detail).not.toContain('under ring');
-  expect(apart.verdict('agreement').detail).toBe('all 4 who live follow p5');
+  expect(apart.verdict('agreement').detail).toBe('agreement: all 4 live nodes follow p5');
 });

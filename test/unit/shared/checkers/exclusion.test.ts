@@ -59,7 +59,10 @@ describe.each(['lamport', 'ricart-agrawala', 'roucairol-carvalho', 'maekawa'] as
       .enters(1)
       .after(5)
       .enters(2);
-    expect(overlap.verdict('mutex.exclusion')).toMatchObject({ verdict: 'bug', detail: expect.stringContaining('p1 was inside for 5.0 ms') });
+    expect(overlap.verdict('mutex.exclusion')).toMatchObject({
+      verdict: 'bug',
+      detail: expect.stringContaining('p1 had been in the critical section for 5.0 ms'),
+    });
     expect(overlap.checker.overlaps).toBe(1);
   });
 });
@@ -122,7 +125,7 @@ describe('a skipped permission', () => {
   it('explains an overlap with the skipped node, if suspicions count as crashes', () => {
     expect(overlap('suspect', 2).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('p1 entered without the permission of p2, which lives'),
+      detail: expect.stringContaining('p1 entered without the permission of p2, which is alive'),
     });
     expect(verdictOf(overlap('suspect', 3))).toBe('bug');
     expect(verdictOf(overlap('block', 2))).toBe('bug');
@@ -156,7 +159,7 @@ describe("a reordered message of Lamport's lock", () => {
   it('explains an overlap between the two ends of the link, for a limited time', () => {
     expect(overtaken(2, 1).enters(1).enters(2).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('lamport.ack from p1 to p2 overtook another: links are not FIFO'),
+      detail: expect.stringContaining('lamport.ack from p1 to p2 overtook an earlier message: the links are not FIFO'),
     });
     expect(verdictOf(overtaken(2, 3).enters(1).enters(2))).toBe('bug');
     expect(
@@ -179,7 +182,7 @@ describe('a lease', () => {
     expect(verdictOf(second(inside().after(998)))).toBe('bug');
     expect(second(inside().after(1_100)).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('p1 was still inside when its lease was over'),
+      detail: expect.stringContaining('p1 was still in the critical section when its lease expired'),
     });
   });
   it('has not expired if its holder leaves in time, even if another node entered', () => {
@@ -197,7 +200,7 @@ describe('a lease', () => {
         .emit(...stalls(node, 800));
     expect(second(early(1)).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('p1 stood still'),
+      detail: expect.stringContaining('p1 was paused'),
     });
     expect(verdictOf(second(early(3)))).toBe('expected-violation');
     expect(verdictOf(second(early(4)))).toBe('bug');
@@ -263,7 +266,10 @@ describe('a lease', () => {
       .after(5)
       .requests(2)
       .enters(2, 1, other);
-    expect(both.verdict('mutex.exclusion')).toMatchObject({ verdict: 'expected-violation', detail: expect.stringContaining('p3 and p2 both led') });
+    expect(both.verdict('mutex.exclusion')).toMatchObject({
+      verdict: 'expected-violation',
+      detail: expect.stringContaining('p3 and p2 were both leader'),
+    });
     expect(
       verdictOf(
         inside()
@@ -386,7 +392,7 @@ describe.each(['token-ring', 'suzuki-kasami', 'raymond'] as const)('%s', (algori
     expect(verdictOf(renewed(inside()))).toBe('bug');
     expect(renewed(inside().emit(...suspects(3, 1))).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('p3 suspected p1, which lives'),
+      detail: expect.stringContaining('p3 suspected p1, which is alive'),
     });
     expect(verdictOf(renewed(inside().emit(...suspects(2, 1))))).toBe('bug');
     expect(
@@ -430,7 +436,7 @@ describe.each(['token-ring', 'suzuki-kasami', 'raymond'] as const)('%s', (algori
     };
     expect(renewed(returned(false)).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('p3 suspected p1, which lives again'),
+      detail: expect.stringContaining('p3 suspected p1, which has restarted'),
     });
     expect(verdictOf(renewed(returned(true)))).toBe('bug');
   });
@@ -472,7 +478,7 @@ it('reports the most severe overlap, not the first', () => {
     .enters(2, 2, token(4));
   expect(history.verdict('mutex.exclusion')).toMatchObject({
     verdict: 'bug',
-    detail: 'overlaps: 2 in 4 entries; p2 entered, and p1 was inside for 7.0 ms by then',
+    detail: 'mutual exclusion was violated (entries: 4, overlaps: 2); p2 entered when p1 had been in the critical section for 7.0 ms',
     evidence: [
       { node: 1, incarnation: 1, kind: 'mutex.entered', trueUs: expect.any(Number), seq: expect.any(Number) },
       { node: 2, incarnation: 1, kind: 'mutex.entered', trueUs: expect.any(Number), seq: expect.any(Number) },

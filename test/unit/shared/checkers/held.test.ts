@@ -56,7 +56,10 @@ describe('an election', () => {
     // Node 2 has not received the switch yet.
     const late = new ElectionHistory().emit(20, 1, ring).startsElection(200, 1, 1);
     late.emit(210, 2, { kind: 'message.sent', to: 3, message: { kind: 'bully.election' } });
-    expect(late.lastElection(500)?.verdict).toMatchObject({ verdict: 'expected-violation', detail: expect.stringContaining('in the same way') });
+    expect(late.lastElection(500)?.verdict).toMatchObject({
+      verdict: 'expected-violation',
+      detail: expect.stringContaining('the nodes ran different election algorithms'),
+    });
   });
   it('is held to the configured algorithm after all nodes that knew of a switch have restarted', () => {
     const restarted = new ElectionHistory().emit(20, 1, { kind: 'node.switched', number: 1, election: 'ring', mode: 'classic' });

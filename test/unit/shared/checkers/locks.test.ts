@@ -28,7 +28,10 @@ function entersWithMessages(history: Given<MutexChecker>, node: number, request:
 describe('the checker of a new lock', () => {
   it('knows which nodes trust each other, and so counts messages', () => {
     const history = entersWithMessages(switched(under('roucairol-carvalho').runsSection(1), 'ricart-agrawala'), 1, 1, 1);
-    expect(history.verdict('mutex.counts')).toMatchObject({ verdict: 'holds', detail: expect.stringContaining('4.00 delivered an entry over 1') });
+    expect(history.verdict('mutex.counts')).toMatchObject({
+      verdict: 'holds',
+      detail: expect.stringContaining('4.00 messages per entry (entries: 1,'),
+    });
   });
   it('skips an entry that did not ask a node which still runs the old lock', () => {
     const entry = (by: readonly number[]): Given<MutexChecker> => {
@@ -48,7 +51,7 @@ describe('the checker of a new lock', () => {
   it('knows the leader, whose entries cost no messages', () => {
     const leads = { kind: 'election.elected', leader: nodeId(3), term: term(1) } as never;
     const history = switched(under('roucairol-carvalho').emit(3, leads).runsSection(1), 'central').runsSection(3);
-    expect(history.verdict('mutex.counts')).toMatchObject({ verdict: 'holds', detail: expect.stringContaining('0.00 delivered') });
+    expect(history.verdict('mutex.counts')).toMatchObject({ verdict: 'holds', detail: expect.stringContaining('0.00 messages per entry') });
   });
   it('counts bypasses', () => {
     const history = switched(under('central').runsSection(1), 'token-ring');
@@ -122,7 +125,7 @@ describe('a node that still runs the old lock', () => {
       .requests(2, 2)
       .enters(2, 2);
     expect(history.checker.verdicts().filter(({ verdict }) => verdict === 'bug')).toEqual([]);
-    expect(history.verdict('mutex.exclusion')).toMatchObject({ verdict: 'expected-violation', detail: expect.stringContaining('p1 stood still') });
+    expect(history.verdict('mutex.exclusion')).toMatchObject({ verdict: 'expected-violation', detail: expect.stringContaining('p1 was paused') });
   });
   it('does not take a token of the new lock', () => {
     const regenerated = { kind: 'mutex.regenerated', term: term(1), instead: null } as never;
@@ -143,7 +146,7 @@ describe('a node that still runs the old lock', () => {
     expect(verdictOf(history, 'ledger.value')).toBe('holds');
     expect(history.accepts(1, 1, 'close', null, 1).verdict('ledger.value')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('p1 stood still'),
+      detail: expect.stringContaining('p1 was paused'),
     });
   });
   it('adds no cost to the new lock, although its messages are of the same kind', () => {

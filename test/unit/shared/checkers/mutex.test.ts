@@ -22,7 +22,10 @@ describe('mutex.fencing and ledger.value', () => {
   it('hold if the late write is refused', () => {
     const history = late(new Given({ algorithm: 'central-lease' })).emit(2, { kind: 'mutex.written', request: 1, value: 1 });
     history.emit(103, { kind: 'ledger.refused', from: nodeId(1), start: 1, request: 1, part: 'close', token: token(1), highest: token(2) });
-    expect(history.verdict('mutex.fencing')).toMatchObject({ verdict: 'holds', detail: 'writes with a token: 3 accepted, 1 refused as stale' });
+    expect(history.verdict('mutex.fencing')).toMatchObject({
+      verdict: 'holds',
+      detail: 'writes with a fencing token: 3 accepted, 1 refused as stale',
+    });
     expect(verdictOf(history, 'ledger.value')).toBe('holds');
   });
   it.each([
@@ -30,8 +33,11 @@ describe('mutex.fencing and ledger.value', () => {
     [false, 'expected-violation'],
   ] as const)('with fencing %s, a late write that is accepted is: %s', (fencing, verdict) => {
     const history = late(new Given({ algorithm: 'central-lease', fencing })).accepts(1, 1, 'close', token(1), 1, true);
-    expect(history.verdict('mutex.fencing')).toMatchObject({ verdict, detail: expect.stringContaining('1.3.1/1 of p1 was accepted after 1.3.1/2') });
-    expect(history.verdict('ledger.value')).toMatchObject({ verdict, detail: expect.stringContaining('p1 wrote 1 over the 1 of p2') });
+    expect(history.verdict('mutex.fencing')).toMatchObject({
+      verdict,
+      detail: expect.stringContaining('accepted fencing token 1.3.1/1 from p1 after 1.3.1/2'),
+    });
+    expect(history.verdict('ledger.value')).toMatchObject({ verdict, detail: expect.stringContaining('p1 wrote 1 over the value 1 from p2') });
   });
   it('find a stale write even if the previous write is unknown', () => {
     const history = new Given({ algorithm: 'central-lease' }).requests(1).enters(1, 1, token(1)).accepts(1, 1, 'open', token(1), 0, true);
@@ -41,7 +47,7 @@ describe('mutex.fencing and ledger.value', () => {
     const history = new Given({ algorithm: 'central-lease' }).runsSection(1).accepts(1, 1, 'close', token(1), 1).runsSection(2);
     expect(history.accepts(2, 1, 'close', token(2), 3).verdict('ledger.value')).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('p2 wrote 3 over the 1 of p1'),
+      detail: expect.stringContaining('p2 wrote 3 over the value 1 from p1'),
     });
   });
   it('find a token that two nodes use', () => {
@@ -90,7 +96,7 @@ describe('mutex.progress', () => {
     expect(history.after(11_000).rules()).not.toContain('mutex.progress');
     expect(history.after(1_000).verdict('mutex.progress')).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('p1 waited for 12000.0 ms, longer than 11200.0 ms'),
+      detail: expect.stringContaining('p1 waited 12000.0 ms for the critical section, longer than the limit of 11200.0 ms'),
     });
   });
   it('allows for long critical sections and for all nodes ahead in the queue', () => {
@@ -194,7 +200,10 @@ describe('mutex.progress', () => {
   });
   it('names the node that blocks a request', () => {
     const history = new Given({ algorithm: 'ricart-agrawala' }).requests(1).emit(1, { kind: 'mutex.blocked', request: 1, on: [nodeId(2)] });
-    expect(history.after(2_000).verdict('mutex.progress')).toMatchObject({ verdict: 'at-risk', detail: expect.stringContaining('p1 waits for p2') });
+    expect(history.after(2_000).verdict('mutex.progress')).toMatchObject({
+      verdict: 'at-risk',
+      detail: expect.stringContaining('p1 is waiting for p2'),
+    });
     expect(verdictOf(history.after(10_000), 'mutex.progress')).toBe('expected-violation');
   });
 });
@@ -210,7 +219,10 @@ describe('mutex.bypass', () => {
   });
   it('does not count bypasses before the token has visited the node', () => {
     const history = new Given({ algorithm: 'token-ring' }).requests(1).runsSection(2, 1).runsSection(3, 1).runsSection(2, 2).runsSection(3, 2);
-    expect(history.verdict('mutex.bypass')).toMatchObject({ verdict: 'holds', detail: 'passed by at most 4 times, 2 allowed' });
+    expect(history.verdict('mutex.bypass')).toMatchObject({
+      verdict: 'holds',
+      detail: 'bounded bypass (limit: 2), most entries by other nodes during one wait: 4',
+    });
   });
   it('resets the count at each disturbance, and waits until all nodes trust each other', () => {
     const passed = (fault: (history: Given) => unknown): string => {
@@ -272,7 +284,7 @@ it('an event from an earlier incarnation means that two processes share an id', 
   const history = new Given({ algorithm: 'central' }).runsSection(1).emit(2, { kind: 'node.started', name: 'p2', role: 'member' }, 2);
   expect(history.after(1).requests(2, 1, 1, 1).verdict('mutex.entries')).toMatchObject({
     verdict: 'expected-violation',
-    detail: expect.stringContaining('an earlier start of p2 speaks (mutex.requested); two processes call themselves p2'),
+    detail: expect.stringContaining('an earlier incarnation of p2 emitted mutex.requested; two processes are running as p2'),
   });
 });
 
@@ -295,7 +307,7 @@ describe('mutex.order', () => {
     const history = new Given({ algorithm: 'lamport' }).requests(1, 1, 5).requests(2, 1, 5).after(1);
     expect(history.enters(2).verdict('mutex.order')).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('p2 (5) entered before p1 (5)'),
+      detail: expect.stringContaining('p2 (timestamp 5) entered before p1 (timestamp 5)'),
     });
     expect(new Given({ algorithm: 'maekawa' }).runsSection(1).rules()).not.toContain('mutex.order');
   });
@@ -373,7 +385,7 @@ describe('mutex.counts', () => {
     if (granted) history.delivers(3, 1, { kind: 'central-lease.grant', ...ticket });
     history.leaves(1);
     history.delivers(1, 3, { kind: 'central-lease.release', ...ticket });
-    expect(history.verdict('mutex.counts')).toMatchObject({ verdict: 'holds', detail: '1.50 delivered an entry over 2 entries (each 0 or 3)' });
+    expect(history.verdict('mutex.counts')).toMatchObject({ verdict: 'holds', detail: '1.50 messages per entry (entries: 2, expected 0 or 3 each)' });
   });
 
   it.each([
@@ -422,7 +434,7 @@ describe('mutex.counts', () => {
       .delivers(1, 3, leaseMessage('release'))
       .requests(1, 2)
       .receives(1, 3, leaseMessage('grant'));
-    expect(history.verdict('mutex.counts')).toMatchObject({ verdict: 'holds', detail: '3.00 delivered an entry over 1 entries (each 0 or 3)' });
+    expect(history.verdict('mutex.counts')).toMatchObject({ verdict: 'holds', detail: '3.00 messages per entry (entries: 1, expected 0 or 3 each)' });
   });
 });
 
@@ -434,7 +446,7 @@ describe('a lock has no bug after', () => {
     const history = inside('central').emit(2, suspects).after(1_000).requests(2).after(12_000);
     expect(history.verdict('mutex.progress')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('p2 suspected p1, which lives'),
+      detail: expect.stringContaining('p2 suspected p1, which is alive'),
     });
   });
 
@@ -474,14 +486,14 @@ describe('a ledger that restarts', () => {
   it.each([0, 1, 3])('has a bug if it recovers the value %i instead of 2', (value) =>
     expect(restarted(value, true).verdict('ledger.value')).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining(`the ledger started again with ${value}, and had 2`),
+      detail: expect.stringContaining(`the ledger restarted with the value ${value}, but its last value was 2`),
     }),
   );
   it('has no bug if its disk was lost, even if it then accepts stale writes', () => {
     const history = restarted(0, false);
     expect(history.verdict('ledger.value')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('ledger started without what it had written to its disk'),
+      detail: expect.stringContaining('ledger restarted without its persisted state'),
     });
     expect(verdictOf(history, 'mutex.fencing')).toBe('at-risk');
     expect(verdictOf(history.accepts(2, 1, 'close', token(1), 1), 'mutex.fencing')).toBe('expected-violation');
@@ -497,7 +509,7 @@ describe('a refused write', () => {
     const history = new Given({ algorithm: 'central-lease' }).after(600_000).requests(1).enters(1, 1, token(1));
     expect(refused(history).verdict('mutex.fencing')).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('p1 entered last of all, and the ledger refused it: it has seen 1.3.1/9'),
+      detail: expect.stringContaining('the ledger refused the fencing token of p1, the last node to enter, because it has seen 1.3.1/9'),
     });
   });
   it('is expected if the members have forgotten a term that the ledger knows', () => {
@@ -568,7 +580,10 @@ it('a duplicated token message is counted once', () => {
     .sends(3, 1, tokenMessage);
   const sent = history.seq;
   history.after(1).receives(1, 3, tokenMessage, sent).enters(1, 1, token(1)).after(1).receives(1, 3, tokenMessage, sent).leaves(1);
-  expect(history.verdict('mutex.counts')).toMatchObject({ verdict: 'holds', detail: expect.stringContaining('3.00 delivered an entry over 1') });
+  expect(history.verdict('mutex.counts')).toMatchObject({
+    verdict: 'holds',
+    detail: expect.stringContaining('3.00 messages per entry (entries: 1,'),
+  });
 });
 
 it('a token of a past epoch, sent by a node that missed the regeneration, is not counted', () => {
@@ -580,7 +595,10 @@ it('a token of a past epoch, sent by a node that missed the regeneration, is not
     .delivers(1, 3, requestMessage)
     .delivers(3, 1, tokenMessage(2));
   history.enters(1, 1, token(1, 2)).delivers(2, 1, tokenMessage(1)).after(1).leaves(1);
-  expect(history.verdict('mutex.counts')).toMatchObject({ verdict: 'holds', detail: expect.stringContaining('3.00 delivered an entry over 1') });
+  expect(history.verdict('mutex.counts')).toMatchObject({
+    verdict: 'holds',
+    detail: expect.stringContaining('3.00 messages per entry (entries: 1,'),
+  });
 });
 
 it('an entry is skipped if a resent message arrives during it', () => {

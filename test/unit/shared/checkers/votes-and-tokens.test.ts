@@ -18,7 +18,7 @@ describe('mutex.votes', () => {
     expect(history.verdict('mutex.votes').verdict).toBe('holds');
     expect(history.sends(2, 3, grant).verdict('mutex.votes')).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('while p1 had its grant'),
+      detail: expect.stringContaining('while p1 still held it'),
     });
   });
   it.each(['release', 'yield'])('holds if a %s came between two grants', (suffix) => {
@@ -55,7 +55,10 @@ describe('mutex.votes', () => {
   });
   it('is a bug if an arbiter grants while it uses its own vote', () => {
     const history = new Given({ algorithm: 'maekawa' }).requests(2).enters(2).after(1).sends(2, 1, grant);
-    expect(history.verdict('mutex.votes')).toMatchObject({ verdict: 'bug', detail: expect.stringContaining('by its own grant') });
+    expect(history.verdict('mutex.votes')).toMatchObject({
+      verdict: 'bug',
+      detail: expect.stringContaining('while using it for its own critical section'),
+    });
   });
 
   /** Each node has voted for itself and waits for the next one. */
@@ -102,7 +105,7 @@ describe('mutex.census', () => {
         .verdict('mutex.census'),
     ).toMatchObject({
       verdict: 'holds',
-      detail: 'tokens: one in each of 1 epochs, handed over 2 times, never taken twice',
+      detail: 'token uniqueness held (epochs: 1, transfers: 2)',
     });
   });
   it('holds if the receiver refuses a token from another sender', () => {
@@ -115,14 +118,14 @@ describe('mutex.census', () => {
     const history = withToken().delivers(3, 1, tokenMessage(1)).after(1).delivers(1, 2, tokenMessage(2)).after(1).receives(1, 3, tokenMessage(1));
     expect(history.after(1).emit(1, { kind: 'mutex.requested', request: 1, timestamp: 1 }).verdict('mutex.census')).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('p1 took transfer 1 of token 1.3.1 again'),
+      detail: expect.stringContaining('p1 accepted transfer 1 of token 1.3.1 again'),
     });
   });
   it('is a bug if two nodes accept copies of one transfer', () => {
     const history = withToken().delivers(3, 1, tokenMessage(1)).after(1).receives(2, 3, tokenMessage(1)).after(1);
     expect(history.emit(2, { kind: 'mutex.requested', request: 2, timestamp: 1 }).verdict('mutex.census')).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('p2 took transfer 1 of token 1.3.1 again, which is with p1'),
+      detail: expect.stringContaining('p2 accepted transfer 1 of token 1.3.1 again, but the token is held by p1'),
     });
   });
   it('is a bug if a node enters or sends the token without holding it', () => {
@@ -160,7 +163,7 @@ describe('mutex.census', () => {
     const crashed = withToken().delivers(3, 1, tokenMessage(1)).after(1).emit(1, { kind: 'node.stopped', how: 'crashed' });
     expect(regenerate(crashed, 3, 2, 1).verdict('mutex.census')).toMatchObject({
       verdict: 'holds',
-      detail: expect.stringContaining('term 1.3.1 -> 2.3.1'),
+      detail: expect.stringContaining('epoch 1.3.1 -> 2.3.1'),
     });
     const paused = withToken()
       .delivers(3, 1, tokenMessage(1))

@@ -35,7 +35,7 @@ describe('the rates of a clock', () => {
         [2, 90],
       ],
       true: [[3, 80]],
-      bendsS: [],
+      breakpointsS: [],
     });
     expect(ratesOf([fitted(5, 1, 1e6)], 1, 5, [], 1e6).estimated).toEqual([[0, -100]]);
   });

@@ -61,8 +61,8 @@ it('follows heartbeats too, and marks where one leads to another lane', () => {
     { ...received(3, 1, 8, 9), vector: { 1: 3, 2: 2, 3: 5 } },
   ];
   const of: Message = { id: history[3]?.seq ?? 0, kind: 'bully.ok', from: 1, to: 2, sentUs: 4_000, delayUs: 1_000, outcome: 'received' };
-  expect(coneAround(of, history)).toMatchObject({ counts: { past: 1, future: 2, concurrent: 1 }, ghosts: [history[0], history[4]] });
-  expect(coneAround(of, history, true)).toMatchObject({ counts: { past: 0, future: 0, concurrent: 4 }, ghosts: undefined });
+  expect(coneAround(of, history)).toMatchObject({ counts: { past: 1, future: 2, concurrent: 1 }, hiddenEntries: [history[0], history[4]] });
+  expect(coneAround(of, history, true)).toMatchObject({ counts: { past: 0, future: 0, concurrent: 4 }, hiddenEntries: undefined });
   // After a restart, the vector of node 3 would place its new events in the past.
   expect(coneAround(of, [...history, eventAt(3, 10, 'mutex.requested', { vector: { 3: 1 }, incarnation: 2 })])?.hiddenEntries).toBeUndefined();
 });

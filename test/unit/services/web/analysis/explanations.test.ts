@@ -31,7 +31,7 @@ describe('an explanation', () => {
         ' ',
       ),
     ).toBe(
-      'A process calls when it knows of no living leader, is told to, or is drawn in by the call of another. kmc’s bully.election had just arrived, after 3.10 ms. Garcia-Molina 1982.',
+      'A node starts an election when it knows no running leader, on a command, or on another node’s election message. kmc’s bully.election had just arrived, with a delay of 3.10 ms. Garcia-Molina 1982.',
     );
   });
 

@@ -14,33 +14,33 @@ const cycle = [nodeView('kmc', {}, wants('mit')), nodeView('mit', {}, wants('kmc
 
 it('reports a healthy cluster', () => {
   expect(statusLineOf(stateView(), () => undefined, 60_000_000)).toMatchObject({
-    text: expect.stringMatching(/^All is well: mit leads/),
+    text: expect.stringMatching(/^All is well: mit is the leader/),
     tone: 'good',
   });
 });
 
 it('reports a deadlock once it has lasted a while', () => {
   expect(textOf({ nodes: cycle }, 500_000)).toMatch(/^All is well/);
-  expect(textOf({ nodes: cycle }, 2_000_000)).toBe('kmc and mit wait for each other in a circle: none of them will ever enter.');
+  expect(textOf({ nodes: cycle }, 2_000_000)).toBe('Deadlock: kmc and mit are waiting for each other, so none can enter.');
 });
 
 it('reports a long wait that is not a deadlock', () => {
   const nodes = [nodeView('kmc', {}, wants('mit')), nodeView('mit')];
   expect(statusLineOf(stateView({ nodes }), (id) => (id === 1 ? 0 : undefined), 11_000_000).text).toMatch(
-    /^kmc has waited to enter for more than 10\ss\.$/,
+    /^kmc has waited for the lock for more than 10\ss\.$/,
   );
 });
 
 it('reports the most severe of several problems', () => {
-  expect(textOf({ nodes: cycle, faults: [cut] }, 2_000_000)).toBe('mit leads. These are cut off: kmc.');
-  expect(textOf({ nodes: cycle, faults: [cut], leader: null }, 2_000_000)).toBe('Nobody leads.');
+  expect(textOf({ nodes: cycle, faults: [cut] }, 2_000_000)).toBe('mit is the leader. Nodes cut off: kmc.');
+  expect(textOf({ nodes: cycle, faults: [cut], leader: null }, 2_000_000)).toBe('There is no leader.');
 });
 
 it('distinguishes paused nodes from crashed ones', () => {
   const pause: typeof cut = { ...cut, verb: 'pause', args: ['kmc'] };
   const nodes = [nodeView('kmc', {}, { up: false }), nodeView('mit'), nodeView('sols', {}, { up: false })];
-  expect(textOf({ nodes, faults: [pause] })).toBe('sols is down, kmc stands still. mit leads.');
+  expect(textOf({ nodes, faults: [pause] })).toBe('sols is down, kmc is paused. mit is the leader.');
 });
 
 it('reports the side without the leader as cut off', () =>
-  expect(textOf({ faults: [{ ...cut, args: ['mit/kmc'] }] })).toBe('mit leads. These are cut off: kmc.'));
+  expect(textOf({ faults: [{ ...cut, args: ['mit/kmc'] }] })).toBe('mit is the leader. Nodes cut off: kmc.'));

@@ -41,7 +41,7 @@ describe('a warning appears', () => {
   const members = (...up: readonly boolean[]) => up.map((one, i) => nodeView(`n${i}`, {}, { up: one }));
   const safe = stateView({ setup: { number: 1, election: 'bully', mode: 'safe', clock: 'berkeley', discipline: 'strip', mutex: null } });
   it.each([
-    ['the last member', stateView({ nodes: members(true, false, false) }), /last member/],
+    ['the last member', stateView({ nodes: members(true, false, false) }), /last running member/],
     ['the majority, in safe mode', { ...safe, nodes: members(true, true, false) }, /no majority/],
   ])('before %s is killed', (_, before, why) => expect(commands.warningFor(commands.killCommand('n0'), before)).toMatch(why));
   it('before a switch', () => expect(commands.warningFor(commands.switchCommand({ election: 'ring' }, state), state)).toBeDefined());

@@ -83,8 +83,8 @@ describe('state changes', () => {
   it('are announced, logged and marked when the leader crashes', () => {
     store.apply(tick(1_000_000), 0);
     store.apply(tick(1_100_000, leaderDown), 100);
-    expect(texts()).toEqual(['Nobody leads', 'mit is down']);
-    expect(store.announcement.value).toBe('Nobody leads');
+    expect(texts()).toEqual(['There is no leader', 'mit is down']);
+    expect(store.announcement.value).toBe('There is no leader');
     expect(store.history().markers.map((m) => [m.atUs, m.label])).toEqual([
       [1_100_000, 'mit down'],
       [1_100_000, 'no leader'],
@@ -95,7 +95,7 @@ describe('state changes', () => {
   it('are logged when the cluster recovers', () => {
     store.apply(tick(1_000_000, leaderDown), 0);
     store.apply(tick(1_100_000, stateView({ leader: 'kmc', term: '2.1.7' })), 100);
-    expect(texts()).toEqual(['kmc leads, term 2', 'mit is up']);
+    expect(texts()).toEqual(['kmc is the leader, term 2', 'mit is up']);
   });
 
   it('do not include a term whose incarnation only became known', () => {

@@ -1,6 +1,6 @@
 /** Tests the log sentence of each notable event, and that other events have none. */
 import { describe, expect, it } from 'vitest';
-import { toLogSentence, type Sentence } from '../../../../../services/web/text/event-sentences.ts';
+import { type Sentence, toLogSentence } from '../../../../../services/web/text/event-sentences.ts';
 import { event } from '../frames.ts';
 
 const names = ['nobody', 'kmc', 'mit', 'tapmi', 'sols', 'master'];
@@ -30,42 +30,47 @@ describe('a sentence', () => {
       'plain',
     ],
     ['mutex.entered', { waited: 12_000, token: null }, 'kmc entered the critical section after 12.00 ms, no token', 'plain'],
-    ['mutex.blocked', { on: [2, 3] }, 'kmc cannot enter: it waits for mit, tapmi, by design', 'warn'],
+    ['mutex.blocked', { on: [2, 3] }, 'kmc cannot enter: the algorithm must wait for mit, tapmi', 'warn'],
     ['election.forgotten', { term: { number: 9 } }, 'kmc forgets term 9, which no member knows any more', 'warn'],
-    ['mutex.recovered', { from: 2 }, 'kmc heard of mit when it was told again', 'plain'],
-    ['mutex.blocked', { on: [] }, 'kmc waits for nobody who is suspected any more', 'good'],
+    ['mutex.recovered', { from: 2 }, 'kmc received a resent message from mit', 'plain'],
+    ['mutex.blocked', { on: [] }, 'kmc no longer waits for a suspected node', 'good'],
     [
       'mutex.fenced',
       { token: { term: { number: 2 }, count: 7 }, highest: { term: { number: 2 }, count: 8 } },
-      'kmc’s write was refused: token 2/7, and the ledger has seen token 2/8',
+      'kmc’s write was refused: it has token 2/7, but the ledger has seen token 2/8',
       'warn',
     ],
-    ['mutex.regenerated', { term: { number: 3 } }, 'kmc made a new token, of term 3', 'warn'],
-    ['marzullo.refused', { reason: 'no majority, only 2 of 5 agree' }, 'kmc trusts no selection of servers: no majority, only 2 of 5 agree', 'warn'],
+    ['mutex.regenerated', { term: { number: 3 } }, 'kmc created a new token in term 3', 'warn'],
+    [
+      'marzullo.refused',
+      { reason: 'no majority, only 2 of 5 agree' },
+      'kmc found no set of servers that it can trust: no majority, only 2 of 5 agree',
+      'warn',
+    ],
     [
       'berkeley.excluded',
       { of: 2, offset: 41_000, why: 'beyond-gamma' },
-      'kmc leaves mit out of the average: it was beyond gamma three times, +41.00 ms from kmc’s',
+      'kmc excludes mit from the average: its clock was outside the tolerance (gamma) three times; the offset is +41.00 ms',
       'bad',
     ],
     [
       'berkeley.excluded',
       { of: 2, offset: -2_000_000, why: 'frozen' },
-      'kmc leaves mit out of the average: its clock stands still, −2000.0 ms from kmc’s',
+      'kmc excludes mit from the average: its clock is frozen; the offset is −2000.0 ms',
       'bad',
     ],
-    ['berkeley.readmitted', { of: 2, offset: 100 }, 'kmc takes mit into the average again', 'good'],
+    ['berkeley.readmitted', { of: 2, offset: 100 }, 'kmc includes mit in the average again', 'good'],
     [
       'cristian.disproved',
       { leastDelay: 2_000, roundTrip: 3_100 },
-      'kmc assumes no minimum delay any more: 3.10 ms there and back, where one way was to take 2.00 ms',
+      'kmc no longer assumes a minimum delay: a round trip took 3.10 ms, but the assumed one-way minimum was 2.00 ms',
       'warn',
     ],
-    ['cristian.failed', { of: 5, reason: 'contradiction' }, 'kmc could not read master’s clock: what it heard contradicts itself', 'warn'],
+    ['cristian.failed', { of: 5, reason: 'contradiction' }, 'kmc could not read master’s clock: the replies contradict each other', 'warn'],
     ['cristian.failed', { of: 5, reason: 'server-not-synchronized' }, 'kmc could not read master’s clock: server not synchronized', 'warn'],
     ['node.lies', { by: 50_000, to: [2, 3] }, 'kmc lies about its clock by +50.00 ms, to mit, tapmi', 'bad'],
-    ['node.lies', { by: -50_000, to: [] }, 'kmc lies about its clock by −50.00 ms, to everyone', 'bad'],
-    ['node.lies', { by: 0, to: [] }, 'kmc tells the truth about its clock again', 'good'],
+    ['node.lies', { by: -50_000, to: [] }, 'kmc lies about its clock by −50.00 ms, to all nodes', 'bad'],
+    ['node.lies', { by: 0, to: [] }, 'kmc reports its real clock again', 'good'],
     ['clock.status', { status: 'synchronized', why: 'a sample was accepted' }, 'kmc is synchronized', 'good'],
     [
       'clock.status',
@@ -75,26 +80,31 @@ describe('a sentence', () => {
     ],
     ['clock.status', { status: 'unknown', why: 'no sample' }, 'kmc is unknown: no sample', 'warn'],
     ['election.started', { number: 3, why: '5 is suspected' }, 'kmc takes part in election 3: master is suspected', 'warn'],
-    ['election.elected', { leader: 1, term: { number: 3, node: 1, incarnation: 7 } }, 'kmc won, and leads in term 3', 'good'],
+    ['election.elected', { leader: 1, term: { number: 3, node: 1, incarnation: 7 } }, 'kmc won the election and is the leader in term 3', 'good'],
     ['election.elected', { leader: 5, term: { number: 4, node: 5, incarnation: 7 } }, 'kmc follows master, term 4', 'plain'],
-    ['election.stepped-down', { term: { number: 3, node: 1, incarnation: 7 }, why: 'another leads' }, 'kmc leads no more: another leads', 'warn'],
-    ['election.stepped-down', { why: '5 leads by now' }, 'kmc leads no more: master leads by now', 'warn'],
+    [
+      'election.stepped-down',
+      { term: { number: 3, node: 1, incarnation: 7 }, why: 'another leads' },
+      'kmc is no longer the leader: another leads',
+      'warn',
+    ],
+    ['election.stepped-down', { why: '5 leads by now' }, 'kmc is no longer the leader: master leads by now', 'warn'],
     ['election.started', { number: 2, why: '5 asked' }, 'kmc takes part in election 2: master asked', 'warn'],
     [
       'election.refused',
       { term: { number: 2 }, why: 'its grant to 5 still runs' },
-      'kmc refused its vote for term 2: its grant to master still runs',
+      'kmc refused to vote in term 2: its grant to master still runs',
       'warn',
     ],
-    ['election.stale', { from: 5, message: 'berkeley.poll', term: { number: 1 } }, 'kmc obeyed nothing of master’s old term 1', 'warn'],
-    ['election.skipped', { past: 5 }, 'kmc passed over master, whom it could not reach', 'warn'],
-    ['election.orphan', { hops: 10 }, 'kmc took a frame off the ring after 10 hops: nobody waits for it', 'warn'],
+    ['election.stale', { from: 5, message: 'berkeley.poll', term: { number: 1 } }, 'kmc ignored a message from master’s old term 1', 'warn'],
+    ['election.skipped', { past: 5 }, 'kmc skipped master, which is unreachable', 'warn'],
+    ['election.orphan', { hops: 10 }, 'kmc removed a message from the ring after 10 hops: its initiator is gone', 'warn'],
     ['election.granted', { term: { number: 3, node: 4, incarnation: 7 } }, 'kmc votes for sols, term 3', 'plain'],
-    ['election.refused', { term: { number: 3, node: 4 }, why: 'a lease runs' }, 'kmc refused its vote for term 3: a lease runs', 'warn'],
-    ['heartbeat.suspected', { peer: 5, silent: 875_000, why: 'missed' }, 'kmc suspects master: nothing heard for 875.0 ms', 'warn'],
-    ['heartbeat.suspected', { peer: 5, silent: 150_000, why: 'unreachable' }, 'kmc suspects master: it cannot be reached', 'warn'],
-    ['heartbeat.trusted', { peer: 5, start: 7 }, 'kmc hears master', 'good'],
-    ['heartbeat.stalled', { gap: 2_000_000 }, 'kmc stood still for 2000.0 ms', 'bad'],
+    ['election.refused', { term: { number: 3, node: 4 }, why: 'a lease runs' }, 'kmc refused to vote in term 3: a lease runs', 'warn'],
+    ['heartbeat.suspected', { peer: 5, silent: 875_000, why: 'missed' }, 'kmc suspects master: no heartbeat for 875.0 ms', 'warn'],
+    ['heartbeat.suspected', { peer: 5, silent: 150_000, why: 'unreachable' }, 'kmc suspects master: it is unreachable', 'warn'],
+    ['heartbeat.trusted', { peer: 5, start: 7 }, 'kmc receives heartbeats from master', 'good'],
+    ['heartbeat.stalled', { gap: 2_000_000 }, 'kmc stalled for 2000.0 ms', 'bad'],
   ])('of %s %j', (kind, fields, text, tone) => {
     const sentence = sentenceOf(kind, fields);
     expect([plain(sentence?.text), sentence?.tone]).toEqual([text, tone]);
@@ -103,10 +113,10 @@ describe('a sentence', () => {
   it.each([
     [{ fault: 'step', by: -500_000 }, 'kmc’s clock jumped by −500.0 ms', 'kmc −500.0 ms'],
     [{ fault: 'drift', rate: 400 }, 'kmc’s clock runs at +400 ppm from now on', 'kmc +400 ppm'],
-    [{ fault: 'freeze' }, 'kmc’s clock stands still', 'kmc stands still'],
-    [{ fault: 'thaw' }, 'kmc’s clock runs again from where it stood', 'kmc runs again'],
+    [{ fault: 'freeze' }, 'kmc’s clock is frozen', 'kmc frozen'],
+    [{ fault: 'thaw' }, 'kmc’s clock runs again from its frozen time', 'kmc runs again'],
     [{ fault: 'wander', deviation: 5, seed: 1 }, 'kmc’s clock wanders: its rate changes by about 5 ppm each second', 'kmc wanders'],
-    [{ fault: 'strobe', by: 20_000 }, 'kmc’s clock jumps by +20.00 ms and back, again and again', 'kmc jumps'],
+    [{ fault: 'strobe', by: 20_000 }, 'kmc’s clock repeatedly jumps by +20.00 ms and back', 'kmc jumps'],
     [{ fault: 'steady' }, 'kmc’s clock runs steadily again', 'kmc steady'],
   ])('and a chart marker for the fault %j', (fields, text, label) => {
     const sentence = sentenceOf('clock.fault', fields);

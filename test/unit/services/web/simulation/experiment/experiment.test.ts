@@ -89,11 +89,11 @@ describe('an experiment', () => {
   });
 
   it.each<[Experiment, string]>([
-    [{ scenario: 'nowhere', edits: [] }, 'there is no scenario nowhere'],
+    [{ scenario: 'nowhere', edits: [] }, 'unknown scenario: nowhere'],
     [{ ...calm, edits: ['3s kill nobody'] }, 'there is no node nobody'],
-    [{ ...calm, edits: ['3s dance kmc'] }, 'there is no verb dance'],
-    [{ ...calm, edits: ['3s switch mutex=none'] }, 'switch needs what to run instead'],
-    [{ ...calm, edits: ['soon kill kmc'] }, 'a line begins with when it happens'],
+    [{ ...calm, edits: ['3s dance kmc'] }, 'there is no command dance'],
+    [{ ...calm, edits: ['3s switch mutex=none'] }, 'switch needs one or more of these'],
+    [{ ...calm, edits: ['soon kill kmc'] }, 'a line must begin with a time'],
   ])('reports the error in %j', (experiment, why) => {
     const found = prepareExperiment(experiment, scenarios);
     expect(found.ok ? '' : found.errors.join()).toContain(why);

@@ -27,7 +27,7 @@ const faults = [
 function randomRun(seed: number, length: number): SharedRun {
   const random = stream(seed, 'session');
   const edits = Array.from({ length }, () => `${Math.round(between(random, 0, 60e6))}us ${pick(random, faults)(pick(random, names))}`);
-  return { ...faultLevels.Calm, seed, instead: { mutex: 'raymond', mode: 'safe' }, edits, recorded: provenanceOf('0badcafe') };
+  return { ...faultLevels['No faults'], seed, instead: { mutex: 'raymond', mode: 'safe' }, edits, recorded: provenanceOf('0badcafe') };
 }
 
 it('round-trips a hundred random runs through a URL and a file', async () => {
@@ -45,7 +45,7 @@ it('fits forty edits into a URL that is short enough to share', async () => {
 });
 
 it('rejects text that is not a run', async () => {
-  const text = await encodeSharedRun(faultLevels.Cruel);
+  const text = await encodeSharedRun(faultLevels['Severe faults']);
   for (const wrong of ['', '2.abc', '1.', text.slice(0, -4), `1.${btoa('{}')}`]) expect((await decodeSharedRun(wrong)).error).toContain('cut off');
   expect(readSavedRun('{"scenario":"split-classic"}', 'run.json')).toBeUndefined();
 });
@@ -62,7 +62,7 @@ it('names the field that a saved run lacks', () =>
 it('warns only if the same version plays the run differently', () => {
   expect(compareWithRecorded({ release: '9.0.0', digest: 'a' }, 'a')).toEqual({ text: 'the same run', isWarning: false });
   expect(compareWithRecorded({ release: '9.0.0', digest: 'a' }, 'b')).toEqual({
-    text: 'recorded with 9.0.0, played with this version',
+    text: 'recorded with 9.0.0, run with this version',
     isWarning: false,
   });
   expect(compareWithRecorded(provenanceOf('a'), 'b').isWarning).toBe(true);
